@@ -1,0 +1,115 @@
+// What comes of mistakes about terms and votes, in Raft and in Paxos.
+
+import type { Voting } from '../../../chapters/03-voting/voting.ts';
+import * as chapter3 from '../../../chapters/03-voting/voting.ts';
+import * as chapter12 from '../../../chapters/12-paxos/paxos.ts';
+import { acceptedIsOnDisk } from '../../../chapters/12-paxos/properties.ts';
+import type { Paxos } from '../../../chapters/12-paxos/state.ts';
+import { termIsKept } from '../../../lib/checks/election-properties.ts';
+import { votesGoToGoodLogs } from '../../../lib/checks/message-properties.ts';
+import { leadersAreElected, voteCountsOnce } from '../../../lib/checks/vote-properties.ts';
+import type { Run } from '../../../lib/cluster/run.ts';
+import { replacing } from '../../../lib/rules/node.ts';
+import { rulesFor } from '../../../lib/rules/rule.ts';
+import type { Harm } from './harm.ts';
+import { fromZoo, inChapter, leavingOut } from './harm.ts';
+import { connect, four, leadApart, replicate, three } from './steps.ts';
+
+const adoptAnyTerm = rulesFor<Voting>().refine(chapter3.adoptNewerTerm, {
+  when: { 'the message has a newer term': (me, message) => message.term !== me.currentTerm },
+});
+
+const acceptInMemory = rulesFor<Paxos>().refine(chapter12.accept, {
+  then(me, { term, value }, act) {
+    me.accepted = { term, command: value };
+    act.restartElectionTimer();
+    act.reply({ type: 'AcceptReply', term, success: true });
+  },
+});
+
+/** A and C stand for election in term 1, and B elects A. */
+function rivals(run: Run): void {
+  run.timeout('A');
+  run.timeout('C');
+  run.roundTrip('RequestVote', 'A', 'B');
+}
+
+/** A node proposes a value in Paxos, and only B hears of it. */
+function proposeToB(run: Run, node: string, value: string): void {
+  run.request(node, value);
+  run.timeout(node);
+  run.roundTrip('Prepare', node, 'B');
+  run.roundTrip('Accept', node, 'B');
+}
+
+export const elections: readonly Harm[] = [
+  {
+    property: termIsKept,
+    mistake: 'A node adopts any term that differs from its own, even an older one.',
+    ...inChapter('03-voting', replacing(chapter3.voting, adoptAnyTerm)),
+    nodes: three,
+    script(run) {
+      rivals(run);
+      run.timeout('B');
+      run.note("C's request is late. B no longer knows that it voted for A in term 1.");
+      run.roundTrip('RequestVote', 'C', 'B');
+    },
+  },
+  {
+    property: leadersAreElected,
+    ...fromZoo('half-elects'),
+    mistake: 'A candidate leads as soon as half of the nodes have voted for it.',
+    nodes: four,
+    script(run) {
+      connect(run, 'A', 'B');
+      run.timeout('A');
+      run.roundTrip('RequestVote', 'A', 'B');
+      run.note('The other half does the same.');
+      run.timeout('C');
+      run.roundTrip('RequestVote', 'C', 'D');
+    },
+  },
+  {
+    property: voteCountsOnce,
+    ...fromZoo('vote-not-stored'),
+    mistake: 'A node grants its vote, but does not set votedFor.',
+    nodes: three,
+    script(run) {
+      rivals(run);
+      run.note('B votes a second time in term 1.');
+      run.roundTrip('RequestVote', 'C', 'B');
+    },
+  },
+  {
+    property: votesGoToGoodLogs,
+    mistake: "A node votes without comparing the candidate's log with its own.",
+    ...leavingOut('04-replication', {
+      rule: 'grant-vote',
+      condition: "the candidate's log is at least as up to date",
+    }),
+    nodes: three,
+    script(run) {
+      leadApart(run, 'A', 'B');
+      replicate(run, 'A', 'x=1', 'B');
+      connect(run, 'B', 'C');
+      run.note('C has missed x=1. It times out twice, and asks for votes in term 2.');
+      run.timeout('C');
+      run.drop('RequestVote', 'C', 'B');
+      run.timeout('C');
+      run.roundTrip('RequestVote', 'C', 'B');
+    },
+  },
+  {
+    property: acceptedIsOnDisk,
+    mistake: 'A node accepts a value, but does not write it to disk.',
+    ...inChapter('12-paxos', replacing(chapter12.paxos, acceptInMemory)),
+    nodes: three,
+    script(run) {
+      proposeToB(run, 'A', 'x=1');
+      run.crash('B');
+      run.note('B has forgotten x=1, so it cannot tell the next candidate about it.');
+      run.restart('B');
+      proposeToB(run, 'C', 'x=2');
+    },
+  },
+];

@@ -1,0 +1,76 @@
+// A run in which one mistake breaks an `unsafe` check, and then a guarantee. Says what such a run consists of, and watches it.
+
+import { checkerOf } from '../../../lib/checks/checker.ts';
+import type { Property, Violation } from '../../../lib/checks/property.ts';
+import type { ClusterOptions } from '../../../lib/cluster/cluster.ts';
+import type { Run } from '../../../lib/cluster/run.ts';
+import { nodeStepOf } from '../../../lib/cluster/run.ts';
+import type { RaftNode } from '../../../lib/node/contract.ts';
+import type { Part } from '../../../lib/rules/node.ts';
+import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { nodeOf, scenarioOf } from '../../../lib/scenario/scenario.ts';
+import { chapterNamed } from '../../support.ts';
+import { bugs } from '../bugs.ts';
+
+interface Mistaken {
+  readonly chapter: Chapter;
+  readonly node: RaftNode;
+  /** What the header of a trace calls the node, if the chapter can build it. Then the stepper explains it by its own rules. */
+  readonly knownAs?: { readonly variant: string } | { readonly without: Part };
+}
+
+export interface Harm extends Mistaken, ClusterOptions {
+  /** The check that the mistake breaks on its way to the harm. */
+  readonly property: Property;
+  /** One sentence: what the node does wrong. */
+  readonly mistake: string;
+  readonly script: (run: Run) => void;
+}
+
+/** A node that is written for its run. */
+export const inChapter = (name: string, node: RaftNode): Mistaken => ({
+  chapter: chapterNamed(name),
+  node,
+});
+
+/** The node of a chapter without a rule, or without one condition of it. */
+export function leavingOut(name: string, without: Part): Mistaken {
+  const chapter = chapterNamed(name);
+  return { chapter, node: nodeOf(chapter, { without }), knownAs: { without } };
+}
+
+/** A mistake of the zoo, with its sentence. */
+export function fromZoo(name: string): Mistaken & Pick<Harm, 'mistake'> {
+  const bug = bugs.find((each) => each.name === name);
+  if (!bug) throw new Error(`the zoo has no mistake named ${name}`);
+  return { ...inChapter(bug.chapter, bug.node), mistake: bug.wrong };
+}
+
+/** The run in which a lesson shows a mistake, with the node that makes it. */
+export function fromLesson(name: string, scenario: string): Omit<Harm, 'property' | 'mistake'> {
+  const chapter = chapterNamed(name);
+  const { nodes, start, script, variant } = scenarioOf(chapter, scenario);
+  if (variant === undefined) throw new Error(`expected a variant to run ${scenario}`);
+  const node = nodeOf(chapter, { variant });
+  return { chapter, node, knownAs: { variant }, nodes, ...(start && { start }), script };
+}
+
+export const guaranteesOf = ({ rubric }: Chapter): Property[] =>
+  rubric.checks.filter(({ stake }) => stake === 'guarantee').map(({ property }) => property);
+
+/** The first violation of each property, in the order in which they happen. It grows while the run goes on. */
+export function violationsIn(
+  run: Run,
+  properties: readonly Property[],
+): ReadonlyMap<Property, Violation> {
+  const found = new Map<Property, Violation>();
+  const check = checkerOf(properties, (violation, property) => {
+    if (!found.has(property)) found.set(property, violation);
+  });
+  for (const node of run.cluster.nodes) check({ step: 0, node, state: run.stateOf(node) });
+  run.listen((step) => {
+    const now = nodeStepOf(run.steps, step, run.cluster);
+    if (now) check(now);
+  });
+  return found;
+}

@@ -1,0 +1,115 @@
+// What comes of a leader that is wrong about the logs of its followers, or that commits too soon.
+
+import type { Partitions } from '../../../chapters/06-partitions/partitions.ts';
+import * as chapter6 from '../../../chapters/06-partitions/partitions.ts';
+import {
+  commitNeedsMajority,
+  commitNeedsOwnTerm,
+  matchIndexIsReset,
+  oldRepliesCountForNothing,
+} from '../../../lib/checks/leader-properties.ts';
+import type { Run } from '../../../lib/cluster/run.ts';
+import { replacing } from '../../../lib/rules/node.ts';
+import type { Rule } from '../../../lib/rules/rule.ts';
+import type { Harm } from './harm.ts';
+import { fromZoo, inChapter, leavingOut } from './harm.ts';
+import { connect, deliverLatest, elect, exchange, five, storedByMinority, three } from './steps.ts';
+
+const keepingMatchIndex = (rule: Rule<Partitions>): Rule<Partitions> => ({
+  ...rule,
+  then(me, event, act) {
+    const { matchIndex } = me;
+    rule.then(me, event, act);
+    me.matchIndex = { ...me.matchIndex, ...matchIndex };
+  },
+});
+
+/** A leads term 1, and only B stores its two entries. B's acknowledgment is in flight. */
+function storedByB(run: Run): void {
+  elect(run, 'A', 'B', 'C');
+  run.request('A', 'x=1');
+  deliverLatest(run, 'AppendEntries', 'A', 'B');
+}
+
+/** C replaces the entries of A. Then A leads again, with two other entries. */
+function leadsAgain(run: Run): void {
+  elect(run, 'C', 'D', 'E');
+  run.note("C's no-op replaces both entries of A. B still has them.");
+  deliverLatest(run, 'AppendEntries', 'C', 'A');
+  elect(run, 'A', 'D', 'E');
+}
+
+/** A commits its second entry with D alone, and the other three elect C. */
+function commitsWithD(run: Run): void {
+  run.note('Only A and D store both entries, but A counts B, too.', { A: { commitIndex: 2 } });
+  exchange(run, 'AppendEntries', 'A', 'D');
+  exchange(run, 'AppendEntries', 'A', 'D');
+  connect(run, 'B', 'C', 'E');
+  elect(run, 'C', 'B', 'E');
+}
+
+export const leaders: readonly Harm[] = [
+  {
+    property: matchIndexIsReset,
+    mistake: 'A node that is elected again keeps the matchIndex from its earlier term.',
+    ...inChapter(
+      '06-partitions',
+      replacing(
+        chapter6.partitions,
+        ...[chapter6.adoptNewerTerm, chapter6.becomeLeader].map(keepingMatchIndex),
+      ),
+    ),
+    nodes: five,
+    script(run) {
+      storedByB(run);
+      run.deliver('AppendEntriesReply', 'B', 'A');
+      leadsAgain(run);
+      commitsWithD(run);
+    },
+  },
+  {
+    property: oldRepliesCountForNothing,
+    mistake: 'A leader counts an acknowledgment without looking at its term.',
+    ...leavingOut('06-partitions', {
+      rule: 'count-acknowledgment',
+      condition: 'the reply is from the current term',
+    }),
+    nodes: five,
+    script(run) {
+      storedByB(run);
+      leadsAgain(run);
+      run.note("B's acknowledgment from term 1 arrives. It is about entries that A no longer has.");
+      run.deliver('AppendEntriesReply', 'B', 'A');
+      commitsWithD(run);
+    },
+  },
+  {
+    property: commitNeedsMajority,
+    ...fromZoo('one-follower-commits'),
+    mistake: 'A leader commits an entry as soon as one follower stores it.',
+    nodes: five,
+    script: storedByMinority,
+  },
+  {
+    property: commitNeedsOwnTerm,
+    ...fromZoo('old-term-committed-by-counting'),
+    nodes: three,
+    script(run) {
+      connect(run, 'A', 'B');
+      elect(run, 'A', 'B');
+      connect(run, 'B', 'C');
+      run.request('A', 'x=1');
+      run.request('A', 'x=2');
+      elect(run, 'C', 'B');
+      run.note('Only A stores the entries of term 1, and only C stores the no-op of term 2.');
+      connect(run, 'A', 'B');
+      elect(run, 'A', 'B');
+      exchange(run, 'AppendEntries', 'A', 'B');
+      run.note('A message holds three entries, so B gets those of term 1 without the new no-op.');
+      exchange(run, 'AppendEntries', 'A', 'B');
+      connect(run, 'B', 'C');
+      run.note("C's last entry is from term 2, and B's is from term 1.");
+      elect(run, 'C', 'B');
+    },
+  },
+];
