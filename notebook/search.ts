@@ -4,7 +4,6 @@ import type { Act } from '../lib/cluster/step.ts';
 import type { Part } from '../lib/rules/node.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { searchInPasses } from '../lib/search/exhaustive/passes.ts';
-import { troublesFor } from '../lib/search/random.ts';
 import { lackingAll } from './live-run.ts';
 
 /** What a page asks the worker. */
@@ -48,7 +47,7 @@ export function answerSearch(chapters: readonly Chapter[]): void {
         log: chapter.node.init('A', []).log === undefined ? 0 : 2,
         // Paxos chooses only one value, so equal requests cannot lead to a conflict.
         requests: chapter.beside ? 2 : Infinity,
-        restarts: troublesFor(chapter).restarts ? 1 : 0,
+        restarts: chapter.rubric.abilities.restarts ? 1 : 0,
         depth: Infinity,
       },
       limit: mostStates,

@@ -5,11 +5,11 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import { judge } from '../lib/grader/judge.ts';
-import { ProcessNode } from '../lib/programs/process-node.ts';
-import { Process } from '../lib/programs/process.ts';
+import { ProcessNode } from '../lib/sandbox/process-node.ts';
+import { Process } from '../lib/sandbox/process.ts';
 import { root } from '../tools/root.ts';
 import { schemas } from '../tools/types.ts';
+import { graded } from '../tools/zoo.ts';
 import { chapterNamed } from './support.ts';
 
 const textOf = (file: string) => readFileSync(join(root, file), 'utf8');
@@ -39,13 +39,9 @@ for (const { file, language, build, command } of starters) {
   test(name, (t) => {
     if (build !== undefined) t.equal(spawnSync('sh', ['-c', build], { cwd: home }).status, 0);
     const node = new ProcessNode({ command, folder: home });
-    const { judgments, contract } = judge(chapterNamed('01-roles'), node, 1);
+    const { failed } = graded({ chapter: '01-roles', node });
     node.stop();
-    t.equal(contract, undefined);
-    t.deepEqual(
-      judgments.flatMap(({ failure }) => failure ?? []),
-      [],
-    );
+    t.deepEqual(failed, []);
     const process = new Process(command, home);
     for (const [, request = '', answer = ''] of example) {
       t.deepEqual(JSON.parse(process.ask(request, 10)), JSON.parse(answer));

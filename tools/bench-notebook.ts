@@ -80,7 +80,7 @@ export async function benchNotebook(): Promise<void> {
     'ms',
   );
 
-  const { text } = await fillingOf(voting);
+  const { text } = fillingOf(voting);
   const solution = JSON.stringify(['exercise:03-voting', text]);
   await page.evaluate(`localStorage.setItem(...${solution})`);
   await page.goto(`${server.address}chapters/03-voting/exercise.ts.html`);

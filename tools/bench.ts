@@ -1,4 +1,4 @@
-// `npm run bench`: measures the simulated cluster, the search, the database of chapter 13, and the notebook.
+// `npm run bench`: measures the simulated cluster, the search, the grader, the database of chapter 13, and the notebook.
 
 import { cpus } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
@@ -9,6 +9,7 @@ import { mustHold } from '../lib/scenario/scenario.ts';
 import { explore } from '../lib/search/exhaustive/search.ts';
 import { command, main } from '../lib/stepper/flags.ts';
 import { benchCluster, commitsPerSecond } from './bench-database.ts';
+import { benchGrading } from './bench-grading.ts';
 import { benchNotebook } from './bench-notebook.ts';
 import { chapterFrom } from './choose-chapter.ts';
 
@@ -44,40 +45,49 @@ function statesPerSecond({ node, properties }: Chapter, limit: number): number {
 
 export const bench = command(
   'npm run bench --',
-  'Measures how fast the cluster, the search, the database, and the notebook are on this machine.',
+  'Measures how fast the cluster, the search, the grader, the database, and the notebook are on this machine.',
 )
   .option('--notebook', 'measure only the notebook, in a browser')
   .option('--cluster', 'measure only a real cluster, and etcd if it is installed')
-  .action(async ({ notebook, cluster }: { readonly notebook?: true; readonly cluster?: true }) => {
-    if (notebook) return benchNotebook();
-    if (cluster) return benchCluster();
-    console.log(
-      `Node ${process.version}, ${cpus()[0]?.model}, one core, median of ${rounds} rounds`,
-    );
+  .option('--grading', 'measure only the grader, beside an earlier commit')
+  .action(
+    async ({
+      notebook,
+      cluster,
+      grading,
+    }: Partial<Record<'notebook' | 'cluster' | 'grading', true>>) => {
+      if (grading) return benchGrading();
+      if (notebook) return benchNotebook();
+      if (cluster) return benchCluster();
+      console.log(
+        `Node ${process.version}, ${cpus()[0]?.model}, one core, median of ${rounds} rounds`,
+      );
 
-    console.log('\nSimulated steps per second, by chapter:');
-    for (const chapter of chapters) {
-      await report(chapter.name, (round) => stepsPerSecond(chapter, round));
-    }
-    const replication = chapterFrom('replication');
-    console.log('\nStates searched per second in chapter 4:');
-    await report('of 200,000', () => statesPerSecond(replication, 200_000));
+      console.log('\nSimulated steps per second, by chapter:');
+      for (const chapter of chapters) {
+        await report(chapter.name, (round) => stepsPerSecond(chapter, round));
+      }
+      const replication = chapterFrom('replication');
+      console.log('\nStates searched per second in chapter 4:');
+      await report('of 200,000', () => statesPerSecond(replication, 200_000));
 
-    console.log(
-      '\nCommits per second of three nodes in memory, by the number of requests at a time:',
-    );
-    for (const [name, requests, commits] of [
-      ['prevote', 1, 20_000],
-      ['membership', 64, 100],
-      ['database', 1, 10_000],
-      ['database', 64, 50_000],
-    ] as const) {
-      const { node } = chapterFrom(name);
-      await report(`${name}, ${requests}`, () => commitsPerSecond(node, requests, commits));
-    }
+      console.log(
+        '\nCommits per second of three nodes in memory, by the number of requests at a time:',
+      );
+      for (const [name, requests, commits] of [
+        ['prevote', 1, 20_000],
+        ['membership', 64, 100],
+        ['database', 1, 10_000],
+        ['database', 64, 50_000],
+      ] as const) {
+        const { node } = chapterFrom(name);
+        await report(`${name}, ${requests}`, () => commitsPerSecond(node, requests, commits));
+      }
 
-    await benchCluster();
-    await benchNotebook();
-  });
+      benchGrading();
+      await benchCluster();
+      await benchNotebook();
+    },
+  );
 
 if (require.main === module) void main(bench);

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import { format } from 'oxfmt';
 import { chapters } from '../chapters/chapters.ts';
+import { todosIn } from '../lib/exercise/gaps.ts';
 import type { RuleInfo } from '../lib/rules/rule.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { chapterNumber } from '../lib/pages/links.ts';
@@ -17,13 +18,18 @@ import { partsOf, textOf, topicFile } from './source.ts';
 
 /** The text of a chapter's exercise. */
 export async function exerciseOf(chapter: Chapter): Promise<string> {
+  const options = { singleQuote: true, printWidth: 100 };
+  return (await format(exerciseFile(chapter), unformattedExercise(chapter), options)).code;
+}
+
+function unformattedExercise(chapter: Chapter): string {
   const { rules, leftOut } = solutionOf(chapter);
   const files = withGaps(rulesOf(chapter), rules, (rule, code) => aboutRule(chapter, rule, code));
   const { text, unused } = join(files, leftOut);
-  const whole =
+  return (
     `${aboutExercise(chapter, unused)}\n\n` +
-    `import { todo } from '../../lib/exercise/todo.ts';\n${text}`;
-  return (await format(exerciseFile(chapter), whole, { singleQuote: true, printWidth: 100 })).code;
+    `import { todo } from '../../lib/exercise/todo.ts';\n${text}`
+  );
 }
 
 /** The rules that a chapter writes, and what its exercise does without: variants and their rules. */
@@ -49,14 +55,20 @@ const rulesOf = ({ name }: Chapter): SourceText[] =>
 export const solutionText = (chapter: Chapter): string => join(rulesOf(chapter)).text;
 
 /** What fills the gaps of a chapter's exercise: its rules without the variants. */
-export async function fillingOf(chapter: Chapter): Promise<SourceText> {
+export function fillingOf(chapter: Chapter): SourceText {
   const { leftOut } = solutionOf(chapter);
   return { file: exerciseFile(chapter), text: join(rulesOf(chapter), leftOut).text };
 }
 
-/** Someone's exercise, with our solution wherever a todo is left. */
-export const filledInExercise = async (chapter: Chapter, text: string): Promise<string> =>
-  filledIn({ file: exerciseFile(chapter), text }, await fillingOf(chapter));
+/** Someone's exercise, with our solution wherever a todo is left or a declaration is missing, and the rules that this is about. */
+export function filledInExercise(chapter: Chapter, text: string) {
+  const file = exerciseFile(chapter);
+  const withTodos = filledIn({ file, text }, { file, text: unformattedExercise(chapter) });
+  return {
+    text: filledIn({ file, text }, fillingOf(chapter)),
+    unwritten: [...todosIn(withTodos, chapter.hints).keys()],
+  };
+}
 
 const isRuleOrNode = (value: unknown) =>
   typeof value === 'object' && value !== null && ('conditions' in value || 'step' in value);

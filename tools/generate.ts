@@ -7,8 +7,9 @@ import { Argument } from 'commander';
 import { writeWhole } from '../lib/trace/files.ts';
 import { command, main } from '../lib/stepper/flags.ts';
 import type * as Exercises from './exercises.ts';
-import type * as Grading from './grading.ts';
+import type * as Harm from './harm.ts';
 import type * as Myths from './myths.ts';
+import type * as Points from './points.ts';
 import { load, root } from './root.ts';
 import type * as Types from './types.ts';
 import type * as Walkthroughs from './walkthroughs.ts';
@@ -22,7 +23,8 @@ export const kinds = {
   types: () => (load('tools/types.ts') as typeof Types).typeFiles(),
   exercises: () => (load('tools/exercises.ts') as typeof Exercises).exerciseFiles(),
   myths: () => (load('tools/myths.ts') as typeof Myths).mythTraceFiles(),
-  points: () => (load('tools/grading.ts') as typeof Grading).pointsFiles(),
+  harm: () => (load('tools/harm.ts') as typeof Harm).harmFiles(),
+  points: () => (load('tools/points.ts') as typeof Points).pointsFiles(),
   'what-breaks': () => (load('tools/what-breaks.ts') as typeof WhatBreaks).whatBreaksFiles(),
   pages: () => (load('tools/walkthroughs.ts') as typeof Walkthroughs).walkthroughFiles(),
 } satisfies Record<string, () => Files | Promise<Files>>;

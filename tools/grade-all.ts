@@ -8,7 +8,7 @@ import type { FormatName } from '../lib/report/formats.ts';
 import { formats } from '../lib/report/formats.ts';
 import { writeWhole } from '../lib/trace/files.ts';
 import type { Report } from '../lib/report/report.ts';
-import { counts, scoreOf } from '../lib/report/report.ts';
+import { counts, mainFailureOf, scoreOf } from '../lib/report/report.ts';
 import { grade } from './grading.ts';
 import type { Submission } from './submissions.ts';
 import { Workers } from './workers.ts';
@@ -102,7 +102,7 @@ function removeResults(out: string, name: string): void {
 
 function rowOf(name: string, seed: number, { error, tests }: Report): Row {
   const failed = tests.filter((test) => !counts(test));
-  const first = failed.find(({ finding }) => finding) ?? failed[0];
+  const first = mainFailureOf(tests) ?? failed[0];
   const problem = oneLine(error ?? first?.verdict ?? '', 200);
   return {
     name,

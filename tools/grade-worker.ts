@@ -4,27 +4,36 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parentPort } from 'node:worker_threads';
-import { chapters } from '../chapters/chapters.ts';
-import { checksOf, judge } from '../lib/grader/judge.ts';
-import type { Unscored } from '../lib/report/manifest.ts';
-import type { Submitted } from '../lib/grader/program.ts';
-import { ProgramError, programOf } from '../lib/grader/program.ts';
-import { DirectNode } from '../lib/grader/direct-node.ts';
-import type { JsonNode } from '../lib/grader/json-node.ts';
-import type { Program } from '../lib/programs/process-node.ts';
-import { ProcessNode } from '../lib/programs/process-node.ts';
-import { failAll, resultsOf, traceOf } from '../lib/grader/results.ts';
-import { Sandbox, SandboxError } from '../lib/grader/sandbox.ts';
-import type * as WriteRun from './write-run.ts';
+import { assignmentNamed } from '../chapters/assignments.ts';
+import { gapsOf } from '../lib/exercise/gaps.ts';
+import { explain } from '../lib/grader/explain.ts';
+import type { Verdict } from '../lib/grader/judge.ts';
+import { judge } from '../lib/grader/judge.ts';
+import { asUnfinished, failAll, resultsOf } from '../lib/grader/results.ts';
+import { Screening } from '../lib/grader/screening.ts';
 import type * as SuiteModule from '../lib/grader/suite.ts';
-import type * as TypeCheck from '../lib/grader/type-check.ts';
-import type { TypeMistake } from '../lib/grader/type-check.ts';
-import type { RaftNode } from '../lib/node/contract.ts';
-import type { Chapter } from '../lib/scenario/scenario.ts';
+import { traceOf } from '../lib/grader/trace.ts';
+import type { Source } from '../lib/grader/words.ts';
+import type { Unscored } from '../lib/report/manifest.ts';
+import { DirectNode } from '../lib/sandbox/direct-node.ts';
+import { LimitError, ProgramError } from '../lib/sandbox/errors.ts';
+import type { JsonNode } from '../lib/sandbox/json-node.ts';
+import type { Program } from '../lib/sandbox/process-node.ts';
+import { ProcessNode } from '../lib/sandbox/process-node.ts';
+import type { Submitted } from '../lib/sandbox/program.ts';
+import { programOf, readerOf } from '../lib/sandbox/program.ts';
+import { Sandbox } from '../lib/sandbox/sandbox.ts';
+import type * as TypeCheck from '../lib/sandbox/type-check.ts';
+import type { TypeMistake } from '../lib/sandbox/type-check.ts';
+import type { Assignment } from '../lib/scenario/assignment.ts';
+import type * as Exercises from './exercises.ts';
 import { load, root } from './root.ts';
+import { shownPath } from './submissions.ts';
+import type * as WriteRun from './write-run.ts';
 
 export interface Job {
-  readonly kind: 'types' | 'runs';
+  readonly kind: 'types' | 'runs' | 'screening';
+  /** The name of a chapter, or of a choice of features. */
   readonly chapter: string;
   readonly submitted: Submitted | Program;
   readonly seed: number;
@@ -32,6 +41,10 @@ export interface Job {
   readonly runs: string;
   /** Whether it runs on the computer of its author, who needs no sandbox. */
   readonly isOwn: boolean;
+  /** The tests for which the course gives no points. */
+  readonly waived: readonly string[];
+  /** The memory of a Screening, if a second thread helps. */
+  readonly shared?: SharedArrayBuffer | undefined;
 }
 
 export type JobResult =
@@ -40,41 +53,64 @@ export type JobResult =
   /** Why the job did not end. */
   | { readonly stopped: string };
 
-async function gradeRuns(chapter: Chapter, job: Job): Promise<JobResult> {
-  const { submitted, seed, runs, isOwn } = job;
-  const checks = checksOf(chapter);
-  let node: JsonNode;
+interface Judged {
+  readonly node: JsonNode;
+  readonly verdict: Verdict;
+  readonly explanation: ReturnType<typeof explain>;
+}
+
+async function gradeRuns(assignment: Assignment, job: Job): Promise<readonly Unscored[]> {
+  const { submitted } = job;
   try {
-    if ('command' in submitted) node = new ProcessNode(built(submitted));
-    else {
-      const program = await programOf(submitted);
-      const direct = isOwn ? judgedDirectly(chapter, program, seed) : undefined;
-      if (direct) {
-        return { results: await gradeNode(chapter, direct.node, seed, runs, direct.verdict) };
-      }
-      node = await Sandbox.load(program);
+    if ('command' in submitted) {
+      const node = new ProcessNode(built(submitted));
+      return await resultsFor(assignment, job, judged(assignment, node, job)).finally(() =>
+        node.stop(),
+      );
     }
+    const first = await judgedScript(assignment, submitted, job);
+    const source = { file: shownPath(submitted.file), text: readerOf(submitted)(submitted.file) };
+    const gaps = gapsOf(assignment).length;
+    if (first.verdict.gap === undefined || gaps === 0)
+      return await resultsFor(assignment, job, first, source);
+    const { filledInExercise } = load('tools/exercises.ts') as typeof Exercises;
+    const { text, unwritten } = filledInExercise(assignment, source.text);
+    if (unwritten.length === 0 || unwritten.length === gaps)
+      return await resultsFor(assignment, job, first, source);
+    const filledIn = await judgedScript(
+      assignment,
+      { ...submitted, text },
+      { ...job, shared: undefined },
+    );
+    return asUnfinished(await resultsFor(assignment, job, filledIn, source), unwritten, gaps);
   } catch (error) {
-    if (error instanceof SandboxError) {
-      return { results: failAll(chapter, checks, `it cannot be loaded: ${error.message}`) };
-    }
-    if (!(error instanceof ProgramError)) throw error;
-    const { message, line } = error;
-    const place = line === undefined ? {} : { line };
-    return { results: failAll(chapter, checks, `it cannot be loaded: ${message}`, place) };
-  }
-  try {
-    return { results: await gradeNode(chapter, node, seed, runs) };
-  } finally {
-    node.stop();
+    if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
+    const line = error instanceof ProgramError ? error.line : undefined;
+    return failAll(
+      assignment,
+      `it cannot be loaded: ${error.message}`,
+      line === undefined ? {} : { line },
+    );
   }
 }
 
-/** Judges a program without the sandbox. Undefined if only the sandbox can tell. */
-function judgedDirectly(chapter: Chapter, program: string, seed: number) {
-  const node = DirectNode.load(program);
-  const verdict = node?.outcomeOf(() => judge(chapter, node, seed));
-  return node && verdict && { node, verdict };
+function judged(assignment: Assignment, node: JsonNode, { seed, shared }: Job): Judged {
+  const verdict = judge(assignment, node, seed, { screening: shared && new Screening(shared) });
+  return { node, verdict, explanation: explain(assignment, node, verdict, () => node.byRule()) };
+}
+
+/** Its author's own program runs without the sandbox, unless only the sandbox can tell. */
+async function judgedScript(
+  assignment: Assignment,
+  submitted: Submitted,
+  job: Job,
+): Promise<Judged> {
+  const program = await programOf(submitted);
+  const direct = job.isOwn ? DirectNode.load(program) : undefined;
+  return (
+    direct?.outcomeOf(() => judged(assignment, direct, job)) ??
+    judged(assignment, await Sandbox.load(program), job)
+  );
 }
 
 /** The program after it was compiled. Throws ProgramError if it cannot be. */
@@ -89,25 +125,29 @@ function built(program: Program): Program {
   return program;
 }
 
-async function gradeNode(
-  chapter: Chapter,
-  node: RaftNode,
-  seed: number,
-  runs: string,
-  verdict = judge(chapter, node, seed),
+const mutation =
+  'A step changes the state or the event that it is given. The grader gives it copies, but the stepper does not.';
+
+async function resultsFor(
+  assignment: Assignment,
+  { seed, runs, waived }: Job,
+  { node, verdict, explanation }: Judged,
+  source?: Source,
 ): Promise<readonly Unscored[]> {
-  const trace = traceOf(chapter, node, verdict);
-  const { writeRun } = load('tools/write-run.ts') as typeof WriteRun;
-  const picture = trace && writeRun(trace, runs);
-  const results = resultsOf(chapter, verdict, trace, picture);
-  const suite = courseSuite(chapter);
+  const trace = explanation && traceOf(assignment, node, explanation.shortest);
+  const shown =
+    trace &&
+    (load('tools/write-run.ts') as typeof WriteRun).writeRun(trace, runs, explanation.cause?.step);
+  const notes = node.mutates ? [mutation] : [];
+  const results = resultsOf(assignment, verdict, { explanation, shown, source, waived, notes });
+  const suite = courseSuite(assignment);
   if (!suite) return results;
   const { runSuite } = load('lib/grader/suite.ts') as typeof SuiteModule;
-  return [...results, ...(await runSuite(chapter, suite, node, seed))];
+  return [...results, ...(await runSuite(assignment, suite, node, seed))];
 }
 
 /** The tests that a course has added to a chapter. */
-function courseSuite({ name }: Chapter): SuiteModule.Suite | undefined {
+function courseSuite({ name }: Assignment): SuiteModule.Suite | undefined {
   const file = `chapters/${name}/course.ts`;
   return existsSync(join(root, file))
     ? (load(file) as { default: SuiteModule.Suite }).default
@@ -115,12 +155,21 @@ function courseSuite({ name }: Chapter): SuiteModule.Suite | undefined {
 }
 
 export async function work(job: Job): Promise<JobResult> {
-  const chapter = chapters.find(({ name }) => name === job.chapter);
-  if (!chapter) return { stopped: `there is no chapter ${job.chapter}` };
+  const assignment = assignmentNamed(job.chapter);
+  if (!assignment) return { stopped: `there is no chapter ${job.chapter}` };
   try {
     // A program in another language has no types to check here.
-    if (job.kind === 'runs' || 'command' in job.submitted) return await gradeRuns(chapter, job);
-    const { typeCheck } = load('lib/grader/type-check.ts') as typeof TypeCheck;
+    if (job.kind === 'runs' || 'command' in job.submitted)
+      return { results: await gradeRuns(assignment, job) };
+    if (job.kind === 'screening') {
+      new Screening(job.shared).screen(
+        assignment,
+        await Sandbox.load(await programOf(job.submitted)),
+        job.seed,
+      );
+      return { results: [] };
+    }
+    const { typeCheck } = load('lib/sandbox/type-check.ts') as typeof TypeCheck;
     return { mistakes: typeCheck(job.submitted) };
   } catch (error) {
     // The sandbox refuses it for the same reason.

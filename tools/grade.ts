@@ -1,9 +1,11 @@
 // `npm run grade -- [PATH]`: grades exercises and writes the verdicts in the format that a course uses.
 
 import { appendFileSync, mkdirSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { randomInt } from 'node:crypto';
 import { Option } from 'commander';
+import { featureNames, isFeatureName, withFeatures } from '../chapters/features.ts';
 import { classroomOutput } from '../lib/report/classroom.ts';
 import type { FormatName } from '../lib/report/formats.ts';
 import { formatNames, formats } from '../lib/report/formats.ts';
@@ -11,6 +13,8 @@ import { writeText } from '../lib/report/text.ts';
 import { writeWhole } from '../lib/trace/files.ts';
 import type { Report } from '../lib/report/report.ts';
 import { counts } from '../lib/report/report.ts';
+import type { Assignment } from '../lib/scenario/assignment.ts';
+import { list } from '../lib/trace/words.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { command, main, UsageError } from '../lib/stepper/flags.ts';
 import { chapterFrom } from './choose-chapter.ts';
@@ -18,11 +22,18 @@ import type { Outcome } from './grade-all.ts';
 import { gradeAll } from './grade-all.ts';
 import { grade } from './grading.ts';
 import type { ProgramFlags, Submission } from './submissions.ts';
-import { emptySubmission, finderFor, NothingHandedIn, submissionsIn } from './submissions.ts';
+import {
+  emptySubmission,
+  finderFor,
+  namedBy,
+  NothingHandedIn,
+  submissionsIn,
+} from './submissions.ts';
 import { Workers } from './workers.ts';
 
 interface Flags extends ProgramFlags {
   readonly chapter?: readonly Chapter[];
+  readonly features?: Assignment;
   readonly format: FormatName;
   readonly out?: string;
   readonly runs?: string;
@@ -43,6 +54,12 @@ export const gradeCommand = (tell: (outcome: Outcome) => void) =>
       'an exercise, a folder like chapters/, or with --all a folder of submissions; your own exercises without it',
     )
     .option('--chapter <chapter>', 'grade only this chapter; may be repeated', addChapter)
+    .addOption(
+      new Option(
+        '--features <names>',
+        `grade by features instead of a chapter: ${featureNames.join(',')}`,
+      ).argParser(featuresFrom),
+    )
     .option('--exec <command>', 'grade a program in any language, which this starts in the folder')
     .option('--build <command>', 'compile the program first')
     .addOption(
@@ -63,15 +80,34 @@ function wholeNumber(typed: string): number {
   throw new UsageError(`--seed expects a whole number, found '${typed}'.`);
 }
 
+function featuresFrom(typed: string): Assignment {
+  const names = typed
+    .toLowerCase()
+    .split(/[\s,+]+/)
+    .filter((name) => name !== '');
+  if (names.length > 0 && names.every(isFeatureName)) return withFeatures(names);
+  const unknown = names.find((name) => !isFeatureName(name)) ?? typed;
+  throw new UsageError(`There is no feature '${unknown}'. The features are ${list(featureNames)}.`);
+}
+
 const addChapter = (typed: string, others: readonly Chapter[] = []) => [
   ...others,
   chapterFrom(typed),
 ];
 
 async function gradeAt(given: string | undefined, flags: Flags): Promise<Outcome> {
-  const { chapter: asked = [], exec, format, out, runs, seed, skipTypes = false } = flags;
+  const { chapter = [], features, exec, format, out, runs, seed, skipTypes = false } = flags;
+  if (features && given === undefined && exec === undefined) {
+    throw new UsageError('Say which file to grade: npm run grade -- FILE --features figure-2');
+  }
+  const asked = features ? [features] : chapter;
   const path = given ?? (exec === undefined ? 'chapters' : '.');
-  const find = finderFor(flags);
+  const finder = finderFor(flags);
+  // An exercise that is graded by features still imports from where it belongs.
+  const find: typeof finder = (at, wanted) => {
+    const importsAs = features && (chapter[0] ?? namedBy(at));
+    return { ...finder(at, wanted), ...(importsAs && { importsAs }) };
+  };
   if (flags.all) {
     if (runs !== undefined) throw new UsageError('--runs cannot be used with --all.');
     const submissions = submissionsIn(path, asked, find);
@@ -93,6 +129,7 @@ async function gradeAt(given: string | undefined, flags: Flags): Promise<Outcome
     seed: seed ?? randomInt(1_000_000),
     skipTypes,
     runs: runsFolder,
+    hasSpareThread: submission.exercises.size === 1 && availableParallelism() > 1,
     onReport: (partial) => out !== undefined && write(partial, format, out),
   }).finally(() => workers.stop());
   write(report, 'html', join(runsFolder, 'index.html'));

@@ -1,40 +1,19 @@
-// Grades one submission, and knows what each test is worth.
+// Grades one submission.
 
-import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { chapters } from '../chapters/chapters.ts';
-import { checksOf } from '../lib/grader/judge.ts';
-import type { Manifest, Unscored } from '../lib/report/manifest.ts';
-import { readManifest, settle } from '../lib/report/manifest.ts';
+import { resolve } from 'node:path';
+import { failAll, paperTest } from '../lib/grader/results.ts';
+import { Screening } from '../lib/grader/screening.ts';
+import type { Unscored } from '../lib/report/manifest.ts';
+import { settle } from '../lib/report/manifest.ts';
 import type { Report } from '../lib/report/report.ts';
-import { failAll } from '../lib/grader/results.ts';
-import type { Chapter } from '../lib/scenario/scenario.ts';
-import type { Files } from './generate.ts';
+import type { Assignment } from '../lib/scenario/assignment.ts';
+import { chapterOf } from '../lib/scenario/assignment.ts';
 import type { Job, JobResult } from './grade-worker.ts';
+import { manifest, pointsFor } from './points.ts';
 import { root } from './root.ts';
 import type { Submission } from './submissions.ts';
 import { placeOf, shownPath } from './submissions.ts';
 import type { Workers } from './workers.ts';
-
-/** Which tests there are, and what each is worth. */
-export const pointsFile = 'chapters/points.json';
-
-export const manifest = (): Manifest =>
-  readManifest(readFileSync(join(root, pointsFile), 'utf8'), pointsFile);
-
-/** The points, with those of new tests. Safety is worth as much as everything else together. */
-export function pointsFiles(): Promise<Files> {
-  const known = manifest().chapters;
-  const points = new Map<string, Readonly<Record<string, number>>>();
-  for (const chapter of chapters) {
-    const tests = checksOf(chapter).map(({ name }) => name);
-    const usual = (test: string) => (test === 'safety' ? 5 * (tests.length - 1) : 5);
-    const worth = (test: string) => known.get(chapter.name)?.get(test) ?? usual(test);
-    points.set(chapter.name, Object.fromEntries(tests.map((test) => [test, worth(test)])));
-  }
-  const text = JSON.stringify(Object.fromEntries(points), null, 2);
-  return Promise.resolve(new Map([[pointsFile, `${text}\n`]]));
-}
 
 export interface Grading {
   readonly workers: Workers;
@@ -44,6 +23,8 @@ export interface Grading {
   readonly skipTypes: boolean;
   /** Whether the person who runs this wrote it, and needs no sandbox. */
   readonly isOwn?: boolean;
+  /** Whether a thread would otherwise have nothing to do. */
+  readonly hasSpareThread?: boolean;
   /** Gets the report before the first chapter and after each. What is not graded yet is missing. */
   readonly onReport?: (report: Report) => void;
 }
@@ -52,7 +33,8 @@ export interface Grading {
 export async function grade(submission: Submission, grading: Grading): Promise<Report> {
   const { seed, onReport } = grading;
   const { path, chapters: counting, exercises, program, problem } = submission;
-  const points = manifest();
+  const written = manifest();
+  const points = pointsFor(counting, written);
   const names = counting.map(({ name }) => name);
   const found: Unscored[] = [];
   // A program in another language is a folder.
@@ -72,9 +54,11 @@ export async function grade(submission: Submission, grading: Grading): Promise<R
     [...exercises].map(async ([chapter, file]) => {
       const submitted =
         program === undefined
-          ? { file, root, ...placeOf(chapter) }
+          ? { file, root, ...placeOf(submission.importsAs ?? chapterOf(chapter)) }
           : { ...program, folder: resolve(file) };
-      found.push(...(await gradeChapter(chapter, submitted, grading)));
+      const worth = [...(written.chapters.get(chapter.name) ?? [])];
+      const waived = worth.flatMap(([test, each]) => (each === 0 ? test : []));
+      found.push(...(await gradeChapter(chapter, { submitted, waived }, grading)));
       onReport?.(report());
     }),
   );
@@ -82,33 +66,45 @@ export async function grade(submission: Submission, grading: Grading): Promise<R
 }
 
 async function gradeChapter(
-  chapter: Chapter,
-  submitted: Job['submitted'],
-  { workers, seed, runs, skipTypes, isOwn = false }: Grading,
+  assignment: Assignment,
+  work: Pick<Job, 'submitted' | 'waived'>,
+  { workers, seed, runs, skipTypes, isOwn = false, hasSpareThread = false }: Grading,
 ): Promise<readonly Unscored[]> {
-  const job = { chapter: chapter.name, submitted, seed, runs, isOwn };
-  const [types, played] = await Promise.all([
-    skipTypes || 'command' in submitted ? undefined : workers.run({ ...job, kind: 'types' }),
-    workers.run({ ...job, kind: 'runs' }),
+  const isScript = !('command' in work.submitted);
+  const screening = hasSpareThread && isScript ? new Screening() : undefined;
+  const job = { ...work, chapter: assignment.name, seed, runs, isOwn, shared: screening?.memory };
+  const beside = async () => {
+    const types = isScript && !skipTypes ? await workers.run({ ...job, kind: 'types' }) : undefined;
+    if (screening && !screening.isOver) await workers.run({ ...job, kind: 'screening' });
+    return types;
+  };
+  const [played, types] = await Promise.all([
+    workers.run({ ...job, kind: 'runs' }).finally(() => screening?.end()),
+    beside(),
   ]);
-  return (types && typeFailures(chapter, types)) ?? resultsIn(chapter, played);
+  const results =
+    'results' in played
+      ? played.results
+      : failAll(assignment, 'stopped' in played ? played.stopped : 'it did not run');
+  const notes = types ? notesOnTypes(types) : [];
+  return results.map((result) =>
+    notes.length > 0 && result.id === `${assignment.name}/${paperTest.name}`
+      ? { ...result, notes: [...notes, ...(result.notes ?? [])] }
+      : result,
+  );
 }
 
-function typeFailures(chapter: Chapter, types: JobResult): readonly Unscored[] | undefined {
-  const fail = (says: string, details = '', place = {}) =>
-    failAll(chapter, checksOf(chapter), `it does not type-check: ${says}`, { details, ...place });
-  if ('stopped' in types) return fail(types.stopped);
+const mostTypeErrors = 3;
+
+/** A program that runs is judged by what it does, so a type error costs nothing. */
+function notesOnTypes(types: JobResult): string[] {
+  if ('stopped' in types) return [`The types could not be checked: ${types.stopped}`];
   const mistakes = 'mistakes' in types ? types.mistakes : [];
-  const [first] = mistakes;
-  if (!first) return undefined;
-  const all = mistakes
-    .map(({ file, line, message }) => `${shownPath(file)}:${line}: ${message}`)
-    .join('\n');
-  const { file, line, message } = first;
-  return fail(`line ${line}: ${message.split('\n')[0]}`, all, { file: shownPath(file), line });
+  const more = mistakes.length - mostTypeErrors;
+  return [
+    ...mistakes
+      .slice(0, mostTypeErrors)
+      .map(({ file, line, message }) => `Type error in ${shownPath(file)}:${line}: ${message}`),
+    ...(more > 0 ? [`Further type errors: ${more}.`] : []),
+  ];
 }
-
-const resultsIn = (chapter: Chapter, played: JobResult): readonly Unscored[] =>
-  'results' in played
-    ? played.results
-    : failAll(chapter, checksOf(chapter), 'stopped' in played ? played.stopped : 'it did not run');

@@ -5,12 +5,12 @@ import { Option } from 'commander';
 import type { Property } from '../lib/checks/property.ts';
 import type { Part, RuleNode } from '../lib/rules/node.ts';
 import { lacking } from '../lib/rules/node.ts';
-import { recordActs, mustHold } from '../lib/scenario/scenario.ts';
+import { currentNameOf, recordActs, mustHold } from '../lib/scenario/scenario.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { searchInPasses } from '../lib/search/exhaustive/passes.ts';
 import type { Problem } from '../lib/search/exhaustive/problem.ts';
 import { sayProgress, sayResult, sayRun } from '../lib/search/exhaustive/report.ts';
-import { searchRandomly, troublesFor } from '../lib/search/random.ts';
+import { searchRandomly } from '../lib/search/random.ts';
 import type { FailingRun } from '../lib/search/shorten.ts';
 import { command, main, named, UsageError } from '../lib/stepper/flags.ts';
 import { writeTrace } from '../lib/trace/files.ts';
@@ -87,9 +87,11 @@ export const search = command(
       throw new UsageError('--out cannot be used with more than one --without.');
     }
     const only =
-      property === undefined ? undefined : named(property, mustHold(chapter), 'property');
+      property === undefined
+        ? undefined
+        : named(currentNameOf(property), mustHold(chapter), 'property');
     // Some obligations are about more than one node, and an exhaustive search cannot judge those.
-    if (only && !random && chapter.obligations.includes(only)) {
+    if (only && !random && !chapter.properties.includes(only)) {
       throw new UsageError(`'${property}' can only be checked with --random.`);
     }
     const subject = {
@@ -141,7 +143,7 @@ async function searchAtRandom(subject: Subject, flags: Flags): Promise<Found> {
   const { failures, best, ...done } = await finish(
     searchRandomly({
       ...{ node, properties, firstSeed, runs },
-      ...troublesFor(chapter),
+      abilities: chapter.rubric.abilities,
       ...(nodes !== undefined && { nodes }),
     }),
     (progress) => `${progress.runs} runs, ${progress.failures} violations`,
@@ -154,7 +156,7 @@ async function searchAtRandom(subject: Subject, flags: Flags): Promise<Found> {
   }
   for (const trial of chapter.trials) {
     for (let seed = firstSeed; seed < firstSeed + trialSeeds; seed++) {
-      const { run, problem } = tryOut(trial, node, seed, properties);
+      const { run, problem } = tryOut(trial, node, seed, properties, chapter.rubric.abilities);
       if (problem === undefined) continue;
       const about = {
         chapter: chapter.name,

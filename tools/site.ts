@@ -53,7 +53,7 @@ export async function writePages(folder: string, repository?: string): Promise<v
   for (const file of others) {
     const chapter = exerciseIn(file);
     if (chapter) {
-      const texts: ExerciseTexts = { files: importedBy(file), filling: await fillingOf(chapter) };
+      const texts: ExerciseTexts = { files: importedBy(file), filling: fillingOf(chapter) };
       write(folder, file.replace(/ts$/, 'json'), JSON.stringify(texts));
     }
     if (isCode(file)) writePage(renderCode(file));

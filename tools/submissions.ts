@@ -4,7 +4,7 @@ import { lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, extname, isAbsolute, join, relative, resolve } from 'node:path';
 import { chapters } from '../chapters/chapters.ts';
 import { oneLine } from '../lib/report/clean.ts';
-import type { Program } from '../lib/programs/process-node.ts';
+import type { Program } from '../lib/sandbox/process-node.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { UsageError } from '../lib/stepper/flags.ts';
 import { exerciseFile } from './choose-chapter.ts';
@@ -20,6 +20,8 @@ export interface Submission {
   readonly exercises: ReadonlyMap<Chapter, string>;
   /** How to start the node, if it is a program in another language. Its exercises are the folder in which it runs. */
   readonly program?: Omit<Program, 'folder'>;
+  /** The chapter in whose folder its imports are resolved, if not the one that is graded. */
+  readonly importsAs?: Chapter;
   /** Why there is no exercise at all. */
   readonly problem?: string;
 }
@@ -93,7 +95,8 @@ export function finderFor({ exec, build }: ProgramFlags): typeof submissionAt {
   }
   const program = { command: exec, ...(build !== undefined && { build }) };
   return (path, asked) => {
-    if (asked.length === 0) throw new UsageError('Say which chapter it is with --chapter N.');
+    if (asked.length === 0)
+      throw new UsageError('Say which chapter it is with --chapter N, or use --features.');
     if (!isFolder(path)) throw new NothingHandedIn(`There is no folder ${shownPath(path)}.`);
     const exercises = new Map(asked.map((chapter) => [chapter, path]));
     return { name: nameOf(path), path, chapters: asked, exercises, program };
@@ -113,7 +116,7 @@ function oneExercise(
   const [chapter, ...more] = asked.length > 0 || !named ? asked : [named];
   if (!chapter || more.length > 0) {
     throw new UsageError(
-      `${shownPath(path)} is one exercise; say of which chapter it is with --chapter N.`,
+      `${shownPath(path)} is one exercise; say of which chapter it is with --chapter N, or use --features.`,
     );
   }
   return { name, path, chapters: [chapter], exercises: new Map([[chapter, file]]) };
@@ -192,7 +195,7 @@ const isFolder = (path: string): boolean =>
   statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 
 /** The chapter that a path names, by a folder or by the name of the file; the innermost one. */
-function namedBy(path: string): Chapter | undefined {
+export function namedBy(path: string): Chapter | undefined {
   const parts = resolve(path)
     .split(/[\\/]/)
     .map((part) => part.replace(/\.[jt]s$/, ''));

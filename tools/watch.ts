@@ -1,13 +1,12 @@
 // `npm run watch -- 3`: the verdict on a chapter's exercise, again each time you save it.
 
 import { randomInt } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, watch as watchFolder, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, watch as watchFolder } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { chapters } from '../chapters/chapters.ts';
-import { filledInExercise } from './exercises.ts';
 import { gapsOf, todosIn } from '../lib/exercise/gaps.ts';
 import { writeText } from '../lib/report/text.ts';
-import type { Report, TestResult } from '../lib/report/report.ts';
+import type { Report } from '../lib/report/report.ts';
 import { counts } from '../lib/report/report.ts';
 import { chapterNumber } from '../lib/pages/links.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
@@ -47,23 +46,14 @@ async function watchExercise(
   const gradeNow = async (seed: number) => {
     const submission = { ...find(file, [chapter]), path: shown };
     const options = { workers, seed, runs: join('graded', 'runs'), isOwn: true };
-    let report = await grade(submission, { ...options, skipTypes: false });
+    const report = await grade(submission, { ...options, skipTypes: false });
     // A program in another language has no todos.
-    const text = exec === undefined ? readFileSync(file, 'utf8') : '';
-    const left = todosIn(text).size;
-    if (left < gapsOf(chapter).length && report.tests.some(reachesTodo)) {
-      const exercises = new Map([[chapter, await fillIn(chapter, text)]]);
-      report = {
-        ...(await grade({ ...submission, exercises }, { ...options, skipTypes: true })),
-        submission: `${submission.path}, with our rules for the ${left} that are still missing`,
-      };
-    }
-    return { report, text, isComplete: left === 0 };
+    return { report, text: exec === undefined ? readFileSync(file, 'utf8') : '' };
   };
   let saves = 0;
   const check = async (seed = randomInt(1_000_000)): Promise<boolean> => {
     const mine = ++saves;
-    const { report, text, isComplete } = await gradeNow(seed);
+    const { report, text } = await gradeNow(seed);
     // Another save came first.
     if (mine !== saves) return false;
     const { isTTY } = process.stdout;
@@ -71,7 +61,7 @@ async function watchExercise(
     process.stdout.write(
       `${writeText(report, { color: isTTY })}\n${nextStep(chapter, text, report)}\n`,
     );
-    return isComplete && report.tests.every(counts);
+    return todosIn(text).size === 0 && report.tests.every(counts);
   };
   const seed = randomInt(1_000_000);
   const isSolved = await check(seed);
@@ -99,18 +89,6 @@ function onSave(folder: string, saved: () => void): void {
     clearTimeout(timer);
     timer = setTimeout(saved, quietMs);
   });
-}
-
-const reachesTodo = ({ verdict, details }: TestResult) =>
-  `${verdict} ${details}`.includes('is still to be written');
-
-/** Writes an exercise in which our rules take the place of those that are missing, so that the others can be judged. */
-async function fillIn(chapter: Chapter, text: string): Promise<string> {
-  const folder = join('graded', 'filled-in');
-  mkdirSync(folder, { recursive: true });
-  const file = join(folder, `${chapter.name}.ts`);
-  writeFileSync(file, await filledInExercise(chapter, text));
-  return file;
 }
 
 /** The rule to fix or to write, and where to get a hint. If there is none, the next chapter. */

@@ -7,7 +7,7 @@ import type { Texts } from './rule-code.ts';
 import { textOf } from './source.ts';
 
 /** What runs inside the sandbox next to an exercise. */
-const host = 'lib/grader/inside.ts';
+const host = 'lib/sandbox/inside.ts';
 
 /** A file, what it imports, and what steps it in the sandbox. */
 export function importedBy(file: string): Texts {

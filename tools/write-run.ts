@@ -1,19 +1,34 @@
 // Writes a run that went wrong as a trace for the stepper, and draws it.
 
 import { mkdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { diagramOf } from '../lib/pages/diagram/diagram.ts';
+import type { TestResult } from '../lib/report/report.ts';
 import { writeTrace } from '../lib/trace/files.ts';
 import type { Trace } from '../lib/trace/trace.ts';
+import { root } from './root.ts';
 
 /** The picture of a longer run would tell nobody anything. */
 const maxStepsInPicture = 150;
 
-/** Writes `03-voting/safety.trace.jsonl` into a folder. Returns a picture of the run as SVG. */
-export function writeRun(trace: Trace, folder: string): string | undefined {
+/** Writes `03-voting/safety.trace.jsonl` into a folder. Returns the command that opens it at a step, and a picture as SVG. */
+export function writeRun(
+  trace: Trace,
+  folder: string,
+  step?: number,
+): Pick<TestResult, 'command' | 'picture'> {
   const { chapter, scenario, steps } = trace.header;
   const file = join(folder, chapter, `${scenario}.trace.jsonl`);
   mkdirSync(dirname(file), { recursive: true });
   writeTrace(trace, file);
-  return steps > maxStepsInPicture ? undefined : diagramOf(trace);
+  const stepper = relative('', join(root, 'chapters', chapter, 'run.ts'));
+  const at = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
+  return {
+    command: `npx tsx ${quoted(stepper)} --trace ${quoted(file)}${at}`,
+    ...(steps <= maxStepsInPicture && { picture: diagramOf(trace) }),
+  };
 }
+
+/** A path as a shell reads it. */
+const quoted = (path: string): string =>
+  /^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;

@@ -1,57 +1,170 @@
-// `npm run zoo`: judges every documented mistake and every correct variant, to see if the grader is right.
+// `npm run zoo`: grades every documented mistake and every correct variant, to see if the grader is right. It writes the results
+// to a file, so that a change to grading shows as a diff.
 
+import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { assignmentNamed } from '../chapters/assignments.ts';
+import { explain } from '../lib/grader/explain.ts';
 import type { Verdict } from '../lib/grader/judge.ts';
 import { judge } from '../lib/grader/judge.ts';
+import { resultsOf } from '../lib/grader/results.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
+import { settle } from '../lib/report/manifest.ts';
+import type { Score } from '../lib/report/report.ts';
+import { counts, scoreOf } from '../lib/report/report.ts';
+import type { Assignment } from '../lib/scenario/assignment.ts';
 import { command, main } from '../lib/stepper/flags.ts';
+import { writeWhole } from '../lib/trace/files.ts';
+import type { Bug, Variant } from '../test/bugs/bug.ts';
 import { bugs } from '../test/bugs/bugs.ts';
 import { variants } from '../test/bugs/variants/variants.ts';
-import { frozen } from '../test/support.ts';
-import { chapterFrom } from './choose-chapter.ts';
+import { pointsFor } from './points.ts';
+import { root } from './root.ts';
 
-export const verdictOn = (
-  { chapter, node }: { readonly chapter: string; readonly node: RaftNode },
-  seed = 1,
-): Verdict => judge(chapterFrom(chapter), frozen(node), seed);
+export const resultsFile = 'docs/zoo.md';
 
-/** What went wrong, in a few words; undefined if nothing did. */
-export function problemIn({ judgments, contract }: Verdict): string | undefined {
-  const failed = judgments.flatMap(({ check, failure }) =>
-    failure ? `${check.name}: ${failure.violation?.property ?? failure.problem}` : [],
+interface Entry {
+  readonly chapter: string;
+  readonly node: RaftNode;
+}
+
+export interface Graded extends Score {
+  readonly assignment: Assignment;
+  readonly verdict: Verdict;
+  /** The names of the tests that fail. */
+  readonly failed: readonly string[];
+  readonly notes: readonly string[];
+}
+
+export function graded({ chapter, node }: Entry, seed = 1): Graded {
+  const assignment = assignmentNamed(chapter);
+  if (!assignment) throw new Error(`there is no chapter ${chapter}`);
+  const verdict = judge(assignment, node, seed);
+  const tests = settle(pointsFor([assignment]), [chapter], resultsOf(assignment, verdict));
+  const failed = tests.flatMap((test) => (counts(test) ? [] : test.id.slice(chapter.length + 1)));
+  return {
+    assignment,
+    verdict,
+    failed,
+    notes: tests.flatMap(({ notes = [] }) => notes),
+    ...scoreOf(tests),
+  };
+}
+
+const row = (cells: readonly (string | number)[]) => `| ${cells.join(' | ')} |`;
+
+/** Each mistake is blamed twice: as it is, and as if it were a plain program whose rules nobody can see. */
+export function resultOf(bug: Bug) {
+  const { assignment, verdict, points, maxPoints, failed } = graded(bug);
+  const blame = (rules?: () => undefined) => explain(assignment, bug.node, verdict, rules)?.cause;
+  const cause = blame();
+  const [rule = '', hidden = ''] = [cause, cause?.isOwn ? blame(() => undefined) : cause].map(
+    (each) => each?.rule,
   );
-  return contract ?? failed[0];
+  const said = (name: string) =>
+    name === '' ? 'none' : bug.damages.includes(name) ? name : `~~${name}~~`;
+  const broken = (verdict.unsafe ?? verdict.departures[0])?.violation?.property ?? '';
+  return {
+    isCaught: points < maxPoints,
+    isNamed: bug.damages.includes(rule),
+    isNamedHidden: bug.damages.includes(hidden),
+    row: row([
+      bug.chapter,
+      bug.name,
+      `${points} of ${maxPoints}`,
+      failed.join(', '),
+      broken,
+      said(rule),
+      said(hidden),
+    ]),
+  };
+}
+
+export function resultOfVariant(variant: Variant) {
+  const { points, maxPoints, notes } = graded(variant);
+  return {
+    isAccepted: points === maxPoints,
+    row: row([variant.chapter, variant.name, `${points} of ${maxPoints}`, notes.length]),
+  };
+}
+
+async function each<T, R>(
+  entries: readonly T[],
+  grade: (entry: T) => R,
+  say: (result: R) => string,
+): Promise<R[]> {
+  const results: R[] = [];
+  for (const entry of entries) {
+    const result = grade(entry);
+    results.push(result);
+    console.log(say(result));
+    // Lets Node notice if nobody reads the output any more.
+    await setImmediate();
+  }
+  return results;
+}
+
+async function gradeZoo(): Promise<void> {
+  const wrong = await each(bugs, resultOf, ({ row }) => row);
+  const right = await each(variants, resultOfVariant, ({ row }) => row);
+  const count = (field: 'isCaught' | 'isNamed' | 'isNamedHidden') =>
+    wrong.filter((result) => result[field]).length;
+  const summary =
+    `${count('isCaught')} of ${bugs.length} mistakes cost points. The right rule is named for ${count('isNamed')}, and for ` +
+    `${count('isNamedHidden')} if the grader cannot see their rules. ` +
+    `${right.filter(({ isAccepted }) => isAccepted).length} of ${variants.length} correct variants get full marks.`;
+  const table = (head: readonly string[], results: readonly { readonly row: string }[]) =>
+    [row(head), row(head.map(() => '---')), ...results.map((result) => result.row)].join('\n');
+  const parts = [
+    '# The results of the zoo',
+    'Written by `npm run zoo`, with seed 1 and the default points. A rule that is wrongly blamed is struck through.',
+    summary,
+    '## Mistakes',
+    table(
+      [
+        'chapter',
+        'mistake',
+        'points',
+        'failed tests',
+        'broken check',
+        'blamed',
+        'with rules hidden',
+      ],
+      wrong,
+    ),
+    '## Correct variants',
+    table(['chapter', 'variant', 'points', 'notes'], right),
+  ];
+  writeWhole(join(root, resultsFile), `${parts.join('\n\n')}\n`);
+  console.log(`\n${summary}`);
+}
+
+/** A drawn run can only add a failure, but it may find one that the others miss. */
+async function compareSeeds(): Promise<void> {
+  const early = bugs.filter(({ chapter }) => chapter < '09');
+  const pointsOf = (bug: Bug) => ({
+    name: bug.name,
+    points: new Set(Array.from({ length: 10 }, (_, seed) => graded(bug, seed + 1).points)),
+  });
+  const results = await each(
+    early,
+    pointsOf,
+    ({ name, points }) => `${name}: ${[...points].join(' or ')}`,
+  );
+  const steady = results.filter(({ points }) => points.size === 1).length;
+  console.log(
+    `\n${steady} of ${early.length} mistakes up to chapter 8 get the same points with ten seeds.`,
+  );
 }
 
 export const zoo = command(
   'npm run zoo --',
-  'Judges every documented mistake and every correct variant, to see if the grader is right.',
-).action(async () => {
-  let [caught, named, accepted] = [0, 0, 0];
-  for (const bug of bugs) {
-    const verdict = verdictOn(bug);
-    const problem = problemIn(verdict);
-    const rule = verdict.worst?.cause?.rule;
-    const isNamed = rule !== undefined && bug.damages.includes(rule);
-    if (problem !== undefined) caught += 1;
-    if (isNamed) named += 1;
-    const blame = isNamed ? rule : `${rule}, not ${bug.damages.join(', ')}`;
-    console.log(
-      `${bug.chapter} ${bug.name}: ${problem === undefined ? 'MISSED' : `${problem} (${blame})`}`,
-    );
-    // Lets Node notice if nobody reads the output any more.
-    await setImmediate();
-  }
-  for (const variant of variants) {
-    const problem = problemIn(verdictOn(variant));
-    if (problem === undefined) accepted += 1;
-    console.log(`${variant.chapter} ${variant.name}: ${problem ?? 'accepted'}`);
-    await setImmediate();
-  }
-  console.log(
-    `\n${caught} of ${bugs.length} mistakes cost points, and for ${named} the right rule is named. ` +
-      `${accepted} of ${variants.length} correct variants get full credit.`,
-  );
-});
+  `Grades every documented mistake and every correct variant, and writes ${resultsFile}.`,
+)
+  .option(
+    '--seeds',
+    'instead, check that the mistakes up to chapter 8 get the same points with ten seeds',
+  )
+  .action(({ seeds }: { readonly seeds?: true }) => (seeds ? compareSeeds() : gradeZoo()));
 
 if (require.main === module) void main(zoo);

@@ -1,8 +1,10 @@
 // Chapter 1 as the tools see it.
 
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { roles } from './roles.ts';
 import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
 import { scenarios } from './scenarios.ts';
 
 export const chapter: Chapter = {
@@ -12,8 +14,7 @@ export const chapter: Chapter = {
   stillBroken: 'Two nodes can lead at once.',
   node: roles,
   properties: [],
-  obligations: [],
+  ...gradedBy(rubric),
   scenarios,
-  trials: [],
   hints,
 };

@@ -1,20 +1,10 @@
 // Chapter 2 as the tools see it.
 
-import { basicProperties } from '../../lib/checks/basic-properties.ts';
-import {
-  electionsStartTerms,
-  newerTermIsAdopted,
-  termsNeverDecrease,
-} from '../../lib/checks/election-properties.ts';
-import {
-  oldRepliesDoNoHarm,
-  repliesTellTheTerm,
-  staleLeadersChangeNothing,
-} from '../../lib/checks/message-properties.ts';
-import { newerTermIsTold } from '../../lib/checks/pre-vote-properties.ts';
+import { termsNeverDecrease } from '../../lib/checks/election-properties.ts';
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { leaderCrashes, scatteredTerms } from '../../lib/trials/elections.ts';
 import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
 import { scenarios } from './scenarios.ts';
 import { terms } from './terms.ts';
 
@@ -25,16 +15,7 @@ export const chapter: Chapter = {
   stillBroken: 'Two nodes can lead the same term.',
   node: terms,
   properties: [termsNeverDecrease],
-  obligations: [
-    ...basicProperties,
-    electionsStartTerms,
-    newerTermIsAdopted,
-    newerTermIsTold,
-    oldRepliesDoNoHarm,
-    repliesTellTheTerm,
-    staleLeadersChangeNothing,
-  ],
+  ...gradedBy(rubric),
   scenarios,
-  trials: [leaderCrashes, scatteredTerms],
   hints,
 };

@@ -1,24 +1,11 @@
 // Chapter 3 as the tools see it.
 
-import {
-  candidatesWait,
-  candidateVotesForItself,
-  electionSafety,
-  leadersAreElected,
-  oneVotePerTerm,
-  refusalKeepsTimer,
-  someTimerRuns,
-  voteIsKept,
-  voterResetsTimer,
-} from '../../lib/checks/election-properties.ts';
-import * as messageProperties from '../../lib/checks/message-properties.ts';
-import { newerTermIsTold } from '../../lib/checks/pre-vote-properties.ts';
+import { electionSafety, oneVotePerTerm } from '../../lib/checks/election-properties.ts';
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { evenSplit, scatteredTerms } from '../../lib/trials/elections.ts';
-import { steadyLeader } from '../../lib/trials/steady.ts';
-import { electionStorms } from '../../lib/trials/storms.ts';
 import { hints } from './hints.ts';
 import { chapter as terms } from '../02-terms/chapter.ts';
+import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from './scenarios.ts';
 import { voting } from './voting.ts';
 
@@ -29,20 +16,8 @@ export const chapter: Chapter = {
   stillBroken: 'The leader stores nothing.',
   node: voting,
   properties: [...terms.properties, electionSafety, oneVotePerTerm],
-  obligations: [
-    // From here on, the next election removes a leader that is not told.
-    ...terms.obligations.filter((each) => each !== newerTermIsTold),
-    candidateVotesForItself,
-    voteIsKept,
-    candidatesWait,
-    leadersAreElected,
-    voterResetsTimer,
-    refusalKeepsTimer,
-    someTimerRuns,
-    ...Object.values(messageProperties),
-  ],
+  ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  trials: [steadyLeader, evenSplit, scatteredTerms, electionStorms],
   hints,
 };

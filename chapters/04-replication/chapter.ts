@@ -1,37 +1,18 @@
 // Chapter 4 as the tools see it.
 
 import {
-  answersAreTrue,
-  appliesInOrder,
-  clientsAreSentToLeaders,
-  committedStays,
-  machinesAgree,
-  onlyOwnClientsAreAnswered,
-} from '../../lib/checks/apply-properties.ts';
-import * as followerProperties from '../../lib/checks/follower-properties.ts';
-import {
-  acknowledgmentsMoveOn,
-  commitNeedsMajority,
-  exchangesEnd,
-  matchIndexIsTrue,
-  matchIndexOnlyGrows,
-  newLeaderKnowsNothing,
-  nextIndexAfterMatchIndex,
-  nextIndexIsAnIndex,
-  oldRepliesCountForNothing,
-} from '../../lib/checks/leader-properties.ts';
-import {
   commitIndexNeverDecreases,
   leaderAppendOnly,
   leaderCompleteness,
   logMatching,
   stateMachineSafety,
 } from '../../lib/checks/log-properties.ts';
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { longerButOlder, successor } from '../../lib/trials/elections.ts';
 import { chapter as voting } from '../03-voting/chapter.ts';
 import { replication } from './replication.ts';
 import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from './scenarios.ts';
 
 export const chapter: Chapter = {
@@ -48,27 +29,8 @@ export const chapter: Chapter = {
     stateMachineSafety,
     commitIndexNeverDecreases,
   ],
-  obligations: [
-    ...voting.obligations,
-    newLeaderKnowsNothing,
-    matchIndexIsTrue,
-    matchIndexOnlyGrows,
-    nextIndexAfterMatchIndex,
-    acknowledgmentsMoveOn,
-    exchangesEnd,
-    commitNeedsMajority,
-    ...Object.values(followerProperties),
-    committedStays,
-    appliesInOrder,
-    answersAreTrue,
-    machinesAgree,
-    nextIndexIsAnIndex,
-    oldRepliesCountForNothing,
-    onlyOwnClientsAreAnswered,
-    clientsAreSentToLeaders,
-  ],
+  ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  trials: [...voting.trials, longerButOlder, successor],
   hints,
 };

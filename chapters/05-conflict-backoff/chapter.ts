@@ -1,12 +1,11 @@
 // Chapter 5 as the tools see it.
 
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { evenSplit, longerButOlder, scatteredTerms } from '../../lib/trials/elections.ts';
-import { steadyLeader } from '../../lib/trials/steady.ts';
-import { storms } from '../../lib/trials/storms.ts';
 import { chapter as replication } from '../04-replication/chapter.ts';
 import { conflictBackoff, oneByOne } from './conflict-backoff.ts';
 import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from './scenarios.ts';
 
 export const chapter: Chapter = {
@@ -17,9 +16,8 @@ export const chapter: Chapter = {
   node: conflictBackoff,
   variants: { 'one-by-one': oneByOne },
   properties: replication.properties,
-  obligations: replication.obligations,
+  ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  trials: [steadyLeader, evenSplit, scatteredTerms, longerButOlder, storms],
   hints,
 };

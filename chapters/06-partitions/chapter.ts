@@ -1,11 +1,11 @@
 // Chapter 6 as the tools see it.
 
-import { commitNeedsOwnTerm } from '../../lib/checks/leader-properties.ts';
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { deafLeader } from '../../lib/trials/cut-off.ts';
 import { chapter as conflictBackoff } from '../05-conflict-backoff/chapter.ts';
 import { partitions } from './partitions.ts';
 import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from './scenarios.ts';
 
 export const chapter: Chapter = {
@@ -16,9 +16,8 @@ export const chapter: Chapter = {
     'A node that was cut off comes back with a newer term, and a healthy leader has to step down.',
   node: partitions,
   properties: conflictBackoff.properties,
-  obligations: [...conflictBackoff.obligations, commitNeedsOwnTerm],
+  ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  trials: [...conflictBackoff.trials, deafLeader],
   hints,
 };

@@ -1,11 +1,11 @@
 // Chapter 7 as the tools see it.
 
-import * as preVoteProperties from '../../lib/checks/pre-vote-properties.ts';
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { quietReturn } from '../../lib/trials/cut-off.ts';
 import { chapter as partitions } from '../06-partitions/chapter.ts';
 import { preVote } from './prevote.ts';
 import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from './scenarios.ts';
 
 export const chapter: Chapter = {
@@ -16,9 +16,8 @@ export const chapter: Chapter = {
   node: preVote,
   variants: { 'without-check-quorum': preVote.without('step-down') },
   properties: partitions.properties,
-  obligations: [...partitions.obligations, ...Object.values(preVoteProperties)],
+  ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  trials: [...partitions.trials, quietReturn],
   hints,
 };

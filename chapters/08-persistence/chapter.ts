@@ -1,13 +1,12 @@
 // Chapter 8 as the tools see it.
 
-import * as persistenceProperties from '../../lib/checks/persistence-properties.ts';
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { powerFailure } from '../../lib/trials/restarts.ts';
-import { stormsWithRestarts } from '../../lib/trials/storms.ts';
 import { chapter as preVote } from '../07-prevote/chapter.ts';
 import { hints } from './hints.ts';
 import { replyBeforeWrite } from './mistakes.ts';
 import { persistence } from './persistence.ts';
+import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from './scenarios.ts';
 
 export const chapter: Chapter = {
@@ -18,13 +17,8 @@ export const chapter: Chapter = {
   node: persistence,
   variants: { 'reply-before-write': replyBeforeWrite },
   properties: preVote.properties,
-  obligations: [...preVote.obligations, ...Object.values(persistenceProperties)],
+  ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  trials: [
-    ...preVote.trials.filter(({ name }) => name !== 'storms'),
-    stormsWithRestarts,
-    powerFailure,
-  ],
   hints,
 };

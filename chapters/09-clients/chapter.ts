@@ -1,19 +1,13 @@
 // Chapter 9 as the tools see it.
 
-import {
-  answersAreResults,
-  executedOnce,
-  linearizability,
-  readsAreFresh,
-  votersKeepQuiet,
-} from '../../lib/checks/client-properties.ts';
-import { readsAreConfirmed } from '../../lib/checks/read-properties.ts';
+import { linearizability } from '../../lib/checks/client-properties.ts';
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { stormsWithClients } from '../../lib/trials/storms.ts';
 import { chapter as persistence } from '../08-persistence/chapter.ts';
 import { clients } from './clients.ts';
 import { hints } from './hints.ts';
 import { readsAtOnce, readsTooEarly } from './mistakes.ts';
+import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from './scenarios.ts';
 
 export const chapter: Chapter = {
@@ -24,19 +18,8 @@ export const chapter: Chapter = {
   node: clients,
   variants: { 'reads-at-once': readsAtOnce, 'reads-too-early': readsTooEarly },
   properties: [...persistence.properties, linearizability],
-  obligations: [
-    ...persistence.obligations,
-    executedOnce,
-    answersAreResults,
-    readsAreFresh,
-    readsAreConfirmed,
-    votersKeepQuiet,
-  ],
+  ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  trials: [
-    ...persistence.trials.filter(({ name }) => name !== 'storms-with-restarts'),
-    stormsWithClients,
-  ],
   hints,
 };

@@ -1,11 +1,11 @@
 // Chapter 10 as the tools see it.
 
-import * as snapshotProperties from '../../lib/checks/snapshot-properties.ts';
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { interrupted, leftBehind, shortLogs, unheard } from '../../lib/trials/falling-behind.ts';
 import { chapter as clients } from '../09-clients/chapter.ts';
 import { hints } from './hints.ts';
 import { logBeforeSnapshot } from './mistakes.ts';
+import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from './scenarios.ts';
 import { snapshots } from './snapshots.ts';
 
@@ -17,9 +17,8 @@ export const chapter: Chapter = {
   node: snapshots,
   variants: { 'log-before-snapshot': logBeforeSnapshot },
   properties: clients.properties,
-  obligations: [...clients.obligations, ...Object.values(snapshotProperties)],
+  ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  trials: [...clients.trials, leftBehind, unheard, interrupted, shortLogs],
   hints,
 };

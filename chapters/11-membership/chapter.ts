@@ -1,21 +1,12 @@
 // Chapter 11 as the tools see it.
 
-import * as groupProperties from '../../lib/checks/group-properties.ts';
-import * as membershipProperties from '../../lib/checks/membership-properties.ts';
-import * as transferProperties from '../../lib/checks/transfer-properties.ts';
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import {
-  changesOfMembers,
-  constantChanges,
-  lastOfTwo,
-  underLoad,
-  unreachableNode,
-} from '../../lib/trials/members.ts';
-import { stormsWithChanges } from '../../lib/trials/storms.ts';
 import { chapter as snapshots } from '../10-snapshots/chapter.ts';
 import { hints } from './hints.ts';
 import { membership } from './membership.ts';
 import { changesAtOnce, noOwnEntryFirst, preVoteAlone } from './mistakes.ts';
+import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from './scenarios.ts';
 
 export const chapter: Chapter = {
@@ -30,22 +21,8 @@ export const chapter: Chapter = {
     'pre-vote-alone': preVoteAlone,
   },
   properties: snapshots.properties,
-  obligations: [
-    ...snapshots.obligations,
-    ...Object.values(groupProperties),
-    ...Object.values(membershipProperties),
-    ...Object.values(transferProperties),
-  ],
+  ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  trials: [
-    ...snapshots.trials.filter(({ name }) => name !== 'storms-with-clients'),
-    stormsWithChanges,
-    changesOfMembers,
-    unreachableNode,
-    lastOfTwo,
-    underLoad,
-    constantChanges,
-  ],
   hints,
 };

@@ -1,14 +1,14 @@
 // Chapter 12 as the tools see it.
 
-import { startsFromDisk, writtenBeforeSaid } from '../../lib/checks/persistence-properties.ts';
 import { electionSafety, termsNeverDecrease } from '../../lib/checks/election-properties.ts';
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { hints } from './hints.ts';
 import { promiseNotWritten, withoutPromises } from './mistakes.ts';
 import { paxos } from './paxos.ts';
 import { learnedIsChosen, oneValueIsChosen } from './properties.ts';
+import { rubric } from './rubric.ts';
 import { scenarios } from './scenarios.ts';
-import { trials } from './trials.ts';
 
 export const chapter: Chapter = {
   name: '12-paxos',
@@ -22,8 +22,7 @@ export const chapter: Chapter = {
     'promise-not-written': promiseNotWritten,
   },
   properties: [oneValueIsChosen, learnedIsChosen, electionSafety, termsNeverDecrease],
-  obligations: [writtenBeforeSaid, startsFromDisk],
+  ...gradedBy(rubric),
   scenarios,
-  trials,
   hints,
 };

@@ -1,8 +1,11 @@
 // What makes Paxos safe, besides the properties that it shares with Raft.
 
+import { writtenBeforeSent } from '../../lib/checks/effects.ts';
 import type { Claim } from '../../lib/checks/property.ts';
-import { agreement } from '../../lib/checks/property.ts';
+import { agreement, everyStep } from '../../lib/checks/property.ts';
+import { sameContent } from '../../lib/node/canonical.ts';
 import type { NodeState } from '../../lib/node/contract.ts';
+import { sayValue } from '../../lib/trace/words.ts';
 import type { PaxosState } from './state.ts';
 
 export const oneValueIsChosen = agreement({
@@ -56,4 +59,17 @@ export const learnedIsChosen = agreement<Acceptance>({
     if (claim.majority === undefined || isChosen) return undefined;
     return { by: claim, earlier: `no majority has accepted ${is} in one term` };
   },
+});
+
+export const acceptedIsOnDisk = everyStep({
+  name: 'An accepted value is on disk',
+  paper: 'Paxos Made Simple §2.5',
+  says: 'A node says that it has accepted a value only after it has written that value to its disk.',
+  breaks: writtenBeforeSent((message, memory, saved) => {
+    const isAcceptance = message.type === 'AcceptReply' && 'success' in message && message.success;
+    // A leader counts its own acceptance, too.
+    if (!isPaxos(memory) || !(isAcceptance || message.type === 'Chosen')) return undefined;
+    const written = 'accepted' in saved ? saved.accepted : null;
+    return sameContent(written, memory.accepted) ? undefined : `the value ${sayValue(written)}`;
+  }),
 });

@@ -1,9 +1,11 @@
 // Chapter 13 as the tools see it.
 
+import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { chapter as membership } from '../11-membership/chapter.ts';
 import { database } from './database.ts';
 import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from './scenarios.ts';
 
 export const chapter: Chapter = {
@@ -13,10 +15,8 @@ export const chapter: Chapter = {
   stillBroken: 'Nothing, as long as the disks and the clocks keep their promises.',
   node: database,
   properties: membership.properties,
-  obligations: membership.obligations,
+  ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  // A database takes snapshots less often.
-  trials: membership.trials.filter(({ name }) => name !== 'short-logs'),
   hints,
 };

@@ -14,8 +14,9 @@ export const committedStays = everyStep({
   name: 'A committed entry stays',
   paper: '§5.3, §5.4',
   says: 'A node never deletes or changes an entry that it knows to be committed.',
-  breaks({ node, state }, before) {
-    if (!before || before.state.log === state.log) return undefined;
+  breaks({ node, state, restarted }, before) {
+    // A leader may commit what is not on its own disk yet, if a majority of the others has it (thesis §10.2.1).
+    if (!before || restarted || before.state.log === state.log) return undefined;
     const { commitIndex = 0 } = before.state;
     const log = logOf(before.state);
     const index = log.firstDifference(logOf(state));
@@ -34,8 +35,12 @@ export const appliesInOrder: Property = {
     return ({ step, node, state: after, lost, restarted, effects = [] }) => {
       const state = lost ?? after;
       const log = logOf(state);
-      // A node that restarts applies the entries again, starting from its snapshot or from an empty state machine.
-      if (restarted) last.set(node, { step, index: coveredBy(state) });
+      const { lastApplied = 0 } = state;
+      // Another property compares a state machine in the state with the log. One outside sees only the effects.
+      const isInside = 'machine' in state;
+      // After a restart, that one starts from the snapshot, or empty.
+      if (restarted || step === 0)
+        last.set(node, { step, index: restarted && !isInside ? coveredBy(state) : lastApplied });
       for (const effect of effects) {
         if (effect.type !== 'apply') continue;
         const { index, command } = effect;
@@ -62,7 +67,10 @@ export const appliesInOrder: Property = {
       // Installing a snapshot counts as applying everything that it covers.
       const covered = coveredBy(state);
       if ((last.get(node)?.index ?? 0) < covered) last.set(node, { step, index: covered });
-      return undefined;
+      const done = last.get(node)?.index ?? lastApplied;
+      const skipped = nextToApply(log, done, lastApplied + 1);
+      if (isInside || lost || skipped > lastApplied) return undefined;
+      return [`${node} has not applied entry ${skipped}`, `${node} has lastApplied ${lastApplied}`];
     };
   },
 };
@@ -71,44 +79,68 @@ export const appliesInOrder: Property = {
 const coveredBy = (state: NodeState): number =>
   Math.max(logOf(state).lastIncludedIndex, state.snapshot?.lastIncludedIndex ?? 0);
 
-/** The index to apply after another one. A node may skip entries that hold no command of a client, whatever it calls them. */
+/**
+ * The index to apply after another one. A node may skip entries that change nothing: a no-op of any name, a read, and what a
+ * client has sent twice. Linearizability says whether it skips too much of the latter.
+ */
 function nextToApply(log: Log, applied: number, limit: number): number {
   let next = applied + 1;
-  const mayBeNoOp = (index: number) =>
-    index <= log.lastIncludedIndex || keyOf(log.entryAt(index)?.command ?? '') === undefined;
-  while (next < limit && mayBeNoOp(next)) next += 1;
+  const mayBeSkipped = (index: number) => {
+    const { command = '', client } = log.entryAt(index) ?? {};
+    return keyOf(command) === undefined || isRead(command) || client !== undefined;
+  };
+  while (next < limit && mayBeSkipped(next)) next += 1;
   return next;
 }
 
-export const answersAreTrue: Property = {
-  name: 'A client hears only of applied commands',
-  paper: '§5.3, §8, Fig. 2 Leaders 2',
-  says: 'A node tells a client that a command was applied only after it applied it.',
-  watch() {
+/** Judges that a node answers a command only if it has applied it, or if its log has it up to some index. */
+const answeredUpTo =
+  (limit: 'commitIndex' | 'lastApplied', done: string): Property['watch'] =>
+  () => {
     const applied = new Map<NodeId, Set<string>>();
-    return ({ node, state, effects = [] }) => {
+    return ({ node, state: after, lost: state = after, effects = [] }) => {
       const mine = applied.get(node) ?? new Set();
       applied.set(node, mine);
+      for (const effect of effects) if (effect.type === 'apply') mine.add(effect.command);
       for (const effect of effects) {
-        if (effect.type === 'apply') mine.add(effect.command);
         if (effect.type !== 'answer' || !effect.applied || mine.has(effect.command)) continue;
+        const { command } = effect;
         // From chapter 9 on, a read may be answered without an entry.
-        if (isRead(effect.command) || isInSnapshot(state, effect)) continue;
+        if (isRead(command) || isInSnapshot(state, effect)) continue;
+        const log = logOf(state);
+        const entries = log.upTo(state[limit] ?? 0).entriesFrom(1);
+        if (entries.some((entry) => entry.command === command)) continue;
         return [
-          `${node} has not applied ${effect.command}`,
-          `${node} answers that ${effect.command} was applied`,
+          `${node} has not ${done} ${command}`,
+          `${node} answers that ${command} was applied`,
         ];
       }
       return undefined;
     };
-  },
+  };
+
+export const answersAreTrue: Property = {
+  name: 'A client hears only of committed commands',
+  paper: '§5.3, §8, Fig. 2 Leaders 2',
+  says: 'A node tells a client that a command was applied only if it is committed.',
+  watch: answeredUpTo('commitIndex', 'committed'),
+};
+
+export const answersFollowApplying: Property = {
+  name: 'A command is applied before it is answered',
+  paper: 'Fig. 2 Leaders 2',
+  says: 'A node tells a client that a command was applied only after it applied it.',
+  watch: answeredUpTo('lastApplied', 'applied'),
 };
 
 /** From chapter 10 on, a snapshot says which commands of clients were applied. */
-const isInSnapshot = (
+function isInSnapshot(
   { snapshot }: NodeState,
   { client = '', sequence = Infinity }: CommandResult,
-) => (snapshot?.sessions[client]?.sequence ?? 0) >= sequence;
+) {
+  const { sessions = {} } = snapshot ?? {};
+  return (sessions[client]?.sequence ?? 0) >= sequence;
+}
 
 export const machinesAgree = agreement({
   name: 'State machines agree',
@@ -155,19 +187,23 @@ export const onlyOwnClientsAreAnswered = stepProperty(
 export const clientsAreSentToLeaders: Property = {
   name: 'Clients are sent to a leader',
   paper: '§5.1, §8',
-  says: 'A node that is not the leader sends its clients to a node that was elected, or says that it knows none.',
+  says: 'A node that is not the leader sends its clients to the leader that it hears from. Otherwise, it names an earlier leader, or none.',
   needsHistory: true,
   watch() {
     const leaders = new Set<NodeId>();
-    return ({ node, state, received, effects = [] }, before) => {
+    return ({ node, state, event, received, contact, effects = [] }, before) => {
       // A leader may have crashed in the step in which it was elected, but its messages have arrived.
       for (const each of [before?.state, state, received?.sender]) {
         if (each?.role === 'leader') leaders.add(each.id);
       }
+      const isLeader = state.role === 'leader' || before?.state.role === 'leader';
       for (const effect of effects) {
-        if (effect.type !== 'answer' || effect.applied || !effect.leaderId) continue;
+        if (effect.type !== 'answer' || effect.applied) continue;
         const { leaderId } = effect;
-        if (leaderId === node && state.role !== 'leader' && before?.state.role !== 'leader')
+        if (!leaderId && contact?.follows && event?.type === 'ClientRequest' && !isLeader)
+          return [`${node} hears from a leader`, `${node} does not tell a client who that is`];
+        if (!leaderId) continue;
+        if (leaderId === node && !isLeader)
           return [`${node} is ${state.role}`, `${node} sends a client to itself`];
         if (leaders.has(leaderId)) continue;
         return [`${leaderId} has never been the leader`, `${node} sends a client to ${leaderId}`];

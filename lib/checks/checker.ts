@@ -1,12 +1,17 @@
 // Judges the steps of a run by several properties, and tells them what happened before.
 
 import type { NodeEvent, NodeId, NodeState } from '../node/contract.ts';
+import { isFromLeader } from './step-property.ts';
 import type { Contact, NodeStep, Property, Sent, Violation } from './property.ts';
 
 /** Judges one step after another; returns the first violation of each. */
 export type Checker = (now: NodeStep) => Violation | undefined;
 
-export function checkerOf(properties: readonly Property[]): Checker {
+/** `tell` hears of every violation, also if one step has several. */
+export function checkerOf(
+  properties: readonly Property[],
+  tell?: (violation: Violation, property: Property) => void,
+): Checker {
   const watches = properties.map((property) => ({ property, watch: property.watch() }));
   const latest = new Map<NodeId, NodeStep>();
   const withHistory = properties.some((property) => property.needsHistory)
@@ -20,12 +25,14 @@ export function checkerOf(properties: readonly Property[]): Checker {
     // Each property must see every step, even if an earlier one is violated.
     for (const { property, watch } of watches) {
       const contradiction = watch(now, before);
-      if (!contradiction || violation) continue;
+      if (!contradiction) continue;
       const { name, paper } = property;
       const [earlier, says, asked] = contradiction;
       const fact = typeof earlier === 'string' ? { step: now.step, says: earlier } : earlier;
       const later = { step: now.step, says };
-      violation = { property: name, paper, earlier: fact, later, ...(asked && { asked }) };
+      const found = { property: name, paper, earlier: fact, later, ...(asked && { asked }) };
+      tell?.(found, property);
+      violation ??= found;
     }
     return violation;
   };
@@ -66,10 +73,12 @@ function contacts(): (now: NodeStep, before: NodeState, received: Sent | undefin
     else if (event?.type === 'ElectionTimeout') heard.delete(node);
     // Such a timer was started too long ago to say that the leader is silent.
     else if (event?.type === 'ContactTimeout' && !heardAgain.delete(node)) heard.delete(node);
-    const isLeader = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
-    const leaderTerm = isLeader && received ? (received.sender.currentTerm ?? 0) : -1;
+    const isLeader = received && isFromLeader({ event, received });
+    const leaderTerm = isLeader ? (received.sender.currentTerm ?? 0) : -1;
     if (leaderTerm >= term) {
-      heard.set(node, leaderTerm);
+      // Of other messages, we do not know whether the node takes them for a sign of life.
+      const isKnown = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
+      heard.set(node, isKnown ? leaderTerm : undefined);
       if (isRunning?.('contact')) heardAgain.add(node);
     }
     const isReset = effects.some(

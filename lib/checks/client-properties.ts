@@ -8,7 +8,6 @@ import type { KeyValues } from '../node/key-value.ts';
 import { execute, isRead } from '../node/key-value.ts';
 import type { CommandResult, NodeId, NodeState, Snapshot } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
-import { sameContent } from '../node/canonical.ts';
 import { sayValue } from '../trace/words.ts';
 import type { Fact, Property } from './property.ts';
 import { transfers } from './step-property.ts';
@@ -51,7 +50,11 @@ class Executed {
   private readonly latest = new Map<string, number>();
 
   /** Continues from a snapshot. Other properties check that the snapshot is right. */
-  begin({ lastIncludedIndex, machine, sessions }: Snapshot): void {
+  begin({
+    lastIncludedIndex,
+    machine,
+    sessions = {},
+  }: Omit<Snapshot, 'sessions'> & Partial<Snapshot>): void {
     this.index = lastIncludedIndex;
     this.store = machine;
     this.latest.clear();
@@ -78,19 +81,28 @@ class Executed {
   }
 }
 
-export const executedOnce: Property = {
-  name: 'A command is executed once',
-  paper: '§8, thesis §6.3',
-  says: "The state machine executes a client's command once, no matter how often it is in the log.",
+/** The keys and values of a node. Undefined if it has no field `machine`, or keeps something else there, such as a list. */
+function machineOf(state: NodeState): Readonly<Record<string, unknown>> | undefined {
+  const machine: unknown = Reflect.get(state, 'machine');
+  if (typeof machine !== 'object' || machine === null || Array.isArray(machine)) return undefined;
+  const isFlat = Object.values(machine).every((value) => typeof value !== 'object' || !value);
+  return isFlat ? { ...machine } : undefined;
+}
+
+export const machineFollowsLog: Property = {
+  name: 'The state machine follows the log',
+  paper: '§2, §5.3, §8, thesis §6.3',
+  says: "The state machine holds the result of the applied entries. A client's numbered command counts once, no matter how often it is in the log.",
   watch() {
     const nodes = new Map<NodeId, Executed>();
-    return ({ node, state, lost, restarted }) => {
+    return ({ node, state, lost, restarted }, before) => {
       const { lastApplied = 0 } = state;
       if (restarted || lost) nodes.delete(node);
       if (lost || !('machine' in state)) return undefined;
       const known = nodes.get(node);
-      if (known && known.index === lastApplied) return undefined;
-      const executed = known && known.index < lastApplied ? known : new Executed();
+      const isSame = before && Reflect.get(before.state, 'machine') === state.machine;
+      if (known?.index === lastApplied && isSame) return undefined;
+      const executed = known && known.index <= lastApplied ? known : new Executed();
       nodes.set(node, executed);
       executed.skip(state);
       const log = logOf(state);
@@ -99,10 +111,15 @@ export const executedOnce: Property = {
         if (!entry) return undefined;
         executed.next(entry);
       }
-      if (sameContent(state.machine, executed.store)) return undefined;
-      const entries = sayValue(log.entriesFrom(1, lastApplied));
+      const machine = machineOf(state);
+      // A node may keep numbers as numbers, and make something of a no-op.
+      const isRight = Object.entries(executed.store).every(
+        ([key, value]) => !machine || sayValue(machine[key]) === value,
+      );
+      if (isRight || executed.index !== lastApplied) return undefined;
+      const entries = sayValue(log.upTo(lastApplied));
       return [
-        `${node} has applied ${entries}: ${sayValue(executed.store)}`,
+        `${node} has applied ${entries}, which gives ${sayValue(executed.store)}`,
         `the machine of ${node} holds ${sayValue(state.machine)}`,
       ];
     };
@@ -182,7 +199,7 @@ export const votersKeepQuiet: Property = {
   says: 'A node that has replied to a leader does not vote until one of its timers says that it has waited long enough.',
   needsHistory: true,
   watch() {
-    const promised = new Map<NodeId, Fact>();
+    const promised = new Map<NodeId, Fact & { readonly term: unknown }>();
     const isTransfer = transfers();
     return (now, before) => {
       const { step, node, event, interrupted, effects = [] } = now;
@@ -196,13 +213,15 @@ export const votersKeepQuiet: Property = {
         const { message } = effect;
         const said: Readonly<Record<string, unknown>> = { ...message };
         const promise = promised.get(node);
-        if (message.type === 'RequestVoteReply' && said.voteGranted === true && promise) {
+        // A late vote in the term of that leader elects nobody else.
+        const isVote = message.type === 'RequestVoteReply' && said.voteGranted === true;
+        if (isVote && promise && said.term !== promise.term) {
           const says = `${node} votes for ${message.to} in term ${sayValue(said.term)}`;
-          return [promise, says];
+          return [{ step: promise.step, says: promise.says }, says];
         }
         if (message.type === 'AppendEntriesReply' && said.term === asked.term) {
           const says = `${node} answers ${message.to}, the leader of term ${sayValue(said.term)}`;
-          promised.set(node, { step, says });
+          promised.set(node, { step, says, term: said.term });
         }
       }
       return undefined;

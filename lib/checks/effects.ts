@@ -25,15 +25,10 @@ export function startedTermOf(message: NodeEvent): number | undefined {
   if (!('term' in message) || typeof message.term !== 'number') return undefined;
   const isPreVote = 'preVote' in message && message.preVote === true;
   const isYes = 'voteGranted' in message && message.voteGranted === true;
-  const isAboutNext = message.type === 'PreVote' || (message.type === 'PreVoteReply' && isYes);
+  const { type } = message;
+  const isAboutNext = type.endsWith('PreVote') || (type.endsWith('PreVoteReply') && isYes);
   return isPreVote || isAboutNext ? undefined : message.term;
 }
-
-/** Whether a leader has asked for this election (thesis §3.10). A node may have its own name for the flag that says so. */
-export const isWantedByLeader = (request: NodeEvent): boolean =>
-  request.type === 'RequestVote' &&
-  !('preVote' in request && request.preVote === true) &&
-  Object.values(request).includes(true);
 
 /**
  * Checks that whatever a message relies on is on disk when it is sent. `missing` says what is on disk instead; undefined

@@ -2,12 +2,12 @@
 // one of the latter may not do any harm yet, but it is the first sign of a mistake.
 
 import type { NodeId } from '../node/contract.ts';
-import { isMessage } from '../node/contract.ts';
-import { isWantedByLeader, resetsElectionTimer, startedTermOf } from './effects.ts';
+import { isMessage, isReply } from '../node/contract.ts';
+import { resetsElectionTimer, startedTermOf } from './effects.ts';
 import type { Property } from './property.ts';
 import { agreement, everyStep } from './property.ts';
 import { groupsOf, isMajority, sayShare } from './quorums.ts';
-import { answerTo, field, stepProperty, termOf, transfers } from './step-property.ts';
+import { field, inTerm, isPreVote, stepProperty, termOf, transfers } from './step-property.ts';
 
 export const termsNeverDecrease = everyStep({
   name: 'Terms never decrease',
@@ -22,6 +22,12 @@ export const termsNeverDecrease = everyStep({
       `${node} is in term ${currentTerm}`,
     ];
   },
+});
+
+/** Figure 2 lets a node keep a term only in memory until it replies, so a crash may take it away. */
+export const termIsKept = everyStep({
+  ...termsNeverDecrease,
+  breaks: (now, before) => (now.restarted ? undefined : termsNeverDecrease.watch()(now, before)),
 });
 
 export const electionsStartTerms = stepProperty(
@@ -86,29 +92,12 @@ export const candidateVotesForItself = everyStep({
 export const voteIsKept = everyStep({
   name: 'A vote is kept',
   paper: '§5.2, Fig. 2 votedFor',
-  says: 'A node remembers its vote until the next term, and gives it to no other candidate.',
-  breaks({ node, state, event, ask }, before) {
-    const { votedFor, currentTerm: term = 0, peers } = state;
+  says: 'A node remembers its vote until the next term.',
+  breaks({ node, state: { votedFor, currentTerm: term = 0 } }, before) {
     const { votedFor: vote, currentTerm = 0 } = before?.state ?? {};
-    if (before && vote && currentTerm === term && !votedFor) {
-      const voted = { step: before.step, says: `${node} votes for ${vote} in term ${term}` };
-      return [voted, `${node} has voted for nobody in term ${term}`];
-    }
-    if (!event || !isMessage(event) || !isWantedByLeader(event)) return undefined;
-    // A leader hardly ever lets two nodes take over in the same term, so the node is asked what it would do.
-    const other = peers.find((id) => id !== votedFor);
-    if (votedFor !== event.from || other === undefined) return undefined;
-    const fields = Object.entries(event).map(([name, value]: [string, unknown]) => [
-      name,
-      value === votedFor ? other : value,
-    ]);
-    const request = Object.fromEntries(fields) as typeof event;
-    const { state: after = state, effects } = ask?.(state, request) ?? {};
-    const isSame = termOf(after) > term || after.votedFor === votedFor;
-    if (isSame && answerTo(effects, 'RequestVoteReply') !== true) return undefined;
-    const votes = `${node} votes for ${votedFor} in term ${term}`;
-    const asked = { event: request, when: 'next' } as const;
-    return [votes, `${node} would vote for ${other} in the same term`, asked];
+    if (!before || !vote || currentTerm !== term || votedFor) return undefined;
+    const voted = { step: before.step, says: `${node} votes for ${vote} in term ${term}` };
+    return [voted, `${node} has voted for nobody in term ${term}`];
   },
 });
 
@@ -120,9 +109,9 @@ export const candidatesWait: Property = {
     const refused = new Map<string, Set<NodeId>>();
     return ({ node, state, event }, before) => {
       const { role, currentTerm: term = 0, peers } = state;
-      const isReply = event?.type === 'RequestVoteReply' && isMessage(event);
+      const isAnswer = event?.type === 'RequestVoteReply' && isMessage(event);
       const stood = before?.state.role === 'candidate' && termOf(before.state) === term;
-      if (!isReply || !stood || field(event, 'voteGranted') !== false) return undefined;
+      if (!isAnswer || !stood || field(event, 'voteGranted') !== false) return undefined;
       const key = `${node} ${term}`;
       const refusers = (refused.get(key) ?? new Set()).add(event.from);
       refused.set(key, refusers);
@@ -131,30 +120,6 @@ export const candidatesWait: Property = {
       if (role !== 'follower' || !isMajority(groups, others)) return undefined;
       const says = `${sayShare(groups, 'nodes', others)} have not refused ${node} in term ${term}`;
       return [says, `${node} gives up`];
-    };
-  },
-};
-
-export const leadersAreElected: Property = {
-  name: 'A leader has a majority',
-  paper: '§5.2, Fig. 2 Candidates 2',
-  says: 'A majority of all nodes has voted for each leader in its term.',
-  watch() {
-    const voters = new Map<string, Set<NodeId>>();
-    return ({ node, state }, before) => {
-      const { role, votedFor, currentTerm: term = 0 } = state;
-      if (votedFor !== null && votedFor !== undefined) {
-        const key = `${term} ${votedFor}`;
-        voters.set(key, (voters.get(key) ?? new Set()).add(node));
-      }
-      // A node that leads when it is first seen was elected before the run began.
-      const led = before?.state.role === 'leader' && before.state.currentTerm === term;
-      if (role !== 'leader' || led || !before) return undefined;
-      const votes = voters.get(`${term} ${node}`) ?? new Set();
-      const groups = groupsOf(state);
-      if (isMajority(groups, votes)) return undefined;
-      const says = `${sayShare(groups, 'nodes', votes)} voted for ${node} in term ${term}`;
-      return [says, `${node} leads term ${term}`];
     };
   },
 };
@@ -202,9 +167,10 @@ export const refusalKeepsTimer = everyStep({
   paper: '§5.2, Fig. 2 Followers 2, thesis §9.6',
   says: 'A node that refuses a vote or a pre-vote keeps waiting as before.',
   breaks({ node, state: { votedFor, currentTerm }, event, effects }, before) {
-    const isAsked = event?.type === 'RequestVote' || event?.type === 'PreVote';
+    const isAsked = event !== undefined && (event.type === 'RequestVote' || isPreVote(event));
     // Adopting a newer term may reset the timer, and so may a vote, even when it is given again.
     if (!before || before.state.currentTerm !== currentTerm || !isAsked) return undefined;
+    if (isReply(event)) return undefined;
     const votes = event.type === 'RequestVote' && 'from' in event && votedFor === event.from;
     if (votes || !resetsElectionTimer(effects)) return undefined;
     return [
@@ -218,9 +184,12 @@ export const someTimerRuns = everyStep({
   name: 'Nobody waits forever',
   paper: '§5.2, Fig. 2 Followers 2, Leaders 1',
   says: 'A leader has its heartbeat timer running, and every other node its election timer.',
-  breaks({ node, state: { role, currentTerm = 0 }, lost, isRunning }) {
+  breaks({ node, state, lost, isRunning }) {
+    const { role, configuration } = state;
     const timer = role === 'leader' ? 'heartbeat' : 'election';
     if (lost || !isRunning || isRunning(timer)) return undefined;
-    return [`${node} is ${role} in term ${currentTerm}`, `${node} has no ${timer} timer running`];
+    // A node that is not a voter need not start an election.
+    if (role !== 'leader' && configuration?.flat().includes(node) === false) return undefined;
+    return [`${node} is ${role}${inTerm(state)}`, `${node} has no ${timer} timer running`];
   },
 });

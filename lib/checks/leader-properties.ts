@@ -15,9 +15,12 @@ export const matchIndexIsTrue: Property = {
   says: 'A follower stores everything that its leader counts as stored by it.',
   watch() {
     const latest = new Map<NodeId, NodeStep>();
+    /** What each leader assumed when it was elected. Other properties judge that. */
+    const assumed = new Map<NodeId, NodeState['matchIndex']>();
     const overclaim = (leader: NodeStep, follower: NodeId): Contradiction | undefined => {
       const { state } = leader;
       const stored = state.matchIndex?.[follower] ?? 0;
+      if (stored === assumed.get(state.id)?.[follower]) return undefined;
       const other = latest.get(follower);
       // A follower in a newer term may have had to delete what it once stored.
       if (stored === 0 || !other || (other.state.currentTerm ?? 0) > (state.currentTerm ?? 0)) {
@@ -42,6 +45,7 @@ export const matchIndexIsTrue: Property = {
     return (now, before) => {
       const { node, state } = now;
       latest.set(node, now);
+      if (before && !ledBefore(before, state)) assumed.set(node, state.matchIndex);
       const claims =
         state.role === 'leader' && before?.state.matchIndex !== state.matchIndex
           ? state.peers.map((peer) => [now, peer] as const)
@@ -183,6 +187,9 @@ export const commitNeedsOwnTerm: Property = {
   watch: () =>
     commitWatch((leader, log, storedBy, isWide) => {
       const { commitIndex = 0, currentTerm } = leader;
+      // Nothing can replace an entry that every node stores (§5.4.2).
+      const stored = storedBy(commitIndex);
+      if (groupsOf(leader).every((group) => group.every((id) => stored.has(id)))) return undefined;
       for (let index = log.lastIndex; index >= commitIndex; index--) {
         if (log.termAt(index) !== currentTerm) break;
         if (isWide(storedBy(index))) return undefined;
@@ -227,6 +234,21 @@ export const newLeaderKnowsNothing = everyStep({
     if (known === undefined) return undefined;
     const becomes = `${node} becomes leader of term ${currentTerm}`;
     return [becomes, `${node} has matchIndex ${matchIndex[known]} for ${known}`];
+  },
+});
+
+export const matchIndexIsReset = everyStep({
+  name: 'matchIndex starts over in each term',
+  paper: 'Fig. 2 Volatile state on leaders',
+  says: 'A leader does not trust what it knew in an earlier term, because another leader may have replaced those entries.',
+  breaks({ node, state }, before) {
+    const { role, currentTerm, matchIndex = {}, peers } = state;
+    if (role !== 'leader' || !before || ledBefore(before, state)) return undefined;
+    const { matchIndex: old = {} } = before.state;
+    const kept = peers.find((id) => (old[id] ?? 0) > 0 && matchIndex[id] === old[id]);
+    if (kept === undefined) return undefined;
+    const becomes = `${node} becomes leader of term ${currentTerm}`;
+    return [becomes, `${node} keeps matchIndex ${old[kept]} for ${kept} from an earlier term`];
   },
 });
 

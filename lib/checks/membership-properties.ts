@@ -6,8 +6,8 @@ import { Log, logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
 import type { NodeStep, Property } from './property.ts';
 import { everyStep } from './property.ts';
-import { follows, isSame, sayVoters } from './quorums.ts';
-import { transfers } from './step-property.ts';
+import { follows, isEnough, isMajority, isSame, sayVoters, tooFew } from './quorums.ts';
+import { stepProperty, transfers } from './step-property.ts';
 
 /** The latest configuration in a log up to an index, or else that of the snapshot; and where. */
 function latest(log: Log, snapshot: Snapshot | null | undefined, upTo = log.lastIndex) {
@@ -18,35 +18,52 @@ function latest(log: Log, snapshot: Snapshot | null | undefined, upTo = log.last
   return { index: log.lastIncludedIndex, configuration: snapshot?.configuration };
 }
 
-export const configurationIsLatest = everyStep({
+export const configurationIsLatest: Property = {
   name: 'The latest configuration is in force',
   paper: '§6, thesis §4.1',
   says: 'A node uses the latest configuration in its log, committed or not.',
-  breaks({ node, state, lost }) {
-    const { configuration } = state;
-    // After a crash during a step, only what is on disk is visible.
-    if (!configuration || lost) return undefined;
-    const found = latest(logOf(state), state.snapshot).configuration;
-    if (!found || isSame(found, configuration)) return undefined;
-    return [
-      `${node} stores the voters ${sayVoters(found)}`,
-      `${node} uses the voters ${sayVoters(configuration)}`,
-    ];
+  watch() {
+    /** The voters with which each node started. They count until its log or its snapshot has others. */
+    const first = new Map<NodeId, Configuration>();
+    return ({ node, state, lost }, before) => {
+      const { configuration, log, snapshot } = state;
+      // After a crash during a step, only what is on disk is visible.
+      if (!configuration || lost) return undefined;
+      if (!before) first.set(node, configuration);
+      const was = before?.lost ? undefined : before?.state;
+      if (was?.configuration === configuration && was.log === log && was.snapshot === snapshot)
+        return undefined;
+      const found = latest(logOf(state), snapshot).configuration ?? first.get(node);
+      if (!found || isSame(found, configuration)) return undefined;
+      return [
+        `${node} stores the voters ${sayVoters(found)}`,
+        `${node} uses the voters ${sayVoters(configuration)}`,
+      ];
+    };
   },
-});
+};
 
 /** Judges each configuration that a leader appends to its log: says what is wrong with it. */
 const configurationsAppended =
   (
-    judge: (leader: NodeState, log: Log, index: number, next: Configuration) => string | undefined,
+    judge: (
+      leader: NodeState,
+      log: Log,
+      index: number,
+      next: Configuration,
+      previous: Configuration | undefined,
+    ) => string | undefined,
   ) =>
   ({ node, state, event }: NodeStep, before: NodeStep | undefined) => {
     if (!before || state.role !== 'leader' || !event) return undefined;
     const log = logOf(state);
     for (let index = logOf(before.state).lastIndex + 1; index <= log.lastIndex; index++) {
       const configuration = log.entryAt(index)?.configuration;
-      const wrong = configuration && judge(state, log, index, configuration);
-      if (!configuration || wrong === undefined) continue;
+      if (!configuration) continue;
+      const previous =
+        latest(log, state.snapshot, index - 1).configuration ?? before.state.configuration;
+      const wrong = judge(state, log, index, configuration, previous);
+      if (wrong === undefined) continue;
       return [wrong, `${node} appends the voters ${sayVoters(configuration)} at ${index}`] as const;
     }
     return undefined;
@@ -72,10 +89,9 @@ export const changesOverlap = everyStep({
   name: 'Old and new voters overlap',
   paper: '§6, thesis §4.1, §4.3, Fig. 4.2, Fig. 4.3',
   says: 'A configuration differs from the previous one by one voter, or one of the two is joint.',
-  breaks: configurationsAppended(({ snapshot }, log, index, next) => {
-    const before = latest(log, snapshot, index - 1).configuration;
-    return before && !follows(before, next) ? `the voters were ${sayVoters(before)}` : undefined;
-  }),
+  breaks: configurationsAppended((leader, log, index, next, previous) =>
+    previous && !follows(previous, next) ? `the voters were ${sayVoters(previous)}` : undefined,
+  ),
 });
 
 export const leaderStaysUntilRemoved = everyStep({
@@ -97,6 +113,33 @@ export const leaderStaysUntilRemoved = everyStep({
     ];
   },
 });
+
+/** Enough for a leader to hand over first (thesis §4.2.2). */
+const heartbeatsToLeave = 12;
+
+export const removedLeaderLeaves = stepProperty(
+  {
+    name: 'A removed leader steps down',
+    paper: '§6, thesis §4.2.2',
+    says: 'A leader steps down once a configuration without it is committed.',
+  },
+  () => {
+    const heartbeats = new Map<string, number>();
+    return ({ node, state, event }) => {
+      const { role, configuration, currentTerm, commitIndex = 0 } = state;
+      if (event?.type !== 'HeartbeatTimeout' || role !== 'leader') return undefined;
+      if (!configuration || configuration.flat().includes(node)) return undefined;
+      if (latest(logOf(state), state.snapshot).index > commitIndex) return undefined;
+      const count = (heartbeats.get(`${node} ${currentTerm}`) ?? 0) + 1;
+      heartbeats.set(`${node} ${currentTerm}`, count);
+      if (count < heartbeatsToLeave) return undefined;
+      return [
+        `${node} has committed the voters ${sayVoters(configuration)}`,
+        `${count} heartbeats later, ${node} still leads`,
+      ];
+    };
+  },
+);
 
 export const snapshotHoldsMembers: Property = {
   name: 'A snapshot holds the members of the cluster',
@@ -135,18 +178,20 @@ export const newVotersHaveCaughtUp: Property = {
     const logs = new Map<NodeId, Log>();
     /** The log of a leader when it was first asked to add a node. */
     const asked = new Map<string, Log>();
-    const judge = configurationsAppended(({ id, snapshot, currentTerm }, log, index, next) => {
-      const voters = latest(log, snapshot, index - 1).configuration?.flat() ?? next.flat();
-      for (const voter of next.flat()) {
-        const start = asked.get(`${id} ${currentTerm} ${voter}`);
-        asked.delete(`${id} ${currentTerm} ${voter}`);
-        if (!start || voters.includes(voter) || voter === id) continue;
-        const stored = logs.get(voter) ?? Log.empty;
-        if (stored.mayHold(start.lastIndex, start.lastTerm)) continue;
-        return `the log of ${voter} ends at ${stored.lastIndex}, and ${id} was asked to add it at ${start.lastIndex}`;
-      }
-      return undefined;
-    });
+    const judge = configurationsAppended(
+      ({ id, currentTerm }, log, index, next, previous = next) => {
+        const voters = previous.flat();
+        for (const voter of next.flat()) {
+          const start = asked.get(`${id} ${currentTerm} ${voter}`);
+          asked.delete(`${id} ${currentTerm} ${voter}`);
+          if (!start || voters.includes(voter) || voter === id) continue;
+          const stored = logs.get(voter) ?? Log.empty;
+          if (stored.mayHold(start.lastIndex, start.lastTerm)) continue;
+          return `the log of ${voter} ends at ${stored.lastIndex}, and ${id} was asked to add it at ${start.lastIndex}`;
+        }
+        return undefined;
+      },
+    );
     return (now, before) => {
       const { node, state, event } = now;
       logs.set(node, logOf(state));
@@ -182,3 +227,31 @@ export const leaderIsLeftInPeace: Property = {
     };
   },
 };
+
+export const everyGroupCommits = everyStep({
+  name: 'Every group of voters commits',
+  paper: '§6, thesis §4.1, §4.3',
+  says: 'A leader commits an entry only when it knows that a majority of each group of voters has stored it.',
+  breaks(now, before) {
+    const { node, state } = now;
+    const { role, commitIndex = 0, matchIndex } = state;
+    if (role !== 'leader' || !matchIndex || commitIndex <= (before?.state.commitIndex ?? 0))
+      return undefined;
+    const indexes = Object.entries({ ...before?.state.matchIndex, ...matchIndex });
+    const storersOf = (index: number) =>
+      new Set([
+        ...indexes.flatMap(([id, stored]) => (stored >= index ? [id] : [])),
+        ...(logOf(state).lastIndex >= index ? [node] : []),
+      ]);
+    if (!before) return undefined;
+    const { configuration: was = [], commitIndex: known = 0, snapshot } = before.state;
+    // The step that commits a joint configuration may also end it, but both groups have to store it first.
+    const joint = was.length > 1 ? latest(logOf(before.state), snapshot).index : 0;
+    if (known < joint && joint <= commitIndex && !isMajority(was, storersOf(joint)))
+      return tooFew(storersOf(joint), before.state, `commits up to ${commitIndex}`);
+    const storers = storersOf(commitIndex);
+    return isEnough(storers, now, before)
+      ? undefined
+      : tooFew(storers, state, `commits up to ${commitIndex}`);
+  },
+});

@@ -5,9 +5,12 @@ import { logOf } from '../node/log.ts';
 import { messagesIn, resetsElectionTimer } from './effects.ts';
 import { recovers } from './exchange.ts';
 import { everyStep } from './property.ts';
+import { groupsOf } from './quorums.ts';
 import {
   answerTo,
   field,
+  inTerm,
+  isFromLeader,
   isPreVote,
   isUpToDate,
   sayLog,
@@ -23,18 +26,10 @@ export const votesGoToGoodLogs = stepProperty(
   },
   () =>
     ({ event, received, effects }, before) => {
-      if (
-        !received ||
-        !event ||
-        (!event.type.startsWith('RequestVote') && event.type !== 'PreVote')
-      )
-        return undefined;
-      const granted = answerTo(effects, `${event.type}Reply`);
-      if (!granted || isUpToDate(received.sender, before)) return undefined;
-      return [
-        `${sayLog(received.sender)}, and ${sayLog(before)}`,
-        `${before.id} says yes to ${received.sender.id}`,
-      ];
+      if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
+      const { sender } = received;
+      if (!answerTo(effects, 'RequestVoteReply') || isUpToDate(sender, before)) return undefined;
+      return [`${sayLog(sender)}, and ${sayLog(before)}`, `${before.id} votes for ${sender.id}`];
     },
 );
 
@@ -89,7 +84,7 @@ export const votesAreNotRefused = stepProperty(
     /** The latest term in which a node has heard from the leader. Nobody else can win that term. */
     const led = new Map<NodeId, number>();
     return ({ event, received, effects, state, contact }, before) => {
-      if (event?.type === 'AppendEntries') led.set(state.id, termOf(state));
+      if (isFromLeader({ event, received })) led.set(state.id, termOf(state));
       if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
       if (contact?.hears) return undefined;
       const { sender } = received;
@@ -100,12 +95,36 @@ export const votesAreNotRefused = stepProperty(
         return undefined;
       if (before.role === 'leader' || answerTo(effects, 'RequestVoteReply') !== false)
         return undefined;
+      const isStranger = before.configuration?.flat().includes(sender.id) === false;
+      const also = isStranger ? ', also if its own configuration lacks it (thesis §4.1)' : '';
       return [
-        `${before.id} could vote for ${sender.id} in term ${termOf(sender)}`,
+        `${before.id} could vote for ${sender.id} in term ${termOf(sender)}${also}`,
         `${state.id} refuses`,
       ];
     };
   },
+);
+
+export const staleEntriesAreRejected = stepProperty(
+  {
+    name: 'Entries from an older term are rejected',
+    paper: '§5.1, §5.4.3, Fig. 2 AppendEntries 1',
+    says: 'A leader whose term is over cannot change the log of a node that knows a newer term.',
+  },
+  () =>
+    ({ event, received, state }, before) => {
+      // A leader appends by itself, with any event.
+      if (!received || event?.type !== 'AppendEntries' || state.role === 'leader') return undefined;
+      const { sender } = received;
+      if (termOf(sender) >= termOf(before)) return undefined;
+      const [log, old] = [logOf(state), logOf(before)];
+      const index = log.firstDifference(old);
+      if (index > Math.max(log.lastIndex, old.lastIndex)) return undefined;
+      return [
+        `${before.id} is in term ${termOf(before)}`,
+        `${before.id} changes its log at ${index} for ${sender.id}, which leads term ${termOf(sender)}`,
+      ];
+    },
 );
 
 export const staleLeadersChangeNothing = stepProperty(
@@ -137,9 +156,9 @@ export const staleLeadersChangeNothing = stepProperty(
 
 export const leadersAreFollowed = stepProperty(
   {
-    name: 'A node follows the leader of its term',
+    name: 'A node follows the leader',
     paper: '§5.2, Fig. 2 Followers 2, Candidates 3',
-    says: 'A node that hears from the leader of its term is a follower and restarts its election timer.',
+    says: 'A node that hears from the current leader is a follower and restarts its election timer.',
   },
   () =>
     ({ event, received, effects, state }, before) => {
@@ -149,7 +168,7 @@ export const leadersAreFollowed = stepProperty(
       // Some leaders send messages to themselves, too, and step down before they arrive.
       const isOther = sender.role === 'leader' && sender.id !== before.id;
       if (!isOther || termOf(sender) < termOf(before)) return undefined;
-      const fact = `${before.id} hears from ${sender.id}, the leader of term ${termOf(sender)}`;
+      const fact = `${before.id} hears from ${sender.id}, which leads${inTerm(sender)}`;
       if (state.role !== 'follower') return [fact, `${before.id} is ${state.role}`];
       return resetsElectionTimer(effects)
         ? undefined
@@ -208,11 +227,12 @@ export const timeoutsStartElections = stepProperty(
       // With a configuration (chapter 11), a node may have no vote, or not ask everybody.
       if (event?.type !== 'ElectionTimeout' || before.role === 'leader' || before.configuration)
         return undefined;
-      const asks = (type: string) =>
-        effects.filter((effect) => effect.type === 'send' && effect.message.type === type).length;
+      const requests = messagesIn(effects).filter(
+        (message) => message.type === 'RequestVote' || isPreVote(message),
+      );
       const fact = `the election timer of ${before.id} runs out in term ${termOf(before)}`;
-      const isPre = asks('PreVote') > 0 || state.role === 'pre-candidate';
-      const asked = Math.max(asks('RequestVote'), asks('PreVote'));
+      const isPre = requests.some(isPreVote) || state.role === 'pre-candidate';
+      const asked = new Set(requests.map(({ to }) => to)).size;
       if (asked < before.peers.length)
         return [fact, `${before.id} asks ${asked} of ${before.peers.length} other nodes`];
       if (!isPre && termOf(state) !== termOf(before) + 1)
@@ -227,22 +247,18 @@ export const leadersSpeakAtOnce = stepProperty(
   {
     name: 'A new leader speaks up',
     paper: '§5.2, Fig. 2 Leaders 1',
-    says: 'A leader sends AppendEntries to every other node as soon as it is elected.',
+    says: 'A leader sends a heartbeat to every other node as soon as it is elected.',
   },
   () =>
     ({ effects = [], state }, before) => {
       const led = before.role === 'leader' && termOf(before) === termOf(state);
-      if (state.role !== 'leader' || led || state.configuration) return undefined;
-      const told = new Set(
-        effects.flatMap((effect) =>
-          effect.type === 'send' && effect.message.type === 'AppendEntries'
-            ? [effect.message.to]
-            : [],
-        ),
-      );
-      const missing = state.peers.find((peer) => !told.has(peer));
+      if (state.role !== 'leader' || led) return undefined;
+      const told = new Set(messagesIn(effects).map(({ to }) => to));
+      const missing = groupsOf(state)
+        .flat()
+        .find((id) => id !== state.id && !told.has(id));
       return missing === undefined
         ? undefined
-        : [`${state.id} leads term ${termOf(state)}`, `${state.id} sends nothing to ${missing}`];
+        : [`${state.id} becomes leader${inTerm(state)}`, `${state.id} sends nothing to ${missing}`];
     },
 );

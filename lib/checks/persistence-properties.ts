@@ -1,6 +1,7 @@
 // What each node owes its disk: it promises nothing that a crash could undo, and it restarts from what is on its disk.
 
 import type { Message, NodeId, NodeState, Saved, Write } from '../node/contract.ts';
+import { isReply } from '../node/contract.ts';
 import type { Log } from '../node/log.ts';
 import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
@@ -9,27 +10,47 @@ import { startedTermOf, writtenBeforeSent } from './effects.ts';
 import type { NodeStep, Property } from './property.ts';
 import { everyStep } from './property.ts';
 import { groupsOf, meetsMajorities, sayShare } from './quorums.ts';
+import { field, isPreVote, termOf } from './step-property.ts';
 
 export const writtenBeforeSaid = everyStep({
-  name: 'Nothing is sent before it is written',
+  name: 'Nothing is promised before it is written',
   paper: '§5, Fig. 2 Persistent state',
-  says: 'A node sends a message only when the term, the vote and the entries that it relies on are on disk.',
+  says: 'A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are on disk.',
+  breaks: writtenBeforeSent((message, memory, saved) =>
+    promisesNothing(message, memory) ? undefined : missing(message, memory, saved),
+  ),
+});
+
+export const termIsWrittenFirst = everyStep({
+  name: 'A term is written before it is sent',
+  paper: 'Fig. 2 Persistent state, thesis §3.8',
+  says: 'A node writes its term before it refuses a request, and a candidate writes its term and its vote before it asks for votes.',
   breaks: writtenBeforeSent(missing),
 });
 
+/** A refusal and a pre-vote bind nobody, and a candidacy ends with a crash. */
+const promisesNothing = (message: Message, { role }: NodeState): boolean =>
+  role.endsWith('candidate') && !isReply(message)
+    ? true
+    : message.type.includes('PreVote') ||
+      isPreVote(message) ||
+      field(message, 'success') === false ||
+      field(message, 'voteGranted') === false;
+
 /** What is on disk instead of what a message of this node relies on. */
 function missing(message: Message, memory: NodeState, saved: Saved): string | undefined {
-  const said: Readonly<Record<string, unknown>> = { ...message };
   const { currentTerm = 0, votedFor = null } = saved;
   if ((startedTermOf(message) ?? 0) > currentTerm) return `term ${currentTerm}`;
+  if (isPreVote(message)) return undefined;
   const { type, from, to } = message;
-  const votes =
-    type === 'RequestVote' || (type === 'RequestVoteReply' && said.voteGranted === true);
-  if (votes && votedFor !== (type === 'RequestVote' ? from : to)) {
-    return `a vote for ${sayValue(votedFor)} in term ${currentTerm}`;
+  const isOwn = type === 'RequestVote' || (type === 'AppendEntries' && memory.votedFor === from);
+  const votes = isOwn || (type === 'RequestVoteReply' && field(message, 'voteGranted') === true);
+  if (votes && votedFor !== (isOwn ? from : to)) {
+    return `a vote for ${votedFor ?? 'nobody'} in term ${currentTerm}`;
   }
   const isStored =
-    (type === 'AppendEntriesReply' && said.success === true) || type === 'InstallSnapshotReply';
+    (type === 'AppendEntriesReply' && field(message, 'success') === true) ||
+    type === 'InstallSnapshotReply';
   if (!isStored) return undefined;
   const [inMemory, onDisk] = [logOf(memory), logOf(saved)];
   // Two logs of one node that end with the same entry are the same.
@@ -65,33 +86,42 @@ export const committedIsOnDisk: Property = {
 export const startsFromDisk = everyStep({
   name: 'A node restarts from its disk',
   paper: '§5.2, Fig. 2 Persistent state, thesis §3.8',
-  says: 'After a crash, a node is a follower with the term, the vote and the log that are on its disk.',
+  says: 'After a crash, a node has the term, the vote, and the log that are on its disk.',
   breaks({ node, state, diskAfter, restarted }, before) {
     if (!restarted || !diskAfter) return undefined;
     const { synced } = diskAfter;
-    const { currentTerm, votedFor } = synced;
-    const [log, saved] = [logOf(state), logOf(synced)];
+    const { currentTerm = 0, votedFor, snapshot } = synced;
+    const holds = `the disk of ${node} holds`;
+    if (termOf(state) < currentTerm)
+      return [`${holds} term ${currentTerm}`, `${node} restarts in term ${termOf(state)}`];
     // The vote on disk may be one of an older term, if the node also writes which term it belongs to.
-    const hadNone = before?.state.votedFor === null && before.state.currentTerm === currentTerm;
-    const isVote = state.votedFor === votedFor || (hadNone && state.votedFor === null);
+    const hasVoted = before?.state.votedFor && termOf(before.state) === termOf(state);
+    if (hasVoted && votedFor && state.votedFor !== votedFor) {
+      const vote = state.votedFor ?? 'nobody';
+      return [`${holds} a vote for ${votedFor}`, `${node} restarts with a vote for ${vote}`];
+    }
+    const [log, saved] = [logOf(state), logOf(synced)];
     const isSame = log.lastIndex === saved.lastIndex && log.firstDifference(saved) > log.lastIndex;
-    const wrong =
-      state.role !== 'follower'
-        ? `as ${state.role}`
-        : currentTerm !== undefined && state.currentTerm !== currentTerm
-          ? `in term ${sayValue(state.currentTerm)}`
-          : votedFor !== undefined && !isVote
-            ? `with a vote for ${sayValue(state.votedFor)}`
-            : isSame
-              ? undefined
-              : `with the log ${sayValue(log)}`;
-    if (wrong === undefined) return undefined;
-    const holds = `term ${sayValue(currentTerm)}, a vote for ${sayValue(votedFor)} and the log ${sayValue(saved)}`;
-    return [`the disk of ${node} holds ${holds}`, `${node} restarts ${wrong}`];
+    // A node may have crashed after it wrote a snapshot, and before it discarded the log that this replaces.
+    const isReplaced =
+      snapshot && !saved.mayHold(snapshot.lastIncludedIndex, snapshot.lastIncludedTerm);
+    if (isSame || isReplaced) return undefined;
+    return [
+      `${holds} the log ${sayValue(saved)}`,
+      `${node} restarts with the log ${sayValue(log)}`,
+    ];
   },
 });
 
-/** The writes of a step, and what is on the disk after each. */
+export const restartsAsFollower = everyStep({
+  name: 'A node restarts as a follower',
+  paper: '§5.2, Fig. 4',
+  says: 'A node is a follower when it starts, also after a crash.',
+  breaks: ({ node, state: { role }, restarted }) =>
+    restarted && role !== 'follower' ? [`${node} restarts`, `${node} is ${role}`] : undefined,
+});
+
+/** The writes of a step that wait for the disk, and what a crash right after each of them would leave there. */
 function* writesIn({
   effects = [],
   diskBefore,
@@ -100,9 +130,31 @@ function* writesIn({
   for (const effect of effects) {
     if (!disk || effect.type !== 'persist') continue;
     disk = afterWrite(disk, effect);
-    yield { fields: effect.fields, disk: disk.latest };
+    if (!effect.lazily) yield { fields: effect.fields, disk: disk.synced };
   }
 }
+
+export const entriesStayOnDisk = everyStep({
+  name: 'An entry stays on disk',
+  paper: '§5.3, Fig. 2 Persistent state',
+  says: 'A node may crash after any write, so it never deletes an entry from its disk only to write it again.',
+  breaks(now) {
+    const { node, diskBefore, diskAfter } = now;
+    if (!diskBefore || diskBefore === diskAfter) return undefined;
+    const log = logOf(now.lost ?? now.state);
+    const kept = logOf(diskBefore.synced).firstDifference(log) - 1;
+    if (kept <= log.lastIncludedIndex) return undefined;
+    for (const { disk } of writesIn(now)) {
+      const { lastIndex } = logOf(disk);
+      if (lastIndex >= kept) continue;
+      return [
+        `${node} keeps its entries up to ${kept}`,
+        `after one of its writes, the log on the disk of ${node} ends at ${lastIndex}`,
+      ];
+    }
+    return undefined;
+  },
+});
 
 export const voteStaysOnDisk = everyStep({
   name: 'A vote stays on disk',

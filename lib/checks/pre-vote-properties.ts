@@ -1,12 +1,14 @@
 // What a node may do when it asks for a pre-vote, or is asked for one.
 
-import type { NodeId } from '../node/contract.ts';
-import { isMessage } from '../node/contract.ts';
-import { resetsElectionTimer } from './effects.ts';
+import type { NodeId, NodeState } from '../node/contract.ts';
+import { isMessage, isReply } from '../node/contract.ts';
+import { messagesIn, resetsElectionTimer } from './effects.ts';
+import type { NodeStep } from './property.ts';
 import { groupsOf, isMajority, sayShare } from './quorums.ts';
 import {
   answerTo,
   field,
+  isFromLeader,
   isPreVote,
   isUpToDate,
   sayLog,
@@ -44,34 +46,50 @@ export const preVotesAreHonest = stepProperty(
   {
     name: 'A pre-vote says what a vote would be',
     paper: 'thesis §9.6, §4.2.3',
-    says: 'A node says yes to a pre-vote only if it hears from no leader and could vote for the candidate in its next term. If so, it may say no only while it is a candidate itself.',
+    says: 'A node says yes to a pre-vote only if it hears from no leader and the log of the candidate is up to date. If it could vote for the candidate in its next term, it may say no only while it is a candidate itself.',
   },
   () =>
     ({ event, received, effects, state, contact }, before) => {
       if (!received || !event || !isPreVote(event)) return undefined;
       const said = answerTo(effects, `${event.type}Reply`);
       const { sender } = received;
-      const isNewer = termOf(sender) + 1 > termOf(before);
-      const could = isNewer && isUpToDate(sender, before);
+      const says = `${before.id} says ${said ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
       const isOver = termOf(state) > termOf(before);
       if (said && !isOver && (contact?.follows || before.role === 'leader')) {
         const leader = before.role === 'leader' ? 'leads' : 'hears from the leader of';
-        return [
-          `${before.id} ${leader} term ${termOf(before)}`,
-          `${before.id} says yes to the pre-vote of ${sender.id}`,
-        ];
+        return [`${before.id} ${leader} term ${termOf(before)}`, says];
       }
-      if (said === undefined || said === could) return undefined;
-      if (!said && (contact?.hears || ['leader', 'candidate'].includes(before.role)))
-        return undefined;
-      const why = could
-        ? `${before.id} hears from no leader and could vote for ${sender.id}`
-        : isNewer
-          ? `${sayLog(sender)}, and ${sayLog(before)}`
-          : `${sender.id} asks in term ${termOf(sender)}, and ${before.id} is in term ${termOf(before)}`;
-      return [why, `${before.id} says ${said ? 'yes' : 'no'} to its pre-vote`];
+      if (said === undefined) return undefined;
+      if (!isUpToDate(sender, before))
+        return said ? [`${sayLog(sender)}, and ${sayLog(before)}`, says] : undefined;
+      const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
+      if (said || isBusy || termOf(sender) < termOf(before)) return undefined;
+      return [`${before.id} hears from no leader and could vote for ${sender.id}`, says];
     },
 );
+
+export const stalePreVotesAreRefused = stepProperty(
+  {
+    name: 'A pre-vote from an older term is refused',
+    paper: 'thesis §9.6',
+    says: 'A node says no to a candidate whose next term is not newer than its own, and tells it that term, unless it hears from a leader.',
+  },
+  () =>
+    ({ event, received, effects, contact }, before) => {
+      if (!received || !event || !isPreVote(event) || isReply(event)) return undefined;
+      const { sender } = received;
+      if (termOf(sender) >= termOf(before)) return undefined;
+      const asks = `${sender.id} asks in term ${termOf(sender)}, and ${before.id} is in term ${termOf(before)}`;
+      if (answerTo(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
+      // A node that hears from a leader leaves it to the leader to tell the candidate.
+      if (contact?.hears || before.role === 'leader' || tellsTerm(before, sender, effects))
+        return undefined;
+      return [asks, `${before.id} does not tell ${sender.id} its term`];
+    },
+);
+
+const tellsTerm = (from: NodeState, to: NodeState, effects: NodeStep['effects']): boolean =>
+  messagesIn(effects).some((each) => each.to === to.id && field(each, 'term') === termOf(from));
 
 export const electionsNeedPreVotes = stepProperty(
   {
@@ -82,26 +100,30 @@ export const electionsNeedPreVotes = stepProperty(
   () => {
     /** For each node that is asking for pre-votes: who has said yes. */
     const said = new Map<NodeId, Set<NodeId>>();
-    return ({ node, event, received, state }, before) => {
+    /** A node without PreVote misses the goal about it. That is not charged again here. */
+    let isUsed = false;
+    return ({ node, event, received, state, effects }, before) => {
+      isUsed ||= messagesIn(effects).some(isPreVote);
       if (event?.type === 'ElectionTimeout') said.set(node, new Set([node]));
       const term = termOf(before);
       // A node that follows a leader has given up.
-      const hears = event?.type === 'AppendEntries' && received && termOf(received.sender) >= term;
+      const hears =
+        isFromLeader({ event, received }) && received && termOf(received.sender) >= term;
       if (hears && state.role === 'follower') said.delete(node);
-      const isReply =
+      const isYes =
         event !== undefined &&
         isMessage(event) &&
-        event.type.endsWith('Reply') &&
-        (event.type === 'PreVoteReply' || isPreVote(event)) &&
+        isReply(event) &&
+        (event.type.endsWith('PreVoteReply') || isPreVote(event)) &&
         field(event, 'voteGranted') === true;
       const asked = received?.asked;
       const yes = said.get(node) ?? new Set();
-      if (isReply && said.has(node) && asked && termOf(asked) === term) yes.add(event.from);
+      if (isYes && said.has(node) && asked && termOf(asked) === term) yes.add(event.from);
       // A leader may ask a node to start an election at once (thesis §3.10).
-      const isOwnIdea = isReply || event?.type === 'ElectionTimeout';
+      const isOwnIdea = isYes || event?.type === 'ElectionTimeout';
       if (!isOwnIdea || state.role !== 'candidate' || termOf(state) === term) return undefined;
       const groups = groupsOf(state);
-      if (isMajority(groups, yes)) return undefined;
+      if (!isUsed || isMajority(groups, yes)) return undefined;
       return [
         `${sayShare(groups, 'nodes', yes)} said yes to ${node} in term ${term}`,
         `${node} stands for election`,
@@ -117,29 +139,17 @@ export const electionsNeedPreVotes = stepProperty(
 export const newerTermIsTold = stepProperty(
   {
     name: 'A node in an older term is told the newer one',
-    paper: '§5.1, Fig. 2 AppendEntries 1, thesis §9.6',
-    says: 'A node replies with its own term to a leader of an older one. It tells a candidate that asks for a pre-vote, too, unless it hears from a leader.',
+    paper: '§5.1, Fig. 2 AppendEntries 1',
+    says: 'A node replies with its own term to a leader of an older one.',
   },
   () =>
-    ({ event, received, effects = [], contact }, before) => {
-      if (!received || !event || !isMessage(event) || event.type.endsWith('Reply'))
-        return undefined;
+    ({ event, received, effects }, before) => {
+      if (!received || event?.type !== 'AppendEntries') return undefined;
       const { sender } = received;
-      // A node that hears from a leader leaves it to the leader to tell the candidate.
-      const asks = isPreVote(event) && !contact?.hears && before.role !== 'leader';
-      if (event.type !== 'AppendEntries' && !asks) return undefined;
-      if (termOf(sender) >= termOf(before)) return undefined;
-      const isTold = effects.some(
-        (effect) =>
-          effect.type === 'send' &&
-          effect.message.to === sender.id &&
-          field(effect.message, 'term') === termOf(before),
-      );
-      if (isTold) return undefined;
-      const role = asks ? 'is a candidate in' : 'leads';
+      if (termOf(sender) >= termOf(before) || tellsTerm(before, sender, effects)) return undefined;
       return [
         `${before.id} is in term ${termOf(before)}`,
-        `${before.id} does not say so to ${sender.id}, which ${role} term ${termOf(sender)}`,
+        `${before.id} does not say so to ${sender.id}, which leads term ${termOf(sender)}`,
       ];
     },
 );

@@ -32,7 +32,8 @@ export const sayVoters = (configuration: Configuration): string =>
   configuration.map((group) => group.join(' ')).join(' and ');
 
 export const isSame = (one: Configuration, other: Configuration): boolean =>
-  sayVoters(one) === sayVoters(other);
+  one.length === other.length &&
+  one.every((group, place) => group.toSorted().join() === other[place]?.toSorted().join());
 
 /** True when a majority of one and a majority of the other always share a node. */
 export function follows(before: Configuration, next: Configuration): boolean {

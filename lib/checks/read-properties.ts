@@ -1,5 +1,6 @@
 // What a leader must have heard before it answers a read without the log.
 
+import type { NodeId } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
 import { isRead } from '../node/key-value.ts';
 import { loggedCommands } from './effects.ts';
@@ -19,8 +20,9 @@ export const readsAreConfirmed: Property = {
     const replied = new Map<string, number>();
     const raise = (steps: Map<string, number>, key: string, step: number) =>
       steps.set(key, Math.max(steps.get(key) ?? 0, step));
-    /** When a node was asked for a read; 0 once enough voters have replied. */
-    const reads = new Map<string, number>();
+    /** When a node was asked for a read, until enough voters have replied. */
+    const reads = new Map<string, { readonly node: NodeId; readonly since: number }>();
+    const confirmed = new Set<string>();
     const logged = loggedCommands();
     return (now, before) => {
       const repeatable = logged(now, before);
@@ -30,18 +32,24 @@ export const readsAreConfirmed: Property = {
         raise(heard, `${node} ${interrupted.from}`, at);
         raise(replied, `${node} ${interrupted.from}`, back);
       }
-      const voters = [state, before?.state ?? state].flatMap((each) => groupsOf(each).flat());
-      const confirming = (since: number) =>
-        new Set([node, ...voters.filter((id) => (replied.get(`${node} ${id}`) ?? 0) >= since)]);
+      const confirming = (since: number) => {
+        const voters = [state, before?.state ?? state].flatMap((each) => groupsOf(each).flat());
+        const others = voters.filter((id) => (replied.get(`${node} ${id}`) ?? 0) >= since);
+        return new Set([node, ...others]);
+      };
       const asked = requestIn(event);
       if (asked?.read === 'index' && isRead(asked.command)) {
         const name = `${node} ${nameOf(asked)}`;
-        reads.set(name, reads.get(name) ?? step);
+        if (!reads.has(name) && !confirmed.has(name)) reads.set(name, { node, since: step });
       }
-      for (const [name, since] of before?.state.role === 'leader' ? reads : []) {
-        if (since > 0 && name.startsWith(`${node} `) && isEnough(confirming(since), now, before)) {
-          reads.set(name, 0);
-        }
+      for (const [name, { node: asker, since }] of reads) {
+        if (asker !== node) continue;
+        const nodes = confirming(since);
+        // A follower may ask its leader for the index to wait for (thesis §6.4).
+        if (before?.state.role === 'leader' ? !isEnough(nodes, now, before) : nodes.size < 2)
+          continue;
+        reads.delete(name);
+        confirmed.add(name);
       }
       for (const effect of effects) {
         if (effect.type === 'send') {
@@ -52,9 +60,9 @@ export const readsAreConfirmed: Property = {
         const leads = [state, before?.state].some((each) => each?.role === 'leader');
         if (asked?.read === 'lease' && !leads)
           return [`${node} is ${state.role}`, `${node} answers ${effect.command} by lease`];
-        const since = reads.get(`${node} ${nameOf(effect)}`) ?? 0;
-        if (since === 0) continue;
-        return tooFew(confirming(since), state, `answers ${effect.command}`);
+        const waiting = reads.get(`${node} ${nameOf(effect)}`);
+        if (!waiting) continue;
+        return tooFew(confirming(waiting.since), state, `answers ${effect.command}`);
       }
       return undefined;
     };

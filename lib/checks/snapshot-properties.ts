@@ -40,17 +40,12 @@ export const snapshotCoversLog = everyStep({
 
 export const snapshotIsApplied = everyStep({
   name: 'A snapshot is applied',
-  paper: '§7, Fig. 2 commitIndex, lastApplied',
-  says: 'A node that has a snapshot knows that everything in it is committed, and has applied it.',
-  breaks({ node, state: { snapshot, commitIndex = 0, lastApplied = 0 }, lost }) {
+  paper: '§7, Fig. 13 InstallSnapshot 8',
+  says: 'A node that has a snapshot has applied everything in it.',
+  breaks({ node, state: { snapshot, lastApplied = 0 }, lost }) {
     // After a crash during a step, only what is on disk is visible.
-    if (!snapshot || lost || Math.min(commitIndex, lastApplied) >= snapshot.lastIncludedIndex) {
-      return undefined;
-    }
-    return [
-      sayEnd(node, snapshot),
-      `${node} has commitIndex ${commitIndex} and lastApplied ${lastApplied}`,
-    ];
+    if (!snapshot || lost || lastApplied >= snapshot.lastIncludedIndex) return undefined;
+    return [sayEnd(node, snapshot), `${node} has lastApplied ${lastApplied}`];
   },
 });
 

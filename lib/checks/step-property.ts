@@ -2,7 +2,7 @@
 // name its fields freely.
 
 import type { Effect, Message, NodeEvent, NodeState } from '../node/contract.ts';
-import { isMessage } from '../node/contract.ts';
+import { isMessage, isReply } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import type { Asked, NodeStep, Property } from './property.ts';
 
@@ -27,6 +27,16 @@ export const stepProperty = (
 
 export const termOf = ({ currentTerm = 0 }: NodeState) => currentTerm;
 
+/** ` in term 2`, or nothing for a node that has no terms. */
+export const inTerm = ({ currentTerm }: NodeState): string =>
+  currentTerm === undefined ? '' : ` in term ${currentTerm}`;
+
+/** Whether the node handles a message from a leader. A heartbeat may have a type of its own, as in etcd. */
+export const isFromLeader = ({ event, received }: Pick<NodeStep, 'event' | 'received'>): boolean =>
+  event?.type === 'AppendEntries' ||
+  event?.type === 'InstallSnapshot' ||
+  (event !== undefined && !isReply(event) && received?.sender.role === 'leader');
+
 /** Whether a log is at least as up to date as another (§5.4.1). */
 export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
   const [theirs, mine] = [logOf(candidate), logOf(voter)];
@@ -46,8 +56,9 @@ export const answerTo = (effects: readonly Effect[] = [], type: string): boolean
   return found?.type === 'send' ? field(found.message, 'voteGranted') === true : undefined;
 };
 
+/** True for a request for a pre-vote, and for any message with the flag `preVote`. */
 export const isPreVote = (event: NodeEvent) =>
-  event.type === 'PreVote' || (isMessage(event) && field(event, 'preVote') === true);
+  event.type.endsWith('PreVote') || (isMessage(event) && field(event, 'preVote') === true);
 
 /** Says of each step whether a candidate asks the node for a vote because a leader has told it to stand (thesis §3.10). */
 export function transfers(): (

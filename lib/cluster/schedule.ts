@@ -30,6 +30,8 @@ export interface Load {
   readonly requestEveryMs?: number;
   /** An administrator asks for other voters, or for another leader. */
   readonly administerEveryMs?: number;
+  /** False if the administrator never asks for another leader. */
+  readonly transfers?: boolean;
   /** Clients that ask, wait, and ask again. */
   readonly clients?: Clients;
 }
@@ -112,7 +114,7 @@ function recurringActs(cluster: Cluster, random: Random, during: Faults & Load):
         return { type: 'request', node: random.pick(up()), command };
       },
     ],
-    [during.administerEveryMs, () => administer(cluster, random, up())],
+    [during.administerEveryMs, () => administer(cluster, random, up(), during)],
   ];
   return kinds.flatMap(([everyMs, act]) =>
     everyMs === undefined
@@ -196,12 +198,17 @@ function splitAtRandom(nodes: readonly NodeId[], random: Random): Act {
  * An administrator asks a leader, if there is one: for one node more or less, for any other set of voters, or for
  * another leader.
  */
-function administer(cluster: Cluster, random: Random, up: readonly NodeId[]): Act {
+function administer(
+  cluster: Cluster,
+  random: Random,
+  up: readonly NodeId[],
+  { transfers = true }: Load,
+): Act {
   const leaders = up.filter((node) => cluster.stateOf(node).role === 'leader');
   const node = random.pick(leaders.length > 0 ? leaders : up);
   const other = random.pick(cluster.nodes);
   const kind = random.between(1, 4);
-  if (kind === 1) return { type: 'transfer', node, target: other };
+  if (kind === 1 && transfers) return { type: 'transfer', node, target: other };
   const now = cluster.stateOf(node).configuration?.at(-1) ?? cluster.nodes;
   const byOne = now.includes(other) ? now.filter((each) => each !== other) : [...now, other];
   const any = cluster.nodes.filter(() => random.chance(0.6));

@@ -31,10 +31,18 @@ export function todosIn(text: string, hints: Hints = {}): ReadonlyMap<string, nu
   return new Map([...found].filter(([, line]) => line > 0));
 }
 
-/** The line with the declaration of a rule: `grant-vote` is `grantVote`. */
-export function lineOf(rule: string, text: string): number {
+/** The line with the declaration of a rule, or else the first one. */
+export const lineOf = (rule: string, text: string): number => declarationOf(rule, text) ?? 1;
+
+/** The line on which a text declares a rule, or one of its conditions: `grant-vote` is `grantVote`. */
+export function declarationOf(rule: string, text: string, condition?: string): number | undefined {
   const name = rule.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
-  return lineAt(Math.max(0, text.indexOf(`const ${name} `)), text);
+  const forms = rule === 'init' ? ['init:', 'init('] : [`const ${name} `, `name: '${rule}'`];
+  const start = forms.map((form) => text.indexOf(form)).find((index) => index >= 0);
+  if (start === undefined) return undefined;
+  // A rule ends where its call is closed at the start of a line.
+  const [body = ''] = text.slice(start).split(/^\}\)/m);
+  return lineAt(start + Math.max(0, condition === undefined ? 0 : body.indexOf(condition)), text);
 }
 
 const lineAt = (index: number, text: string) => text.slice(0, index).split('\n').length;

@@ -1,5 +1,15 @@
 // A gap of an exercise: what a student still has to write stands as `todo('grant-vote')`.
 
+/** What a node throws when it gets to a gap. */
+export class GapError extends Error {
+  readonly gap: string;
+
+  constructor(gap: string) {
+    super(`The rule ${gap} is still to be written.`);
+    this.gap = gap;
+  }
+}
+
 export function todo(gap: string): never {
-  throw new Error(`The rule ${gap} is still to be written.`);
+  throw new GapError(gap);
 }

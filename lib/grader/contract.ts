@@ -2,10 +2,11 @@
 // something that is no state or effect, gets one sentence that says what to change.
 
 import { closest, distance } from 'fastest-levenshtein';
+import { contractFields, ofLeaders } from '../blame/fields.ts';
+import { GapError } from '../exercise/todo.ts';
 import type { Effect, Message, NodeId, NodeState, RaftNode } from '../node/contract.ts';
-import type { Handled } from '../search/comparison.ts';
-import { contractFields } from '../search/fields.ts';
-import type { RuleNode } from '../rules/node.ts';
+import { ContractError, LimitError } from '../sandbox/errors.ts';
+import type { Chapter } from '../scenario/scenario.ts';
 
 /** Without these, nothing can be judged. */
 const neededFields: readonly string[] = [
@@ -27,40 +28,29 @@ const messageFields: Readonly<Record<string, 'number' | 'boolean'>> = {
 const roles: readonly unknown[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const timers: readonly unknown[] = ['election', 'heartbeat', 'contact'];
 
-/** The fields of each type of message that the nodes of a chapter send. */
-export type Messages = ReadonlyMap<string, ReadonlySet<string>>;
-
-/** The longest run of our own nodes has half of this. */
-const maxSteps = 12_000;
-
-export const endless = 'the nodes send more and more messages';
-
-/** What a node throws if it cannot keep the contract at all. Then nothing else is judged. */
-export class ContractError extends Error {}
-
-/** A node, and the first thing in which it does not keep the contract. */
+/** A node, and what keeps it from being judged. */
 export class ContractKeeper implements RaftNode {
+  /** The first thing in which it does not keep the contract. */
   broken: string | undefined;
-  /** How many steps the nodes of this run have taken. */
-  private steps = 0;
-  /** The first steps that it has taken in each run. */
-  readonly seen: Handled[] = [];
+  /** The first gap of an exercise that it got to. */
+  gap: string | undefined;
+  /** The latest limit at which it was stopped. */
+  limit: LimitError | undefined;
   private readonly node: RaftNode;
+  private readonly chapter: Chapter;
   private readonly expected: object;
-  private readonly messages: Messages;
   private readonly known = new Set<NodeId>();
   /** The types of the messages that the nodes have sent. */
   private readonly sent = new Set<string>();
 
-  constructor(node: RaftNode, reference: RuleNode, messages: Messages) {
+  constructor(node: RaftNode, chapter: Chapter) {
     this.node = node;
-    this.expected = reference.init('A', ['B', 'C']);
-    this.messages = messages;
+    this.chapter = chapter;
+    this.expected = chapter.node.init('A', ['B', 'C']);
   }
 
   init(...args: Parameters<RaftNode['init']>): NodeState {
-    const [id, peers, saved] = args;
-    if (!saved) this.steps = 0;
+    const [id, peers] = args;
     for (const name of [id, ...peers]) this.known.add(name);
     const state = this.asked(() => this.node.init(...args));
     this.checkState(state, id);
@@ -68,14 +58,11 @@ export class ContractKeeper implements RaftNode {
   }
 
   step(...[before, event]: Parameters<RaftNode['step']>): ReturnType<RaftNode['step']> {
-    this.steps += 1;
-    if (this.isEndless) throw new Error(endless);
     const result = this.asked(() => this.node.step(before, event));
     if (result.state !== before) this.checkState(result.state, before.id);
     const { effects } = result;
     if (!isList(effects)) this.fail('step must return { state, effects }');
     for (const effect of effects) this.checkEffect(effect, before.id);
-    if (this.steps <= 200 && this.seen.length < 1000) this.seen.push({ ...result, before, event });
     return result;
   }
 
@@ -84,17 +71,18 @@ export class ContractKeeper implements RaftNode {
    * those of the chapter.
    */
   checkNames(): void {
-    const [own] = [...this.sent].filter((type) => !this.messages.has(type));
-    const missing = [...this.messages].flatMap(([type, fields]) =>
-      fields.size > 0 && !this.sent.has(type) ? [type] : [],
+    const { node, rubric } = this.chapter;
+    const own = [...this.sent].find(
+      (type) => !node.rules.some(({ on }) => on === type) && !(type in rubric.messages),
     );
+    const missing = Object.keys(rubric.messages).filter((type) => !this.sent.has(type));
     if (own === undefined || missing.length === 0) return;
     this.broken ??= `there is no message ${say(own)}; the nearest name is ${closest(own, missing)}`;
   }
 
-  /** Whether the nodes of this run send more and more messages. */
-  get isEndless(): boolean {
-    return this.steps > maxSteps;
+  /** Whether the nodes have sent every message whose name is fixed. */
+  get hasSentAll(): boolean {
+    return Object.keys(this.chapter.rubric.messages).every((type) => this.sent.has(type));
   }
 
   private asked<T>(ask: () => T): T {
@@ -102,6 +90,8 @@ export class ContractKeeper implements RaftNode {
       return ask();
     } catch (error) {
       if (error instanceof ContractError) this.fail(error.message);
+      if (error instanceof GapError) this.gap ??= error.gap;
+      if (error instanceof LimitError) this.limit = error;
       throw error;
     }
   }
@@ -114,7 +104,7 @@ export class ContractKeeper implements RaftNode {
   private checkState(state: NodeState, id: NodeId): void {
     if (!isRecord(state)) this.fail(`a state must be an object, not ${say(state)}`);
     for (const field of contractFields) {
-      if (!(field in this.expected) || field in state) continue;
+      if (field in state || !(field in this.expected) || ofLeaders.includes(field)) continue;
       const others = Object.keys(state).filter((name) => !(name in this.expected));
       const similar = similarTo(field, others);
       if (similar !== undefined) this.fail(`rename the field ${similar} of the state to ${field}`);
@@ -168,17 +158,18 @@ export class ContractKeeper implements RaftNode {
     if (from !== id) this.fail(`a message from ${id} must say so, not ${say(from)}`);
     if (!this.known.has(to)) this.fail(`there is no node ${say(to)} to send a message to`);
     // PreVote may also be a flag of RequestVote.
-    const fields = this.messages.get(type);
+    const { messages } = this.chapter.rubric;
+    const fields = Object.hasOwn(messages, type) ? messages[type] : undefined;
     if (!fields || fieldOf(message, 'preVote') === true) return;
     for (const [field, kind] of Object.entries(messageFields)) {
-      if (!fields.has(field)) continue;
+      if (!fields.includes(field)) continue;
       const value = fieldOf(message, field);
       if (value !== undefined && typeof value !== kind) {
         this.fail(`${field} of ${type} must be a ${kind}, not ${say(value)}`);
       }
       if (value !== undefined) continue;
       const others = Object.keys(message).filter(
-        (name) => !fields.has(name) && typeof fieldOf(message, name) === kind,
+        (name) => !fields.includes(name) && typeof fieldOf(message, name) === kind,
       );
       const [other] = others;
       if (other !== undefined)

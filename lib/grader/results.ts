@@ -1,125 +1,142 @@
-// Says what a verdict means: one result for each check. The worst failure comes with its cause and how to see its run.
+// Turns a verdict into one result for each test: the goals, `paper`, and `safety`. docs/grading.md explains the rules.
 
-import type { Asked } from '../checks/property.ts';
-import { describeViolation } from '../checks/property.ts';
-import { nodeError } from '../cluster/run.ts';
-import type { NodeState, RaftNode } from '../node/contract.ts';
 import type { Unscored } from '../report/manifest.ts';
-import type { Cause } from '../search/blame.ts';
-import type { Chapter } from '../scenario/scenario.ts';
-import { startingFrom } from '../scenario/start.ts';
-import { recordActs } from '../scenario/scenario.ts';
-import type { Trace } from '../trace/trace.ts';
-import { sayAct, sayEffect, sayFields, sayMessage, sayValues } from '../trace/words.ts';
-import type { Check, Failure, Verdict } from './judge.ts';
-import { checksOf } from './judge.ts';
+import type { Assignment } from '../scenario/assignment.ts';
+import type { Trial } from '../trials/trial.ts';
+import type { Explanation } from './explain.ts';
+import type { Failure, Verdict } from './judge.ts';
+import type { Source } from './words.ts';
+import { placeOf, sayExplained, sayFacts, sayNote } from './words.ts';
 
-/** A result for each check, all with the same verdict and details. */
-export const failAll = (
-  chapter: Chapter,
-  checks: readonly Check[],
-  verdict: string,
-  more: Partial<Unscored> = {},
-): Unscored[] =>
-  checks.map((check) => ({ ...passed(chapter, check), status: 'failed', verdict, ...more }));
+/** Something that is worth points. */
+export interface Test {
+  readonly name: string;
+  readonly title: string;
+}
 
-/** The result of a check in which nothing went wrong. */
-export const passed = (chapter: Chapter, { name, title }: Omit<Check, 'play'>): Unscored => ({
-  id: `${chapter.name}/${name}`,
-  name: `${chapter.title}: ${title}`,
-  chapter: chapter.name,
+export const paperTest: Test = { name: 'paper', title: 'Otherwise keeps to the paper' };
+export const safetyTest: Test = { name: 'safety', title: 'Is safe, whatever the network does' };
+
+/** In the order in which they are shown. */
+export const testsOf = ({ rubric }: Assignment): Test[] => [...rubric.goals, paperTest, safetyTest];
+
+/** The result of a test in which nothing went wrong. */
+export const passed = (assignment: Assignment, { name, title }: Test): Unscored => ({
+  id: `${assignment.name}/${name}`,
+  name: `${assignment.title}: ${title}`,
+  chapter: assignment.name,
   status: 'passed',
   verdict: 'passed',
   details: '',
   milliseconds: 0,
 });
 
+/** A result for each test, all with the same verdict. */
+export const failAll = (
+  assignment: Assignment,
+  verdict: string,
+  more: Partial<Unscored> = {},
+): Unscored[] =>
+  testsOf(assignment).map((test) => ({
+    ...passed(assignment, test),
+    status: 'failed',
+    verdict,
+    ...more,
+  }));
+
+export interface Context {
+  readonly explanation?: Explanation | undefined;
+  /** What else the result of the explained failure has. */
+  readonly shown?: Pick<Unscored, 'picture' | 'command'> | undefined;
+  readonly source?: Source | undefined;
+  /** The goals for which a course gives no points. A node can earn the points for safety without them. */
+  readonly waived?: readonly string[] | undefined;
+  readonly notes?: readonly string[];
+}
+
 export function resultsOf(
-  chapter: Chapter,
+  assignment: Assignment,
   verdict: Verdict,
-  trace: Trace | undefined,
-  picture?: string,
+  context: Context = {},
 ): Unscored[] {
-  const { judgments, contract, worst } = verdict;
+  const { contract, gap, missed, departures, differences, milliseconds } = verdict;
+  if (gap !== undefined) return failAll(assignment, `The rule ${gap} is still to be written.`);
   if (contract !== undefined)
-    return failAll(chapter, checksOf(chapter), `it does not keep the contract: ${contract}`);
-  return judgments.map(({ check, failure, milliseconds }) => {
-    const result = { ...passed(chapter, check), milliseconds };
-    if (!failure) return result;
-    const isWorst = worst !== undefined && worst.check === check;
-    const shown = isWorst ? worst.failure : failure;
-    const { cause } = isWorst ? worst : {};
-    return {
-      ...result,
-      status: 'failed',
-      verdict: headline(shown),
-      details: [
-        facts(shown),
-        ...(cause ? explain(cause, trace, shown.violation?.asked) : []),
-        ...(isWorst && trace ? [howToSee(chapter, check, cause)] : []),
-      ].join('\n'),
-      ...(isWorst && picture !== undefined && { picture }),
-      ...(cause && { finding: findingOf(cause) }),
-    };
+    return failAll(assignment, `it does not keep the contract: ${contract}`);
+  const resultOf = (test: Test, failure: Failure | string | undefined, took = 0): Unscored => ({
+    ...passed(assignment, test),
+    milliseconds: Math.round(took),
+    ...(failure !== undefined && { status: 'failed', ...said(failure, context) }),
   });
-}
-
-const findingOf = ({ rule, paper, condition, step }: Cause) => ({ rule, paper, condition, step });
-
-function headline({ violation, problem = '' }: Failure): string {
-  if (!violation) return problem;
-  const { property, paper, later } = violation;
-  return property === nodeError ? later.says : `${property} (${paper}): ${later.says}`;
-}
-
-const facts = ({ violation, problem = '' }: Failure) =>
-  violation ? describeViolation(violation) : problem;
-
-/** What the node did in the step that went wrong, and the rule that governs it. */
-function explain(cause: Cause, trace: Trace | undefined, asked: Asked | undefined): string[] {
-  const { step, node, rule, paper, says, condition, explanation } = cause;
-  const act = trace?.steps[step - 1];
-  const values = new Map<string, unknown>(Object.entries(cause.after));
+  const { goals } = assignment.rubric;
+  const paper = againstPaper(goals, verdict);
+  const free = [...departures, ...differences].filter((each) => each !== paper);
+  const notes = [...(context.notes ?? []), ...free.map(sayNote)];
   return [
-    '',
-    `The cause is in ${rule} (${paper}): ${says}${condition === undefined ? '' : `: '${condition}'`}.`,
-    ...(act ? [`  step ${step}: ${sayAct(act)}`] : []),
-    ...(asked
-      ? [`  if this had arrived ${asked.when}: ${sayMessage(asked.event)} from ${asked.event.from}`]
-      : []),
-    `  ${node} was: ${sayState(cause.before)}`,
-    ...cause.missing.map((effect) => `  expected: ${node} ${sayEffect(effect)}`),
-    ...cause.extra.map((effect) => `  not expected: ${node} ${sayEffect(effect)}`),
-    ...cause.fields.map((field) => `  not expected: ${sayFields({ [field]: values.get(field) })}`),
-    ...(explanation?.conditions ?? []).map((each) => {
-      const seen = sayValues(each);
-      return `  '${each.name}' ${each.held === true ? 'holds' : 'fails'}${seen === '' ? '' : `: ${seen}`}`;
-    }),
+    ...goals.map((goal) => resultOf(goal, missed.get(goal), milliseconds.get(goal))),
+    { ...resultOf(paperTest, paper), ...(notes.length > 0 && { notes }) },
+    resultOf(safetyTest, againstSafety(assignment, verdict, context), milliseconds.get(undefined)),
   ];
 }
 
-const sayState = (state: NodeState) =>
-  sayFields(
-    Object.fromEntries(
-      Object.entries(state).filter(([field]) => field !== 'id' && field !== 'peers'),
-    ),
-  );
+const nothingReached = 'It reaches no goal, and a node that does nothing breaks nothing.';
 
-/** The run is there if the exercise is graded on the student's own machine. */
-const howToSee = ({ name }: Chapter, check: Check, cause: Cause | undefined) =>
-  `\nSee this run: npx tsx chapters/${name}/run.ts --trace graded/runs/${name}/${check.name}.trace.jsonl${cause ? ` --step ${cause.step}` : ''}`;
+/** A departure that has already cost a goal must not cost more, and nobody can tell which one has. */
+function againstPaper(goals: readonly Trial[], { unsafe, missed, departures }: Verdict) {
+  if (unsafe) return 'An unsafe node does not keep to the paper.';
+  if (missed.size === goals.length) return nothingReached;
+  return missed.size > 0 ? undefined : departures[0];
+}
 
-/** The run of the worst failure, as a trace for the stepper. */
-export function traceOf(chapter: Chapter, node: RaftNode, { worst }: Verdict): Trace | undefined {
-  if (!worst || worst.failure.acts.length === 0) return undefined;
-  const { nodes, start, acts } = worst.failure;
-  const outcome = { says: headline(worst.failure), nodes: {} };
-  const { name, title } = worst.check;
-  return recordActs(
-    { chapter: chapter.name, scenario: name, title, about: title, outcome },
-    startingFrom(start, node),
-    // Then the trace says that the nodes do not start fresh.
-    { nodes, ...(start && { start: {} }) },
-    acts,
-  ).trace;
+function againstSafety(
+  { rubric }: Assignment,
+  { unsafe, exhausted, missed }: Verdict,
+  { waived = [] }: Context,
+) {
+  if (unsafe) return unsafe;
+  if (exhausted !== undefined) return `Its safety is unknown, because ${exhausted}.`;
+  if (missed.size === rubric.goals.length) return nothingReached;
+  const lacking = rubric.idea.find((goal) => missed.has(goal) && !waived.includes(goal.name));
+  return lacking && `These points have to be earned with the goal "${lacking.title}".`;
+}
+
+function said(
+  failure: Failure | string,
+  { explanation, shown, source }: Context,
+): Partial<Unscored> {
+  if (typeof failure === 'string') return { verdict: failure };
+  if (explanation?.of !== failure)
+    return { verdict: failure.harm, details: sayFacts(failure).join('\n') };
+  const { shortest, cause } = explanation;
+  return {
+    verdict: shortest.harm,
+    details: sayExplained(explanation, source),
+    isMain: true,
+    ...shown,
+    ...(cause && {
+      finding: {
+        rule: cause.rule,
+        paper: cause.paper,
+        condition: cause.condition,
+        step: cause.step,
+      },
+      ...placeOf(cause, source),
+    }),
+  };
+}
+
+/** The results of an exercise in which our rules stood in for some. Goals earn the share of the rules that are written. */
+export function asUnfinished(
+  results: readonly Unscored[],
+  unwritten: readonly string[],
+  gaps: number,
+): Unscored[] {
+  const share = 1 - unwritten.length / gaps;
+  const verdict = `Still to be written: ${unwritten.join(', ')}. Until then, our rules stand in.`;
+  return results.map((result) => {
+    if (result.status !== 'passed') return result;
+    return result.id.endsWith(`/${safetyTest.name}`)
+      ? { ...result, status: 'failed', verdict }
+      : { ...result, share };
+  });
 }

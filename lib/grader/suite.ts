@@ -2,14 +2,14 @@
 
 import type { Test } from 'tape';
 import { createHarness } from 'tape';
+import { isAboutSafety } from '../checks/stakes.ts';
 import { Run } from '../cluster/run.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
 import type { Chapter } from '../scenario/scenario.ts';
 import type { Unscored } from '../report/manifest.ts';
-import { propertiesOf } from './judge.ts';
 import { passed } from './results.ts';
 
-/** Starts a cluster of the submitted nodes. Its run notes the first violation of a property of the chapter. */
+/** Starts a cluster of the submitted nodes. Its run notes the first violation of a check about safety. */
 export type Start = (...nodes: NodeId[]) => Run;
 
 /** What `chapters/03-voting/course.ts` exports as its default. */
@@ -40,7 +40,9 @@ export async function runSuite(
     }
   };
   const rows = harness.createStream({ objectMode: true });
-  const properties = propertiesOf(chapter);
+  const properties = chapter.rubric.checks
+    .filter((check) => isAboutSafety(check) && !check.appliesTo)
+    .map(({ property }) => property);
   suite(
     (name, play) =>
       harness(name, (t) => {

@@ -2,6 +2,7 @@
 
 import { nodeFromRules } from '../rules/node.ts';
 import type { Protocol } from '../rules/rule.ts';
+import { gradedBy, rubricOf } from '../scenario/rubric.ts';
 import type { Chapter } from '../scenario/scenario.ts';
 import type { EffectRecord, MessageRecord, NodeRecord, Trace, TraceStep } from '../trace/trace.ts';
 import type { Report } from './judge.ts';
@@ -19,9 +20,8 @@ export const logChapter: Chapter = {
     rules: [],
   }),
   properties: [],
-  obligations: [],
+  ...gradedBy(rubricOf([], { idea: [] })),
   scenarios: [],
-  trials: [],
   hints: {},
 };
 

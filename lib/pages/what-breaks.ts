@@ -3,7 +3,7 @@
 import { Run } from '../cluster/run.ts';
 import type { Chapter } from '../scenario/scenario.ts';
 import type { FailedTrial, Finding, ViolatingRun } from '../search/missing-part.ts';
-import { nodesFor, propertiesFor, trialsOf } from '../search/missing-part.ts';
+import { nodesFor, propertiesFor } from '../search/missing-part.ts';
 import { blocks, sayAct, sayFields } from '../trace/words.ts';
 import { factsOf } from '../checks/property.ts';
 import { chapterNumber, lessonLink, whatBreaksFile } from './links.ts';
@@ -115,9 +115,9 @@ function tellRun(chapter: Chapter, finding: Finding & ViolatingRun): Told {
   };
 }
 
-function tellTrial(chapter: Chapter, { trial, problem }: FailedTrial): Told {
-  const says = trialsOf(chapter).find(({ name }) => name === trial)?.says ?? '';
-  const [, breaks = problem] = inGeneral.find(([found]) => found.test(problem)) ?? [];
+function tellTrial(chapter: Chapter, { trial, problem, harm }: FailedTrial): Told {
+  const says = chapter.trials.find(({ name }) => name === trial)?.says ?? '';
+  const breaks = harm?.replace(/^./, (first) => first.toLowerCase()).replace(/\.$/, '') ?? problem;
   return {
     breaks,
     lines: [
@@ -126,11 +126,3 @@ function tellTrial(chapter: Chapter, { trial, problem }: FailedTrial): Told {
     ],
   };
 }
-
-/** Problems that mean little without the run: which node it was, which command, and which term. */
-const inGeneral: readonly (readonly [problem: RegExp, says: string])[] = [
-  [/ never answers /, 'a client never gets an answer'],
-  [/^no message was lost/, 'although no message was lost, the leader changed'],
-  [/^messages were lost/, 'the leader changed, although messages were lost only for a moment'],
-  [/ has lastApplied /, 'a node does not catch up with the leader'],
-];

@@ -1,7 +1,7 @@
 // Makes text from a student's program safe in every format. What one format needs besides, its writer escapes.
 
 import { stripVTControlCharacters } from 'node:util';
-import type { Finding, TestResult } from './report.ts';
+import type { TestResult } from './report.ts';
 
 /** The text in one line, at most about `limit` characters. */
 export const oneLine = (text: string, limit = 300): string =>
@@ -30,15 +30,15 @@ const withoutCommands = (text: string): string =>
 /** What a format without fields of its own says of a test. For a plain pass one line; at most about `limit` characters of details. */
 export function explanation(test: TestResult, limit?: number): string {
   const { verdict, finding, details } = test;
-  const facts = [oneLine(verdict), ...(finding ? ruleLines(finding) : []), ...placeLines(test)];
-  const rest = severalLines(details, limit);
-  return facts.join('\n') + (rest === '' ? '' : `\n\n${rest}`);
+  // The details of a finding say where it is.
+  const head = [oneLine(verdict), ...(finding ? [] : placeLines(test))].join('\n');
+  return [head, severalLines(details, limit), ...notesOf(test)]
+    .filter((part) => part !== '')
+    .join('\n\n');
 }
 
-function ruleLines({ rule, paper, condition }: Finding): string[] {
-  const asked = condition === undefined ? [] : [`Condition: ${oneLine(condition)}`];
-  return [`Rule: ${oneLine(rule)} (${oneLine(paper)})`, ...asked];
-}
+export const notesOf = ({ notes = [] }: TestResult): string[] =>
+  notes.map((note) => `Note: ${oneLine(note)}`);
 
 function placeLines({ file, line }: TestResult): string[] {
   if (file === undefined) return [];

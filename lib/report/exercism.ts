@@ -20,12 +20,14 @@ export function writeExercism(report: Report): string {
   return JSON.stringify(results, null, 2) + '\n';
 }
 
-/** Undefined if a test ran. If none could, such as after a type error, all failures say exactly the same. */
+/** Undefined if a test ran. If none could, such as after a syntax error, all failures say exactly the same. */
 function whyNothingRan({ error, tests }: Report): string | undefined {
   if (error !== undefined) return severalLines(error);
   if (tests.some(counts)) return undefined;
   const failures = tests.filter(({ status }) => status === 'failed');
-  const [reason = 'No test ran.', ...others] = new Set(failures.map((test) => explanation(test)));
+  const [reason = 'No test ran.', ...others] = new Set(
+    failures.map((test) => explanation({ ...test, notes: [] })),
+  );
   return others.length === 0 ? reason : undefined;
 }
 

@@ -2,7 +2,7 @@
 
 import type { Report, TestResult } from './report.ts';
 import { byChapter, counts, scoreOf } from './report.ts';
-import { explanation, oneLine, severalLines } from './clean.ts';
+import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 import { escaped } from './junit.ts';
 
 const style = `body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
@@ -36,6 +36,14 @@ const scoreIn = (tests: readonly TestResult[]): string => {
 function testLines(test: TestResult): string[] {
   const mark = counts(test) ? '✓' : '✗';
   const head = `${mark} ${escaped(oneLine(test.name))} (${test.points} of ${test.maxPoints})`;
-  if (counts(test)) return [`<p>${head}</p>`];
-  return [`<h3>${head}</h3>`, `<pre>${escaped(explanation(test))}</pre>`, test.picture ?? ''];
+  const paragraphs = (texts: readonly string[]) => texts.map((text) => `<p>${escaped(text)}</p>`);
+  if (counts(test)) return [`<p>${head}</p>`, ...paragraphs(notesOf(test))];
+  return [
+    `<h3>${head}</h3>`,
+    `<pre>${escaped(explanation(test))}</pre>`,
+    ...paragraphs(
+      test.command === undefined ? [] : [`See this run: ${oneLine(test.command, 1000)}`],
+    ),
+    test.picture ?? '',
+  ];
 }

@@ -2,7 +2,7 @@
 
 import type { Report, TestResult } from './report.ts';
 import { byChapter, scoreOf } from './report.ts';
-import { explanation, oneLine, severalLines } from './clean.ts';
+import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 
 /** The report as JUnit XML: a failed test is a failure, and one that never ran is an error. */
 export function writeJUnit(report: Report): string {
@@ -59,7 +59,7 @@ function outcome(test: TestResult): string[] {
   const message = oneLine(test.verdict);
   switch (test.status) {
     case 'passed':
-      return [];
+      return test.notes ? [textElement('system-out', {}, notesOf(test).join('\n'))] : [];
     case 'failed':
       return [textElement('failure', { ...about, message }, explanation(test))];
     case 'missing':

@@ -78,9 +78,12 @@ function unlistedIn(settled: readonly TestResult[], results: readonly Unscored[]
   return results.map(({ id }) => id).filter((id) => !listed.has(id));
 }
 
+const earned = (worth: number, { share }: Unscored) =>
+  share === undefined ? worth : Math.floor(100 * share * worth) / 100;
+
 const scored = (result: Unscored, worth: number): TestResult => ({
   ...result,
-  points: counts(result) ? worth : 0,
+  points: counts(result) ? earned(worth, result) : 0,
   maxPoints: worth,
 });
 

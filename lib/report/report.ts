@@ -26,7 +26,15 @@ export interface TestResult {
   readonly verdict: string;
   /** Everything a student needs to find the mistake; several lines, empty for a plain pass. */
   readonly details: string;
+  /** Whether this is the failure to look at first in its chapter. */
+  readonly isMain?: true;
   readonly finding?: Finding;
+  /** What is worth knowing, and costs no points. */
+  readonly notes?: readonly string[];
+  /** The part of its points that it earns if it passes; all of them if not given. */
+  readonly share?: number;
+  /** Opens the run that went wrong, on the computer that graded it. */
+  readonly command?: string;
   /** An SVG of the run that went wrong. */
   readonly picture?: string;
   /** A place in the submission, when one is known; the line counts from 1. */
@@ -42,7 +50,7 @@ export interface Report {
   readonly seed?: number;
   /** The path that was given, for people. */
   readonly submission: string;
-  /** Why the submission could not run at all, such as a type error. Then every test is `missing`. */
+  /** Why the submission could not run at all. Then every test is `missing`. */
   readonly error?: string;
   /** The file with the exercise of each chapter, where there is one. */
   readonly files?: ReadonlyMap<string, string>;
@@ -82,3 +90,9 @@ export function chapterNumber(chapter: string): number | undefined {
   const [digits] = /^\d+/.exec(chapter) ?? [];
   return digits === undefined ? undefined : Number(digits);
 }
+
+/** The failure to look at first; when nothing fails, the first test that never ran and says why. */
+export const mainFailureOf = (tests: readonly TestResult[]): TestResult | undefined =>
+  tests.find(({ isMain, finding }) => isMain ?? finding) ??
+  tests.find(({ status }) => status === 'failed') ??
+  tests.find(({ status, details }) => status === 'missing' && details !== '');

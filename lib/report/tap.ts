@@ -2,7 +2,7 @@
 
 import type { Report, TestResult } from './report.ts';
 import { byChapter, counts } from './report.ts';
-import { oneLine, severalLines } from './clean.ts';
+import { notesOf, oneLine, severalLines } from './clean.ts';
 
 /** The report as TAP. A report without tests bails out: `1..0` would count as a pass. */
 export function writeTap(report: Report): string {
@@ -32,7 +32,8 @@ function testLines(test: TestResult, index: number): string[] {
   const name = oneLine(test.name).replace(/[\\#]/g, '\\$&');
   const points = `(${test.points} of ${test.maxPoints} points)`;
   const point = `${counts(test) ? 'ok' : 'not ok'} ${index + 1} - ${name} ${points}`;
-  return test.status === 'passed' ? [point] : [point, ...diagnostics(test)];
+  const notes = notesOf(test).map((note) => `# ${note}`);
+  return [point, ...(test.status === 'passed' ? [] : diagnostics(test)), ...notes];
 }
 
 /** A YAML block. JSON's strings and numbers are YAML's too. */

@@ -1,10 +1,10 @@
-// The report for people, in a terminal: every test in a line, the first failure in full, and the score.
+// The report for people, in a terminal: every test in a line, and then on one screen the main failure and the score.
 
 import type { Style } from '../stepper/text.ts';
-import { plainText, styled } from '../stepper/text.ts';
+import { plainText, styled, wrap } from '../stepper/text.ts';
 import type { Report, Status, TestResult } from './report.ts';
-import { byChapter, counts, scoreOf } from './report.ts';
-import { explanation, oneLine, severalLines } from './clean.ts';
+import { byChapter, counts, mainFailureOf, scoreOf } from './report.ts';
+import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 
 const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
   passed: { mark: '✓', style: 'good' },
@@ -15,12 +15,17 @@ const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
 /** Without escape sequences unless color is asked for. What a submission says stands behind a bar. */
 export function writeText(report: Report, { color = false } = {}): string {
   const { error, tests, submission } = report;
+  const main = error === undefined ? mainFailureOf(tests) : undefined;
+  const said = new Set(main && [main.verdict]);
   const sections: string[][] = [
     [styled('strong', oneLine(submission))],
-    ...[...byChapter(report)].map(([chapter, those]) => chapterLines(chapter, those)),
-    ...(error === undefined
-      ? firstFailure(tests)
-      : [[styled('bad', 'It could not run:'), ...barred(error)]]),
+    ...[...byChapter(report)].map(([chapter, those]) => [
+      styled('strong', `${oneLine(chapter)}: ${points(those)}`),
+      ...those.flatMap((test) => testLines(test, said)),
+      ...those.flatMap(notesOf).flatMap((note) => wrapped(note, '  │ ')),
+    ]),
+    ...(main ? [inFull(main)] : []),
+    ...(error === undefined ? [] : [[styled('bad', 'It could not run:'), ...barred(error)]]),
     closing(report),
   ];
   return sections
@@ -28,31 +33,42 @@ export function writeText(report: Report, { color = false } = {}): string {
     .join('\n');
 }
 
-function chapterLines(chapter: string, tests: readonly TestResult[]): string[] {
-  return [styled('strong', `${oneLine(chapter)}: ${points(tests)}`), ...tests.map(testLine)];
+/** A verdict that was `said` for another test is not repeated. */
+function testLines(test: TestResult, said: Set<string>): string[] {
+  const { status, name, verdict } = test;
+  const { mark, style } = marks[status];
+  const line = `  ${styled(style, mark)} ${oneLine(name)}`;
+  if (status === 'missing') return [`${line}: ${oneLine(verdict)}`];
+  if (status === 'passed' || said.has(verdict)) return [line];
+  said.add(verdict);
+  return [line, ...wrapped(oneLine(verdict), '    │ ')];
 }
 
-function testLine(test: TestResult): string {
+function inFull(test: TestResult): string[] {
   const { mark, style } = marks[test.status];
-  const verdict = test.status === 'passed' ? '' : `: ${oneLine(test.verdict)}`;
-  return `  ${styled(style, mark)} ${oneLine(test.name)}${verdict}`;
-}
-
-/** The worst that fails; when none does, the first that never ran and says why. */
-function firstFailure(tests: readonly TestResult[]): string[][] {
-  const first =
-    tests.find(({ finding }) => finding) ??
-    tests.find(({ status }) => status === 'failed') ??
-    tests.find(({ status, details }) => status === 'missing' && details !== '');
-  if (!first) return [];
-  const { mark, style } = marks[first.status];
-  return [[styled(style, `${mark} ${oneLine(first.name)}`), ...barred(explanation(first))]];
+  return [
+    styled(style, `${mark} ${oneLine(test.name)}`),
+    ...barred(explanation({ ...test, notes: [] })),
+    // In one piece, so that it can be copied.
+    ...(test.command === undefined ? [] : [`See this run: ${oneLine(test.command, 1000)}`]),
+  ];
 }
 
 const barred = (text: string): string[] =>
   severalLines(text, Infinity)
     .split('\n')
-    .map((each) => `  │ ${each.replaceAll('\t', '    ')}`.trimEnd());
+    .flatMap((line) => wrapped(line.replaceAll('\t', '    '), '  │ '));
+
+const columns = 80;
+
+/** A line as rows that each begin with the margin. An indented line goes on with a deeper indent. */
+function wrapped(line: string, margin: string): string[] {
+  const [indent = ''] = /^ {0,8}/.exec(line) ?? [];
+  const width = columns - margin.length - (indent ? indent.length + 2 : 0);
+  return wrap(line.trimStart(), width).map((row, place) =>
+    `${margin}${indent}${place > 0 && indent ? '  ' : ''}${row}`.trimEnd(),
+  );
+}
 
 function closing({ seed, tests }: Report): string[] {
   const number = (wanted: Status) => tests.filter(({ status }) => status === wanted).length;

@@ -193,7 +193,7 @@ export function changedFields(before: object, after: object): Record<string, unk
   return changed;
 }
 
-function explainCondition<P extends Protocol>(
+export function explainCondition<P extends Protocol>(
   { name, holds }: Condition<P>,
   me: P['state'],
   event: NodeEvent,

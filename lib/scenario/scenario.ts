@@ -12,6 +12,7 @@ import type { ClusterOptions } from '../cluster/cluster.ts';
 import type { Part, RuleNode } from '../rules/node.ts';
 import { lacking } from '../rules/node.ts';
 import type { Trial } from '../trials/trial.ts';
+import type { Rubric } from './rubric.ts';
 
 export interface Scenario extends ClusterOptions {
   /** The name of its files: `clean-election`. */
@@ -52,13 +53,15 @@ export interface Chapter {
   readonly myths?: Readonly<Record<string, RuleNode>>;
   /** The safety properties that hold from this chapter on (Fig. 3). */
   readonly properties: readonly Property[];
-  /** What each node owes the others at every step: breaking it is a mistake before it does harm. */
+  /** How a node of this chapter is graded. */
+  readonly rubric: Rubric;
+  /** The properties of the rubric. Many show a mistake before it does harm. */
   readonly obligations: readonly Property[];
   /** The runs that the chapter shows: they are recorded, and each has a page. */
   readonly scenarios: readonly Scenario[];
   /** Runs that only the tests need: those of earlier chapters, which must still go well, and rare cases. */
   readonly testScenarios?: readonly Scenario[];
-  /** What its nodes must live through, besides the scenarios. */
+  /** The goals of the rubric. */
   readonly trials: readonly Trial[];
   /** Help with the chapter's exercise, by rule. */
   readonly hints: Hints;
@@ -66,12 +69,26 @@ export interface Chapter {
 
 /** Everything that must hold at every step of a chapter: its safety properties first. */
 export const mustHold = ({ properties, obligations }: Chapter): readonly Property[] => [
-  ...new Set([...properties, ...obligations]),
+  ...properties,
+  ...new Set(obligations.filter(({ name }) => !properties.some((each) => each.name === name))),
 ];
+
+/** Scripts and stored traces may use these names of properties. */
+const formerNames = new Map([
+  ['A client hears only of applied commands', 'A client hears only of committed commands'],
+  ['A command is executed once', 'The state machine follows the log'],
+  ['A node follows the leader of its term', 'A node follows the leader'],
+  ['Every group of voters elects', 'A leader has a majority'],
+  ['Nothing is sent before it is written', 'Nothing is promised before it is written'],
+]);
+
+export const currentNameOf = (property: string): string => formerNames.get(property) ?? property;
 
 /** The property of that name, which may hold only from a later chapter on. Throws if no chapter has it. */
 export function propertyNamed(name: string, chapters: readonly Chapter[]): Property {
-  const found = chapters.flatMap(mustHold).find((property) => property.name === name);
+  const found = chapters
+    .flatMap(mustHold)
+    .find((property) => property.name === currentNameOf(name));
   if (!found) throw new Error(`there is no property named ${name}`);
   return found;
 }

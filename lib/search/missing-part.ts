@@ -9,13 +9,11 @@ import type { Part, RuleNode } from '../rules/node.ts';
 import { lacking, partsOf } from '../rules/node.ts';
 import { record, allScenarios, mustHold } from '../scenario/scenario.ts';
 import type { Chapter } from '../scenario/scenario.ts';
-import { scatteredTerms } from '../trials/elections.ts';
-import { steadyLeader } from '../trials/steady.ts';
 import type { Trial } from '../trials/trial.ts';
 import { nodesNamed, tryOut } from '../trials/trial.ts';
 import { searchInPasses } from './exhaustive/passes.ts';
 import { finish } from './finish.ts';
-import { searchRandomly, troublesFor } from './random.ts';
+import { searchRandomly } from './random.ts';
 import { runActs, shorten } from './shorten.ts';
 
 interface Missing extends Part {
@@ -37,6 +35,8 @@ export interface FailedTrial {
   readonly seed: number;
   /** What went wrong. */
   readonly problem: string;
+  /** The same in general, if something did not happen in time. */
+  readonly harm?: string;
 }
 
 /** Nothing was found; and where. */
@@ -59,10 +59,6 @@ export function nodesFor({ node }: Chapter, missing: Missing): { node: RuleNode;
 /** The properties by which a run is judged: the safety properties of the chapter, and the one that it violates. */
 export const propertiesFor = (chapter: Chapter, violates: string): readonly Property[] =>
   mustHold(chapter).filter((each) => chapter.properties.includes(each) || each.name === violates);
-
-/** The trials of a chapter. The first two chapters have none of their own. */
-export const trialsOf = ({ trials }: Chapter): readonly Trial[] =>
-  trials.length > 0 ? trials : [steadyLeader, scatteredTerms];
 
 /** The parts of the rules that a chapter adds or changes. */
 export function newPartsOf(chapters: readonly Chapter[], chapter: Chapter): Part[] {
@@ -120,7 +116,7 @@ class Search {
   check(known: Finding): ViolatingRun | FailedTrial | Nothing | undefined {
     if ('searched' in known) return { searched: known.searched };
     if ('acts' in known) return this.shortRun(known, propertiesFor(this.chapter, known.violates));
-    const trial = trialsOf(this.chapter).find(({ name }) => name === known.trial);
+    const trial = this.chapter.trials.find(({ name }) => name === known.trial);
     return (trial && this.failed(trial, known.seed)) ?? this.inTrials();
   }
 
@@ -134,14 +130,15 @@ class Search {
       this.inScenarios() ??
       this.atRandom(properties) ??
       this.inTrials() ??
-      this.atRandom(mustHold(this.chapter)) ?? { searched }
+      this.atRandom(mustHold(this.chapter)) ??
+      this.onTheWayToGoals() ?? { searched }
     );
   }
 
   private inEveryOrder(): ViolatingRun | undefined {
     const { chapter, node } = this;
     const { properties, beside } = chapter;
-    const { restarts, changes } = troublesFor(chapter);
+    const { restarts, changes } = chapter.rubric.abilities;
     const bounds = {
       terms: 3,
       log: 2,
@@ -173,30 +170,46 @@ class Search {
       properties,
       firstSeed: 1,
       runs: randomRuns,
-      ...troublesFor(this.chapter),
+      abilities: this.chapter.rubric.abilities,
     };
     const { best } = finish(searchRandomly(search));
     return best && this.shortRun(best, properties);
   }
 
   private inTrials(): ViolatingRun | FailedTrial | undefined {
-    for (const trial of trialsOf(this.chapter)) {
+    for (const trial of this.chapter.trials) {
       for (let seed = 0; seed < trialSeeds; seed++) {
         const found = this.failed(trial, seed);
         if (!found) continue;
-        const { run } = tryOut(trial, this.node, seed, this.chapter.properties);
+        const { run } = this.tryOut(trial, this.node, seed);
         return this.shortRun({ nodes: run.cluster.nodes, acts: run.acts }) ?? found;
       }
     }
     return undefined;
   }
 
+  /** Some obligations are broken only in situations that a trial brings about. */
+  private onTheWayToGoals(): ViolatingRun | undefined {
+    const { trials, rubric } = this.chapter;
+    const properties = mustHold(this.chapter);
+    for (const trial of trials) {
+      const { run } = tryOut(trial, this.node, 0, properties, rubric.abilities);
+      const found = this.shortRun({ nodes: run.cluster.nodes, acts: run.acts }, properties);
+      if (found) return found;
+    }
+    return undefined;
+  }
+
+  private tryOut(trial: Trial, node: RuleNode, seed: number) {
+    const { properties, rubric } = this.chapter;
+    return tryOut(trial, node, seed, properties, rubric.abilities);
+  }
+
   private failed(trial: Trial, seed: number): FailedTrial | undefined {
-    const { properties } = this.chapter;
-    const problemOf = (node: RuleNode) => tryOut(trial, node, seed, properties).problem;
-    const problem = problemOf(this.node);
-    if (problem === undefined || problemOf(this.whole) !== undefined) return undefined;
-    return { trial: trial.name, seed, problem };
+    const { problem, harm } = this.tryOut(trial, this.node, seed);
+    if (problem === undefined || this.tryOut(trial, this.whole, seed).problem !== undefined)
+      return undefined;
+    return { trial: trial.name, seed, problem, ...(harm !== undefined && { harm }) };
   }
 
   /** The run without the acts that do not matter; undefined if it violates nothing, or if the whole node does so, too. */

@@ -90,7 +90,7 @@ export function describeStep(
     other: isExplained
       ? { changes: [], effects: [] }
       : { changes: changesBetween(before, step.changed), effects: say(effects) },
-    prevented: crashes ? say(intended.slice(effects.length)) : [],
+    prevented: crashes && step.fired ? say(intended.slice(effects.length)) : [],
   };
 }
 

@@ -1,98 +1,65 @@
-// An administrator of a cluster in a trial: changes its members, and says what did not come of that.
+// An administrator of a cluster in a trial: changes its members, and starts and stops their machines.
 
-import { electionTimeout } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { appliedWithinMs, leaderOf, leaderWithinMs, noLeader } from './trial.ts';
+import { list } from '../trace/words.ts';
+import { currentLeader, leaderOf, replicate, stillLeads, waitFor } from './expectations.ts';
+import { expect, miss, others } from './trial.ts';
 
-/** An administrator asks again after this time, and gives up after this many times. */
-const patience = { pauseMs: 100, times: 20 };
+/** An administrator waits this long before asking again, and gives up after this many times. */
+const patience = { waitMs: 1000, times: 12 };
 
-export class Administrator {
-  readonly run: Run;
+export const votersOf = (run: Run, id: NodeId): readonly NodeId[] => [
+  ...new Set(run.stateOf(id).configuration?.flat() ?? run.cluster.nodes),
+];
 
-  constructor(run: Run) {
-    this.run = run;
-  }
+export const isJoint = (run: Run, id: NodeId): boolean =>
+  (run.stateOf(id).configuration ?? []).length > 1;
 
-  get leader(): NodeId | undefined {
-    return leaderOf(this.run)?.id;
-  }
+/** Whether exactly these nodes are the voters, all of them know it, and one of them leads. */
+export function areVoters(run: Run, voters: readonly NodeId[]): boolean {
+  const knows = (id: NodeId) =>
+    !isJoint(run, id) && votersOf(run, id).toSorted().join() === voters.toSorted().join();
+  const leader = leaderOf(run);
+  const up = voters.filter((id) => run.cluster.isUp(id));
+  return leader !== undefined && voters.includes(leader.id) && up.every(knows);
+}
 
-  /** The nodes that do not lead. */
-  get others(): readonly NodeId[] {
-    return this.run.cluster.nodes.filter((id) => id !== this.leader);
-  }
+/** Stops the machines that are not members. Without PreVote, their terms would grow without end (thesis §4.2.3). */
+export function stopOthers(run: Run, voters: readonly NodeId[]): void {
+  for (const node of others(run, ...voters)) run.attempt({ type: 'crash', node });
+}
 
-  /** Waits for a leader that stays. */
-  elect(): string | undefined {
-    const { run } = this;
-    const end = run.cluster.now + leaderWithinMs;
-    // Once it has led for a moment, its first entry is committed.
-    for (let led = 0; led < 3 && run.cluster.now < end && !run.violation;) {
-      run.runFor(patience.pauseMs);
-      led = this.leader === undefined ? 0 : led + 1;
+/** Keeps asking the leader until these nodes are the voters. The removed ones go on running. */
+export const changeTo = (run: Run, voters: readonly NodeId[]): void =>
+  expect(run, 'A change of members never ends.', (run) => {
+    let refusals = 0;
+    for (let times = 0; times < patience.times; times++) {
+      stopOthers(run, votersOf(run, currentLeader(run).id));
+      // A leader may change the members only after it has committed an entry of its own term.
+      replicate(run, `before-change=${run.steps}`);
+      const leader = currentLeader(run);
+      // A node may support only changes of one voter at a time (thesis §4.1).
+      const wanted = refusals < 2 ? voters : oneStep(votersOf(run, leader.id), voters);
+      for (const node of wanted) run.attempt({ type: 'restart', node });
+      const { effects = [] } = run.change(leader.id, ...wanted);
+      if (effects.some((effect) => effect.type === 'answer' && !effect.applied)) refusals += 1;
+      else {
+        const isDeposed = () => wanted.includes(leader.id) && !stillLeads(run, leader);
+        waitFor(run, patience.waitMs, () => areVoters(run, wanted) || isDeposed());
+      }
+      if (areVoters(run, voters)) return;
     }
-    return this.leader === undefined ? 'there is no leader that all members follow' : undefined;
-  }
-
-  /** Keeps asking the current leader until these nodes are the voters and all of them know it. */
-  changeTo(...voters: NodeId[]): string | undefined {
-    const { run } = this;
-    for (
-      let count = 0;
-      count < patience.times && !this.isLedBy(voters) && !run.violation;
-      count++
-    ) {
-      const { leader } = this;
-      if (leader !== undefined && !this.knows(leader, voters)) run.change(leader, ...voters);
-      run.runFor(patience.pauseMs);
-    }
-    return this.isLedBy(voters) ? undefined : `the members never changed to ${voters.join(', ')}`;
-  }
-
-  /** Asks the leader only once, and its first messages are lost. New members hear nothing for longer than a catch-up round may take. */
-  changeDespiteLosses(...voters: NodeId[]): string | undefined {
-    const { run, leader } = this;
-    if (leader === undefined) return noLeader;
-    const members = run.stateOf(leader).configuration?.flat() ?? [];
-    run.change(leader, ...voters);
-    run.dropAll();
-    for (const id of voters) if (!members.includes(id)) run.cut(leader, id);
-    run.runFor(electionTimeout.high + patience.pauseMs);
-    run.heal();
-    run.runFor(appliedWithinMs);
-    if (this.isLedBy(voters)) return undefined;
-    return `the first messages of a change to ${voters.join(', ')} were lost, and ${leader} never finished it`;
-  }
-
-  private isLedBy(voters: readonly NodeId[]): boolean {
-    const { leader } = this;
-    return (
-      leader !== undefined &&
-      voters.includes(leader) &&
-      voters.every((id) => this.knows(id, voters))
+    const { id } = currentLeader(run);
+    const groups = run.stateOf(id).configuration?.map((group) => group.join(' ')) ?? ['unknown'];
+    miss(
+      `the voters should be ${list(voters)}, but ${id} leads with the voters ${groups.join(' and ')}`,
     );
-  }
+  });
 
-  private knows(id: NodeId, voters: readonly NodeId[]): boolean {
-    const wanted = JSON.stringify([[...voters].sort()]);
-    return JSON.stringify(this.run.stateOf(id).configuration) === wanted;
-  }
-
-  /** A command must be done soon. */
-  serves(command: string): string | undefined {
-    const { run, leader } = this;
-    if (leader === undefined) return 'there is no leader that all members follow';
-    let done = false;
-    run.listen(({ effects = [] }) => {
-      done ||= effects.some(
-        (each) => each.type === 'answer' && each.applied && each.command === command,
-      );
-    });
-    run.request(leader, command);
-    run.runFor(appliedWithinMs);
-    if (!done) return `a client asked ${leader} for ${command}, but it was never done`;
-    return this.leader === leader ? undefined : `${leader} does not stay the leader`;
-  }
+/** The voters with one that is missing, or else without one that should go. */
+function oneStep(now: readonly NodeId[], goal: readonly NodeId[]): readonly NodeId[] {
+  const missing = goal.find((id) => !now.includes(id));
+  const extra = now.find((id) => !goal.includes(id));
+  return missing === undefined ? now.filter((id) => id !== extra) : [...now, missing];
 }

@@ -1,75 +1,83 @@
 // Trials of nodes that are cut off: a leader that hears nobody must give up, and a node that returns must not disturb a
 // leader that the others hear.
 
+import type { Run } from '../cluster/run.ts';
+import type { NodeId } from '../node/contract.ts';
+import { changeTo } from './administrator.ts';
+import { elect, leaderWithinMs, replicate, stillLeads, waitFor } from './expectations.ts';
 import type { Trial } from './trial.ts';
-import {
-  isolate,
-  leaderWithinMs,
-  nodesNamed,
-  elect,
-  leaderOf,
-  noLeader,
-  waitFor,
-} from './trial.ts';
-
-const nodes = (seed: number) => nodesNamed(3 + 2 * (seed % 2));
+import { expect, isolate, miss, nodesNamed, others, restartAll } from './trial.ts';
 
 export const deafLeader: Trial = {
   name: 'deaf-leader',
   title: 'A leader that hears too few nodes steps down',
   paper: 'thesis §6.2',
-  says: 'A leader still reaches its four followers, but hears back from only one. It steps down, and the others elect a new leader.',
+  says: 'A leader still reaches its followers, but hears back from too few voters. It steps down, and the others elect a new leader.',
+  runs: 2,
   nodes: () => nodesNamed(5),
-  play(run) {
-    const { cluster } = run;
-    const deaf = elect(run)?.id;
-    if (deaf === undefined) return noLeader;
-    const others = cluster.nodes.filter((id) => id !== deaf);
-    for (const id of others.slice(1)) run.cut(id, deaf);
-    const successor = () => others.find((id) => run.stateOf(id).role === 'leader');
-    if (waitFor(run, successor, { requestEveryMs: 40 }) === undefined) {
-      return `${deaf} has heard from only one of four others for ${leaderWithinMs} ms, but nobody has replaced it`;
-    }
+  play(run, seed, { changes }) {
+    const withNewNodes = changes === true && seed % 2 === 1;
+    if (withNewNodes) changeTo(run, nodesNamed(3));
+    const deaf = expect(run, 'A leader that cannot commit blocks the cluster.', (run) => {
+      const { id } = elect(run);
+      const voters = run.stateOf(id).configuration?.flat() ?? run.cluster.nodes;
+      const heard = withNewNodes ? beginToAdd(run, id, voters) : others(run, id).slice(0, 1);
+      const unheard = others(run, id, ...heard);
+      for (const each of unheard) run.cut(each, id);
+      const isReplaced = () =>
+        others(run, id).some(
+          (each) => run.cluster.isUp(each) && run.stateOf(each).role === 'leader',
+        );
+      if (waitFor(run, leaderWithinMs, isReplaced)) return id;
+      const which = withNewNodes ? 'a node that is not a voter' : 'one of four others';
+      return miss(
+        `${id} has heard only from ${which} for ${leaderWithinMs} ms, but nobody has replaced it`,
+      );
+    });
+    if (withNewNodes) return;
     // Now the others do not hear it either. Without PreVote, it would keep disturbing them with new terms.
     isolate(run, deaf);
-    run.runFor(1000);
-    const leader = waitFor(run, successor);
-    if (leader === undefined) return `without ${deaf}, nobody leads`;
-    const before = run.stateOf(leader).commitIndex ?? 0;
-    run.request(leader, 'x=1');
-    run.runFor(1000);
-    const after = run.stateOf(leader).commitIndex ?? 0;
-    return after > before ? undefined : `without ${deaf}, nothing more is committed`;
+    replicate(run, 'x=1', others(run, deaf));
   },
 };
+
+/** The leader is asked to add two nodes. One of them stays down, so the other one, which is returned, never gets a vote. */
+function beginToAdd(run: Run, leader: NodeId, voters: readonly NodeId[]): NodeId[] {
+  restartAll(run);
+  const [heard, ...down] = others(run, ...voters);
+  for (const id of down) run.crash(id);
+  run.change(leader, ...run.cluster.nodes);
+  return heard === undefined ? [] : [heard];
+}
 
 export const quietReturn: Trial = {
   name: 'quiet-return',
   title: 'A node that comes back disturbs nobody',
   paper: 'thesis §9.6',
   says: 'A node comes back after it was cut off for a long time. The leader stays.',
-  nodes,
+  runs: 3,
+  nodes: (seed) => nodesNamed(seed % 3 === 2 ? 5 : 3),
   play(run, seed) {
-    const { cluster } = run;
-    const leader = elect(run);
-    if (!leader) return noLeader;
-    const others = cluster.nodes.filter((id) => id !== leader.id);
-    const away = others[seed % others.length] ?? 'A';
     // A node whose log has fallen behind could not win anyway, so some runs have no requests.
-    const faults = seed % 4 < 2 ? {} : { requestEveryMs: 40 };
-    for (let returns = 0; returns < 3 && !run.violation; returns++) {
-      isolate(run, away);
-      run.runFor(800, faults);
-      // It returns just before its election timeout, and before the next heartbeat.
-      const due = cluster.timerDue(away, 'election') ?? cluster.now;
-      run.runFor(Math.max(0, due - cluster.now - 1), faults);
-      run.heal();
-      run.runFor(400, faults);
-      const now = leaderOf(run);
-      if (now?.term === leader.term) continue;
-      const what = now ? `the leader is in term ${now.term}` : 'not every node follows a leader';
-      return `when ${away} came back, there was a leader in term ${leader.term}, but now ${what}`;
+    const load = seed % 3 === 1 ? { requestEveryMs: 100 } : {};
+    for (let returns = 0; returns < 2; returns++) {
+      expect(run, 'A node that comes back deposes a healthy leader.', (run) => {
+        const { cluster } = run;
+        const leader = elect(run);
+        const away = others(run, leader.id)[seed % 2] ?? leader.id;
+        isolate(run, away);
+        run.runFor(450, load);
+        // It returns just before its election timeout, and before the next heartbeat.
+        const dueAt = cluster.timerDue(away, 'election') ?? cluster.now;
+        run.runFor(Math.max(0, dueAt - cluster.now - 1), load);
+        run.heal();
+        if (!waitFor(run, 200, () => !stillLeads(run, leader))) return;
+        const { currentTerm } = run.stateOf(leader.id);
+        miss(
+          `${leader.id} led term ${leader.term} until ${away} came back, and is now in term ${currentTerm}`,
+        );
+      });
     }
-    return undefined;
+    replicate(run, 'x=1');
   },
 };

@@ -1,159 +1,117 @@
-// Trials of hard elections, in which a voter that is too careful lets nobody win and a careless one lets too many win.
+// Trials of elections, in which a voter that is too careful lets nobody win and a careless one lets too many win.
 
-import { logOf } from '../node/log.ts';
+import type { Run } from '../cluster/run.ts';
+import type { NodeId } from '../node/contract.ts';
+import { elect, keepLeader, leaderWithinMs, stillLeads, waitFor } from './expectations.ts';
 import type { Trial } from './trial.ts';
-import {
-  appliedWithinMs,
-  isolate,
-  leaderWithinMs,
-  nodesNamed,
-  elect,
-  leaderOf,
-  noLeader,
-  waitFor,
-} from './trial.ts';
-
-export const evenSplit: Trial = {
-  name: 'even-split',
-  title: 'Half is not a majority',
-  paper: '§5.2, Fig. 2 Candidates 2',
-  says: 'Four nodes are split into two halves, so nobody can win. When the network heals, somebody does.',
-  nodes: () => nodesNamed(4),
-  play(run) {
-    run.partition(['A', 'B'], ['C', 'D']);
-    run.runFor(1500);
-    const leader = run.cluster.nodes.find((id) => run.stateOf(id).role === 'leader');
-    if (leader !== undefined) return `${leader} leads with at most two votes of four`;
-    // Now a candidate may get the votes of others, but only in a new term.
-    for (const other of ['C', 'D', 'B', 'C', 'D']) {
-      const rest = run.cluster.nodes.filter((id) => id !== 'A' && id !== other);
-      run.partition(['A', other], rest);
-      run.runFor(400);
-    }
-    run.heal();
-    return elect(run) ? undefined : noLeader;
-  },
-};
+import { expect, isolate, miss, missedIn, nodesNamed, others } from './trial.ts';
 
 export const leaderCrashes: Trial = {
   name: 'leader-crashes',
   title: 'Another node replaces a leader that crashes',
   paper: '§5.2',
   says: 'The leader crashes, and so does the next one. Each time, the others soon follow a new leader, which stays.',
+  runs: 2,
   nodes: () => nodesNamed(5),
   play(run) {
     const lasting = () => {
       // Before nodes vote, two of them may become leader at the same time. Then neither may stay.
-      for (let tries = 0; tries < 5; tries++) {
+      for (let tries = 1; tries < 5; tries++) {
         const leader = elect(run);
-        run.runFor(500);
-        const now = leaderOf(run);
-        if (now && now.id === leader?.id && now.term === leader.term) return now.id;
+        if (!missedIn(() => keepLeader(run, 500))) return leader;
       }
-      return undefined;
+      return keepLeader(run, 500);
     };
-    for (let crashes = 0; crashes < 3; crashes++) {
-      const leader = lasting();
-      if (leader === undefined) return 'no leader stays, although no message is lost';
-      if (crashes < 2) run.crash(leader);
+    run.crash(lasting().id);
+    run.crash(lasting().id);
+    lasting();
+  },
+};
+
+export const oldLeader: Trial = {
+  name: 'old-leader',
+  title: 'The leader of a newer term wins',
+  paper: '§5.1',
+  says: 'A leader is cut off, and the others elect one in a newer term. When the old one comes back, it is the one that steps down.',
+  runs: 2,
+  nodes: () => nodesNamed(3),
+  play: (run) =>
+    expect(run, 'An old leader is not told apart from its successor.', (run) => {
+      const old = elect(run);
+      isolate(run, old.id);
+      const next = elect(run, others(run, old.id));
+      if (next.term <= old.term) miss(`${old.id} and ${next.id} both lead term ${next.term}`);
+      const isContested = stillLeads(run, old);
+      run.heal();
+      // The old leader is heard first.
+      run.attempt({ type: 'timeout', node: old.id, timer: 'heartbeat' });
+      elect(run);
+      if (isContested && !stillLeads(run, next))
+        miss(`${next.id} led term ${next.term}, and gave way to ${old.id} of term ${old.term}`);
+    }),
+};
+
+/** Splits the network. No node in a group that is not a majority may become leader. */
+const electNobody = (run: Run, forMs: number, ...groups: NodeId[][]) =>
+  expect(run, 'A node leads without a majority.', (run) => {
+    const { nodes } = run.cluster;
+    const tooFew = groups.filter((group) => 2 * group.length <= nodes.length).flat();
+    run.partition(...groups);
+    const leader = waitFor(run, forMs, () =>
+      tooFew.find((id) => run.stateOf(id).role === 'leader'),
+    );
+    const group = groups.find((each) => leader !== undefined && each.includes(leader));
+    if (group)
+      miss(`${leader} leads, but it reaches only ${group.length} of ${nodes.length} nodes`);
+  });
+
+export const majorityElects: Trial = {
+  name: 'majority-elects',
+  title: 'A majority elects a leader, and a minority does not',
+  paper: '§5.2',
+  says: 'Five nodes are split into three and two. The three elect a leader, and the two do not.',
+  runs: 1,
+  nodes: () => nodesNamed(5),
+  play(run) {
+    electNobody(run, 1000, ['A', 'B', 'C'], ['D', 'E']);
+    elect(run, ['A', 'B', 'C']);
+  },
+};
+
+export const evenSplit: Trial = {
+  name: 'even-split',
+  title: 'Half is not a majority',
+  paper: '§5.2, Fig. 2 Candidates 2',
+  says: 'Four nodes are split into two halves, so nobody can win. When the network heals, somebody does.',
+  runs: 2,
+  nodes: () => nodesNamed(4),
+  play(run) {
+    electNobody(run, 900, ['A', 'B'], ['C', 'D']);
+    // Now a candidate may get the votes of others, but only in a new term.
+    for (const other of ['C', 'D', 'B', 'C', 'D']) {
+      run.partition(['A', other], others(run, 'A', other));
+      run.runFor(400);
     }
-    return undefined;
+    run.heal();
+    elect(run);
   },
 };
 
 export const scatteredTerms: Trial = {
   name: 'scattered-terms',
-  title: 'A majority elects a leader, even if its nodes are in different terms',
+  title: 'Nodes in different terms elect a leader',
   paper: '§5.1, §5.2',
   says: 'Two of five nodes crash while they lead. One of the other three was cut off and has missed an election. These three elect a leader.',
+  runs: 2,
   nodes: () => nodesNamed(5),
   play(run) {
-    const { cluster } = run;
-    const first = elect(run);
-    if (!first) return noLeader;
-    const away = cluster.nodes.find((id) => id !== first.id) ?? 'A';
-    run.crash(first.id);
-    isolate(run, away);
-    const second = waitFor(run, () =>
-      cluster.nodes.find(
-        (id) => id !== away && cluster.isUp(id) && run.stateOf(id).role === 'leader',
-      ),
-    );
-    if (second === undefined) return 'three of five nodes are connected, but elect nobody';
-    run.crash(second);
-    run.heal();
-    if (!elect(run, 2 * leaderWithinMs)) return noLeader;
-    run.runFor(1000);
-    return leaderOf(run) ? undefined : 'the last leader did not stay';
-  },
-};
-
-export const longerButOlder: Trial = {
-  name: 'longer-but-older',
-  title: 'A newer log wins over a longer one',
-  paper: '§5.4.1',
-  says: 'One node has the longer log, and the other the newer one. The node with the newer log is elected.',
-  nodes: () => nodesNamed(3),
-  play(run) {
-    const { cluster } = run;
-    const first = elect(run)?.id;
-    if (first === undefined) return noLeader;
-    const others = cluster.nodes.filter((id) => id !== first);
-    isolate(run, first);
-    for (let command = 1; command <= 6; command++) run.request(first, `lost=${command}`);
-    run.runFor(1500);
-    const second = others.find((id) => run.stateOf(id).role === 'leader');
-    if (second === undefined) return 'two of three nodes are connected, but elect nobody';
-    run.request(second, 'kept=1');
-    run.runFor(300);
-    // Every node is alone for a long time. Then the third one is heard once more, with its newer term if it has one, and
-    // crashes. The other two have to elect one of themselves.
-    const third = others.find((id) => id !== second) ?? second;
-    run.partition(...cluster.nodes.map((id) => [id]));
-    run.runFor(1000);
-    run.heal();
-    for (const id of [first, second]) run.cut(id, third);
-    run.cut(first, second);
-    run.cut(second, first);
-    run.runFor(400);
-    run.crash(third);
-    run.heal();
-    const last = elect(run, 2 * leaderWithinMs)?.id;
-    if (last === undefined) return noLeader;
-    return last === second ? undefined : `${last} leads without a committed entry`;
-  },
-};
-
-export const successor: Trial = {
-  name: 'successor',
-  title: 'A new leader goes on where the old one stopped',
-  paper: '§5.3, §5.4.2',
-  says: 'The leader crashes after all others have stored an entry, but before they can tell it. The next leader commits that entry together with a new one.',
-  nodes: () => nodesNamed(3),
-  play(run) {
-    const first = elect(run)?.id;
-    if (first === undefined) return noLeader;
-    const others = run.cluster.nodes.filter((id) => id !== first);
-    // One of them misses more entries than fit into a message.
-    run.cut(first, others[0] ?? first);
-    for (let command = 1; command <= 6; command++) run.request(first, `x=${command}`);
-    // Not so long that it stands for election.
-    run.runFor(30);
-    run.heal();
-    run.runFor(appliedWithinMs);
-    for (const id of others) run.cut(id, first);
-    run.request(first, 'old=1');
-    run.runFor(30);
+    const first = elect(run).id;
+    const [away = 'A'] = others(run, first);
     run.crash(first);
+    isolate(run, away);
+    run.crash(elect(run, others(run, away)).id);
     run.heal();
-    const next = elect(run)?.id;
-    if (next === undefined) return noLeader;
-    run.request(next, 'new=1');
-    run.runFor(appliedWithinMs);
-    const { commitIndex = 0, ...state } = run.stateOf(next);
-    const { lastIndex } = logOf(state);
-    return commitIndex === lastIndex
-      ? undefined
-      : `${next} leads, and the others store its ${lastIndex} entries, but it commits only ${commitIndex}`;
+    elect(run, undefined, 2 * leaderWithinMs);
+    keepLeader(run, 400);
   },
 };

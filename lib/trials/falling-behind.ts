@@ -4,22 +4,35 @@
 import type { Random } from '../cluster/random.ts';
 import { randomFrom } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
-import { sameContent } from '../node/canonical.ts';
 import type { NodeId } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
-import { sayFields } from '../trace/words.ts';
-import { stormyTiming } from './storms.ts';
 import {
+  appliedWithinMs,
+  Command,
+  currentLeader,
   elect,
   leaderOf,
-  noLeader,
-  appliedWithinMs,
-  inTurn,
-  isolate,
-  leaderWithinMs,
-  nodesNamed,
-} from './trial.ts';
+  neverApplied,
+  replicate,
+  waitFor,
+} from './expectations.ts';
+import { stormyTiming } from './storms.ts';
 import type { Trial } from './trial.ts';
+import { expect, isolate, miss, nodesNamed, others, restartAll } from './trial.ts';
+
+/** A node misses some commands, which change this many keys. Returns the leader. */
+function missCommands(run: Run, away: NodeId, count: number, keys: number): NodeId {
+  const near = others(run, away);
+  isolate(run, away);
+  const leader = currentLeader(run, near).id;
+  for (let number = 1; number < count; number++) {
+    run.request(leader, `k${number % keys}=${run.steps}`);
+    run.runFor(5);
+  }
+  replicate(run, `k0=${run.steps}`, near);
+  run.heal();
+  return currentLeader(run, near).id;
+}
 
 export const leftBehind: Trial = {
   name: 'left-behind',
@@ -28,70 +41,31 @@ export const leftBehind: Trial = {
   says:
     'A node is cut off until the others have discarded entries that it needs. It comes back while messages are lost and ' +
     'clients keep sending commands, and ends up in the same state as the others.',
-  nodes: (seed) => nodesNamed(3 + 2 * (seed % 2)),
+  runs: 2,
+  nodes: () => nodesNamed(3),
   play(run, seed) {
-    const { cluster } = run;
-    run.runFor(leaderWithinMs);
-    const leader = leaderOf(run);
-    if (!leader) return noLeader;
-    const others = cluster.nodes.filter((id) => id !== leader.id);
-    const away = others[seed % others.length] ?? 'A';
-    const other = others.find((id) => id !== away) ?? away;
-    isolate(run, away);
-    run.runFor(1200, { requestEveryMs: 30 });
-    const { role, currentTerm, lastApplied: before = 0 } = run.stateOf(leader.id);
-    if (role !== 'leader' || currentTerm !== leader.term) {
-      return `while ${away} was cut off, ${leader.id} did not keep leading term ${leader.term}`;
-    }
-    // In every other run another node crashes, so that of three nodes both others are needed.
-    if (seed % 4 >= 2) run.crash(other);
-    run.heal();
-    run.runFor(400, { requestEveryMs: 20, drop: 0.2, duplicate: 0.2 });
-    run.runFor(appliedWithinMs, { requestEveryMs: 8 });
-    const { lastApplied = 0 } = run.stateOf(away);
-    if (lastApplied < before) {
-      return `when ${away} came back, ${before} entries were applied, but it is still stuck at ${lastApplied}`;
-    }
-    run.runFor(appliedWithinMs);
-    const last = leaderOf(run)?.id;
-    if (last === undefined) return noLeader;
-    return inTurn(
-      run,
-      () => behind(run, last),
-      () => missOneByOne(run, last),
-    );
+    const [away = 'A', other = 'B'] = others(run, elect(run).id);
+    missCommands(run, away, 24, 3);
+    // In every other run another node crashes, so that both others are needed.
+    if (seed % 2 === 1) run.crash(other);
+    run.runFor(200, { requestEveryMs: 20, drop: 0.2, duplicate: 0.2 });
+    replicate(run, 'x=1');
+    if (seed % 2 === 0) missOneByOne(run);
   },
 };
 
 /** A node misses a single command again and again, so that in some round it is the last one of a snapshot. */
-function missOneByOne(run: Run, leader: NodeId): string | undefined {
-  const { cluster } = run;
-  const away = cluster.nodes.find((id) => id !== leader && cluster.isUp(id)) ?? leader;
-  for (let round = 1; round <= 8 && !run.violation; round++) {
-    isolate(run, away);
-    run.request(leader, `x=${round}`);
-    run.runFor(60);
-    run.heal();
-    run.runFor(300);
-    const problem = behind(run, leader);
-    if (problem !== undefined) return problem;
+function missOneByOne(run: Run): void {
+  for (let round = 1; round <= 6; round++) {
+    expect(run, neverApplied, (run) => {
+      const [leader, command] = [currentLeader(run), new Command(run, `y=${round}`)];
+      isolate(run, others(run, leader.id)[0] ?? leader.id);
+      command.sendTo(leader);
+      run.runFor(60);
+      run.heal();
+      command.untilApplied();
+    });
   }
-  return undefined;
-}
-
-/** A running node that has not applied the same as the leader, in words. */
-function behind({ cluster }: Run, leader: NodeId): string | undefined {
-  const appliedBy = (id: NodeId) => {
-    const state = cluster.stateOf(id);
-    const { lastApplied } = state;
-    return { lastApplied, ...('machine' in state && { machine: state.machine }) };
-  };
-  const expected = appliedBy(leader);
-  const found = cluster.nodes.find(
-    (id) => cluster.isUp(id) && !sameContent(appliedBy(id), expected),
-  );
-  if (found === undefined) return undefined;
-  return `${found} has ${sayFields(appliedBy(found))}, and the leader ${leader} has ${sayFields(expected)}`;
 }
 
 /** The nodes of a round: the leader, the one that needs a snapshot, and the third one. */
@@ -101,55 +75,8 @@ interface Three {
   readonly other: NodeId;
 }
 
-/** What goes wrong while a node needs a snapshot. */
-const interruptions: readonly ((run: Run, nodes: Three) => void)[] = [
-  (run, { away }) => {
-    // Only the reply to the last chunk is lost.
-    const before = snapshotOf(run, away);
-    runUntil(run, () => snapshotOf(run, away) !== before);
-    run.dropAll();
-  },
-  (run, nodes) => {
-    beginSnapshot(run, nodes);
-    run.crash(nodes.away);
-    run.restart(nodes.away);
-  },
-  (run, nodes) => {
-    beginSnapshot(run, nodes);
-    run.crash(nodes.leader);
-  },
-  (run, nodes) => {
-    beginSnapshot(run, nodes);
-    isolate(run, nodes.leader);
-    const others = [nodes.away, nodes.other];
-    runUntil(run, () => others.some((id) => run.stateOf(id).role === 'leader'));
-  },
-  // Now the leader needs the node for a majority.
-  (run, { other }) => void run.crash(other),
-];
-
-/** Clients keep writing, so the leader takes new snapshots faster than it can send one. */
-function writeOn(run: Run): string | undefined {
-  const leader = elect(run)?.id;
-  if (leader === undefined) return noLeader;
-  const away = run.cluster.nodes.find((id) => id !== leader) ?? leader;
-  const write = (count: number, pauseMs: number) => {
-    run.request(leader, `k${count % 12}=${count}`);
-    run.runFor(pauseMs);
-  };
-  isolate(run, away);
-  for (let count = 0; count < 20; count++) write(count, 5);
-  run.heal();
-  const { lastApplied: missed = 0 } = run.stateOf(leader);
-  const isStuck = () =>
-    (run.stateOf(away).lastApplied ?? 0) < missed && run.stateOf(leader).role === 'leader';
-  // It may need two snapshots, and get each in many small chunks.
-  for (let count = 0; count < 200 && isStuck(); count++) write(count, 20);
-  return isStuck() ? `while clients keep writing, ${away} never catches up` : undefined;
-}
-
-const snapshotOf = (run: Run, id: NodeId): number | undefined =>
-  run.stateOf(id).snapshot?.lastIncludedIndex;
+/** A node that compacts its log only after many more entries sends no snapshot, however long we wait. */
+const snapshotWithinMs = 600;
 
 /** Lets the first chunk arrive, and the reply to it. The third node does not hear what the leader has committed. */
 function beginSnapshot(run: Run, { leader, other }: Three): void {
@@ -158,11 +85,73 @@ function beginSnapshot(run: Run, { leader, other }: Three): void {
     if (event?.type === 'InstallSnapshotReply' && node === leader) hasBegun = true;
   });
   run.cut(leader, other);
-  runUntil(run, () => hasBegun);
+  waitFor(run, snapshotWithinMs, () => hasBegun);
 }
 
+/** What goes wrong while a node needs a snapshot. */
+const interruptions = {
+  lastReplyIsLost(run: Run, { away }: Three) {
+    const before = run.stateOf(away).snapshot?.lastIncludedIndex;
+    waitFor(run, snapshotWithinMs, () => run.stateOf(away).snapshot?.lastIncludedIndex !== before);
+    run.dropAll();
+  },
+  receiverRestarts(run: Run, nodes: Three) {
+    beginSnapshot(run, nodes);
+    run.crash(nodes.away);
+    run.restart(nodes.away);
+  },
+  leaderCrashes(run: Run, nodes: Three) {
+    beginSnapshot(run, nodes);
+    run.crash(nodes.leader);
+  },
+  leaderIsCutOff(run: Run, nodes: Three) {
+    beginSnapshot(run, nodes);
+    isolate(run, nodes.leader);
+    elect(run, [nodes.away, nodes.other]);
+  },
+  // Now the leader needs the node for a majority.
+  otherCrashes: (run: Run, { other }: Three) => void run.crash(other),
+};
+
 /** With this many keys, a snapshot takes longer than an election timeout. */
-const manyKeys = 24;
+const [fewKeys, manyKeys] = [3, 24];
+
+/** A node misses so much that it needs a snapshot, and the snapshot is interrupted. */
+const missSnapshot = (keys: number, interrupt: (run: Run, nodes: Three) => void) => (run: Run) => {
+  const [away = 'B'] = others(run, currentLeader(run).id);
+  const leader = missCommands(run, away, Math.max(12, keys), keys);
+  const [other = 'C'] = others(run, leader, away);
+  interrupt(run, { leader, away, other });
+  run.heal();
+  replicate(run, `x=${run.steps}`);
+  restartAll(run);
+};
+
+/** Clients keep writing, so the leader takes new snapshots faster than it can send one. */
+function writeOn(run: Run): void {
+  const [away = 'B'] = others(run, currentLeader(run).id);
+  missCommands(run, away, 20, 12);
+  expect(run, 'While clients keep writing, a node never catches up.', (run) => {
+    const missed = Math.max(...others(run).map((id) => run.stateOf(id).lastApplied ?? 0));
+    const applied = () => run.stateOf(away).lastApplied ?? 0;
+    // It may need two snapshots, and get each in many small chunks.
+    for (let count = 0; count < 250 && applied() < missed; count++) {
+      const leader = leaderOf(run, others(run, away));
+      if (leader) run.request(leader.id, `k${count % 12}=${count}`);
+      run.runFor(20);
+    }
+    if (applied() < missed)
+      miss(`${away} has missed ${missed} entries, and is stuck at ${applied()}`);
+  });
+}
+
+/** The rounds of each run. What a node keeps of one snapshot may spoil the next. */
+const rounds: readonly (readonly ((run: Run) => void)[])[] = [
+  Object.values(interruptions).map((interrupt) => missSnapshot(fewKeys, interrupt)),
+  [missSnapshot(manyKeys, interruptions.otherCrashes)],
+  [missSnapshot(manyKeys, interruptions.leaderIsCutOff)],
+  [writeOn],
+];
 
 export const interrupted: Trial = {
   name: 'interrupted-snapshots',
@@ -171,56 +160,13 @@ export const interrupted: Trial = {
   says:
     'A node needs a snapshot. While it arrives, one of the three nodes crashes, the leader is cut off, a reply is lost, or ' +
     'clients keep writing. The node catches up in the end.',
+  runs: rounds.length,
   nodes: () => nodesNamed(3),
   timing: stormyTiming,
-  play: (run) =>
-    inTurn(
-      run,
-      ...[3, 3, manyKeys].flatMap((keys, round) =>
-        interruptions.map((interrupt) => () => missSnapshot(run, keys, round, interrupt)),
-      ),
-      () => writeOn(run),
-    ),
+  play(run, seed) {
+    for (const round of rounds[seed % rounds.length] ?? []) round(run);
+  },
 };
-
-/** A node misses so much that it needs a snapshot, and the snapshot is interrupted. */
-function missSnapshot(
-  run: Run,
-  keys: number,
-  round: number,
-  interrupt: (run: Run, nodes: Three) => void,
-): string | undefined {
-  const { cluster } = run;
-  const leader = elect(run)?.id;
-  if (leader === undefined) return noLeader;
-  const others = cluster.nodes.filter((id) => id !== leader);
-  const [away = 'B', other = 'C'] = round % 2 === 0 ? others : [...others].reverse();
-  isolate(run, away);
-  for (let count = 0; count < Math.max(6, keys); count++) {
-    run.request(leader, `k${count % keys}=${round}`);
-    run.runFor(5);
-  }
-  const { lastIndex } = logOf(run.stateOf(leader));
-  runUntil(run, () => run.stateOf(leader).lastApplied === lastIndex);
-  run.heal();
-  interrupt(run, { leader, away, other });
-  run.heal();
-  const next = elect(run)?.id;
-  if (next === undefined) return noLeader;
-  run.request(next, `x=${round}`);
-  runUntil(run, () => behind(run, next) === undefined);
-  const problem = behind(run, next);
-  for (const id of cluster.nodes) if (!cluster.isUp(id)) run.restart(id);
-  return problem;
-}
-
-/** Lets the cluster run until something is the case, and at most as long as an election may take. */
-function runUntil(run: Run, isReached: () => boolean): void {
-  for (let waited = 0; waited < leaderWithinMs && !isReached(); waited += 5) run.runFor(5);
-}
-
-/** Replies are lost so often that nodes have compacted their logs at different indexes by then. */
-const rounds = 16;
 
 export const unheard: Trial = {
   name: 'unheard',
@@ -229,67 +175,58 @@ export const unheard: Trial = {
   says:
     "A follower's replies are lost for a while. Then the other follower crashes, so the leader needs the first one to " +
     'commit anything.',
+  runs: 1,
   nodes: () => nodesNamed(3),
   play(run, seed) {
     const random = randomFrom(seed);
-    run.runFor(leaderWithinMs);
-    for (let round = 1; round <= rounds && !run.violation; round++) {
-      const leader = leaderOf(run);
-      if (!leader) return noLeader;
-      const problem = loseReplies(run, random, leader.id, round);
-      if (problem !== undefined) return problem;
-    }
-    return undefined;
+    // After some rounds, the nodes have compacted their logs at different indexes.
+    for (let round = 1; round <= 8; round++) loseReplies(run, random, round);
   },
 };
 
 /** Both followers acknowledge some commands, and only one is heard to acknowledge two more. Then that one crashes. */
-function loseReplies(run: Run, random: Random, leader: NodeId, round: number): string | undefined {
-  const others = run.cluster.nodes.filter((id) => id !== leader);
-  const [away = 'B', other = 'C'] = round % 2 === 0 ? others : [...others].reverse();
-  const ask = (count: number, name: string) => {
-    for (let key = 1; key <= count; key++) {
-      run.request(leader, `${name}=${round}.${key}`);
+function loseReplies(run: Run, random: Random, round: number): void {
+  const leader = currentLeader(run).id;
+  const followers = others(run, leader);
+  const [away = 'B', other = 'C'] = round % 2 === 0 ? followers : followers.toReversed();
+  const ask = (key: string) => {
+    for (const value of [1, 2]) {
+      run.request(leader, `${key}=${round}.${value}`);
       // Nodes that get several entries at once compact their logs at other indexes.
       run.runFor(random.pick([1, 5, 10]));
     }
-    run.runFor(100);
+    run.runFor(70);
   };
-  ask(2, 'x');
+  ask('x');
   run.cut(away, leader);
-  ask(2, 'y');
+  ask('y');
   run.crash(other);
   run.heal();
-  run.request(leader, `z=${round}`);
-  const { lastIndex } = logOf(run.stateOf(leader));
-  run.runFor(appliedWithinMs / 2);
-  const behind = [leader, away].find((id) => (run.stateOf(id).lastApplied ?? 0) < lastIndex);
-  if (behind !== undefined) {
-    return `${behind} has not applied entry ${lastIndex}, although ${leader} hears from ${away} again`;
-  }
+  replicate(run, `z=${round}`);
   run.restart(other);
-  run.runFor(200);
-  return undefined;
+  run.runFor(100);
 }
+
+const mostCommands = 120;
 
 export const shortLogs: Trial = {
   name: 'short-logs',
   title: 'Logs do not grow forever',
   paper: '§7, Fig. 12',
-  says: 'Clients send 120 commands. By then, each node has replaced some of them with a snapshot.',
+  says: `Clients send ${mostCommands} commands. By then, each node has replaced some of them with a snapshot.`,
+  runs: 1,
   nodes: () => nodesNamed(3),
-  play(run) {
-    const leader = elect(run)?.id;
-    if (leader === undefined) return noLeader;
-    for (let count = 1; count <= 120; count++) {
-      run.request(leader, `x=${count}`);
-      run.runFor(30);
-    }
-    run.runFor(appliedWithinMs);
-    const states = run.cluster.nodes.map((id) => run.stateOf(id));
-    const found = states.find((state) => logOf(state).lastIncludedIndex === 0);
-    return (
-      found && `${found.id} has applied ${found.lastApplied} entries, and still keeps them all`
-    );
-  },
+  play: (run) =>
+    expect(run, 'The log grows forever.', (run) => {
+      const keepingAll = () =>
+        others(run).find((id) => logOf(run.stateOf(id)).lastIncludedIndex === 0);
+      for (let value = 1; value <= mostCommands && keepingAll(); value++) {
+        run.request(currentLeader(run).id, `x=${value}`);
+        run.runFor(30);
+      }
+      waitFor(run, appliedWithinMs, () => !keepingAll());
+      const id = keepingAll();
+      if (id)
+        miss(`${id} has applied ${run.stateOf(id).lastApplied} entries, and still keeps them all`);
+    }),
 };

@@ -1,245 +1,218 @@
-// Trials of what must come of a change of members, or of the leader, when little or nothing goes wrong.
+// Trials of what must come of a change of members when little or nothing goes wrong.
 
-import { Clients } from '../cluster/clients.ts';
-import type { Random } from '../cluster/random.ts';
-import { randomFrom, seededTiming } from '../cluster/random.ts';
+import { electionTimeout } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { Administrator } from './administrator.ts';
-import { appliedWithinMs, elect, inTurn, leaderWithinMs, nodesNamed, noLeader } from './trial.ts';
+import { logOf } from '../node/log.ts';
+import { areVoters, changeTo, isJoint, stopOthers, votersOf } from './administrator.ts';
+import {
+  appliedWithinMs,
+  currentLeader,
+  elect,
+  keepLeader,
+  replicate,
+  serve,
+  stillLeads,
+  waitFor,
+} from './expectations.ts';
 import type { Trial } from './trial.ts';
+import { expect, isolate, miss, nodesNamed, others, restartAll } from './trial.ts';
 
-type Story = (administrator: Administrator) => readonly (() => string | undefined)[];
+const leaderId = (run: Run): NodeId => currentLeader(run).id;
+const followers = (run: Run): NodeId[] => others(run, leaderId(run));
 
-const story = (about: Omit<Trial, 'play' | 'nodes'>, count: number, parts: Story): Trial => ({
-  ...about,
-  nodes: () => nodesNamed(count),
-  play(run) {
-    const administrator = new Administrator(run);
-    return inTurn(run, () => administrator.elect(), ...parts(administrator));
-  },
-});
-
-export const changesOfMembers: Trial = story(
-  {
-    name: 'changes-of-members',
-    title: 'Members come and go',
-    paper: '§6, thesis §4.1, §4.2, §4.3',
-    says:
-      'Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change ' +
-      'are lost, or the leader crashes, the change is finished anyway.',
-  },
-  5,
-  (admin) => {
-    const all = nodesNamed(5);
-    return [
-      () => admin.changeTo(...all.filter((id) => id !== admin.others[0])),
-      () => admin.changeTo(...admin.others),
-      () => admin.serves('x=1'),
-      () => admin.changeDespiteLosses(...all),
-      () => admin.changeTo(...admin.others.slice(0, 2)),
-      () => admin.serves('x=2'),
-      () => admin.changeTo(...admin.others.slice(0, 3)),
-      () => admin.serves('x=3'),
-      () => leaveToSuccessor(admin, all),
-    ];
-  },
-);
-
-/** The leader crashes as soon as most of the others store the joint configuration. */
-function leaveToSuccessor(admin: Administrator, voters: readonly NodeId[]): string | undefined {
-  const { run, leader, others } = admin;
-  if (leader === undefined) return noLeader;
-  const isJoint = (id: NodeId) => (run.stateOf(id).configuration ?? []).length > 1;
-  run.change(leader, ...voters);
-  for (let ms = 0; ms < leaderWithinMs && others.filter(isJoint).length < 3; ms++) run.runFor(1);
-  run.crash(leader);
-  const problem = admin.elect();
-  run.runFor(appliedWithinMs);
-  const next = admin.leader;
-  if (problem !== undefined || next === undefined || !isJoint(next)) return problem;
-  return `${leader} crashed during a change, and ${next} never ends the joint configuration`;
-}
-
-export const unreachableNode: Trial = story(
-  {
-    name: 'unreachable-node',
-    title: 'A new node that never replies',
-    paper: 'thesis §3.10, §4.2.1',
-    says: 'One of three members is down. The cluster keeps working, even if a new node or the chosen next leader never replies.',
-  },
-  4,
-  (admin) => {
-    const { run } = admin;
-    let down: readonly NodeId[] = [];
-    return [
-      () => {
-        down = admin.others.slice(-2);
-        return admin.changeTo(...nodesNamed(4).filter((id) => id !== down[1]));
-      },
-      () => {
-        for (const id of down) run.crash(id);
-        if (admin.leader !== undefined) run.change(admin.leader, ...nodesNamed(4));
-        return admin.serves('x=1') ?? admin.serves('x=2');
-      },
-      () => {
-        const { leader } = admin;
-        if (leader === undefined || down[0] === undefined) return 'there is no leader';
-        run.transfer(leader, down[0]);
-        run.runFor(appliedWithinMs);
-        return admin.serves('x=3');
-      },
-    ];
-  },
-);
-
-export const lastOfTwo: Trial = story(
-  {
-    name: 'last-of-two',
-    title: 'Two nodes, and a change that only one of them stores',
-    paper: 'thesis §4.1, §4.2.2, Fig. 4.6',
-    says: 'A leader removes itself or adds the other node, and both crash before the other hears of it. When they are back, somebody leads.',
-  },
-  2,
-  (admin) => {
-    const { run } = admin;
-    const changeAlone = (...voters: NodeId[]) => {
-      const { leader } = admin;
-      const [other] = admin.others;
-      if (leader === undefined || other === undefined) return 'there is no leader';
-      const isVoter = () => run.stateOf(leader).configuration?.flat().includes(other) !== false;
-      const joins = !isVoter();
-      run.change(leader, ...voters);
-      // A node that joins has to catch up first. Everything arrives except the entry that gives it a vote.
-      for (let count = 0; joins && count < 400 && !isVoter(); count++) run.runFor(1);
-      run.cut(leader, other);
-      run.dropAll();
-      for (const id of [leader, other]) {
-        run.crash(id);
-        run.restart(id);
-      }
-      run.heal();
-      return admin.elect();
-    };
-    return [
-      () => changeAlone(...admin.others),
-      () => admin.changeTo(...nodesNamed(2)),
-      () => admin.changeTo(...nodesNamed(2).filter((id) => id === admin.leader)),
-      () => {
-        // Enough for a snapshot. With it, a node knows even after a restart that it has no vote.
-        for (let count = 0; count < 20; count++) run.request(admin.leader ?? 'A', `x=${count}`);
-        return admin.serves('x=20');
-      },
-      () => changeAlone(...nodesNamed(2)),
-    ];
-  },
-);
-
-export const underLoad: Trial = story(
-  {
-    name: 'handing-over-under-load',
-    title: 'Leadership is handed over under load',
-    paper: 'thesis §3.10, §4.2.3, §6.4.1',
-    says: 'The chosen node leads soon, no matter how many commands arrive in the meantime. If it crashes instead, the leader goes on.',
-  },
-  3,
-  (admin) => {
-    const { run } = admin;
-    const handOver = () => {
-      const { leader } = admin;
-      const [target] = admin.others;
-      if (leader === undefined || target === undefined) return 'there is no leader';
-      const ask = (first: number, end: number, pauseMs: number) => {
-        for (let count = first; count < end; count++) {
-          if (run.stateOf(leader).role === 'leader') run.request(leader, `x=${count}`);
-          run.runFor(pauseMs);
-        }
-      };
-      ask(0, 20, 3);
-      run.transfer(leader, target);
-      ask(20, 170, 2);
-      run.runFor(50);
-      if (admin.leader === target) return undefined;
-      return `${target} was asked to lead, but ${admin.leader ?? 'nobody'} leads`;
-    };
-    return [
-      handOver,
-      // Somebody who has handed over before leads like anybody else.
-      handOver,
-      () => admin.serves('y=1'),
-      () => {
-        const { leader } = admin;
-        const [target] = admin.others;
-        if (leader === undefined || target === undefined) return 'there is no leader';
-        run.transfer(leader, target);
-        run.crash(target);
-        run.runFor(appliedWithinMs);
-        run.request(leader, { client: 'Ann', sequence: 1, command: 'y?', read: 'lease' });
-        return admin.serves('y=2');
-      },
-    ];
-  },
-);
-
-/** How long the administrators are busy, and how long the last change may take after that. */
-const [busyMs, settledWithinMs] = [6500, 4000];
-
-export const constantChanges: Trial = {
-  name: 'constant-changes',
-  title: 'Members and leaders keep changing',
-  paper: '§6, thesis §3.10, §4.1, §4.2, §4.3',
-  says:
-    'One change follows another, and leaders hand over in the middle of them. Messages are late, and some leaders are hardly ' +
-    'heard. In the end, one leader has finished the last change and serves its clients.',
+export const removeAndAdd: Trial = {
+  name: 'remove-and-add',
+  title: 'A majority is one of the current members',
+  paper: '§6, thesis §4.1',
+  says: 'Two of five nodes are removed, one after the other, so two nodes are enough to commit. Then one is added again, and catches up.',
+  runs: 1,
   nodes: () => nodesNamed(5),
-  // One message in ten may arrive when somebody else leads.
-  timing: (random) => ({
-    ...seededTiming(random),
-    latency: () => (random.chance(0.1) ? random.between(20, 400) : random.between(1, 20)),
-  }),
-  play(run, seed) {
-    const random = randomFrom(seed);
-    const clients = new Clients(['Ann'], random, { pause: 150 });
-    while (run.cluster.now < busyMs && !run.violation) {
-      run.runFor(random.between(1, 25), { duplicate: 0.1, clients });
-      giveOrder(run, random);
-    }
-    run.heal();
-    const leader = elect(run)?.id;
-    if (leader === undefined) return noLeader;
-    const isJoint = () => (run.stateOf(leader).configuration ?? []).length > 1;
-    // Some leaders go back one entry at a time, until they find where the logs agree (§5.3).
-    for (let waited = 0; waited < settledWithinMs && isJoint(); waited += 100) {
-      run.runFor(100, { clients });
-    }
-    if (isJoint()) return `${leader} leads, but never ends the joint configuration`;
-    const { now } = run.cluster;
-    run.runFor(appliedWithinMs, { clients });
-    const unanswered = clients.unansweredSince(now);
-    return unanswered && `${unanswered} asks again and again, but gets no answer`;
+  play(run) {
+    const [first = '', second = '', third = ''] = followers(run);
+    changeTo(run, others(run, first));
+    changeTo(run, others(run, first, second));
+    stopOthers(run, others(run, first, second, third));
+    replicate(run, 'x=1');
+    run.restart(third);
+    changeTo(run, others(run, first));
+    replicate(run, 'x=2');
   },
 };
 
-/** Tells a leader to replace most of the members or, above all in the middle of a change, to hand over. */
-function giveOrder(run: Run, random: Random): void {
-  const { nodes } = run.cluster;
-  const leader = nodes.findLast((id) => run.stateOf(id).role === 'leader');
-  if (random.chance(0.05)) run.heal();
-  if (leader === undefined) return;
-  const { configuration = [] } = run.stateOf(leader);
-  const isJoint = configuration.length > 1;
-  const read = random.pick(['index', 'lease'] as const);
-  if (isJoint) run.request(leader, { client: 'Ben', sequence: run.steps, command: 'x?', read });
-  if (random.chance(isJoint ? 0.9 : 0.3)) {
-    // Administrators may disagree.
-    for (let count = random.between(1, 2); count > 0; count--)
-      run.transfer(leader, random.pick(nodes));
-  } else if (random.chance(0.1)) {
-    const heard = random.pick(nodes);
-    for (const id of nodes) if (id !== leader && id !== heard) run.cut(leader, id);
-  } else {
-    const members = configuration.flat();
-    const voters = nodes.filter((id) => random.chance(members.includes(id) ? 0.2 : 0.9));
-    if (voters.length > 1) run.change(leader, ...voters);
-  }
+export const changesOfMembers: Trial = {
+  name: 'changes-of-members',
+  title: 'Members come and go',
+  paper: '§6, thesis §4.1, §4.2, §4.3',
+  says:
+    'Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change ' +
+    'are lost, or the leader crashes, the change is finished anyway.',
+  runs: 1,
+  nodes: () => nodesNamed(5),
+  play(run) {
+    changeTo(run, others(run, followers(run)[0] ?? ''));
+    // The removed node still runs, and may not know that it was removed.
+    keepLeader(run, 500);
+    changeTo(run, followers(run));
+    serve(run, 'x=1');
+    addDespiteLosses(run);
+    changeTo(run, followers(run).slice(0, 2));
+    serve(run, 'x=2');
+    changeTo(run, followers(run).slice(-3));
+    serve(run, 'x=3');
+    leaveToSuccessor(run);
+  },
+};
+
+/** The leader is asked only once to add a node. That node hears nothing for longer than a catch-up round may take. */
+const addDespiteLosses = (run: Run) =>
+  expect(run, 'After a lost message, a change of members never ends.', (run) => {
+    replicate(run, 'before-losses=1');
+    const leader = currentLeader(run);
+    const [added] = others(run, ...votersOf(run, leader.id));
+    if (added === undefined) return;
+    const voters = [...votersOf(run, leader.id), added];
+    run.attempt({ type: 'crash', node: added });
+    let isRefused = false;
+    run.listen(({ effects = [] }) => {
+      isRefused ||= effects.some((effect) => effect.type === 'answer' && !effect.applied);
+    });
+    run.change(leader.id, ...voters);
+    run.dropAll();
+    run.runFor(electionTimeout.high + 100);
+    run.restart(added);
+    // It may also give up, if it says so (thesis §4.2.1).
+    const isOver = () => areVoters(run, voters) || isRefused || !stillLeads(run, leader);
+    if (waitFor(run, 3 * appliedWithinMs, isOver)) return;
+    miss(`the first messages to ${added} were lost, and ${leader.id} neither adds it nor gives up`);
+  });
+
+/** The leader crashes as soon as most of the others store a joint configuration. */
+function leaveToSuccessor(run: Run): void {
+  const leader = leaderId(run);
+  const rest = others(run, leader);
+  restartAll(run);
+  run.change(leader, ...run.cluster.nodes);
+  if (!waitFor(run, 500, () => rest.filter((id) => isJoint(run, id)).length >= 3)) return;
+  run.crash(leader);
+  endJoint(run);
+}
+
+/** Whoever leads finishes a change that is in its log, and serves its clients. */
+export const endJoint = (run: Run): void =>
+  expect(run, 'A joint configuration never ends.', (run) => {
+    for (let leaders = 0; leaders < 3; leaders++) {
+      replicate(run, `after-change=${leaders}`);
+      const leader = currentLeader(run);
+      const isOver = () => !isJoint(run, leader.id) || !stillLeads(run, leader);
+      if (!waitFor(run, appliedWithinMs, isOver)) miss(`${leader.id} leads, but never ends it`);
+      if (!isJoint(run, leader.id)) break;
+    }
+    serve(run, 'after-change=done');
+  });
+
+export const unreachableNode: Trial = {
+  name: 'unreachable-node',
+  title: 'A new node that never replies',
+  paper: 'thesis §3.10, §4.2.1',
+  says: 'One of three members is down. The cluster keeps working, even if a new node or the chosen next leader never replies.',
+  runs: 1,
+  nodes: () => nodesNamed(4),
+  play(run, seed, { transfers }) {
+    const [member = '', stranger = ''] = followers(run);
+    changeTo(run, others(run, stranger));
+    // It lacks an entry, so that it has to catch up.
+    stopOthers(run, others(run, stranger));
+    serve(run, 'x=1');
+    stopOthers(run, others(run, member, stranger));
+    run.change(leaderId(run), ...nodesNamed(4));
+    run.runFor(200);
+    serve(run, 'x=2');
+    if (!transfers) return;
+    run.transfer(leaderId(run), member);
+    serve(run, 'x=3');
+  },
+};
+
+export const newMemberLeads: Trial = {
+  name: 'new-member-leads',
+  title: 'A new member gets votes from nodes that do not know it',
+  paper: 'thesis §4.1',
+  says: 'One node misses that another one is added. Then the leader crashes, and only the new node has the whole log. It needs the vote of the node that does not know it.',
+  runs: 1,
+  nodes: () => nodesNamed(4),
+  play(run) {
+    const [added = '', unaware = '', other = ''] = followers(run);
+    changeTo(run, others(run, added));
+    replicate(run, 'x=1');
+    const leader = leaderId(run);
+    stopOthers(run, others(run, added, unaware));
+    changeWithout(run, unaware, added);
+    isolate(run, other);
+    run.request(leader, 'x=2');
+    const lastIndexOf = (id: NodeId) => logOf(run.stateOf(id)).lastIndex;
+    waitFor(run, 100, () => lastIndexOf(added) > lastIndexOf(other));
+    run.crash(leader);
+    run.dropAll();
+    run.heal();
+    run.restart(unaware);
+    expect(
+      run,
+      'No leader is elected: a node must also vote for a candidate outside its configuration.',
+      (run) => {
+        if (
+          waitFor(run, 6000, () =>
+            others(run, leader).some((id) => run.stateOf(id).role === 'leader'),
+          )
+        )
+          return;
+        miss(
+          `only ${added} can win, and it needs the vote of ${unaware}, whose configuration lacks it`,
+        );
+      },
+    );
+    serve(run, 'x=3');
+  },
+};
+
+/** Adds a node while a member is down. */
+function changeWithout(run: Run, down: NodeId, added: NodeId): void {
+  run.restart(added);
+  run.change(leaderId(run), ...run.cluster.nodes);
+  waitFor(run, appliedWithinMs, () => areVoters(run, run.cluster.nodes));
+  replicate(run, `without=${down}`);
+}
+
+export const lastOfTwo: Trial = {
+  name: 'last-of-two',
+  title: 'Two nodes, and a change that only one of them stores',
+  paper: 'thesis §4.1, §4.2.2, Fig. 4.6',
+  says: 'A leader removes itself or adds the other node, and both crash before the other hears of it. When they are back, somebody leads.',
+  runs: 1,
+  nodes: () => nodesNamed(2),
+  play(run) {
+    changeAlone(run, followers(run));
+    changeTo(run, nodesNamed(2));
+    changeTo(run, [leaderId(run)]);
+    stopOthers(run, [leaderId(run)]);
+    // Enough for a snapshot. With it, a node knows even after a restart that it has no vote.
+    for (let value = 0; value < 20; value++) run.request(leaderId(run), `x=${value}`);
+    changeAlone(run, nodesNamed(2));
+  },
+};
+
+function changeAlone(run: Run, voters: readonly NodeId[]): void {
+  serve(run, `alone=${voters.length}`);
+  const leader = leaderId(run);
+  const [other = leader] = others(run, leader);
+  const isVoter = () => votersOf(run, leader).includes(other);
+  const joins = !isVoter();
+  restartAll(run);
+  run.change(leader, ...voters);
+  // A node that joins has to catch up first. Everything arrives except the entry that gives it a vote.
+  for (let waitedMs = 0; joins && waitedMs < 400 && !isVoter(); waitedMs++) run.runFor(1);
+  run.dropAll();
+  for (const id of [leader, other]) run.crash(id);
+  restartAll(run);
+  elect(run);
 }

@@ -1,85 +1,67 @@
 // The trial of a steady leader: while no message is lost, one leader is elected and stays. After it has crashed, together with
-// as many others as a cluster can lose, the next one stays, serves its clients, and is known to every other node.
+// as many others as a cluster can lose, the next one stays and serves its clients.
 
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { elect, leaderOf, noLeader, appliedWithinMs, leaderWithinMs, nodesNamed } from './trial.ts';
-import { Requests } from './requests.ts';
+import { Command, currentLeader, elect, keepLeader, neverAnswered } from './expectations.ts';
 import type { Trial } from './trial.ts';
+import { expect, nodesNamed, others } from './trial.ts';
 
 export const steadyLeader: Trial = {
   name: 'steady-leader',
   title: 'A leader stays',
   paper: '§5.2, §5.3, §5.6',
   says: 'No message is lost. A leader is elected and stays. When it crashes, the next one stays, too, and serves its clients.',
+  runs: 3,
   nodes: (seed) => nodesNamed(3 + (seed % 3)),
-  play(run) {
-    const { nodes } = run.cluster;
-    const first = elect(run);
-    if (!first) return noLeader;
-    run.runFor(400);
-    if (leaderOf(run)?.term !== first.term) {
-      return `no message was lost, but the first leader did not stay: now ${sayLeaders(run)}`;
-    }
-    const others = nodes.filter((id) => id !== first.id);
+  play(run, seed, { commands }) {
+    const first = elect(run).id;
+    keepLeader(run, 400);
     // As many nodes are down as a cluster can survive.
-    for (const id of [first.id, ...others].slice(0, Math.floor((nodes.length - 1) / 2))) {
-      run.crash(id);
-    }
-    const elected = elect(run);
-    if (!elected) return noLeader;
-    const requests = new Requests(run);
-    run.runFor(1500, { requestEveryMs: 40 });
-    const early = leaderOf(run);
-    if (early?.term !== elected.term) {
-      return `no message was lost, but the second leader did not stay: now ${sayLeaders(run)}`;
-    }
-    loseTwoRequests(run, early.id);
-    const leader = leaderOf(run);
-    if (leader?.term !== elected.term) {
-      return `messages were lost for only ${lossMs} ms, but the leader did not stay: now ${sayLeaders(run)}`;
-    }
-    const keepsLog = run.stateOf(leader.id).log !== undefined;
-    return keepsLog ? (requests.problem(leaderWithinMs) ?? misdirected(run, leader.id)) : undefined;
+    const tolerated = Math.floor((run.cluster.nodes.length - 1) / 2);
+    for (const id of [first, ...others(run, first)].slice(0, tolerated)) run.crash(id);
+    elect(run);
+    keepLeader(run, 400, commands ? { requestEveryMs: 40 } : {});
+    if (!commands) return;
+    serveTogether(run);
+    serveDespiteLoss(run, 'late=1', (leader, follower) => [leader, follower]);
+    serveDespiteLoss(run, 'late=2', (leader, follower) => [follower, leader]);
+    redirect(run);
   },
 };
+
+/** Several commands arrive at once, so they may be committed together. Each needs its own answer. */
+const serveTogether = (run: Run) =>
+  expect(run, neverAnswered, (run) => {
+    const leader = currentLeader(run);
+    const commands = [1, 2, 3, 4].map((value) => new Command(run, `together=${value}`));
+    for (const command of commands) command.sendTo(leader);
+    for (const command of commands) command.untilAnswered();
+  });
 
 /** Longer than a message takes, and shorter than any election timeout. */
 const lossMs = 30;
 
-/** The leader takes a request while none of its messages arrive, and another one while it gets no replies. */
-function loseTwoRequests(run: Run, leader: NodeId): void {
-  if (run.stateOf(leader).log === undefined) return;
-  const others = run.cluster.nodes.filter((id) => id !== leader);
-  for (const isReply of [false, true]) {
+/** The leader takes a command while the messages in one direction are lost. */
+const serveDespiteLoss = (
+  run: Run,
+  text: string,
+  link: (leader: NodeId, follower: NodeId) => readonly [from: NodeId, to: NodeId],
+) =>
+  expect(run, 'After one lost message, a command is never finished.', (run) => {
+    const [leader, command] = [currentLeader(run), new Command(run, text)];
     run.dropAll();
-    for (const id of others) run.cut(isReply ? id : leader, isReply ? leader : id);
-    run.request(leader, isReply ? 'late=2' : 'late=1');
+    for (const id of others(run, leader.id)) run.cut(...link(leader.id, id));
+    command.sendTo(leader);
     run.runFor(lossMs);
     run.heal();
-    run.runFor(appliedWithinMs);
-  }
-}
+    command.untilAnswered();
+    command.untilApplied();
+  });
 
-/** A node that is asked and does not say who the leader is, in words. */
-function misdirected(run: Run, leader: NodeId): string | undefined {
-  for (const id of run.cluster.nodes) {
-    if (id === leader || !run.cluster.isUp(id)) continue;
-    const { effects = [] } = run.request(id, 'x=0');
-    const answer = effects.find(({ type }) => type === 'answer');
-    if (answer?.type === 'answer' && !answer.applied && answer.leaderId === leader) continue;
-    return `${id} was asked by a client and did not say that ${leader} is the leader`;
+/** Clients ask the followers. A property judges where they are sent. */
+function redirect(run: Run): void {
+  for (const node of others(run, currentLeader(run).id)) {
+    run.attempt({ type: 'request', node, command: 'x=0' });
   }
-  return undefined;
-}
-
-function sayLeaders({ cluster }: Run): string {
-  const leaders = cluster.nodes
-    .filter((id) => cluster.isUp(id))
-    .map((id) => cluster.stateOf(id))
-    .filter(({ role }) => role === 'leader');
-  const say = leaders.map(({ id, currentTerm }) =>
-    currentTerm === undefined ? `${id} leads` : `${id} leads term ${currentTerm}`,
-  );
-  return say.join(' and ') || 'nobody leads';
 }

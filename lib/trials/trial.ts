@@ -3,114 +3,131 @@
 
 import type { Property } from '../checks/property.ts';
 import { describeViolation } from '../checks/property.ts';
-import type { Cluster } from '../cluster/cluster.ts';
 import type { RunOptions } from '../cluster/run.ts';
 import { Run } from '../cluster/run.ts';
-import type { Load } from '../cluster/schedule.ts';
 import type { Step } from '../cluster/step.ts';
-import type { NodeId, NodeState, RaftNode } from '../node/contract.ts';
+import type { NodeId, RaftNode } from '../node/contract.ts';
+
+/** What the nodes of a chapter are made for. A trial asks nothing else of them. */
+export interface Abilities {
+  /** They take commands. */
+  readonly commands?: true;
+  /** After any fault, every node catches up. */
+  readonly repairs?: true;
+  /** They restart after a crash. */
+  readonly restarts?: true;
+  /** They serve named clients, who ask until they are answered. */
+  readonly clients?: true;
+  /** They change their members. */
+  readonly changes?: true;
+  /** They hand over leadership. */
+  readonly transfers?: true;
+}
 
 export interface Trial extends Pick<RunOptions, 'timing'> {
-  /** `storms`, as the list of points names it. */
+  /** `steady-leader`, as the list of points names it. */
   readonly name: string;
   readonly title: string;
   readonly paper: string;
   /** What must hold, in a sentence. */
   readonly says: string;
+  /** The grader plays the seeds from 0 to one less than this. Together, they cover the cases of the trial. */
+  readonly runs: number;
   /** The nodes of the run with this seed. */
   nodes(seed: number): readonly NodeId[];
-  /** Drives the run; returns what did not happen in time, in words. */
-  play(run: Run, seed: number): string | undefined;
+  /** Drives the run. Throws Missed if something does not happen in time. */
+  play(run: Run, seed: number, abilities: Abilities): void;
 }
+
+/** A run without a goal. It brings nodes into situations in which their mistakes break a property. */
+export type ShortRun = Pick<Trial, 'name' | 'runs' | 'nodes' | 'timing' | 'play'>;
+
+/** What a cluster must achieve from whatever state it is in. So the acts that led there can be shortened. */
+export interface Expectation {
+  /** What it means if this is missed, in one sentence without names and numbers. */
+  readonly harm: string;
+  /** The number of acts before it. */
+  readonly after: number;
+  readonly check: (run: Run) => unknown;
+}
+
+/** Something did not happen in time. The message says what. */
+export class Missed extends Error {
+  /** What it means, in one sentence. */
+  harm = 'The cluster does not get its work done.';
+  expectation: Expectation | undefined;
+}
+
+/** Outside of an expectation, it takes the harm, too. */
+export function miss(says: string, harm?: string): never {
+  throw Object.assign(new Missed(says), harm !== undefined && { harm });
+}
+
+/** Runs `check`, which calls `miss` if it waits in vain. It must use only the run that it is given. */
+export function expect<T>(run: Run, harm: string, check: (run: Run) => T): T {
+  const after = run.steps;
+  try {
+    return check(run);
+  } catch (error) {
+    if (error instanceof Missed && !error.expectation) {
+      Object.assign(error, { harm, expectation: { harm, after, check } });
+    }
+    throw error;
+  }
+}
+
+/** What is missed while this plays; undefined if nothing is. */
+export function missedIn(play: () => unknown): Missed | undefined {
+  try {
+    play();
+    return undefined;
+  } catch (error) {
+    if (error instanceof Missed) return error;
+    throw error;
+  }
+}
+
+/** The cluster of a trial, before anything has happened. */
+export const startOf = (
+  trial: ShortRun,
+  node: RaftNode,
+  seed: number,
+  properties: readonly Property[] = [],
+): Run => new Run(node, { ...trial, nodes: trial.nodes(seed), seed, properties });
+
+/** The longest run of our own nodes has a third of this. */
+export const maxSteps = 12_000;
+
+export const endless = 'the nodes send more and more messages';
 
 /** One run of a trial, the same for the same seed. It also fails if a property is violated. */
 export function tryOut(
-  trial: Trial,
+  trial: ShortRun,
   node: RaftNode,
   seed: number,
   properties: readonly Property[],
-): { readonly run: Run; readonly problem: string | undefined } {
-  const run = new Run(node, { ...trial, nodes: trial.nodes(seed), seed, properties });
-  const problem = trial.play(run, seed);
-  return { run, problem: run.violation ? describeViolation(run.violation) : problem };
+  abilities: Abilities,
+): { readonly run: Run; readonly problem: string | undefined; readonly harm?: string } {
+  const run = startOf(trial, node, seed, properties);
+  run.listen(() => {
+    if (run.steps > maxSteps) miss(endless, 'The network is flooded.');
+  });
+  const missed = missedIn(() => trial.play(run, seed, abilities));
+  if (run.violation) return { run, problem: describeViolation(run.violation) };
+  return { run, problem: missed?.message, ...(missed && { harm: missed.harm }) };
 }
-
-/** Once nothing disturbs it, a cluster follows one leader within this time. */
-export const leaderWithinMs = 3000;
-
-/** A command that a lasting leader accepts is applied on every running node within this time. */
-export const appliedWithinMs = 1000;
 
 /** The first nodes of the alphabet. */
 export const nodesNamed = (count: number): readonly NodeId[] =>
   ['A', 'B', 'C', 'D', 'E', 'F', 'G'].slice(0, count);
 
-/** What must happen in a run, one thing after the other. Returns the first problem, or that the run was broken off. */
-export function inTurn(run: Run, ...parts: readonly (() => string | undefined)[]) {
-  for (const part of parts) {
-    const problem = part() ?? (run.violation && describeViolation(run.violation));
-    if (problem !== undefined) return problem;
-  }
-  return undefined;
-}
+/** All nodes but these. */
+export const others = ({ cluster }: Run, ...ids: readonly NodeId[]): NodeId[] =>
+  cluster.nodes.filter((id) => !ids.includes(id));
 
 /** Cuts one node off from all others, which still hear each other. */
-export const isolate = (run: Run, id: NodeId): Step =>
-  run.partition(
-    [id],
-    run.cluster.nodes.filter((other) => other !== id),
-  );
+export const isolate = (run: Run, id: NodeId): Step => run.partition([id], others(run, id));
 
-/** The running nodes that belong to the cluster as far as its leaders know; without a leader, all that are running. */
-export function membersUp(cluster: Cluster): NodeState[] {
-  const up = cluster.nodes.filter((id) => cluster.isUp(id)).map((id) => cluster.stateOf(id));
-  const leaders = up.filter(({ role }) => role === 'leader');
-  if (leaders.some(({ configuration }) => configuration === undefined)) return up;
-  const members = new Set(
-    leaders.flatMap(({ id, configuration = [] }) => [id, ...configuration.flat()]),
-  );
-  return leaders.length === 0 ? up : up.filter(({ id }) => members.has(id));
+export function restartAll(run: Run): void {
+  for (const node of run.cluster.nodes) run.attempt({ type: 'restart', node });
 }
-
-interface Leader {
-  readonly id: NodeId;
-  readonly term: number;
-}
-
-/** The leader that every running member follows. */
-export function leaderOf({ cluster }: Pick<Run, 'cluster'>): Leader | undefined {
-  const up = membersUp(cluster);
-  const [leader, ...others] = up.filter(({ role }) => role === 'leader');
-  if (!leader || others.length > 0) return undefined;
-  const { id, currentTerm: term = 0 } = leader;
-  const agree = up.every(
-    ({ role, currentTerm = 0 }) =>
-      currentTerm === term && (role === 'leader' || role === 'follower'),
-  );
-  return agree ? { id, term } : undefined;
-}
-
-/** Lets the cluster run until something is found, and at most as long as an election may take. */
-export function waitFor<T>(run: Run, find: () => T | undefined, load: Load = {}): T | undefined {
-  for (let waited = 0; waited < leaderWithinMs && find() === undefined; waited += 100) {
-    run.runFor(100, load);
-  }
-  return find();
-}
-
-/** After an election, a cluster gets this much time to settle. */
-const settlesWithinMs = 200;
-
-/** Lets the cluster run until every running member follows one leader, and a little longer. */
-export function elect(run: Run, withinMs = leaderWithinMs): Leader | undefined {
-  for (let waited = 0; waited < withinMs && !run.violation; waited += 100) {
-    run.runFor(100);
-    if (!leaderOf(run)) continue;
-    run.runFor(settlesWithinMs);
-    const leader = leaderOf(run);
-    if (leader) return leader;
-  }
-  return undefined;
-}
-
-export const noLeader = `after ${leaderWithinMs} ms, there is still no leader that every running node follows`;

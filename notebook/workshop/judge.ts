@@ -1,14 +1,17 @@
 // A worker that judges an exercise as the grader does: in the same sandbox, with the same checks, in the same words.
 
-import { chapters } from '../../chapters/chapters.ts';
-import { checksOf, judge } from '../../lib/grader/judge.ts';
-import { resultsOf, traceOf } from '../../lib/grader/results.ts';
-import { Sandbox } from '../../lib/grader/sandbox.ts';
+import { assignmentNamed } from '../../chapters/assignments.ts';
+import { explain } from '../../lib/grader/explain.ts';
 import type { Failure } from '../../lib/grader/judge.ts';
+import { judge } from '../../lib/grader/judge.ts';
+import { resultsOf } from '../../lib/grader/results.ts';
+import { Sandbox } from '../../lib/sandbox/sandbox.ts';
 
 export interface Exercise {
   readonly chapter: string;
   readonly program: string;
+  /** What the student wrote. */
+  readonly text: string;
   readonly seed: number;
 }
 
@@ -18,7 +21,9 @@ export interface Judged {
     readonly passed: boolean;
     readonly verdict: string;
     readonly details: string;
+    readonly isMain: boolean;
   }[];
+  readonly notes: readonly string[];
   /** The rule that is responsible for the worst failure. */
   readonly rule?: string;
   /** The run that shows it, and the step at which it went wrong. */
@@ -28,29 +33,35 @@ export interface Judged {
   };
 }
 
-async function judged({ chapter: name, program, seed }: Exercise): Promise<Judged> {
-  const chapter = chapters.find((each) => each.name === name);
+async function judged({ chapter: name, program, text, seed }: Exercise): Promise<Judged> {
+  const chapter = assignmentNamed(name);
   if (!chapter) throw new Error(`there is no chapter ${name}`);
   const node = await Sandbox.load(program);
-  const checks = checksOf(chapter);
-  const verdict = judge(chapter, node, seed, checks);
-  const { worst } = verdict;
-  const results = resultsOf(chapter, verdict, traceOf(chapter, node, verdict));
+  const verdict = judge(chapter, node, seed);
+  const explanation = explain(chapter, node, verdict, () => node.byRule());
+  const results = resultsOf(chapter, verdict, {
+    explanation,
+    source: { file: 'exercise.ts', text },
+  });
+  const { shortest, cause } = explanation ?? {};
   return {
-    results: results.map(({ name, status, verdict, details }) => ({
+    results: results.map(({ name, status, verdict, details, isMain = false }) => ({
       name,
       passed: status === 'passed',
       verdict,
-      // In the browser, a button shows the run.
-      details: details.replace(/\s*See this run: .*/, ''),
+      details,
+      isMain,
     })),
-    ...(worst?.cause && { rule: worst.cause.rule }),
-    ...(worst &&
-      worst.failure.acts.length > 0 && {
+    notes: results.flatMap(({ notes = [] }) => notes),
+    ...(cause && { rule: cause.rule }),
+    ...(shortest &&
+      shortest.acts.length > 0 && {
         run: {
-          ...worst.failure,
-          title: worst.check.title,
-          step: worst.cause?.step ?? worst.failure.acts.length,
+          nodes: shortest.nodes,
+          acts: shortest.acts,
+          ...(shortest.start && { start: shortest.start }),
+          title: shortest.harm,
+          step: cause?.step ?? shortest.acts.length,
         },
       }),
   };

@@ -19,7 +19,7 @@ export interface TypeMistake {
 
 export interface Checked {
   readonly mistakes: readonly TypeMistake[];
-  /** The exercise as a script for the sandbox, with our rules in the place of those that are still to be written. */
+  /** The exercise as a script for the sandbox, with our rules in the place of those that are still to be written. Empty after a syntax error. */
   readonly program: string;
 }
 
@@ -28,7 +28,7 @@ export interface Completion {
   readonly detail: string;
 }
 
-const host = 'lib/grader/inside.ts';
+const host = 'lib/sandbox/inside.ts';
 const options: ts.CompilerOptions = {
   target: ts.ScriptTarget.ES2023,
   module: ts.ModuleKind.ESNext,
@@ -69,14 +69,15 @@ function see(text: string): void {
 function check(text: string): Checked {
   see(text);
   const file = `/${filling.file}`;
-  const found = [...service.getSyntacticDiagnostics(file), ...service.getSemanticDiagnostics(file)];
+  const unreadable = service.getSyntacticDiagnostics(file);
+  const found = [...unreadable, ...service.getSemanticDiagnostics(file)];
   const mistakes = found.map(({ start = 0, length = 1, messageText }) => ({
     from: start,
     to: start + length,
     line: text.slice(0, start).split('\n').length,
     message: ts.flattenDiagnosticMessageText(messageText, '\n'),
   }));
-  return { mistakes, program: mistakes.length > 0 ? '' : linked() };
+  return { mistakes, program: unreadable.length > 0 ? '' : linked() };
 }
 
 function complete(text: string, at: number): readonly Completion[] {

@@ -11,7 +11,12 @@ export type Verdict =
   /** Every rule is still to be written, so there is nothing to judge. */
   | { readonly kind: 'untouched' }
   | { readonly kind: 'types'; readonly mistakes: readonly TypeMistake[] }
-  | { readonly kind: 'judged'; readonly judged: Judged; readonly program: string }
+  | {
+      readonly kind: 'judged';
+      readonly judged: Judged;
+      readonly program: string;
+      readonly mistakes: readonly TypeMistake[];
+    }
   | { readonly kind: 'error'; readonly message: string };
 
 interface Props {
@@ -31,18 +36,7 @@ export function Says({ chapter, text, verdict, goTo, showRun }: Props) {
     case 'error':
       return <p class="violation">{verdict.message}</p>;
     case 'types':
-      return (
-        <ul class="checks">
-          {verdict.mistakes.map(({ line, message }) => (
-            <li class="broken">
-              <button type="button" class="link" onClick={() => goTo(line)}>
-                line {line}
-              </button>{' '}
-              {message}
-            </li>
-          ))}
-        </ul>
-      );
+      return <TypeErrors mistakes={verdict.mistakes} goTo={goTo} />;
     case 'untouched':
       return (
         <>
@@ -54,8 +48,9 @@ export function Says({ chapter, text, verdict, goTo, showRun }: Props) {
         </>
       );
     case 'judged': {
-      const { judged, program } = verdict;
+      const { judged, program, mistakes } = verdict;
       const failed = judged.results.filter(({ passed }) => !passed);
+      const main = failed.find(({ isMain }) => isMain) ?? failed[0];
       return (
         <>
           <h2>
@@ -65,19 +60,13 @@ export function Says({ chapter, text, verdict, goTo, showRun }: Props) {
                 ? 'Your rules pass every check so far.'
                 : 'Solved. Every check passes.'}
           </h2>
-          <ul class="checks">
-            {failed.map(({ name, verdict: says, details }) => (
-              <li key={name} class="broken">
-                {name} <small>{says}</small>
-                {details.includes('\n') && (
-                  <details>
-                    <summary>What went wrong</summary>
-                    {details}
-                  </details>
-                )}
-              </li>
-            ))}
-          </ul>
+          <TypeErrors mistakes={mistakes} goTo={goTo} />
+          {main && (
+            <p class="verdict">
+              <strong>{main.verdict}</strong>
+              {main.details}
+            </p>
+          )}
           {judged.run && (
             <p>
               <button type="button" class="main" onClick={() => void showRun(judged, program)}>
@@ -85,6 +74,18 @@ export function Says({ chapter, text, verdict, goTo, showRun }: Props) {
               </button>
             </p>
           )}
+          <ul class="checks">
+            {failed.map(({ name }) => (
+              <li key={name} class="broken">
+                {name}
+              </li>
+            ))}
+          </ul>
+          {judged.notes.map((note) => (
+            <p key={note} class="quiet">
+              Note: {note}
+            </p>
+          ))}
           <Task chapter={chapter} text={text} rule={judged.rule ?? next} goTo={goTo} />
           {todos.size > 0 && (
             <p class="quiet">Still ours, until you write them: {[...todos.keys()].join(', ')}.</p>
@@ -93,6 +94,25 @@ export function Says({ chapter, text, verdict, goTo, showRun }: Props) {
       );
     }
   }
+}
+
+function TypeErrors({
+  mistakes,
+  goTo,
+}: Pick<Props, 'goTo'> & { readonly mistakes: readonly TypeMistake[] }) {
+  if (mistakes.length === 0) return null;
+  return (
+    <ul class="checks">
+      {mistakes.map(({ line, message }) => (
+        <li class="broken">
+          <button type="button" class="link" onClick={() => goTo(line)}>
+            line {line}
+          </button>{' '}
+          {message}
+        </li>
+      ))}
+    </ul>
+  );
 }
 
 interface TaskProps {

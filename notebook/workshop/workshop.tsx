@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { startingFrom } from '../../lib/scenario/start.ts';
-import { Sandbox } from '../../lib/grader/sandbox.ts';
+import { Sandbox } from '../../lib/sandbox/sandbox.ts';
 import { gapsOf, todosIn } from '../../lib/exercise/gaps.ts';
 import type { ExerciseTexts, Texts } from '../../tools/rule-code.ts';
 import type { Place } from '../address.ts';
@@ -64,14 +64,16 @@ export function Workshop({ chapter, text, root }: Props) {
       const { mistakes, program } = await types.ask<Checked>({ check: text });
       if (mine !== latest) return;
       editor.current?.show(mistakes);
-      if (mistakes.length > 0) return say({ kind: 'types', mistakes });
-      if (isUntouched(text, chapter)) return say({ kind: 'untouched' });
-      const asks = { chapter: chapter.name, program, seed: 1 };
+      const isBlank = isUntouched(text, chapter);
+      if (program === '' || (isBlank && mistakes.length > 0))
+        return say({ kind: 'types', mistakes });
+      if (isBlank) return say({ kind: 'untouched' });
+      const asks = { chapter: chapter.name, program, text, seed: 1 };
       const judged = await runs.ask<Judged>(asks);
       if (mine !== latest) return;
       if (todosIn(text).size === 0 && judged.results.every(({ passed }) => passed))
         setSolved(chapter.name);
-      say({ kind: 'judged', judged, program });
+      say({ kind: 'judged', judged, program, mistakes });
     };
     judge.current = (text) => {
       clearTimeout(timer);

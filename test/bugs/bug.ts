@@ -5,13 +5,13 @@ import type { RaftNode } from '../../lib/node/contract.ts';
 /** A documented mistake, as an edit of the rules of a chapter. */
 export interface Bug {
   readonly name: string;
-  /** The chapter whose rules were edited: `03-voting`. */
+  /** The chapter whose rules were edited, or the features that it has: `03-voting`, `figure-2+prevote`. */
   readonly chapter: string;
   /** One sentence: what the code does wrong. */
   readonly wrong: string;
   /** Where it was made, or where the rule comes from: a link, or a place in the paper. */
   readonly origin: string;
-  /** The names of the rules that were edited, left out, or had another put next to them; or `init`. */
+  /** The names of the rules that were edited, left out, or added, and of those that an added one interferes with; or `init`. */
   readonly damages: readonly string[];
   readonly node: RaftNode;
 }

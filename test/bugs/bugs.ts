@@ -9,12 +9,14 @@ import { majorities } from './majorities.ts';
 import { members } from './members.ts';
 import { paxosBugs } from './paxos.ts';
 import { persistence } from './persistence.ts';
+import { plain } from './plain.ts';
 import { preVote } from './pre-vote.ts';
 import { reads } from './reads.ts';
 import { replication } from './replication.ts';
 import { roles } from './roles.ts';
 import { sessions } from './sessions.ts';
 import { snapshots } from './snapshots.ts';
+import { stalls } from './stalls.ts';
 import { timers } from './timers.ts';
 import { voting } from './voting.ts';
 
@@ -35,4 +37,6 @@ export const bugs: readonly Bug[] = [
   ...members,
   ...majorities,
   ...leftOut,
+  ...stalls,
+  ...plain,
 ];

@@ -131,7 +131,7 @@ export const persistence: readonly Bug[] = [
     chapter,
     wrong: 'commitIndex is written before the entries, and still used after a crash.',
     origin: 'https://github.com/cockroachdb/cockroach/issues/122690',
-    damages: ['append-entries', 'learn-commit-index'],
+    damages: ['append-entries', 'learn-commit-index', 'write-commit-index-too-soon'],
     node: inserting(
       protocol,
       rule({

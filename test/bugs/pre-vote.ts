@@ -17,7 +17,13 @@ export const preVote: readonly Bug[] = [
     chapter: '07-prevote',
     wrong: 'A node that was cut off comes back with a newer term and deposes the leader.',
     origin: 'thesis §9.6; https://github.com/hashicorp/raft/issues/411',
-    damages: ['start-pre-vote', 'grant-pre-vote', 'count-pre-vote', 'start-election'],
+    damages: [
+      'start-pre-vote',
+      'grant-pre-vote',
+      'count-pre-vote',
+      'start-election',
+      'request-votes',
+    ],
     node: nodeFromRules<PreVote>({ init: protocol.init, rules: partitions.rules }),
   },
   {
@@ -25,7 +31,7 @@ export const preVote: readonly Bug[] = [
     chapter: '07-prevote',
     wrong: 'A node starts the new term before it asks for pre-votes.',
     origin: 'thesis §9.6; https://github.com/canonical/raft/commit/c1722d1',
-    damages: ['start-pre-vote'],
+    damages: ['start-pre-vote', 'start-term-too-soon'],
     node: inserting(
       protocol,
       rule({

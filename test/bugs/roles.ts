@@ -75,7 +75,7 @@ export const roles: readonly Bug[] = [
     wrong: 'A leader accepts a command, steps down, and only then appends it, with the new term.',
     origin:
       'https://github.com/camunda/camunda/issues/5360, https://github.com/hashicorp/raft/issues/695',
-    damages: ['append-command', 'adopt-newer-term', 'send-heartbeats'],
+    damages: ['append-command', 'adopt-newer-term', 'send-heartbeats', 'append-waiting'],
     node: inserting(
       batching.without('append-waiting').without('forget-waiting'),
       rulesFor<Batching>().rule({

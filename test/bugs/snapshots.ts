@@ -161,7 +161,7 @@ export const snapshots: readonly Bug[] = [
     chapter,
     wrong: 'A node treats entries from before its snapshot as a conflict and truncates its log.',
     origin: '§7; https://github.com/databendlabs/openraft/issues/511',
-    damages: ['skip-discarded'],
+    damages: ['skip-discarded', 'cut-before-the-log'],
     node: inserting(
       protocol,
       rule({

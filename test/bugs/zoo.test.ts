@@ -1,43 +1,66 @@
-// The judge and the zoo: mistakes cost points, and the damaged rule is named. Correct variants get full credit. `npm run zoo`
-// judges all of them; here it is a part, because the later chapters take long.
+// The grader and the zoo: the committed results are what the grader says today. `npm run zoo` grades all entries; here it is a
+// part, because the later chapters take long.
 
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import test from 'tape';
-import { problemIn, verdictOn } from '../../tools/zoo.ts';
-import { chapterNamed } from '../support.ts';
+import { assignmentNamed } from '../../chapters/assignments.ts';
+import { byRule } from '../../lib/rules/by-rule.ts';
+import { root } from '../../tools/root.ts';
+import { resultOf, resultOfVariant, resultsFile } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';
+import { stalls } from './stalls.ts';
 import { variants } from './variants/variants.ts';
 
-test('each mistake damages rules that its chapter has', (t) => {
-  for (const { name, chapter, damages } of bugs) {
-    const rules = ['init', ...chapterNamed(chapter).node.rules.map((rule) => rule.name)];
-    t.ok(damages.length > 0 && damages.every((rule) => rules.includes(rule)), name);
+const rows = readFileSync(join(root, resultsFile), 'utf8').split('\n');
+
+test('each mistake damages rules that it or its chapter has', (t) => {
+  for (const { name, chapter, damages, node } of bugs) {
+    const rules = [...(assignmentNamed(chapter)?.node.rules ?? []), ...(byRule(node)?.rules ?? [])];
+    const names = ['init', ...rules.map((rule) => rule.name)];
+    t.ok(damages.length > 0 && damages.every((rule) => names.includes(rule)), name);
   }
   t.end();
 });
 
-/** The first four chapters, which are judged quickly. */
-const isEarly = ({ chapter }: { readonly chapter: string }) => chapter < '05';
-
-test('a mistake costs points, and the damaged rule is named for two of three', (t) => {
-  const mistakes = bugs.filter(isEarly);
-  let named = 0;
-  for (const bug of mistakes) {
-    const verdict = verdictOn(bug);
-    t.ok(problemIn(verdict), `${bug.name}: ${bug.wrong}`);
-    if (bug.damages.includes(verdict.worst?.cause?.rule ?? '')) named += 1;
-  }
-  t.ok(named >= (2 / 3) * mistakes.length, `named: ${named} of ${mistakes.length}`);
+test('the results list every entry: each mistake costs points, and no variant does', (t) => {
+  const isFull = ({ chapter, name }: { chapter: string; name: string }) => {
+    const row = rows.find((each) => each.startsWith(`| ${chapter} | ${name} |`)) ?? '';
+    const [, points, most] = /\| ([\d.]+) of (\d+) \|/.exec(row) ?? [];
+    return points && points === most;
+  };
+  t.deepEqual(
+    bugs.filter((bug) => isFull(bug) !== false).map(({ name }) => name),
+    [],
+  );
+  t.deepEqual(
+    variants.filter((variant) => isFull(variant) !== true).map(({ name }) => name),
+    [],
+  );
   t.end();
 });
 
-test('a correct variant gets full credit', (t) => {
-  const early = variants.filter(isEarly).filter((_, place) => place % 6 === 2);
+test('mistakes get the points and the blame that the results say', (t) => {
+  const some = bugs.filter(
+    ({ chapter }, place) => chapter < '05' || (chapter === 'figure-2' && place % 4 === 0),
+  );
+  for (const bug of some.filter((each) => !stalls.includes(each))) {
+    const { row } = resultOf(bug);
+    t.ok(rows.includes(row), row);
+  }
+  t.end();
+});
+
+test('correct variants get full marks', (t) => {
+  const early = variants
+    .filter(({ chapter }) => chapter < '05')
+    .filter((_, place) => place % 6 === 2);
   const others = variants.filter(
     ({ name, chapter }) =>
       chapter === '12-paxos' || /^own-names|^pre-vote-has-the-current/.test(name),
   );
   for (const variant of [...early, ...others]) {
-    t.equal(problemIn(verdictOn(variant)), undefined, `${variant.name}: ${variant.allowed}`);
+    t.ok(resultOfVariant(variant).isAccepted, `${variant.name}: ${variant.allowed}`);
   }
   t.end();
 });

@@ -96,10 +96,12 @@ test('whatever is left to write says so when it is reached', async (t) => {
   t.end();
 });
 
-test('an exercise without any rules is filled in with all of the solution', async (t) => {
+test('an exercise without any rules is filled in with all of the solution', (t) => {
   const partsOf = (text: string) => text.trim().split('\n\n');
   for (const chapter of chapters) {
-    const filled = partsOf(await filledInExercise(chapter, textOf(chapter)));
+    const { text, unwritten } = filledInExercise(chapter, textOf(chapter));
+    t.deepEqual(unwritten, Object.keys(chapter.hints), 'every rule counts as unwritten');
+    const filled = partsOf(text);
     const { rules, leftOut } = solutionOf(chapter);
     const solution = partsOf(solutionText(chapter));
     t.deepEqual(

@@ -12,7 +12,7 @@ import { chapterNamed } from '../support.ts';
 
 /** What goes wrong in a trial of a chapter. */
 function problemIn(
-  { trials }: Chapter,
+  { trials, rubric }: Chapter,
   name: string,
   seed: number,
   node: RaftNode,
@@ -20,7 +20,7 @@ function problemIn(
 ): string | undefined {
   const trial = trials.find((each) => each.name === name);
   if (!trial) throw new Error(`there is no trial ${name}`);
-  return tryOut(trial, node, seed, properties).problem;
+  return tryOut(trial, node, seed, properties, rubric.abilities).problem;
 }
 
 /** Each trial is played in the first chapter that has it. `npm run zoo` plays all of them in each. */
@@ -30,7 +30,7 @@ for (const chapter of chapters) {
   if (trials.length === 0) continue;
   test(`${chapter.name} comes through its trials`, (t) => {
     for (const { name } of trials) {
-      t.equal(problemIn(chapter, name, 1, chapter.node, mustHold(chapter)), undefined, name);
+      t.equal(problemIn(chapter, name, 7, chapter.node, mustHold(chapter)), undefined, name);
     }
     t.end();
   });

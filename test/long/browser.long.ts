@@ -125,7 +125,9 @@ visit(
     await write(solution.replace('me.votedFor === null || me.votedFor === request.from', 'true'));
     await verdict.getByText('Look at grant-vote').waitFor({ timeout: 120_000 });
     await verdict.getByRole('button', { name: 'Show the run' }).click();
-    await live.locator('.properties .broken', { hasText: 'One vote per term' }).waitFor();
+    await live
+      .locator('.properties .broken', { hasText: 'A vote counts for one candidate' })
+      .waitFor();
   },
 );
 

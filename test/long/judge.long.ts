@@ -2,14 +2,16 @@
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
-import { judge } from '../../lib/grader/judge.ts';
+import { graded } from '../../tools/zoo.ts';
 
 for (const chapter of chapters) {
   test(`the rules of ${chapter.name} get full credit with five seeds`, (t) => {
     for (let seed = 1; seed <= 5; seed++) {
-      const { judgments, contract } = judge(chapter, chapter.node, seed);
-      const failed = judgments.filter(({ failure }) => failure).map(({ check }) => check.name);
-      t.deepEqual([contract, failed], [undefined, []], `seed ${seed}`);
+      t.deepEqual(
+        graded({ chapter: chapter.name, node: chapter.node }, seed).failed,
+        [],
+        `seed ${seed}`,
+      );
     }
     t.end();
   });

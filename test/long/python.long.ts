@@ -5,21 +5,21 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import type { Verdict } from '../../lib/grader/judge.ts';
-import { judge } from '../../lib/grader/judge.ts';
-import { ProcessNode } from '../../lib/programs/process-node.ts';
+import { explain } from '../../lib/grader/explain.ts';
+import { ProcessNode } from '../../lib/sandbox/process-node.ts';
 import { root } from '../../tools/root.ts';
-import { chapterNamed } from '../support.ts';
+import { graded } from '../../tools/zoo.ts';
 
-const correct = readFileSync(join(root, 'test/lib/programs/raft.py'), 'utf8');
+const correct = readFileSync(join(root, 'test/lib/sandbox/raft.py'), 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'raft-python-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
 
-function verdictOn(code: string, seed: number): Verdict {
+function verdictOn(code: string, seed: number) {
   writeFileSync(join(folder, 'raft.py'), code);
   const node = new ProcessNode({ command: 'python3 raft.py', folder });
   try {
-    return judge(chapterNamed('07-prevote'), node, seed);
+    const { assignment, verdict, failed } = graded({ chapter: '07-prevote', node }, seed);
+    return { failed, blamed: explain(assignment, node, verdict)?.cause?.rule };
   } finally {
     node.stop();
   }
@@ -101,9 +101,7 @@ const play = hasPython ? test : test.skip;
 
 play(`a node in Python gets full credit with three seeds${skip}`, (t) => {
   for (const seed of [1, 2, 3]) {
-    const { contract, judgments } = verdictOn(correct, seed);
-    const failed = judgments.filter(({ failure }) => failure).map(({ check }) => check.name);
-    t.deepEqual([contract, failed], [undefined, []], `seed ${seed}`);
+    t.deepEqual(verdictOn(correct, seed).failed, [], `seed ${seed}`);
   }
   t.end();
 });
@@ -113,10 +111,10 @@ play(`ten mistakes are found, and nine are blamed on the right rule${skip}`, (t)
   for (const { name, edit, rule } of mistakes) {
     const wrong = correct.replace(...edit);
     t.notEqual(wrong, correct, name);
-    const { worst } = verdictOn(wrong, 1);
-    t.ok(worst, 'is found');
-    if (worst?.cause?.rule === rule) blamed += 1;
-    else t.comment(`${name}: expected ${rule}, found ${worst?.cause?.rule}`);
+    const found = verdictOn(wrong, 1);
+    t.ok(found.failed.length > 0, 'is found');
+    if (found.blamed === rule) blamed += 1;
+    else t.comment(`${name}: expected ${rule}, found ${found.blamed}`);
   }
   t.ok(blamed >= 9, `${blamed} of 10`);
   t.end();

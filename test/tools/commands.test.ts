@@ -50,7 +50,11 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
   [checkLogCommand, 'README.md', "README.md: expected events of etcd's Raft library"],
   [checkLogCommand, 'nowhere', "no such file or directory, open 'nowhere'"],
   [cluster, '--nodes 8', 'Expected a whole number up to 7.'],
-  [generate, 'page', 'Allowed choices are types, exercises, myths, points, what-breaks, pages.'],
+  [
+    generate,
+    'page',
+    'Allowed choices are types, exercises, myths, harm, points, what-breaks, pages.',
+  ],
   [
     grade,
     '--format xml',
@@ -58,7 +62,9 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
   ],
   [grade, '--chapter 99', "There is no chapter '99'. Expected 1 to 13."],
   [grade, 'nowhere', 'There is no file or folder nowhere.'],
-  [grade, '--exec ./node', 'Say which chapter it is with --chapter N.'],
+  [grade, '--exec ./node', 'Say which chapter it is with --chapter N, or use --features.'],
+  [grade, 'raft.ts --features figure-2,pre-vote', "There is no feature 'pre-vote'."],
+  [grade, '--features figure-2', 'Say which file to grade'],
   [grade, 'chapters --all --runs x', '--runs cannot be used with --all.'],
   [grade, 'README.md --all', '--all expects a folder of submissions; README.md is none.'],
   [grade, 'chapters --all --out README.md', "file already exists, mkdir 'README.md'"],

@@ -67,5 +67,5 @@ test('a result that cannot be written stops the grading before it starts', async
     },
   });
   t.match(String(await failing.catch((error: unknown) => error)), /disk full/);
-  t.deepEqual(reports, [['missing', 'missing']]);
+  t.deepEqual(reports, [['missing', 'missing', 'missing', 'missing']]);
 });

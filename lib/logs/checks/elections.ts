@@ -3,7 +3,6 @@
 import {
   candidateVotesForItself,
   electionSafety,
-  leadersAreElected,
   newerTermIsAdopted,
   oneVotePerTerm,
   termsNeverDecrease,
@@ -15,6 +14,7 @@ import {
   timeoutsStartElections,
   votesGoToCurrentTerms,
 } from '../../checks/message-properties.ts';
+import { leadersAreElected } from '../../checks/vote-properties.ts';
 import type { NodeId } from '../../node/contract.ts';
 import type { LogCheck } from '../check.ts';
 import { ofEachLife, stepOf } from '../check.ts';

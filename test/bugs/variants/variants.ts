@@ -7,6 +7,7 @@ import { elections } from './elections.ts';
 import { hints } from './hints.ts';
 import { members } from './members.ts';
 import { messages } from './messages.ts';
+import { others } from './others.ts';
 import { persistence } from './persistence.ts';
 import { snapshots } from './snapshots.ts';
 import { sending } from './sending.ts';
@@ -21,4 +22,5 @@ export const variants: readonly Variant[] = [
   ...clients,
   ...snapshots,
   ...members,
+  ...others,
 ];

@@ -38,14 +38,13 @@ function found(name: string, mistake: string): string {
 
 /** Property, mistake, and a part of what the property says about it. */
 const notices = `
-  A vote is kept | votes-again-in-a-transfer | C would vote for A in the same term
-  Nothing is sent before it is written | vote-said-before-written | sends RequestVoteReply
-  Nothing is sent before it is written | candidacy-not-written | sends RequestVote (
-  Nothing is sent before it is written | entries-not-written | sends AppendEntriesReply
+  A vote counts for one candidate | votes-again-in-a-transfer | vote for
+  Nothing is promised before it is written | vote-said-before-written | sends RequestVoteReply
+  A term is written before it is sent | candidacy-not-written | A sends RequestVote
+  Nothing is promised before it is written | entries-not-written | sends AppendEntriesReply
   A committed entry is on disk | entries-not-written | of 3 disks, 1 hold the entry
   A node restarts from its disk | starts-with-an-empty-disk | restarts in term 0
-  A node restarts from its disk | starts-as-leader | restarts as leader
-  A committed entry stays | starts-with-an-empty-disk | no longer stores the same entry
+  A node restarts as a follower | starts-as-leader | leader
   A command is executed once | executed-each-time | holds {x aa}
   An answer is the result of the command | sessions-without-results | answers that x+=a gave none
   A read sees what was committed before it | read-at-once | answers x?, and has applied
@@ -53,7 +52,7 @@ const notices = `
   Linearizability | read-at-once | Ann read x = 1 (Ann 2), although Ben was told that x=2 is done
   Linearizability | executed-each-time | was told that x+=a is done and gave aa
   The snapshot covers what the log lacks | log-gone-before-its-snapshot | the snapshot ends at 0
-  A snapshot is applied | installed-and-not-committed | has commitIndex 0 and lastApplied 0
+  A snapshot is applied | installed-and-not-committed | C has lastApplied 0
   A snapshot is the state after its last entry | chunks-of-two-snapshots | z 3}, {}]
   A snapshot is the state after its last entry | snapshot-without-sessions | and holds [{x 3}, {Ann
   A snapshot deletes no entry that follows it | suffix-discarded | has a snapshot, and its log ends at
@@ -64,8 +63,8 @@ const notices = `
   Old and new voters overlap | two-nodes-at-once | appends the voters A B C D E
   A leader stays until its removal is committed | removed-leader-goes-too-soon | steps down with commitIndex
   A snapshot holds the members of the cluster | later-members-in-the-snapshot | has a snapshot up to 4 with the voters
-  Every group of voters elects | majority-set-up-once | of 5 nodes, 2; A leads term 3
-  Every group of voters commits | strangers-count | of 2 nodes, 1; A commits up to 2
+  A leader has a majority | majority-set-up-once | of 5 nodes, 2 voted for A in term 3
+  Every group of voters commits | strangers-count | of 3 nodes, 1 and of 5, 3
   A new voter has caught up | a-vote-at-once | the log of D ends at 0, and A was asked to add it at 1
   A successor gets votes | transfer-disregarded | C does not vote for it
   A leader is not disturbed | disturbed-by-anybody | adopts term 2 from a candidate

@@ -88,7 +88,7 @@ test("Gradescope's tests are numbered by chapter, and a failure says what is kno
     ['3.1', '3.2', '3.3', '4.1'],
   );
   t.equal(execution_time, 0.036, 'in seconds');
-  t.ok(tests[2]?.output.startsWith('it votes for two candidates in one term\nRule: grant-vote'));
+  t.ok(tests[2]?.output.startsWith('it votes for two candidates in one term\n\n  votedFor'));
   t.equal(tests[1]?.output, 'as recorded');
   t.equal(readGradescope(writeGradescope(empty)).score, 0);
   t.ok(readGradescope(writeGradescope(brokenSubmission)).output?.includes('TS1005'));
@@ -176,7 +176,7 @@ test("Exercism's tests say what is known of a failure", (t) => {
   );
   t.equal(message, undefined);
   t.equal(tests[0]?.message, undefined);
-  t.ok(tests[2]?.message?.includes('Place: chapters/03-voting/exercise.ts:40'));
+  t.ok(tests[2]?.message?.startsWith('it votes for two candidates in one term'));
   t.equal(readExercism(writeExercism(allPassed)).status, 'pass');
   t.end();
 });

@@ -143,7 +143,6 @@ test('JUnit XML has a suite for each chapter, and a failure says what is known',
       message: 'it votes for two candidates in one term',
     },
   );
-  t.ok(failure?.text.includes('Rule: grant-vote (§5.2, Fig. 2 RequestVote 2)'));
   t.ok(failure?.text.includes('votedFor  is       "C"'), 'the details are there, as they are');
   const missing = replication?.children.at(-1)?.children[0];
   t.equal(missing?.name, 'error');

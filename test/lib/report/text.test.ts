@@ -14,16 +14,13 @@ test('people see every test in a line, the first failure in full, and the score'
 03-voting: 3.3 of 5.3 points
   ✓ Voting: clean election
   ✓ Voting: split vote
-  ✗ Voting: one vote a term: it votes for two candidates in one term
+  ✗ Voting: one vote a term
 
 04-replication: 0 of 3 points
   ? Replication: first entry: never ran
 
 ✗ Voting: one vote a term
   │ it votes for two candidates in one term
-  │ Rule: grant-vote (§5.2, Fig. 2 RequestVote 2)
-  │ Condition: has not voted for another candidate this term
-  │ Place: chapters/03-voting/exercise.ts:40
   │
   │   votedFor  expected "B"
   │

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { chapters } from '../../../chapters/chapters.ts';
 import { partName } from '../../../lib/rules/node.ts';
-import { nodesFor, propertiesFor, trialsOf } from '../../../lib/search/missing-part.ts';
+import { nodesFor, propertiesFor } from '../../../lib/search/missing-part.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
 import { tryOut } from '../../../lib/trials/trial.ts';
 import { knownFindings } from '../../../tools/what-breaks.ts';
@@ -41,9 +41,15 @@ test('each trial fails without a part of the rules', (t) => {
   );
   for (const [name, finding] of byTrial) {
     const { chapter, seed, problem } = finding;
-    const trial = trialsOf(chapter).find((each) => each.name === name);
+    const trial = chapter.trials.find((each) => each.name === name);
     if (!trial) throw new Error(`there is no trial ${name}`);
-    const found = tryOut(trial, nodesFor(chapter, finding).node, seed, chapter.properties);
+    const found = tryOut(
+      trial,
+      nodesFor(chapter, finding).node,
+      seed,
+      chapter.properties,
+      chapter.rubric.abilities,
+    );
     t.equal(found.problem, problem, `${name}: ${partName(finding)}`);
   }
   t.end();

@@ -9,7 +9,7 @@ import { nodeError } from '../../../lib/cluster/run.ts';
 import type { Act } from '../../../lib/cluster/step.ts';
 import { mustHold } from '../../../lib/scenario/scenario.ts';
 import type { RandomSearch } from '../../../lib/search/random.ts';
-import { searchRandomly, troublesFor } from '../../../lib/search/random.ts';
+import { searchRandomly } from '../../../lib/search/random.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
 
 /** Searches this many runs, or until one of them violates a property. */
@@ -22,17 +22,17 @@ function search(problem: Omit<RandomSearch, 'firstSeed'>) {
 
 test('nodes that crash and restart with their disk violate nothing', (t) => {
   for (const chapter of [persistence, clients, snapshots, membership]) {
-    const troubles = troublesFor(chapter);
+    const { abilities } = chapter.rubric;
     const { node } = chapter;
-    const { best } = search({ node, properties: mustHold(chapter), runs: 5, ...troubles });
-    t.deepEqual([troubles.restarts, best], [true, undefined], chapter.name);
+    const { best } = search({ node, properties: mustHold(chapter), runs: 5, abilities });
+    t.deepEqual([abilities.restarts, best], [true, undefined], chapter.name);
   }
   t.end();
 });
 
 test('a node that throws is found, and no act of the run can be left out', (t) => {
   const node = persistence.node.without('check-consistency');
-  const { best } = search({ node, properties: [], runs: 25 });
+  const { best } = search({ node, properties: [], runs: 25, abilities: { commands: true } });
   if (!best) throw new Error('no violation was found');
   const violatedBy = (acts: readonly Act[]) =>
     runActs({ node, nodes: best.nodes, properties: [] }, acts).violation?.property;

@@ -1,0 +1,39 @@
+// How chapter 2 is graded.
+
+import {
+  electionsStartTerms,
+  newerTermIsAdopted,
+  termIsKept,
+} from '../../lib/checks/election-properties.ts';
+import { lingeringLeader, needlessElections, slowElections } from '../../lib/checks/harms.ts';
+import {
+  oldRepliesDoNoHarm,
+  repliesTellTheTerm,
+  staleLeadersChangeNothing,
+} from '../../lib/checks/message-properties.ts';
+import { newerTermIsTold } from '../../lib/checks/pre-vote-properties.ts';
+import { departure, unsafe } from '../../lib/checks/stakes.ts';
+import type { Feature } from '../../lib/scenario/rubric.ts';
+import { rubricOf } from '../../lib/scenario/rubric.ts';
+import { leaderCrashes, oldLeader, scatteredTerms } from '../../lib/trials/elections.ts';
+import { rubric as before } from '../01-roles/rubric.ts';
+
+const terms: Feature = {
+  messages: { AppendEntries: ['term'], AppendEntriesReply: ['term', 'success'] },
+  checks: [
+    unsafe(termIsKept, 'A node can take part in a term that is over.'),
+    departure(electionsStartTerms, slowElections),
+    departure(newerTermIsAdopted, 'A node stays in a term that is over.'),
+    departure(oldRepliesDoNoHarm, needlessElections),
+    departure(repliesTellTheTerm, lingeringLeader),
+    departure(staleLeadersChangeNothing, 'A leader whose term is over is still obeyed.'),
+  ],
+  goals: [scatteredTerms],
+};
+
+export const rubric = rubricOf([...before.features, terms], {
+  idea: [oldLeader],
+  goals: [leaderCrashes],
+  // From chapter 3 on, the next election removes a leader that is not told.
+  checks: [departure(newerTermIsTold, lingeringLeader)],
+});

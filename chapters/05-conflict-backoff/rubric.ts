@@ -1,0 +1,15 @@
+// How chapter 5 is graded.
+
+import { commitNeedsOwnTerm } from '../../lib/checks/leader-properties.ts';
+import type { Feature } from '../../lib/scenario/rubric.ts';
+import { rubricOf } from '../../lib/scenario/rubric.ts';
+import { repairsLogs } from '../../lib/trials/logs.ts';
+import { rubric as before } from '../04-replication/rubric.ts';
+
+const repair: Feature = { abilities: { repairs: true } };
+
+export const rubric = rubricOf([...before.features, repair], {
+  idea: [repairsLogs],
+  // Until chapter 6, the protocol itself can lose a committed entry (Fig. 8).
+  tolerates: commitNeedsOwnTerm,
+});

@@ -1,0 +1,46 @@
+// How chapter 8 is graded.
+
+import { differentCommands, differentLogs, lostEntry, twoLeaders } from '../../lib/checks/harms.ts';
+import {
+  commitIndexNeedsEntries,
+  committedIsOnDisk,
+  entriesStayOnDisk,
+  logOnDiskIsInOrder,
+  restartsAsFollower,
+  startsFromDisk,
+  termIsWrittenFirst,
+  voteStaysOnDisk,
+  writtenBeforeSaid,
+} from '../../lib/checks/persistence-properties.ts';
+import { departure, unsafe } from '../../lib/checks/stakes.ts';
+import type { Feature } from '../../lib/scenario/rubric.ts';
+import { rubricOf } from '../../lib/scenario/rubric.ts';
+import { powerFailure } from '../../lib/trials/restarts.ts';
+import { stormsWithRestarts } from '../../lib/trials/storms.ts';
+import { rubric as before } from '../07-prevote/rubric.ts';
+
+/** Also for Paxos. */
+export const promisesOnDisk = [
+  unsafe(writtenBeforeSaid, 'After a crash, a node can break a promise.'),
+  unsafe(startsFromDisk, 'After a crash, a node can break a promise.'),
+  departure(termIsWrittenFirst, 'After a crash, a node forgets a term that others have heard of.'),
+  departure(restartsAsFollower, 'A node goes on in a role that has ended with its crash.'),
+];
+
+export const persistence: Feature = {
+  abilities: { restarts: true },
+  checks: [
+    ...promisesOnDisk,
+    unsafe(committedIsOnDisk, lostEntry),
+    unsafe(entriesStayOnDisk, lostEntry),
+    unsafe(voteStaysOnDisk, twoLeaders),
+    unsafe(commitIndexNeedsEntries, differentCommands),
+    unsafe(logOnDiskIsInOrder, differentLogs),
+  ],
+  goals: [powerFailure],
+};
+
+export const rubric = rubricOf([...before.features, persistence], {
+  idea: [powerFailure],
+  goals: [stormsWithRestarts],
+});

@@ -1,0 +1,38 @@
+// How chapter 10 is graded.
+
+import { differentLogs, lostEntry, wrongAnswer } from '../../lib/checks/harms.ts';
+import {
+  chunkIsSignOfLife,
+  oldSnapshotsChangeNothing,
+  snapshotCoversLog,
+  snapshotIsApplied,
+  snapshotIsTrue,
+  snapshotKeepsWhatFollows,
+  snapshotsReplaceConflicts,
+} from '../../lib/checks/snapshot-properties.ts';
+import { departure, unsafe } from '../../lib/checks/stakes.ts';
+import type { Feature } from '../../lib/scenario/rubric.ts';
+import { rubricOf } from '../../lib/scenario/rubric.ts';
+import { interrupted, leftBehind, shortLogs, unheard } from '../../lib/trials/falling-behind.ts';
+import { lateSnapshots } from '../../lib/trials/late-snapshots.ts';
+import { stormsWithClients } from '../../lib/trials/storms.ts';
+import { rubric as before } from '../09-clients/rubric.ts';
+
+export const snapshots: Feature = {
+  checks: [
+    unsafe(snapshotCoversLog, lostEntry),
+    unsafe(snapshotIsTrue, wrongAnswer),
+    unsafe(snapshotKeepsWhatFollows, lostEntry),
+    unsafe(snapshotsReplaceConflicts, differentLogs),
+    unsafe(oldSnapshotsChangeNothing, wrongAnswer),
+    departure(snapshotIsApplied, 'A node does not use the snapshot that it has.'),
+    departure(chunkIsSignOfLife, 'A node may start an election while it receives a snapshot.'),
+  ],
+  goals: [leftBehind, unheard, interrupted],
+  shortRuns: [lateSnapshots],
+};
+
+export const rubric = rubricOf([...before.features, snapshots], {
+  idea: [shortLogs, leftBehind],
+  goals: [stormsWithClients],
+});

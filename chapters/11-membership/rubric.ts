@@ -1,0 +1,82 @@
+// How chapter 11 is graded.
+
+import { lostEntry, needlessElections, staleRead, twoLeaders } from '../../lib/checks/harms.ts';
+import {
+  changesOverlap,
+  configurationIsLatest,
+  everyGroupCommits,
+  leaderIsLeftInPeace,
+  leaderStaysUntilRemoved,
+  newVotersHaveCaughtUp,
+  oneChangeAtATime,
+  removedLeaderLeaves,
+  snapshotHoldsMembers,
+} from '../../lib/checks/membership-properties.ts';
+import { departure, unsafe } from '../../lib/checks/stakes.ts';
+import {
+  noLeaseAfterTransfer,
+  obeysCurrentLeader,
+  successorGetsVotes,
+  successorIsComplete,
+  successorIsVoter,
+} from '../../lib/checks/transfer-properties.ts';
+import type { Feature } from '../../lib/scenario/rubric.ts';
+import { rubricOf } from '../../lib/scenario/rubric.ts';
+import { usesLeases } from '../../lib/trials/clients.ts';
+import { shortLogs } from '../../lib/trials/falling-behind.ts';
+import {
+  changesOfMembers,
+  lastOfTwo,
+  newMemberLeads,
+  removeAndAdd,
+  unreachableNode,
+} from '../../lib/trials/members.ts';
+import { constantChanges, stormsWithChanges } from '../../lib/trials/storms.ts';
+import { underLoad } from '../../lib/trials/transfers.ts';
+import { rubric as before } from '../10-snapshots/rubric.ts';
+
+export const membership: Feature = {
+  abilities: { changes: true },
+  checks: [
+    unsafe(configurationIsLatest, twoLeaders),
+    unsafe(oneChangeAtATime, lostEntry),
+    unsafe(changesOverlap, twoLeaders),
+    unsafe(everyGroupCommits, lostEntry),
+    unsafe(snapshotHoldsMembers, twoLeaders),
+    departure(leaderStaysUntilRemoved, 'A change of members is left unfinished.'),
+    departure(
+      removedLeaderLeaves,
+      'The machine of a removed leader cannot be shut down without an outage.',
+    ),
+    departure(newVotersHaveCaughtUp, 'The cluster may have to wait for a new voter to catch up.'),
+    departure(leaderIsLeftInPeace, needlessElections),
+  ],
+  goals: [
+    changesOfMembers,
+    unreachableNode,
+    newMemberLeads,
+    lastOfTwo,
+    stormsWithChanges,
+    constantChanges,
+  ],
+};
+
+const failedTransfer = 'Leadership goes to a node that cannot take it.';
+
+const transfer: Feature = {
+  abilities: { transfers: true },
+  checks: [
+    unsafe(noLeaseAfterTransfer, staleRead),
+    unsafe(obeysCurrentLeader, staleRead, usesLeases),
+    departure(obeysCurrentLeader, needlessElections),
+    departure(successorIsComplete, failedTransfer),
+    departure(successorIsVoter, failedTransfer),
+    departure(successorGetsVotes, 'The chosen node cannot win its election.'),
+  ],
+  goals: [underLoad],
+};
+
+export const rubric = rubricOf([...before.features, membership, transfer], {
+  idea: [removeAndAdd],
+  goals: [shortLogs],
+});

@@ -1,0 +1,108 @@
+// The Raft of the paper and its optional features, for grading a node that follows no chapter.
+
+import type { NodeEvent, NodeState } from '../lib/node/contract.ts';
+import type { RuleNode } from '../lib/rules/node.ts';
+import type { Assignment } from '../lib/scenario/assignment.ts';
+import type { Feature } from '../lib/scenario/rubric.ts';
+import { gradedBy, rubricOf } from '../lib/scenario/rubric.ts';
+import type { Chapter } from '../lib/scenario/scenario.ts';
+import { exactlyOnce } from '../lib/trials/clients.ts';
+import { majorityElects } from '../lib/trials/elections.ts';
+import { shortLogs } from '../lib/trials/falling-behind.ts';
+import { repairsLogs, replicates, successor } from '../lib/trials/logs.ts';
+import { removeAndAdd } from '../lib/trials/members.ts';
+import { powerFailure } from '../lib/trials/restarts.ts';
+import { stormsWithClients, stormsWithRestarts } from '../lib/trials/storms.ts';
+import { rubric as upToRepair } from './05-conflict-backoff/rubric.ts';
+import { chapter as chapter6 } from './06-partitions/chapter.ts';
+import { checkQuorum, commitRule } from './06-partitions/rubric.ts';
+import { preVote } from './07-prevote/rubric.ts';
+import { chapter as chapter8 } from './08-persistence/chapter.ts';
+import { persistence } from './08-persistence/rubric.ts';
+import { chapter as chapter9 } from './09-clients/chapter.ts';
+import { sessions } from './09-clients/rubric.ts';
+import { chapter as chapter10 } from './10-snapshots/chapter.ts';
+import { snapshots } from './10-snapshots/rubric.ts';
+import { chapter as chapter11 } from './11-membership/chapter.ts';
+import { membership } from './11-membership/rubric.ts';
+
+interface Choice {
+  readonly features: readonly Feature[];
+  /** The first chapter whose rules have it, and all of Figure 2. */
+  readonly chapter: Chapter;
+}
+
+const choices = {
+  'figure-2': {
+    features: [
+      ...upToRepair.features,
+      commitRule,
+      persistence,
+      { goals: [majorityElects, successor, repairsLogs, stormsWithRestarts] },
+    ],
+    chapter: chapter8,
+  },
+  'check-quorum': { features: [checkQuorum], chapter: chapter8 },
+  prevote: { features: [preVote], chapter: chapter8 },
+  sessions: {
+    features: [sessions, { goals: [exactlyOnce, stormsWithClients] }],
+    chapter: chapter9,
+  },
+  snapshots: { features: [snapshots, { goals: [shortLogs] }], chapter: chapter10 },
+  membership: { features: [{ goals: [removeAndAdd] }, membership], chapter: chapter11 },
+} satisfies Record<string, Choice>;
+
+export type FeatureName = keyof typeof choices;
+
+export const isFeatureName = (name: string): name is FeatureName => Object.hasOwn(choices, name);
+
+export const featureNames: readonly FeatureName[] = Object.keys(choices).filter(isFeatureName);
+
+/** Figure 2 with these features. Its name lists them: `figure-2+prevote`. */
+export function withFeatures(wanted: readonly FeatureName[]): Assignment {
+  const names = featureNames.filter((name) => name === 'figure-2' || wanted.includes(name));
+  const { chapter } = choices[names.at(-1) ?? 'figure-2'];
+  const features = names.flatMap((name): readonly Feature[] => choices[name].features);
+  const has = (...needed: FeatureName[]) => needed.every((name) => names.includes(name));
+  const node = has('check-quorum') ? chapter.node : chapter.node.without('step-down');
+  return {
+    ...chapter,
+    name: names.join('+'),
+    title: 'Raft',
+    node: has('prevote') ? node : withoutPreVote(node),
+    ...gradedBy(rubricOf(features, { idea: [replicates, powerFailure] })),
+    hints: {},
+    standsIn: chapter,
+    // The recorded runs of a chapter mean something only to a node that sends its messages.
+    scenariosFrom: [
+      ...(has('prevote') ? [chapter8] : [chapter6]),
+      ...(has('prevote', 'sessions') ? [chapter9] : []),
+      ...(has('prevote', 'sessions', 'snapshots') ? [chapter10] : []),
+    ],
+  };
+}
+
+/** The rules of a later chapter, but a node starts its election when it would have asked for pre-votes. */
+export function withoutPreVote(node: RuleNode): RuleNode {
+  const wouldAsk = (me: Pick<NodeState, 'id' | 'peers' | 'role'>, event: NodeEvent) =>
+    node.explain(me, event).some(({ rule, fired }) => fired && rule.name === 'start-pre-vote');
+  return node
+    .without('start-pre-vote')
+    .without('grant-pre-vote')
+    .without('count-pre-vote')
+    .edited('start-election', (rule) => ({
+      ...rule,
+      paper: '§5.2, Fig. 2 Candidates 1',
+      on: 'ElectionTimeout',
+      conditions: [
+        {
+          name: 'is not the leader, and may become it',
+          holds: wouldAsk,
+        },
+      ],
+      then(me, event, act) {
+        Object.assign(me, { leaderId: null, hearsLeader: false });
+        rule.then(me, event, act);
+      },
+    }));
+}

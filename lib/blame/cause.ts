@@ -1,0 +1,17 @@
+// Names the rule that causes a failure. A list of rules is mixed with ours (swap.ts). Any other node is compared with small
+// edits of our rules (edit.ts). If neither points to a rule, none is named.
+
+import type { RaftNode } from '../node/contract.ts';
+import type { ByRule } from '../rules/by-rule.ts';
+import type { Chapter } from '../scenario/scenario.ts';
+import { byEditing } from './edit.ts';
+import type { Cause, Evidence } from './evidence.ts';
+import { bySwapping } from './swap.ts';
+
+export const causeOf = (
+  chapter: Chapter,
+  node: RaftNode,
+  rules: ByRule | undefined,
+  evidence: Evidence,
+): Cause | undefined =>
+  (rules && bySwapping(chapter.node, node, rules, evidence)) ?? byEditing(chapter, node, evidence);

@@ -1,0 +1,249 @@
+// Lets our own node take the same steps as another one, and compares what the two do.
+
+import { messagesIn } from '../checks/effects.ts';
+import { sameContent } from '../node/canonical.ts';
+import type { Effect, Message, NodeEvent, NodeState, StepResult } from '../node/contract.ts';
+import type { RuleNode } from '../rules/node.ts';
+import type { RuleExplanation } from '../rules/step.ts';
+import { compareEffects } from '../scenario/effects.ts';
+import { contentOf, withContent, withSameChunk } from './chunks.ts';
+import type { Handled } from './evidence.ts';
+import { harmIn, workIn } from './harm.ts';
+import type { Fields } from './fields.ts';
+import { contractFields, ofLeaders, pick, twinOf } from './fields.ts';
+import {
+  inOneWrite,
+  isSame,
+  matters,
+  repeatsEntries,
+  withAllEntries,
+  withoutRepeats,
+  withoutResult,
+  withSnapshotApart,
+} from './harmless.ts';
+import { PrivateFields } from './private-fields.ts';
+import { Translator } from './translator.ts';
+
+/** How a step of the other node differs from what ours would have done. */
+export interface Difference {
+  readonly fields: readonly string[];
+  readonly missing: readonly Effect[];
+  readonly extra: readonly Effect[];
+}
+
+/** A step of the other node, and the same step of ours. */
+export interface Compared extends Difference {
+  readonly theirs: Handled;
+  readonly before: NodeState;
+  readonly event: NodeEvent;
+  readonly ours: StepResult<NodeState>;
+}
+
+export const sizeOf = ({ fields, missing, extra }: Difference): number =>
+  fields.length + missing.length + extra.length;
+
+/** After this, only the rules for any event apply. */
+const idle: NodeEvent = { type: 'Idle', from: '', to: '' };
+
+export class Comparison {
+  private readonly reference: RuleNode;
+  readonly fields = new PrivateFields();
+  readonly translator = new Translator();
+  /** What our node would be in a state of the other one, and how it would say a message. */
+  private states = new WeakMap<NodeState, NodeState>();
+  private messages = new WeakMap<NodeEvent, Message>();
+  /** For each index: what the latest snapshot up to there holds, according to the node that took it. */
+  private readonly contents = new Map<number, ReturnType<typeof contentOf>>();
+  private acknowledges = false;
+  /** Whether the other node sends what a follower lacks after each reply to a heartbeat. Then its heartbeats need no entries. */
+  private catchesUp = false;
+  /** Whether the other node ever answers a candidate. */
+  private answersCandidates = false;
+  private readonly leadersWait: boolean;
+
+  /** Learns from some steps how the other node names its fields. */
+  constructor(reference: RuleNode, known: readonly Handled[]) {
+    this.reference = reference;
+    const leader = { ...reference.init('A', ['B', 'C']), role: 'leader' } as const;
+    this.leadersWait = reference.step(leader, { type: 'ElectionTimeout' }).state.role !== 'leader';
+    for (const theirs of known) {
+      const isNew = !this.states.has(theirs.before);
+      const { before, ours } = this.follow(theirs);
+      this.fields.learn(before, ours.state, theirs, isNew);
+      for (const message of messagesIn(theirs.effects)) {
+        this.translator.learn(message, twinOf(message, ours.effects));
+      }
+    }
+    this.states = new WeakMap();
+    this.messages = new WeakMap();
+    this.fields.settle();
+  }
+
+  /** Shows our node the next step of the other one. */
+  follow(step: Handled): Compared {
+    const theirs = this.fields.inOurNames(step);
+    const { before: their } = theirs;
+    const { snapshot } = theirs.state;
+    if (snapshot && snapshot !== their.snapshot && theirs.event.type !== 'InstallSnapshot')
+      this.contents.set(snapshot.lastIncludedIndex, contentOf(snapshot));
+    const common = pick(their, contractFields);
+    const own = this.states.get(their) ?? this.started(their, common);
+    // Our node forgets what it knew as a leader.
+    const read = Object.keys(own).filter(
+      (field) => their.role === 'leader' || !ofLeaders.includes(field),
+    );
+    const before = { ...own, ...pick(common, read) };
+    const compared = this.compare(before, this.messages.get(theirs.event) ?? theirs.event, theirs);
+    this.states.set(theirs.state, compared.ours.state);
+    for (const message of messagesIn(theirs.effects)) {
+      const twin = twinOf(message, compared.ours.effects);
+      const translated = this.translator.inOurWords(message, twin);
+      // Any message may carry the term of its sender, so that others learn it (Fig. 2, All Servers 2).
+      const { currentTerm: term } = theirs.state;
+      const learns = !('term' in translated) && 'term' in message && message.term === term;
+      this.messages.set(message, learns ? Object.assign({}, translated, { term }) : translated);
+    }
+    return compared;
+  }
+
+  /** What each of our rules does in a step. Nothing if our node cannot handle what a faulty one has sent. */
+  explain({ before, event, ours, extra }: Compared): readonly RuleExplanation[] {
+    try {
+      const explanations = this.reference.explain(before, event);
+      const isOver = explanations.at(-1)?.fired === true && explanations.at(-1)?.rule.last;
+      // If the other node does more, it may apply some of these rules again.
+      return isOver || extra.length > 0
+        ? [...explanations, ...this.reference.explain(ours.state, idle)]
+        : explanations;
+    } catch {
+      return [];
+    }
+  }
+
+  /** Our node when it starts or restarts. */
+  private started(their: NodeState, common: Fields): NodeState {
+    const { id, peers } = their;
+    const fresh = this.reference.init(id, peers);
+    const isFresh = sameContent(pick(fresh, contractFields), common);
+    const own: NodeState = { ...(isFresh ? fresh : this.reference.init(id, peers, common)) };
+    for (const field of this.fields.names.keys())
+      Reflect.set(own, field, this.fields.valueOf(field, their, own));
+    return own;
+  }
+
+  compare(before: NodeState, event: NodeEvent, step: Handled): Compared {
+    const theirs = this.fields.inOurNames(step);
+    const idleStep = { state: before, effects: [] };
+    return (
+      // A faulty node may send what ours cannot handle.
+      this.stepOf(this.reference, { theirs, before, event }) ?? {
+        theirs,
+        before,
+        event,
+        ours: idleStep,
+        ...this.difference(idleStep, theirs),
+      }
+    );
+  }
+
+  /**
+   * What a variant of our node does in the same step; undefined if it cannot handle the event. If the other node does more, the
+   * rules for any event may apply even after a rule that ends the step.
+   */
+  stepOf(
+    node: RuleNode,
+    { theirs, before, event }: Pick<Compared, 'theirs' | 'before' | 'event'>,
+  ): Compared | undefined {
+    const compared = (result: StepResult<NodeState>) => {
+      const { lastIncludedIndex = 0 } = theirs.state.snapshot ?? {};
+      const ours = withContent(result, theirs, this.contents.get(lastIncludedIndex));
+      return { theirs, before, event, ours, ...this.difference(ours, theirs) };
+    };
+    try {
+      const result = node.step(before, event);
+      const step = compared(result);
+      if (step.extra.length === 0) return step;
+      const { state, effects } = node.step(result.state, idle);
+      if (effects.length === 0) return step;
+      const further = compared({ state, effects: [...result.effects, ...effects] });
+      return sizeOf(further) < sizeOf(step) ? further : step;
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** What the other node did, as ours would say it. `ours` is what that one did instead. */
+  inOurWords({ event, effects }: Handled, ours: readonly Effect[]): readonly Effect[] {
+    const mayBeEmpty = this.catchesUp && event.type === 'HeartbeatTimeout';
+    const isFree = event.type !== 'InstallSnapshotReply';
+    return withoutRepeats(effects).map((effect) => {
+      if (effect.type === 'answer') return withoutResult(effect, ours);
+      if (effect.type !== 'send') return effect;
+      const twin = twinOf(effect.message, ours);
+      const own = this.translator.inOurWords(effect.message, twin);
+      const message = withAllEntries(own, twin, mayBeEmpty);
+      return { ...effect, message: withSameChunk(message, twin, isFree) };
+    });
+  }
+
+  /** How a result of our node differs from what the other one did. */
+  private difference({ state, effects }: StepResult<NodeState>, theirs: Handled): Difference {
+    const { event } = theirs;
+    if (event.type === 'RequestVote') {
+      this.answersCandidates ||= theirs.effects.length > 0;
+      // A node that hears from a leader may ignore candidates (thesis §4.2.3).
+      const isIgnored = theirs.effects.length === 0 && sameContent(theirs.before, theirs.state);
+      if (isIgnored && this.answersCandidates) return { fields: [], missing: [], extra: [] };
+    }
+    this.catchesUp ||= 'success' in event && event.success === true && repeatsEntries(theirs);
+    const replies = messagesIn(effects).some(({ type }) => type === 'AppendEntriesReply');
+    this.acknowledges ||= replies && state.log !== undefined;
+    const customs = { acknowledges: replies || this.acknowledges, leadersWait: this.leadersWait };
+    const written = event.type === 'InstallSnapshot' ? withSnapshotApart : inOneWrite;
+    const thatMatter = (these: readonly Effect[]) =>
+      written(theirs.before, these).filter((effect) => matters(effect, theirs, customs));
+    const ours = withoutRepeats(effects);
+    const [missing, extra] = compareEffects(
+      thatMatter(ours),
+      thatMatter(this.inOurWords(theirs, ours)),
+    );
+    const areLeaders = state.role === 'leader' && theirs.state.role === 'leader';
+    const fields = contractFields.filter(
+      (field) =>
+        field in state &&
+        field in theirs.state &&
+        (areLeaders || !ofLeaders.includes(field)) &&
+        !isSame(field, state, theirs.state),
+    );
+    return { fields, missing, extra };
+  }
+
+  /** The same step, but our node begins with what the other one has in some private fields. */
+  knowing(fields: readonly string[], { theirs, before, event }: Compared): Compared {
+    const values = fields.map((field): [string, unknown] => [
+      field,
+      this.fields.valueOf(field, theirs.before, before),
+    ]);
+    return this.compare({ ...before, ...Object.fromEntries(values) }, event, theirs);
+  }
+
+  /** The private fields in which the nodes differ after a step, but not before it. */
+  changedInside({ ours, theirs, before }: Compared): string[] {
+    const known = this.fields.differenceOf(before, theirs.before);
+    return this.fields
+      .differenceOf(ours.state, theirs.state)
+      .filter((field) => !known.includes(field));
+  }
+
+  /** The fields and kinds of effects that differ in a step, the worst first. */
+  differencesIn(step: Compared): string[] {
+    const { fields, missing, extra } = step;
+    return [
+      ...harmIn(step),
+      ...fields,
+      ...workIn(missing, extra),
+      ...workIn(extra, missing),
+      ...this.changedInside(step),
+    ];
+  }
+}

@@ -1,0 +1,56 @@
+// Finds a start, or a restart, after which a node is not in the state that it should be in.
+
+import { sameContent } from '../node/canonical.ts';
+import type { NodeId, NodeState, RaftNode } from '../node/contract.ts';
+import type { Cause, Started } from './evidence.ts';
+import { valuesIn } from './evidence.ts';
+import { contractFields, ofLeaders, ofStateMachine } from './fields.ts';
+import { isSame } from './harmless.ts';
+
+export const aboutInit = (
+  step: number,
+  fields: readonly string[],
+  theirs: NodeState,
+  ours: NodeState,
+): Cause => ({
+  rule: 'init',
+  paper: 'Fig. 2 State',
+  isOwn: true,
+  step,
+  node: theirs.id,
+  fields: valuesIn(fields, theirs, ours),
+  missing: [],
+  extra: [],
+});
+
+/** The first start after which a node knows more or less than ours would. `differencesIn` compares the two. */
+export function wrongStart(
+  reference: RaftNode,
+  nodes: readonly NodeId[],
+  starts: readonly Started[],
+  differencesIn = differencesAtStart,
+): Cause | undefined {
+  for (const { number, state, saved } of starts) {
+    const ours = reference.init(
+      state.id,
+      nodes.filter((id) => id !== state.id),
+      saved,
+    );
+    const fields = differencesIn(ours, state);
+    if (fields.length > 0) return aboutInit(number, fields, state, ours);
+  }
+  return undefined;
+}
+
+function differencesAtStart(ours: NodeState, theirs: NodeState): readonly string[] {
+  const isInBoth = (field: string) => field in ours && field in theirs;
+  return [
+    ...contractFields.filter(
+      (field) => isInBoth(field) && !ofLeaders.includes(field) && !isSame(field, ours, theirs),
+    ),
+    ...ofStateMachine.filter(
+      (field) =>
+        isInBoth(field) && !sameContent(Reflect.get(ours, field), Reflect.get(theirs, field)),
+    ),
+  ];
+}

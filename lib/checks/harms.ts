@@ -1,0 +1,13 @@
+// The kinds of harm that many properties protect against, each in the sentence with which a verdict starts.
+
+export const twoLeaders = 'Two nodes can lead the same term.';
+export const lostEntry = 'A committed entry can be lost.';
+export const differentLogs = 'Two logs can differ without anybody noticing.';
+export const differentCommands = 'Two nodes can apply different commands at one index.';
+export const wrongAnswer = 'A client can get an answer that is not true.';
+export const staleRead = 'A client can read a stale value.';
+
+export const slowElections = 'The cluster is without a leader for longer than necessary.';
+export const needlessElections = 'A healthy leader can be deposed for no reason.';
+export const lingeringLeader = 'A leader whose term is over does not find out in time.';
+export const wastedMessages = 'The leader sends messages that achieve nothing.';

@@ -1,0 +1,48 @@
+// What is at stake if a node breaks a property. That decides what it costs in a grade.
+
+import type { RaftNode } from '../node/contract.ts';
+import type { Property } from './property.ts';
+
+/**
+ * - `guarantee`: breaking it is the harm itself (Fig. 3, linearizability). It costs the points for safety.
+ * - `unsafe`: it costs them, too. A stored run in traces/harm shows how the mistake goes on to break a guarantee.
+ * - `departure`: the node contradicts the paper or the dissertation, at the place that the property names. It costs a small test.
+ * - `difference`: the node only differs from our lesson. It gets a note.
+ */
+export type Stake = 'guarantee' | 'unsafe' | 'departure' | 'difference';
+
+/** A property by which a submission is graded. */
+export interface Check {
+  readonly property: Property;
+  readonly stake: Stake;
+  /** What comes of breaking it, in one sentence. A verdict starts with it. */
+  readonly harm: string;
+  /** Only nodes for which this is true have to keep it. */
+  readonly appliesTo?: (node: RaftNode) => boolean;
+}
+
+const checkOf =
+  (stake: Stake) =>
+  (property: Property, harm: string, appliesTo?: Check['appliesTo']): Check => ({
+    property,
+    stake,
+    harm,
+    ...(appliesTo && { appliesTo }),
+  });
+
+export const guarantee = checkOf('guarantee');
+export const unsafe = checkOf('unsafe');
+export const departure = checkOf('departure');
+export const difference = checkOf('difference');
+
+export const isAboutSafety = ({ stake }: Pick<Check, 'stake'>): boolean =>
+  stake === 'guarantee' || stake === 'unsafe';
+
+/** The name of the stored run that shows what comes of breaking a property. */
+export const harmRunOf = ({ name }: Property): string =>
+  name
+    .toLowerCase()
+    .replace(/[^a-z0-9 -]/g, '')
+    .replaceAll(' ', '-');
+
+export const harmPageOf = (property: Property): string => `traces/harm/${harmRunOf(property)}.md`;

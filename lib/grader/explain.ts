@@ -1,0 +1,135 @@
+// Picks the failure that a student should look at first, shortens its run, and finds its cause.
+
+import { causeOf } from '../blame/cause.ts';
+import type { Cause } from '../blame/evidence.ts';
+import type { RaftNode } from '../node/contract.ts';
+import type { ByRule } from '../rules/by-rule.ts';
+import { byRule } from '../rules/by-rule.ts';
+import type { Assignment } from '../scenario/assignment.ts';
+import { startingFrom } from '../scenario/start.ts';
+import { runActs, shorten } from '../search/shorten.ts';
+import { actsUntilRepeat, shortenMiss } from '../search/shorten-miss.ts';
+import { expect, Missed, missedIn, startOf } from '../trials/trial.ts';
+import type { Failure, Verdict } from './judge.ts';
+import { play } from './play.ts';
+
+export interface Explanation {
+  /** The failure as the verdict has it. */
+  readonly of: Failure;
+  /** The same in the shortest run that was found. */
+  readonly shortest: Failure;
+  readonly cause?: Cause;
+  /** Why the search for a cause broke off. */
+  readonly error?: string;
+}
+
+/** What is unsafe comes first, then the goals in their order, then a departure from the paper. */
+export const worstOf = ({ unsafe, missed, departures }: Verdict): Failure | undefined =>
+  unsafe ?? [...missed.values(), ...departures][0];
+
+/** `rules` gives the rules of a node that runs somewhere else. */
+export function explain(
+  assignment: Assignment,
+  node: RaftNode,
+  verdict: Verdict,
+  rules: () => ByRule | undefined = () => byRule(node),
+): Explanation | undefined {
+  const of = worstOf(verdict);
+  if (!of || verdict.contract !== undefined || verdict.gap !== undefined) return undefined;
+  let shortest = of;
+  if (of.acts.length === 0) return { of, shortest };
+  try {
+    shortest = shortened(assignment, node, of);
+    const failure = shortest;
+    const replays = [
+      (other: RaftNode) => failsAgain(other, failure),
+      (other: RaftNode) => failsInPlan(assignment, other, of),
+    ];
+    const cause = causeOf(assignment, node, rules(), {
+      ...failure,
+      replays,
+      samples: verdict.samples,
+    });
+    return { of, shortest: withoutRepeats(node, failure, cause), ...(cause && { cause }) };
+  } catch (error) {
+    return { of, shortest, error: error instanceof Error ? error.message : String(error) };
+  }
+}
+
+const startFor =
+  ({ plan: { trial, seed }, start }: Failure) =>
+  (node: RaftNode) =>
+    startOf(trial, startingFrom(start, node), seed);
+
+const settingFor = ({ nodes, start, check }: Failure, node: RaftNode) => ({
+  node: startingFrom(start, node),
+  nodes,
+  properties: check ? [check.property] : [],
+});
+
+function shortened(assignment: Assignment, node: RaftNode, failure: Failure): Failure {
+  const { acts, violation, expectation } = failure;
+  if (expectation) {
+    const found = shortenMiss(
+      { start: startFor(failure), node, correct: assignment.node },
+      acts,
+      expectation,
+    );
+    if (!found) return failure;
+    const { after, missed } = found;
+    return {
+      ...failure,
+      acts: found.acts,
+      problem: missed.message,
+      expectation: { ...expectation, after },
+    };
+  }
+  const setting = settingFor(failure, node);
+  // An earlier step in which a node throws ends the replay.
+  if (!violation || runActs(setting, acts).violation?.property !== violation.property)
+    return failure;
+  // Reads by lease rely on clocks, and an arbitrary part of a run does not keep to them.
+  const ours = settingFor(failure, assignment.node);
+  const isFair = !runActs(ours, acts).violation;
+  return {
+    ...failure,
+    ...shorten({ ...setting, ...(isFair && { correct: ours.node }) }, acts, violation.property),
+  };
+}
+
+/** Whether another node fails after the same acts. */
+function failsAgain(node: RaftNode, failure: Failure): boolean {
+  const { acts, violation, expectation } = failure;
+  if (violation)
+    return runActs(settingFor(failure, node), acts).violation?.property === violation.property;
+  if (!expectation) return false;
+  const run = startFor(failure)(node);
+  for (const act of acts.slice(0, expectation.after)) run.attempt(act);
+  return (
+    missedIn(() => expect(run, expectation.harm, expectation.check))?.harm === failure.harm &&
+    !run.violation
+  );
+}
+
+/** Whether another node fails in the run in which the failure was found. */
+function failsInPlan(
+  { rubric }: Assignment,
+  node: RaftNode,
+  { plan, check, violation, harm }: Failure,
+): boolean {
+  const { broken, threw, stopped } = play(plan, node, rubric, {
+    checks: check ? [check] : [],
+    maxThrows: 1,
+  });
+  if (violation) return check ? broken.size > 0 : threw !== undefined;
+  return !threw && stopped !== undefined && (!(stopped instanceof Missed) || stopped.harm === harm);
+}
+
+/** A wait in vain ends once it only repeats itself. */
+function withoutRepeats(node: RaftNode, failure: Failure, cause: Cause | undefined): Failure {
+  const { acts, violation, expectation } = failure;
+  if (violation) return failure;
+  const after = Math.max(expectation?.after ?? 0, cause?.step ?? 0);
+  const count = actsUntilRepeat(startFor(failure)(node), acts, after);
+  return { ...failure, acts: acts.slice(0, count), isCut: count < acts.length };
+}

@@ -1,0 +1,108 @@
+// Puts a failure into words: what happened, the cause, and where to read on. Together with its harm, it fits on one screen.
+
+import type { Cause } from '../blame/evidence.ts';
+import { factsOf } from '../checks/property.ts';
+import { harmPageOf } from '../checks/stakes.ts';
+import { declarationOf } from '../exercise/gaps.ts';
+import type { Effect } from '../node/contract.ts';
+import { isMessage } from '../node/contract.ts';
+import { sayEffect, sayMessage, sayValue, sayValues } from '../trace/words.ts';
+import type { Explanation } from './explain.ts';
+import type { Failure } from './judge.ts';
+
+/** The file that was handed in. */
+export interface Source {
+  readonly file: string;
+  readonly text: string;
+}
+
+/** What is left of 80×24 beside the name of the test, the harm, the command that shows the run, and the score. */
+const screen = { columns: 68, rows: 15 };
+
+const shortened = (line: string) =>
+  line.length > 2 * screen.columns ? `${line.slice(0, 2 * screen.columns - 1)}…` : line;
+
+const rowsOf = (lines: readonly string[]) =>
+  lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / screen.columns)), 0);
+
+export function sayFacts({ violation, check, problem = '' }: Failure): string[] {
+  if (!violation) return [shortened(`${problem.charAt(0).toUpperCase()}${problem.slice(1)}.`)];
+  if (!check) return [`In step ${violation.earlier.step}, ${violation.earlier.says}.`];
+  return [
+    `It breaks "${violation.property}" (${violation.paper}):`,
+    ...factsOf(violation).map(({ step, says }) => shortened(`  step ${step}: ${says}`)),
+  ];
+}
+
+/** Something that costs no points. */
+export function sayNote({ harm, violation, check, problem }: Failure): string {
+  if (!violation || !check) return problem === undefined ? harm : `${harm} (${problem})`;
+  const differs = check.stake === 'difference' ? 'It differs from our lesson in' : 'It breaks';
+  return `${harm} ${differs} "${violation.property}" (${violation.paper}).`;
+}
+
+export function placeOf({ rule, isOwn, condition }: Cause, source: Source | undefined) {
+  const line = source && isOwn ? declarationOf(rule, source.text, condition) : undefined;
+  return source && line !== undefined ? { file: source.file, line } : undefined;
+}
+
+export function sayExplained({ shortest, cause, error }: Explanation, source?: Source): string {
+  const { check } = shortest;
+  const end = [
+    ...(error === undefined ? [] : ['', shortened(`The search for the cause failed: ${error}`)]),
+    ...(check?.stake === 'unsafe' ? ['', `How this does harm: ${harmPageOf(check.property)}`] : []),
+  ];
+  const lines = [...sayFacts(shortest), ...(cause ? ['', sayRule(cause, source)] : [])];
+  // The most telling lines come first, so the last ones can be left out.
+  for (const line of (cause ? sayStep(cause, shortest) : []).map((each) =>
+    shortened(`  ${each}`),
+  )) {
+    if (rowsOf([...lines, line, ...end]) <= screen.rows) lines.push(line);
+  }
+  return [...lines, ...end].join('\n');
+}
+
+function sayRule(cause: Cause, source: Source | undefined): string {
+  const { rule, paper, isOwn, says } = cause;
+  const place = placeOf(cause, source);
+  const where = isOwn
+    ? `is in ${rule}`
+    : `${says === undefined ? 'is probably' : 'is'} in what we call ${rule}`;
+  const line = place ? `, line ${place.line}` : '';
+  return `The cause ${where} (${paper})${line}.${says === undefined ? '' : ` ${says}`}`;
+}
+
+/** What the node handles in the step of the cause, what its conditions say, and what it does differently. */
+function sayStep(
+  { step, node, event, conditions = [], fields, missing, extra }: Cause,
+  { violation }: Failure,
+): string[] {
+  const isImagined = violation?.asked !== undefined && violation.later.step === step;
+  const what = !event
+    ? 'starts'
+    : isMessage(event)
+      ? `receives ${sayMessage(event)} from ${event.from}`
+      : `handles ${sayMessage(event)}`;
+  const sayFirst = (who: string, [first, ...rest]: readonly Effect[]) =>
+    first
+      ? [`${who} ${sayEffect(first, node)}${rest.length > 0 ? `, and ${rest.length} more` : ''}`]
+      : [];
+  const changes = fields.map(
+    ({ name, theirs, ours }) =>
+      `afterward, ${name} is ${sayValue(theirs, true)}; with ours, ${sayValue(ours, true)}`,
+  );
+  return [
+    `step ${step}: ${isImagined ? 'suppose that ' : ''}${node} ${what}`,
+    ...conditions.map((each) => {
+      const [held, values] = [
+        each.held === undefined ? 'throws' : `is ${each.held}`,
+        sayValues(each),
+      ];
+      return `your '${each.name}' ${held}${values === '' ? '' : `: ${values}`}`;
+    }),
+    ...changes.slice(0, 1),
+    ...sayFirst('only yours', extra),
+    ...sayFirst('only ours', missing),
+    ...changes.slice(1, 3),
+  ];
+}

@@ -1,0 +1,151 @@
+// Runs a program in any language as a RaftNode. The program reads a request from each line of its input, and answers with a
+// line. docs/protocol.md describes the lines.
+//
+// Each node is a process of its own, and a node that restarts is a new process. One more process answers some of the requests
+// again. If it answers differently, the program remembers something that is not in the node's state.
+
+import { differences } from '../node/canonical.ts';
+import { compareEffects } from '../scenario/effects.ts';
+import type { NodeAnswer } from '../trace/trace.gen.ts';
+import { sayEffect, sayValue } from '../trace/words.ts';
+import { ContractError } from './errors.ts';
+import type { Answer, Question } from './json-node.ts';
+import { JsonNode } from './json-node.ts';
+import { Process, ProgramEnded, shortened, WrongAnswer } from './process.ts';
+
+/** A program in any language. */
+export interface Program {
+  /** What starts it, for a shell. */
+  readonly command: string;
+  /** What compiles it, if it has to be compiled. */
+  readonly build?: string;
+  readonly folder: string;
+}
+
+/** A busy machine may need seconds for an answer. */
+const usualLimits = { secondsPerAnswer: 10, secondsInAll: 120 };
+
+export class ProcessNode extends JsonNode {
+  private readonly program: Program;
+  private readonly limits: typeof usualLimits;
+  /** The process of each node, and the one that answers again. */
+  private readonly processes = new Map<string, Process>();
+  /** A process takes as long to start as a hundred steps, so the next ones are started early. */
+  private readonly spares: Process[];
+  private requests = 0;
+  private waitedMs = 0;
+  private broken: ContractError | undefined;
+
+  constructor(program: Program, limits = usualLimits) {
+    super();
+    this.program = program;
+    this.limits = limits;
+    this.spares = Array.from({ length: 4 }, () => this.start());
+  }
+
+  override byRule(): undefined {}
+
+  override stop(): void {
+    for (const process of [...this.spares, ...this.processes.values()]) process.stop();
+  }
+
+  /** Throws ContractError if the program does not speak the protocol, and ProgramEnded if it fails in a step. */
+  protected ask({ id, state, event }: Question): Answer {
+    if (this.broken) throw this.broken;
+    const isInit = event === '';
+    const request = isInit ? `{"init":${state}}` : `{"step":{"state":${state},"event":${event}}}`;
+    try {
+      if (isInit) this.end(id);
+      const answer = this.answerOf(id, request);
+      if (isAskedAgain(this.requests++)) this.mustAgree(answer, request);
+      return { effects: [], ...answer };
+    } catch (error) {
+      if (error instanceof ProgramEnded && !isInit) throw error;
+      const message = error instanceof Error ? error.message : String(error);
+      throw (this.broken = new ContractError(message));
+    }
+  }
+
+  private answerOf(name: string, request: string): NodeAnswer {
+    const process = this.processes.get(name) ?? this.next();
+    this.processes.set(name, process);
+    const { secondsPerAnswer, secondsInAll } = this.limits;
+    if (this.waitedMs > 1000 * secondsInAll)
+      throw new WrongAnswer(`its answers take more than ${secondsInAll} s together`);
+    const start = performance.now();
+    try {
+      return this.read(process.ask(request, secondsPerAnswer));
+    } catch (error) {
+      if (error instanceof ProgramEnded) this.end(name);
+      throw error;
+    } finally {
+      this.waitedMs += performance.now() - start;
+    }
+  }
+
+  private read(line: string): NodeAnswer {
+    try {
+      const answer = this.parse(line);
+      if (isAnswer(answer)) return answer;
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+    }
+    const found = shortened(line);
+    throw new WrongAnswer(`expected {"state": …, "effects": […]}, but it printed: ${found}`);
+  }
+
+  /** Throws unless the process that answers again gives the same answer. */
+  private mustAgree(answer: NodeAnswer, request: string): void {
+    let difference: string | undefined;
+    try {
+      difference = differenceOf(answer, this.answerOf(again, request));
+    } catch (error) {
+      if (!(error instanceof ProgramEnded)) throw error;
+      difference = `the second one failed with ${error.message}`;
+    }
+    if (difference === undefined) return;
+    throw new WrongAnswer(
+      'an answer may depend only on the request, not on earlier ones, the time, or chance; ' +
+        `but when two processes got the same request, ${difference}`,
+    );
+  }
+
+  private next(): Process {
+    this.spares.push(this.start());
+    return this.spares.shift() ?? this.start();
+  }
+
+  private start(): Process {
+    return new Process(this.program.command, this.program.folder);
+  }
+
+  private end(name: string): void {
+    this.processes.get(name)?.stop();
+    this.processes.delete(name);
+  }
+}
+
+/** Not the name of a node. */
+const again = '';
+
+/** A program that remembers something shows it in its first answers. */
+const isAskedAgain = (request: number): boolean => request % (request < 200 ? 2 : 20) === 0;
+
+const isAnswer = (value: unknown): value is NodeAnswer =>
+  isObject(value) &&
+  'state' in value &&
+  isObject(value.state) &&
+  (!('effects' in value) || (Array.isArray(value.effects) && value.effects.every(isObject)));
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+/** How two answers differ in more than the order of their effects. */
+function differenceOf(one: NodeAnswer, other: NodeAnswer): string | undefined {
+  const [field] = differences(one.state, other.state);
+  if (field) {
+    const [first, second] = [field.expected, field.actual].map((value) => sayValue(value));
+    return `${field.field} was ${first} in one answer and ${second} in the other`;
+  }
+  const [effect] = compareEffects(one.effects ?? [], other.effects ?? []).flat();
+  return effect && `only one of them ${sayEffect(effect)}`;
+}

@@ -1,0 +1,92 @@
+// Runs a submission as a RaftNode, inside QuickJS in WebAssembly. The program sees no files, no network, no clock, no
+// random numbers, and no object of ours.
+//
+// Before each step, the memory of the engine is reset to what it was right after loading. So nodes share nothing, a node
+// that restarts knows only its disk, and nothing outlives a step but the state that it returns.
+
+import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten';
+import { newQuickJSWASMModule, newVariant, RELEASE_SYNC } from 'quickjs-emscripten';
+import { LimitError, ProgramError } from './errors.ts';
+import type { Answer, Question } from './json-node.ts';
+import { JsonNode } from './json-node.ts';
+import { Memory } from './memory.ts';
+import { scriptOf } from './script.ts';
+
+/** An interrupt comes after 10,000 jumps and calls. So these limits count work, and a busy machine changes nothing. */
+const limits = {
+  /** Of 64 KiB: 64 MiB. */
+  memoryPages: 1024,
+  bytesToLoad: 3_000_000,
+  bytesPerStep: 32_000_000,
+  stackBytes: 200_000,
+  interruptsToLoad: 2_000,
+  interruptsPerStep: 300,
+  interruptsInAll: 10_000,
+};
+
+type CallResult = ReturnType<QuickJSContext['callFunction']>;
+
+export class Sandbox extends JsonNode {
+  private readonly context: QuickJSContext;
+  private readonly memory: Memory;
+  private readonly program: QuickJSHandle;
+  private interrupts = 0;
+  private maxInterrupts = limits.interruptsToLoad;
+  private fatal: LimitError | undefined;
+
+  /** Loads a program (program.ts). Throws ProgramError or LimitError if that fails. */
+  static async load(program: string): Promise<Sandbox> {
+    // The engine does not count all that it allocates, so its own limit is not enough.
+    const wasmMemory = new WebAssembly.Memory({ initial: 256, maximum: limits.memoryPages });
+    const variant = newVariant(RELEASE_SYNC, { wasmMemory });
+    return new Sandbox(await newQuickJSWASMModule(variant), program);
+  }
+
+  private constructor(engine: QuickJSWASMModule, program: string) {
+    super();
+    const runtime = engine.newRuntime({
+      memoryLimitBytes: limits.bytesToLoad,
+      maxStackSizeBytes: limits.stackBytes,
+      interruptHandler: () => ++this.interrupts > this.maxInterrupts,
+    });
+    this.context = runtime.newContext();
+    this.memory = new Memory(engine.getWasmMemory());
+    this.program = this.attempt(() =>
+      this.context.evalCode(scriptOf(program), 'submission.js', { type: 'global', strip: true }),
+    );
+    if (this.context.typeof(this.program) === 'string') {
+      throw new ProgramError(this.context.getString(this.program));
+    }
+    runtime.setMemoryLimit(limits.bytesPerStep);
+    this.memory.save();
+  }
+
+  protected ask(question: Question): Answer {
+    if (this.fatal) throw this.fatal;
+    this.memory.reset();
+    this.maxInterrupts = this.interrupts + limits.interruptsPerStep;
+    const { context } = this;
+    // Nothing needs to be freed, because the next step begins with a reset.
+    const asked = context.newString(this.linesFor(question));
+    const text = context.getString(
+      this.attempt(() => context.callFunction(this.program, context.undefined, asked)),
+    );
+    return this.answerIn(text);
+  }
+
+  /** The result of a call into the engine. Throws LimitError if the program was stopped. */
+  private attempt(call: () => CallResult): QuickJSHandle {
+    let result: CallResult;
+    try {
+      result = call();
+    } catch {
+      throw (this.fatal = new LimitError('it uses up the stack', { isFinal: true }));
+    }
+    if (!result.error) return result.value;
+    if (this.interrupts > limits.interruptsInAll) {
+      throw (this.fatal = new LimitError('its steps take too long', { isFinal: true }));
+    }
+    const isSlow = this.interrupts > this.maxInterrupts;
+    throw new LimitError(isSlow ? 'it takes too long' : 'it needs too much memory');
+  }
+}

@@ -1,0 +1,19 @@
+// What a submission is graded against: a chapter, or Figure 2 with a choice of features.
+
+import type { Act } from '../cluster/step.ts';
+import type { NodeId } from '../node/contract.ts';
+import type { Chapter } from './scenario.ts';
+
+export interface Assignment extends Chapter {
+  /** If it is no chapter itself: the one whose stepper shows its runs, and whose exercise has the same imports. */
+  readonly standsIn?: Chapter;
+  /** The chapters whose recorded runs are replayed, if not its own. */
+  readonly scenariosFrom?: readonly Chapter[];
+  /** More runs to replay, each from fresh nodes. */
+  readonly schedules?: readonly {
+    readonly nodes: readonly NodeId[];
+    readonly acts: readonly Act[];
+  }[];
+}
+
+export const chapterOf = (assignment: Assignment): Chapter => assignment.standsIn ?? assignment;

@@ -1,0 +1,99 @@
+// Trials of named clients: a command that is sent again is executed once, and its client always gets an answer in the end.
+
+import { electionTimeout, seededTiming } from '../cluster/random.ts';
+import { Run } from '../cluster/run.ts';
+import type { RaftNode } from '../node/contract.ts';
+import { sayValue } from '../trace/words.ts';
+import { Command, currentLeader, elect, leaderOf, serve, waitFor } from './expectations.ts';
+import { crashBeforeCommit } from './logs.ts';
+import type { ShortRun, Trial } from './trial.ts';
+import { expect, isolate, miss, missedIn, nodesNamed, others } from './trial.ts';
+
+const append = { client: 'Ann', sequence: 1, command: 'x+=a' };
+
+export const exactlyOnce: Trial = {
+  name: 'exactly-once',
+  title: 'A command that is sent twice is executed once',
+  paper: '§8, thesis §6.3',
+  says: 'A client appends to a key, and sends the same command again. A read shows that it was executed once.',
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play: (run) =>
+    expect(run, 'A client cannot safely send a command again.', (run) => {
+      serve(run, append);
+      serve(run, append);
+      const { result } = serve(run, { client: 'Ben', sequence: 1, command: 'x?' });
+      if (result === undefined) miss('the answer to x? has no result');
+      if (result !== 'a')
+        miss(`Ann sent x+=a twice with one number, and x? gives ${sayValue(result)}`);
+    }),
+};
+
+export const retries: Trial = {
+  name: 'retries',
+  title: 'A new leader answers a client that asks again',
+  paper: '§8, thesis §6.3, §6.4',
+  says: 'A leader crashes before it answers. The client asks only the next leader, before or after that has committed anything, and gets its answer. So does every kind of read.',
+  runs: 3,
+  nodes: () => nodesNamed(3),
+  play(run, seed) {
+    // The entry is committed by the old leader, by the new one before the client asks again, or after that.
+    if (seed % 3 === 0) {
+      serve(run, append);
+      run.crash(currentLeader(run).id);
+    } else crashBeforeCommit(run, new Command(run, append));
+    if (seed % 3 === 2) askAtOnce(run);
+    serve(run, append);
+    serve(run, { client: 'Ben', sequence: 1, command: 'x?', read: 'index' });
+    serve(run, { client: 'Ben', sequence: 2, command: 'x?', read: 'lease' });
+    serve(run, { client: 'Ann', sequence: 2, command: 'x+=b' });
+  },
+};
+
+/** The client asks the next leader in the moment in which it is elected. */
+function askAtOnce(run: Run): void {
+  const leader = () =>
+    run.cluster.nodes.find((id) => run.cluster.isUp(id) && run.stateOf(id).role === 'leader');
+  const node = waitFor(run, 1000, leader);
+  if (node !== undefined) run.request(node, append);
+}
+
+/** A leader is cut off. A client writes as soon as there is a new one, and then others read at the old one. */
+export const readsAtOldLeader: ShortRun = {
+  name: 'reads-at-old-leader',
+  runs: 4,
+  nodes: () => nodesNamed(3),
+  // A lease must hold even if elections start as early as they may, and take almost no time.
+  timing: (random) => ({
+    ...seededTiming(random, { low: 1, high: 3 }),
+    election: () => electionTimeout.low + random.between(0, 30),
+  }),
+  play(run) {
+    serve(run, { client: 'Ben', sequence: 1, command: 'x=1' });
+    const old = elect(run).id;
+    isolate(run, old);
+    const write = new Command(run, { client: 'Ben', sequence: 2, command: 'x=2' });
+    const next = () => others(run, old).find((id) => run.stateOf(id).role === 'leader');
+    const id = waitFor(run, 1000, next);
+    if (id === undefined) return;
+    write.sendTo({ id, term: run.stateOf(id).currentTerm ?? 0 });
+    waitFor(run, 200, () => write.answer);
+    run.request(old, { client: 'Ann', sequence: 1, command: 'x?', read: 'lease' });
+    run.request(old, { client: 'Cleo', sequence: 1, command: 'x?', read: 'index' });
+    run.runFor(100);
+  },
+};
+
+/** Whether a leader answers a read without asking anybody. Only then does it matter how soon others may vote. */
+export function usesLeases(node: RaftNode): boolean {
+  const run = new Run(node, { nodes: nodesNamed(3), seed: 1 });
+  if (missedIn(() => serve(run, 'x=1'))) return false;
+  const leader = leaderOf(run)?.id ?? 'A';
+  // It may have a lease only for a part of each heartbeat interval.
+  return [1, 2, 3, 4, 5].some((sequence) => {
+    run.runFor(12);
+    const read = { client: 'Ann', sequence, command: 'x?', read: 'lease' } as const;
+    const { effects = [] } = run.request(leader, read);
+    return effects.some((effect) => effect.type === 'answer' && effect.applied);
+  });
+}

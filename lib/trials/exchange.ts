@@ -1,0 +1,83 @@
+// Lets messages arrive within a group of nodes, without a clock.
+
+import type { Random } from '../cluster/random.ts';
+import type { Run } from '../cluster/run.ts';
+import type { Message, NodeId, NodeState } from '../node/contract.ts';
+import { isReply } from '../node/contract.ts';
+import { logOf } from '../node/log.ts';
+
+/** A node starts an election in a group that no longer hears from a leader. */
+export function startElection(run: Run, group: readonly NodeId[], candidate: NodeId): void {
+  for (const id of group) run.attempt({ type: 'timeout', node: id, timer: 'contact' });
+  // A leader first has to notice that it hears from nobody.
+  for (let tries = 0; tries < 3; tries++) {
+    run.attempt({ type: 'timeout', node: candidate, timer: 'election' });
+    if (run.stateOf(candidate).role.endsWith('candidate')) return;
+  }
+}
+
+export interface Exchange {
+  /** The chance that a message arrives, and that it arrives twice. */
+  readonly arrive: number;
+  readonly duplicate: number;
+  /** Messages that do not arrive yet. */
+  readonly late?: Set<number>;
+  /** Whether what a node sends because of a reply is late, too. */
+  readonly isShort?: boolean;
+  /** The most messages that arrive; up to chance if not given. */
+  readonly most?: number;
+  /** The chance that a node crashes and restarts between two writes, if a message makes it write more than once. */
+  readonly crashes?: number;
+  /** Ends it early. */
+  readonly until?: () => boolean;
+}
+
+/** Messages within a group arrive, and those that they cause. */
+export function exchange(
+  run: Run,
+  random: Random,
+  group: readonly NodeId[],
+  { arrive, duplicate, late, isShort, until, crashes = 0, ...limits }: Exchange,
+): void {
+  const { cluster } = run;
+  const passed = new Set<number>();
+  // Sometimes, it ends before all replies have arrived.
+  const most = limits.most ?? (random.chance(0.7) ? 60 : random.between(1, 12));
+  for (let count = 0; count < most && !run.violation; count++) {
+    const waiting = cluster.inFlight.filter(
+      ({ id, message: { from, to } }) =>
+        !passed.has(id) && !late?.has(id) && group.includes(from) && group.includes(to),
+    );
+    if (waiting.length === 0 || until?.()) return;
+    const envelope = random.pick(waiting);
+    passed.add(envelope.id);
+    if (!random.chance(arrive)) continue;
+    const message = cluster.addressOf(envelope);
+    if (random.chance(duplicate)) run.act({ type: 'duplicate', message });
+    const crashAfter = random.chance(crashes)
+      ? betweenWrites(run, random, envelope.message)
+      : undefined;
+    const { sent = [] } =
+      run.attempt({ type: 'deliver', message, ...(crashAfter !== undefined && { crashAfter }) }) ??
+      {};
+    if (crashAfter !== undefined) run.attempt({ type: 'restart', node: message.to });
+    if (!isShort || !isReply(envelope.message)) continue;
+    for (const { id } of sent) late?.add(id);
+  }
+}
+
+/** A number of effects after which the receiver of a message has begun to write, but is not done. */
+function betweenWrites({ cluster }: Run, random: Random, message: Message): number | undefined {
+  const { effects = [] } = cluster.ask(cluster.stateOf(message.to), message) ?? {};
+  const writes = effects.flatMap(({ type }, place) => (type === 'persist' ? [place + 1] : []));
+  return writes.length > 1 ? random.pick(writes.slice(0, -1)) : undefined;
+}
+
+/** The node with the most up-to-date log (§5.4.1). */
+export function bestOf(states: readonly NodeState[]): NodeId {
+  const better = (one: NodeState, other: NodeState) => {
+    const [mine, theirs] = [logOf(one), logOf(other)];
+    return mine.lastTerm - theirs.lastTerm || mine.lastIndex - theirs.lastIndex;
+  };
+  return states.reduce((best, each) => (better(each, best) > 0 ? each : best)).id;
+}

@@ -1,0 +1,63 @@
+// The trial of handing over leadership: the chosen node leads soon, and if it doesn't, the cluster goes on anyway.
+
+import type { Run } from '../cluster/run.ts';
+import type { NodeId } from '../node/contract.ts';
+import { currentLeader, elect, serve, stillLeads, waitFor } from './expectations.ts';
+import type { Trial } from './trial.ts';
+import { expect, miss, nodesNamed, others } from './trial.ts';
+
+export const underLoad: Trial = {
+  name: 'handing-over-under-load',
+  title: 'Leadership is handed over under load',
+  paper: 'thesis §3.10, §4.2.3, §6.4.1',
+  says: 'The chosen node leads soon, no matter how many commands arrive in the meantime. If it crashes instead, or never hears that it should start an election, the cluster serves its clients again.',
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play(run) {
+    handOver(run);
+    // Somebody who has handed over before leads like anybody else.
+    handOver(run);
+    serve(run, 'y=1');
+    failTransfer(run, 'y=2', loseTimeoutNow);
+    failTransfer(run, 'y=3', (run, target) => run.crash(target));
+  },
+};
+
+const handOver = (run: Run) =>
+  expect(run, 'A busy leader cannot hand over.', (run) => {
+    const leader = elect(run);
+    const [target = leader.id] = others(run, leader.id);
+    const ask = (count: number) => {
+      for (let left = count; left > 0 && stillLeads(run, leader); left--) {
+        run.request(leader.id, `x=${run.steps}`);
+        run.runFor(3);
+      }
+    };
+    ask(10);
+    run.transfer(leader.id, target);
+    ask(100);
+    if (
+      waitFor(run, stillLeads(run, leader) ? 0 : 100, () => run.stateOf(target).role === 'leader')
+    )
+      return;
+    miss(`${leader.id} was asked to hand over to ${target}, but ${target} does not lead`);
+  });
+
+/** A transfer goes wrong. After about an election timeout, the leader must give it up (thesis §3.10). */
+function failTransfer(run: Run, command: string, spoil: (run: Run, target: NodeId) => unknown) {
+  const leader = currentLeader(run).id;
+  const [target = leader] = others(run, leader);
+  run.transfer(leader, target);
+  spoil(run, target);
+  serve(run, command);
+  // A property judges whether it may use its lease again.
+  run.request(leader, { client: 'Ann', sequence: run.steps, command: 'y?', read: 'lease' });
+}
+
+/** The target keeps replying, but the first request to start an election is lost. */
+function loseTimeoutNow(run: Run): void {
+  const find = () => run.cluster.inFlight.find(({ message }) => message.type === 'TimeoutNow');
+  for (let waitedMs = 0; waitedMs < 200 && !find(); waitedMs++) run.runFor(1);
+  const envelope = find();
+  if (envelope) run.act({ type: 'drop', message: run.cluster.addressOf(envelope) });
+}

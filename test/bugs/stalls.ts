@@ -1,0 +1,119 @@
+// Mistakes after which nothing false is said, but a cluster stops serving or a client is never answered.
+
+import * as chapter4 from '../../chapters/04-replication/replication.ts';
+import type { Replication } from '../../chapters/04-replication/state.ts';
+import * as chapter9 from '../../chapters/09-clients/clients.ts';
+import type { Clients } from '../../chapters/09-clients/state.ts';
+import * as elections from '../../chapters/11-membership/elections.ts';
+import * as majorities from '../../chapters/11-membership/majorities.ts';
+import { membership } from '../../chapters/11-membership/membership.ts';
+import type { Membership } from '../../chapters/11-membership/state.ts';
+import * as transfer from '../../chapters/11-membership/transfer.ts';
+import { inserting, replacing } from '../../lib/rules/node.ts';
+import { rulesFor } from '../../lib/rules/rule.ts';
+import type { Bug } from './bug.ts';
+
+const { refine } = rulesFor<Membership>();
+
+export const stalls: readonly Bug[] = [
+  {
+    name: 'never-stores-an-entry',
+    chapter: '04-replication',
+    wrong: 'A follower stores no entry.',
+    origin: 'Fig. 2 AppendEntries 4',
+    damages: ['append-entries'],
+    node: chapter4.replication.without('append-entries'),
+  },
+  {
+    name: 'never-updates-the-machine',
+    chapter: '04-replication',
+    wrong: 'It says that it applies an entry, but its state machine stays empty.',
+    origin: 'Fig. 2 All Servers 1',
+    damages: ['apply-committed'],
+    node: replacing(
+      chapter4.replication,
+      rulesFor<Replication>().refine(chapter4.applyCommitted, {
+        also(me) {
+          me.machine = {};
+        },
+      }),
+    ),
+  },
+  {
+    name: 'retry-waits-for-an-inherited-entry',
+    chapter: '09-clients',
+    wrong:
+      'A leader that finds a command in its log waits for that entry, but answers only for those of its own term.',
+    origin: 'thesis §6.3',
+    damages: ['await-entry', 'answer-again'],
+    node: inserting(
+      chapter9.clients,
+      rulesFor<Clients>().rule({
+        name: 'await-entry',
+        paper: 'thesis §6.3',
+        says: 'A command that is in the log already is not appended again.',
+        on: 'ClientRequest',
+        when: {
+          'it is in the log': (me, { client, sequence }) =>
+            me.role === 'leader' &&
+            client !== undefined &&
+            me.log
+              .entriesFrom(1)
+              .some(
+                (entry) =>
+                  entry.client === client &&
+                  entry.sequence === sequence &&
+                  entry.term < me.currentTerm,
+              ),
+        },
+        then() {},
+        last: true,
+      }),
+      { before: 'answer-again' },
+    ),
+  },
+  {
+    name: 'no-vote-for-strangers',
+    chapter: '11-membership',
+    wrong: 'A node refuses a candidate that is not in its own configuration.',
+    origin: 'thesis §4.1',
+    damages: ['grant-vote'],
+    node: replacing(
+      membership,
+      refine(elections.grantVote, {
+        when: { 'knows the candidate': (me, { from }) => me.configuration.flat().includes(from) },
+      }),
+    ),
+  },
+  {
+    name: 'quorum-check-counts-non-voters',
+    chapter: '11-membership',
+    wrong: 'A leader that hears only from nodes without a vote does not step down.',
+    origin: 'thesis §4.2.1, §6.2',
+    damages: ['step-down'],
+    node: replacing(
+      membership,
+      refine(majorities.stepDown, {
+        when: {
+          'has not heard from a majority': (me) =>
+            me.configuration.some((group) => me.heardFrom.length + 1 <= group.length / 2),
+        },
+      }),
+    ),
+  },
+  {
+    name: 'transfer-waits-while-the-target-replies',
+    chapter: '11-membership',
+    wrong: 'A leader gives up a transfer only if the next leader is silent.',
+    origin: 'thesis §3.10',
+    damages: ['abort-transfer'],
+    node: replacing(
+      membership,
+      refine(transfer.abortTransfer, {
+        when: {
+          'the next leader is silent': (me) => !me.heardFrom.includes(me.transfer?.target ?? ''),
+        },
+      }),
+    ),
+  },
+];

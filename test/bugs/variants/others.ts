@@ -1,0 +1,97 @@
+// Correct nodes that were not written after ours: Figure 2 with each choice of features, and the habits of etcd.
+
+import { preVote } from '../../../chapters/07-prevote/prevote.ts';
+import { persistence } from '../../../chapters/08-persistence/persistence.ts';
+import { clients } from '../../../chapters/09-clients/clients.ts';
+import type { Effect, RaftNode } from '../../../lib/node/contract.ts';
+import { isMessage } from '../../../lib/node/contract.ts';
+import figure2 from '../../plain/figure-2.ts';
+import { raft } from '../../plain/raft.ts';
+import type { Variant } from '../bug.ts';
+
+/** An AppendEntries without entries travels as a Heartbeat. */
+function withHeartbeats(node: RaftNode): RaftNode {
+  const renamed = (effect: Effect): Effect =>
+    effect.type === 'send' && 'entries' in effect.message && String(effect.message.entries) === ''
+      ? { ...effect, message: { ...effect.message, type: 'Heartbeat' } }
+      : effect;
+  return {
+    init: (...given) => node.init(...given),
+    step(before, event) {
+      const { state, effects } = node.step(
+        before,
+        event.type === 'Heartbeat' ? { ...event, type: 'AppendEntries' } : event,
+      );
+      return { state, effects: effects.map(renamed) };
+    },
+  };
+}
+
+const newerTerm = "the candidate's next term is newer than mine";
+
+const trusting = persistence.edited('grant-pre-vote', (rule) => ({
+  ...rule,
+  conditions: rule.conditions.map(({ name, holds }) => ({
+    name,
+    holds: (me, event) =>
+      holds(me, event) || (name === newerTerm && isMessage(event) && me.votedFor === event.from),
+  })),
+}));
+
+const everything = { noOp: true, checkQuorum: true, preVote: true };
+
+const choices: readonly (readonly [chapter: string, options: Parameters<typeof raft>[0]])[] = [
+  ['figure-2', { noOp: true }],
+  ['figure-2+check-quorum', { checkQuorum: true }],
+  ['figure-2+prevote', { preVote: true }],
+  ['figure-2+sessions', { sessions: true }],
+  ['figure-2+snapshots', { snapshots: true }],
+  ['figure-2+membership', { membership: 'joint' }],
+  [
+    'figure-2+check-quorum+prevote+sessions+snapshots+membership',
+    { ...everything, sessions: true, snapshots: true, membership: 'single' },
+  ],
+  ['08-persistence', everything],
+  ['10-snapshots', { ...everything, sessions: true, snapshots: true }],
+];
+
+export const others: readonly Variant[] = [
+  ...['05-conflict-backoff', 'figure-2'].map((chapter) => ({
+    name: 'plain-figure-2',
+    chapter,
+    allowed: 'It is Figure 2 as one plain program, without a no-op.',
+    origin: 'Fig. 2',
+    node: figure2,
+  })),
+  ...choices.map(([chapter, options]) => ({
+    name: 'plain-with-features',
+    chapter,
+    allowed: 'It is a plain program with messages and fields of its own.',
+    origin: 'Fig. 2, thesis §4 to §6, §9.6',
+    node: raft(options),
+  })),
+  ...['06-partitions', '08-persistence'].flatMap((chapter) => [
+    {
+      name: 'heartbeats-have-their-own-type',
+      chapter,
+      allowed:
+        'After a heartbeat that is not called AppendEntries, it refuses a late request for a vote.',
+      origin: 'thesis §4.2.3; https://github.com/etcd-io/raft',
+      node: withHeartbeats(clients),
+    },
+    {
+      name: 'stale-pre-vote-for-its-own-candidate',
+      chapter,
+      allowed: 'It grants a stale pre-vote to the node that it has voted for.',
+      origin: 'https://github.com/etcd-io/raft',
+      node: trusting,
+    },
+  ]),
+  {
+    name: 'pre-vote-without-comparing-terms',
+    chapter: '07-prevote',
+    allowed: 'It grants a pre-vote in any term, because the election itself compares terms.',
+    origin: 'thesis §9.6',
+    node: preVote.without('grant-pre-vote', newerTerm),
+  },
+];

@@ -1,0 +1,116 @@
+// The cause of a failure is a rule: by swapping for a list of rules, and by editing ours for any other node.
+
+import test from 'tape';
+import { explain } from '../../../lib/grader/explain.ts';
+import { judge } from '../../../lib/grader/judge.ts';
+import type { RaftNode } from '../../../lib/node/contract.ts';
+import { logOf } from '../../../lib/node/log.ts';
+import type { RuleNode } from '../../../lib/rules/node.ts';
+import { bugs } from '../../bugs/bugs.ts';
+import type { PlainState } from '../../bugs/variants/plain-voting.ts';
+import { plainVoting } from '../../bugs/variants/plain-voting.ts';
+import { withFollowers } from '../../plain/followers.ts';
+import { chapterNamed } from '../../support.ts';
+
+function explained(name: string, node: RaftNode) {
+  const chapter = chapterNamed(name);
+  return explain(chapter, node, judge(chapter, node, 1));
+}
+
+const causeIn = (name: string, node: RaftNode) => explained(name, node)?.cause;
+const hidden = ({ init, step }: RuleNode): RaftNode => ({ init, step });
+const voting = chapterNamed('03-voting').node;
+const condition = 'has not voted for another candidate this term';
+
+test('a missing condition is named, whether or not the rules can be seen', (t) => {
+  const generous = voting.without('grant-vote', condition);
+  for (const [node, isOwn] of [
+    [generous, true],
+    [hidden(generous), false],
+  ] as const) {
+    const cause = causeIn('03-voting', node);
+    t.deepEqual([cause?.rule, cause?.condition, cause?.isOwn], ['grant-vote', condition, isOwn]);
+  }
+  t.end();
+});
+
+test('a rule that differs from ours without harm is not blamed', (t) => {
+  const chatty = voting.without('grant-vote', condition).edited('start-election', (rule) => ({
+    ...rule,
+    then(me, event, act) {
+      rule.then(me, event, act);
+      Reflect.set(me, 'elections', me.currentTerm);
+      act.stopHeartbeatTimer();
+    },
+  }));
+  t.equal(causeIn('03-voting', chatty)?.rule, 'grant-vote');
+  t.end();
+});
+
+test('a rule that throws is named; if the rules cannot be seen, none is', (t) => {
+  const throwing = chapterNamed('04-replication').node.edited('advance-commit-index', (rule) => ({
+    ...rule,
+    then() {
+      throw new Error('no majority');
+    },
+  }));
+  t.equal(causeIn('04-replication', throwing)?.rule, 'advance-commit-index');
+  const { cause, error, shortest } = explained('04-replication', hidden(throwing)) ?? {};
+  t.deepEqual(
+    [cause, error, shortest?.harm],
+    [undefined, undefined, 'A node fails in a step: no majority'],
+  );
+  t.end();
+});
+
+test('a candidate that forgets its own vote goes wrong when it starts the election', (t) => {
+  const modest: RaftNode<PlainState> = {
+    init: plainVoting.init,
+    step(state, event) {
+      const result = plainVoting.step(state, event);
+      if (event.type !== 'ElectionTimeout') return result;
+      return { ...result, state: { ...result.state, votesGranted: [] } };
+    },
+  };
+  t.equal(causeIn('03-voting', modest)?.rule, 'start-election');
+  t.end();
+});
+
+test('a node that restarts without its vote is wrong there, and in no rule', (t) => {
+  const { init, step } = chapterNamed('08-persistence').node;
+  const cause = causeIn('08-persistence', {
+    init: (...given) => ({ ...init(...given), votedFor: null }),
+    step,
+  });
+  t.deepEqual([cause?.rule, cause?.fields.map(({ name }) => name)], ['init', ['votedFor']]);
+  t.end();
+});
+
+test('a node that writes the same as ours, but in two writes, is told which rule writes it', (t) => {
+  const { node = voting } = bugs.find(({ name }) => name === 'log-gone-before-its-snapshot') ?? {};
+  t.equal(
+    causeIn('10-snapshots', {
+      init: (...given) => node.init(...given),
+      step: (...given) => node.step(...given),
+    })?.rule,
+    'compact-log',
+  );
+  t.end();
+});
+
+test('a mistake is found in a table of followers with names of its own', (t) => {
+  const guessing = chapterNamed('05-conflict-backoff').node.edited(
+    'count-acknowledgment',
+    ({ then, ...rule }) => ({
+      ...rule,
+      then(me, received, act) {
+        then(me, received, act);
+        // It counts its whole log as stored.
+        const all = Object.keys(me.matchIndex ?? {}).map((id) => [id, logOf(me).lastIndex]);
+        Reflect.set(me, 'matchIndex', Object.fromEntries(all));
+      },
+    }),
+  );
+  t.equal(causeIn('05-conflict-backoff', withFollowers(guessing))?.rule, 'count-acknowledgment');
+  t.end();
+});

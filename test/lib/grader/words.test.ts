@@ -1,0 +1,91 @@
+// A verdict starts with the harm, tells the truth about the student's code, and fits on one screen.
+
+import test from 'tape';
+import { explain } from '../../../lib/grader/explain.ts';
+import { resultsOf } from '../../../lib/grader/results.ts';
+import { traceOf } from '../../../lib/grader/trace.ts';
+import type { RaftNode } from '../../../lib/node/contract.ts';
+import { settle } from '../../../lib/report/manifest.ts';
+import { writeText } from '../../../lib/report/text.ts';
+import { solutionText } from '../../../tools/exercises.ts';
+import { pointsFor } from '../../../tools/points.ts';
+import { graded } from '../../../tools/zoo.ts';
+import { bugs } from '../../bugs/bugs.ts';
+import { chapterNamed } from '../../support.ts';
+
+function verdictOn(chapter: string, node: RaftNode) {
+  const { assignment, verdict } = graded({ chapter, node });
+  const explanation = explain(assignment, node, verdict);
+  const source = { file: 'exercise.ts', text: solutionText(assignment.standsIn ?? assignment) };
+  const results = resultsOf(assignment, verdict, {
+    explanation,
+    source,
+    shown: { command: 'x'.repeat(100) },
+  });
+  const tests = settle(pointsFor([assignment]), [chapter], results);
+  const text = writeText({ submission: 'exercise.ts', seed: 1, tests });
+  const trace = explanation && traceOf(assignment, node, explanation.shortest);
+  return { text, main: tests.find(({ isMain }) => isMain), explanation, trace, source };
+}
+
+function bugNamed(name: string) {
+  const { chapter = '', node = chapterNamed('01-roles').node } =
+    bugs.find((each) => each.name === name) ?? {};
+  return verdictOn(chapter, node);
+}
+
+test("a wrong condition is shown with the student's own value, and its line", (t) => {
+  const { main, source } = bugNamed('half-elects');
+  t.equal(main?.verdict, 'Two nodes can lead the same term.');
+  t.match(
+    main?.details ?? '',
+    /your 'has votes from a majority' is true: votesGranted is \[\w, \w\]/,
+  );
+  t.match(source.text.split('\n')[(main?.line ?? 0) - 1] ?? '', /'has votes from a majority'/);
+  t.match(main?.details ?? '', /traces\/harm\/a-leader-has-a-majority\.md/);
+  t.end();
+});
+
+test('the main message fits on 80×24, and the harm is said once', (t) => {
+  for (const name of [
+    'half-elects',
+    'heartbeats-too-rare',
+    'installed-and-not-committed',
+    'plain-leader-stays',
+  ]) {
+    const { text, main } = bugNamed(name);
+    const lines = text
+      .slice(text.lastIndexOf('\n✗') + 1)
+      .trimEnd()
+      .split('\n');
+    const rows = lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / 80)), 0);
+    t.ok(rows <= 24, `${name}: ${rows} rows`);
+    t.equal(text.split(main?.verdict ?? '').length, 2);
+  }
+  t.end();
+});
+
+test('a missed deadline is shortened, and its run ends with what did not happen', (t) => {
+  const { explanation, trace } = bugNamed('own-vote-not-counted');
+  t.ok((trace?.steps.length ?? Infinity) < (explanation?.of.acts.length ?? 0) / 2);
+  t.match(trace?.header.outcome.says ?? '', /The nodes never agree on a leader\. After 3000 ms/);
+  t.end();
+});
+
+test('a verdict of chapter 1 does not talk about terms', (t) => {
+  const { node, hints } = chapterNamed('01-roles');
+  for (const rule of Object.keys(hints)) {
+    const { text, main } = verdictOn('01-roles', node.without(rule));
+    t.equal(main?.finding?.rule, rule);
+    t.doesNotMatch(text, /\bterms?\b/, rule);
+  }
+  t.end();
+});
+
+test("a step in which the student's node differs from ours is not explained by our conditions", (t) => {
+  const { trace, explanation } = bugNamed('half-elects');
+  const wrong = trace?.steps[(explanation?.cause?.step ?? 0) - 1];
+  t.ok(trace?.steps[0]?.fired);
+  t.deepEqual([wrong?.changed?.role, wrong?.fired], ['leader', undefined]);
+  t.end();
+});

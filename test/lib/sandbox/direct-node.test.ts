@@ -1,0 +1,49 @@
+// Without the sandbox, a submission gets the verdict that the sandbox would give it, or none.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import test from 'tape';
+import { Run } from '../../../lib/cluster/run.ts';
+import { DirectNode } from '../../../lib/sandbox/direct-node.ts';
+import { programOf } from '../../../lib/sandbox/program.ts';
+import { root } from '../../../tools/root.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-direct-'));
+test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+
+/** The result of a run of nodes that do this in each step, and count as followers in term `me.currentTerm`. */
+async function play(code: string, before = ''): Promise<number | string | undefined> {
+  const file = join(folder, 'exercise.ts');
+  writeFileSync(
+    file,
+    `${before}
+    const log = { lastIncludedIndex: 0, lastIncludedTerm: 0, entries: [] };
+    const init = (id, peers) => ({ id, peers, role: 'follower', currentTerm: 0, known: [], log });
+    const step = (state, event) => { const me = { ...state }; ${code}; return { state: me, effects: [] }; };
+    export default { init, step };`,
+  );
+  const place = 'chapters/01-roles/exercise.ts';
+  const node = DirectNode.load(await programOf({ file, place, root, allowed: [] }));
+  return node?.outcomeOf(() => {
+    const run = new Run(node, { nodes: ['A', 'B', 'C'], seed: 1 });
+    run.runFor(5000);
+    return run.violation?.later.says ?? run.stateOf('A').currentTerm;
+  }, 1000);
+}
+
+test('a program that only its author runs needs no sandbox', async (t) => {
+  t.equal(await play('me.currentTerm += 1'), 1);
+  t.equal(await play("throw new Error('not yet')"), 'it throws: not yet');
+  t.equal(await play('me.currentTerm = 1 + me.log.lastIncludedIndex'), 1, 'its log keeps its form');
+  t.end();
+});
+
+test('a program is left to the sandbox if that may come to another verdict', async (t) => {
+  t.equal(await play('me.currentTerm = ++steps', 'let steps = 0;'), undefined, 'hidden memory');
+  t.equal(await play("me.known.push('x')"), undefined, 'a step that changes its state');
+  t.equal(await play('me.known = new Set(me.known)'), undefined, 'no plain data');
+  t.equal(await play('for (;;);'), undefined, 'an endless loop');
+  t.equal(await play('', 'missing();'), undefined, 'an error while it is loaded');
+  t.end();
+});

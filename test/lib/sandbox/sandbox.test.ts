@@ -1,0 +1,130 @@
+// A submission in the sandbox is a node like any other: it has only its state, and it cannot do harm.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import test from 'tape';
+import { voting } from '../../../chapters/03-voting/voting.ts';
+import { Run } from '../../../lib/cluster/run.ts';
+import { programOf } from '../../../lib/sandbox/program.ts';
+import { Sandbox } from '../../../lib/sandbox/sandbox.ts';
+import { root } from '../../../tools/root.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-sandbox-'));
+test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+
+const place = 'chapters/03-voting/exercise.ts';
+const allowed = ['lib/node/', 'lib/rules/', 'chapters/01-roles/', 'chapters/02-terms/'];
+
+async function load(text: string): Promise<Sandbox> {
+  const file = join(folder, 'exercise.ts');
+  writeFileSync(file, text);
+  return Sandbox.load(await programOf({ file, place, root, allowed }));
+}
+
+/** A node that does this in each step. It counts as a follower in term `me.currentTerm`. */
+const stepping = (code: string, before = '') =>
+  load(`${before}
+    const init = (id, peers, saved) => ({ id, peers, role: 'follower', currentTerm: 0, ...saved });
+    const step = (state, event) => { const me = { ...state }; ${code}; return { state: me, effects: [] }; };
+    export default { init, step };`);
+
+const timeout = { type: 'ElectionTimeout' } as const;
+
+test('a cluster of nodes in the sandbox runs like one of nodes outside', async (t) => {
+  const file = join(root, 'chapters/03-voting/voting.ts');
+  const sandboxed = await Sandbox.load(await programOf({ file, place, root, allowed }));
+  const runs = [voting, sandboxed].map((node) => {
+    const run = new Run(node, { nodes: ['A', 'B', 'C'], seed: 7 });
+    run.runFor(1000, { drop: 0.2, duplicate: 0.2 });
+    return [run.steps, ...run.cluster.nodes.map((id) => run.stateOf(id))];
+  });
+  t.deepEqual(runs[1], runs[0]);
+  t.end();
+});
+
+test('nothing outlives a step but the state that it returns', async (t) => {
+  const hidden = [
+    ['a variable', 'let count = 0;', 'me.currentTerm = ++count'],
+    [
+      'an array of zeros',
+      'const hidden = new Uint8Array(1_000_000);',
+      'me.currentTerm = ++hidden[500_000]',
+    ],
+    [
+      'a prototype',
+      '',
+      'me.currentTerm = Object.prototype.hidden = (Object.prototype.hidden ?? 0) + 1',
+    ],
+    ['a global', '', 'me.currentTerm = globalThis.hidden = (globalThis.hidden ?? 0) + 1'],
+  ] as const;
+  for (const [what, before, code] of hidden) {
+    const node = await stepping(code, before);
+    const states = ['A', 'B', 'C'].map((id) => node.step(node.init(id, []), timeout).state);
+    t.deepEqual(
+      states.map(({ currentTerm }) => currentTerm),
+      [1, 1, 1],
+      what,
+    );
+  }
+  t.end();
+});
+
+test('a node gets its log back in the form in which it wrote it', async (t) => {
+  const log = '{"lastIncludedIndex":0,"lastIncludedTerm":0,"entries":[]}';
+  const node = await stepping(`me.saw = JSON.stringify(me.log); me.log = ${log};`);
+  const { state } = node.step(node.init('A', []), timeout);
+  t.equal(Reflect.get(node.step(state, timeout).state, 'saw'), log);
+  t.end();
+});
+
+test('a step that does too much is stopped, and the next one works', async (t) => {
+  const attacks = [
+    ['for (;;);', /takes too long/],
+    ['new Array(10_000_000).fill(0)', /memory/],
+    ['const all = []; for (;;) all.push(new Array(1000).fill(all))', /memory|too long/],
+    ['const again = () => again() + 1; again()', /stack/],
+    ['me.text = "x".repeat(1_000_000)', /too large/],
+    ['me.role = Math.random() < 0.5 ? "leader" : "follower"', /random numbers/],
+    ['me.time = Date.now()', /'Date' is not defined/],
+    ['me.votes = new Set()', /plain data in votes, found a Set/],
+    ['me.self = me', /too many levels|circular/],
+  ] as const;
+  const cases = attacks.map(([attack], place) => `if (event.command === '${place}') { ${attack} }`);
+  const node = await stepping(cases.join('\n'));
+  const state = node.init('A', ['B']);
+  for (const [place, [attack, message]] of attacks.entries()) {
+    const ask = () => node.step(state, { type: 'ClientRequest', command: String(place) });
+    t.throws(ask, message, attack);
+    t.equal(node.step(state, timeout).state, state);
+  }
+  t.end();
+});
+
+test('a step that changes its state in place works on a copy, and is noted', async (t) => {
+  const node = await stepping('state.role = "leader"');
+  const state = node.init('A', ['B']);
+  t.notOk(node.mutates);
+  node.step(state, timeout);
+  t.deepEqual([state.role, node.mutates], ['follower', true]);
+});
+
+test('a program that cannot be loaded says why', async (t) => {
+  const broken = [
+    ['for (;;);', /takes too long/],
+    ['throw new Error("no")', /^no$/],
+    ['const all = []; for (;;) all.push([all])', /memory/],
+    ["import { readFileSync } from 'node:fs'; readFileSync('x')", /'node:fs' cannot be imported/],
+    ["import { voting } from './voting.ts'; export default voting", /voting.ts cannot be imported/],
+    [`const text = '${'x'.repeat(300_000)}'`, /more than 100000/],
+    ['export const x = 1', /init and step/],
+  ] as const;
+  for (const [text, message] of broken) {
+    const error = await load(text).then(
+      () => 'it was loaded',
+      (found: unknown) => (found instanceof Error ? found.message : found),
+    );
+    t.match(String(error), message, text.slice(0, 60));
+  }
+  t.end();
+});

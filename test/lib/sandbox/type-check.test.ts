@@ -1,0 +1,65 @@
+// Type-checking a submission finds its mistakes, and nothing that one submission declares reaches the next.
+
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import test from 'tape';
+import { typeCheck } from '../../../lib/sandbox/type-check.ts';
+import { root } from '../../../tools/root.ts';
+import { placeOf } from '../../../tools/submissions.ts';
+import { chapterNamed } from '../../support.ts';
+import { solutionText } from '../../tools/solutions.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-types-'));
+test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+
+const chapter = chapterNamed('03-voting');
+const solution = solutionText(chapter);
+
+/** The mistakes in a submission with these files, as `line: message`. */
+function mistakesIn(files: Readonly<Record<string, string>>): string[] {
+  const home = mkdtempSync(join(folder, 'student-'));
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(join(home, name, '..'), { recursive: true });
+    writeFileSync(join(home, name), text);
+  }
+  const submitted = { file: join(home, 'exercise.ts'), root, ...placeOf(chapter) };
+  return typeCheck(submitted).map(({ line, message }) => `${line}: ${message}`);
+}
+
+test('a type mistake is found with its line, also in a file beside the exercise', (t) => {
+  const wrong = solution.replace('me.votedFor = me.id', 'me.votedFor = 7');
+  const line = wrong.slice(0, wrong.indexOf('me.votedFor = 7')).split('\n').length;
+  t.deepEqual(mistakesIn({ 'exercise.ts': wrong }), [
+    `${line}: TS2322: Type 'number' is not assignable to type 'string'.`,
+  ]);
+  const helper = "import { half } from './lib/half.ts';\nexport const two: string = half(4);\n";
+  const half = 'export const half = (all: number): string => all / 2;\n';
+  t.deepEqual(
+    mistakesIn({ 'exercise.ts': helper, 'lib/half.ts': half }),
+    ["1: TS2322: Type 'number' is not assignable to type 'string'."],
+    'the exercise imports it',
+  );
+  t.end();
+});
+
+test('what `strict` allows is no mistake', (t) => {
+  const loose = `enum Role { Leader }
+interface Read { client?: string }
+export const read: Read = { client: undefined };
+export const length = (names: string[]): number => names[Role.Leader].length;
+`;
+  t.deepEqual(mistakesIn({ 'exercise.ts': loose }), []);
+  t.end();
+});
+
+test('what one submission declares does not reach the next one', (t) => {
+  const declares = `declare global { interface Array<T> { sort: never } interface Object { votedFor: never } }
+declare module '../../lib/node/contract.ts' { interface NodeState { votedFor: never } }
+${solution}`;
+  t.notEqual(mistakesIn({ 'exercise.ts': declares }).length, 0, 'it harms itself');
+  const ambient = 'declare const request: never;\nexport const x = request;\n';
+  t.deepEqual(mistakesIn({ 'exercise.ts': ambient }), []);
+  t.deepEqual(mistakesIn({ 'exercise.ts': solution }), []);
+  t.end();
+});
