@@ -72,6 +72,13 @@ test('a missed deadline is shortened, and its run ends with what did not happen'
   t.end();
 });
 
+test('a run in which the mistake really happens is preferred to one in which it only would', (t) => {
+  const { main } = bugNamed('vote-not-stored');
+  t.match(main?.details ?? '', /votes for \w in term/);
+  t.doesNotMatch(main?.details ?? '', /would|suppose/);
+  t.end();
+});
+
 test('a verdict of chapter 1 does not talk about terms', (t) => {
   const { node, hints } = chapterNamed('01-roles');
   for (const rule of Object.keys(hints)) {
