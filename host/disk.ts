@@ -131,6 +131,8 @@ function writeAt(file: number, bytes: Buffer, place: number): void {
 
 /** Makes sure that the folder knows the file by its name after a power failure. */
 function syncFolder(path: string): void {
+  // Windows cannot sync a folder.
+  if (process.platform === 'win32') return;
   const folder = fs.openSync(dirname(path), 'r');
   fs.fsyncSync(folder);
   fs.closeSync(folder);

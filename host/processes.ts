@@ -34,7 +34,7 @@ export class Processes {
     if (!this.cluster.nodes[id]) throw new Error(`There is no node ${id}`);
     const [file = '', ...args] = this.program;
     const child = fork(file, [...args, id], {
-      execArgv: ['--import', 'tsx'],
+      execArgv: [],
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
     });
     child.stdout?.setEncoding('utf8').on('data', (text: string) => this.say(text.trimEnd()));
@@ -54,11 +54,13 @@ export class Processes {
   }
 
   pause(id: NodeId): void {
+    if (process.platform === 'win32')
+      throw new Error('Windows cannot pause a process. Use crash or cut, or run this in WSL.');
     this.processOf(id).kill('SIGSTOP');
   }
 
   resume(id: NodeId): void {
-    this.processOf(id).kill('SIGCONT');
+    if (process.platform !== 'win32') this.processOf(id).kill('SIGCONT');
   }
 
   /** Cuts the links from a node to others: to some, or to all and back. */

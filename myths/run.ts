@@ -1,9 +1,9 @@
 // Opens the run of a myth in the stepper: npx tsx myths/run.ts longest-log-leads
 
 import { join } from 'node:path';
-import { command, main, named } from '../lib/stepper/flags.ts';
+import { command, main, named } from '../lib/terminal/flags.ts';
 import { openChapter } from '../lib/stepper/open.ts';
-import { traceFile } from '../lib/pages/links.ts';
+import { traceFile } from '../lib/scenario/files.ts';
 import { chapterOf, variantMyths } from './myths.ts';
 
 const names = variantMyths.map(({ name }) => name);

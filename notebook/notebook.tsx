@@ -2,7 +2,7 @@
 
 import { render } from 'preact';
 import { chapters } from '../chapters/chapters.ts';
-import { chapterNumber } from '../lib/pages/links.ts';
+import { chapterNumber } from '../lib/scenario/files.ts';
 import { allScenarios } from '../lib/scenario/scenario.ts';
 import { prologueOf } from '../lib/trace/trace.ts';
 import type { Place } from './address.ts';

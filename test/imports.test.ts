@@ -1,51 +1,60 @@
-// Imports point one way: no folder of lib needs, by way of others, a folder that needs it.
+// Imports point one way: a folder imports only from those before it, and no files import each other in a circle.
 
-import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { posix } from 'node:path';
 import test from 'tape';
-import { within } from '../tools/pages.ts';
-import { root } from '../tools/root.ts';
+import ts from 'typescript';
+import { within } from '../book/files.ts';
+import { textOf } from '../lib/root.ts';
 
-/** For each folder of lib, the others from which its files import. */
-function importsOf(files: readonly string[]): ReadonlyMap<string, ReadonlySet<string>> {
-  const found = new Map<string, Set<string>>();
-  for (const file of files) {
-    const folder = folderOf(file);
-    const others = found.get(folder) ?? new Set<string>();
-    for (const [, path = ''] of readFileSync(join(root, file), 'utf8').matchAll(/from '(\..+)'/g)) {
-      const other = folderOf(join(dirname(file), path));
-      if (other !== folder) others.add(other);
-    }
-    found.set(folder, others);
-  }
-  return found;
-}
+/** The folders in the order in which CONTRIBUTING lists them. */
+const order = [
+  ...textOf('CONTRIBUTING.md')
+    .split('## The folders')[1]
+    .split('\n## ')[0]
+    .matchAll(/^\| `([\w/.]+?)\/?` \|/gm),
+].map(([, folder]) => folder);
 
-/** `lib/log`, for a file at any depth below it. */
-const folderOf = (file: string): string => file.split('/').slice(0, 2).join('/');
+const placeOf = (file: string) =>
+  order.findIndex((each) => file === each || file.startsWith(`${each}/`));
 
-/** A way that leads from a folder back to it; undefined when there is none. */
-function circleFrom(
-  start: string,
-  imports: ReadonlyMap<string, ReadonlySet<string>>,
-): readonly string[] | undefined {
-  const waiting: (readonly string[])[] = [[start]];
-  const seen = new Set<string>();
-  for (const way of waiting) {
-    for (const next of imports.get(way.at(-1) ?? start) ?? []) {
-      if (next === start) return [...way, next];
-      if (!seen.has(next)) waiting.push([...way, next]);
-      seen.add(next);
-    }
-  }
-  return undefined;
-}
+const imports = new Map(
+  [...new Set(order.map((folder) => folder.split('/')[0]))]
+    .flatMap(within)
+    .filter((file) => /\.tsx?$/.test(file) && !file.startsWith('test/'))
+    .map((file) => [
+      file,
+      ts
+        .preProcessFile(textOf(file))
+        .importedFiles.filter(({ fileName }) => /^\..*\.tsx?$/.test(fileName))
+        .map(({ fileName }) => posix.join(posix.dirname(file), fileName)),
+    ]),
+);
 
-test('no folder of lib needs a folder that needs it', (t) => {
-  const imports = importsOf(within('lib').filter((file) => file.endsWith('.ts')));
-  t.ok(imports.size > 10, `${imports.size} folders`);
-  for (const folder of imports.keys()) {
-    t.equal(circleFrom(folder, imports)?.join(' → '), undefined, folder);
-  }
+test('a folder imports only from those that CONTRIBUTING lists before it', (t) => {
+  t.ok(imports.size > 300, `${imports.size} files`);
+  // The zoo and the runs that show harm are test data, which scripts for developers read.
+  const isAllowed = (file: string, other: string) =>
+    placeOf(other) <= placeOf(file) ||
+    (file.startsWith('tools/') && other.startsWith('test/bugs/'));
+  const wrong = [...imports].flatMap(([file, others]) =>
+    others
+      .filter((other) => placeOf(file) < 0 || !isAllowed(file, other))
+      .map((other) => `${file} → ${other}`),
+  );
+  t.deepEqual(wrong, []);
+  t.end();
+});
+
+test('no files import each other in a circle', (t) => {
+  const done = new Set<string>();
+  const circles: string[] = [];
+  const visit = (file: string, way: string[]) => {
+    if (way.includes(file)) circles.push([...way.slice(way.indexOf(file)), file].join(' → '));
+    if (way.includes(file) || done.has(file)) return;
+    for (const other of imports.get(file) ?? []) visit(other, [...way, file]);
+    done.add(file);
+  };
+  for (const file of imports.keys()) visit(file, []);
+  t.deepEqual(circles, []);
   t.end();
 });

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../tools/root.ts';
+import { root } from '../lib/root.ts';
 
 const text = ['README.md', 'CONTRIBUTING.md']
   .map((name) => readFileSync(join(root, name), 'utf8'))

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { ProcessNode } from '../lib/sandbox/process-node.ts';
 import { Process } from '../lib/sandbox/process.ts';
-import { root } from '../tools/root.ts';
+import { root } from '../lib/root.ts';
 import { schemas } from '../tools/types.ts';
 import { graded } from '../tools/zoo.ts';
 import { chapterNamed } from './support.ts';

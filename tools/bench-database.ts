@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Processes } from '../host/processes.ts';
 import type { Effect, NodeEvent, RaftNode } from '../lib/node/contract.ts';
-import { newCluster } from './cluster.ts';
+import { newCluster } from '../cli/cluster.ts';
 
 const nodes = ['A', 'B', 'C'];
 

@@ -4,9 +4,9 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chapterFrom } from './choose-chapter.ts';
-import { solutionText } from './exercises.ts';
-import { root } from './root.ts';
+import { chapterFrom } from '../cli/choose-chapter.ts';
+import { solutionText } from '../grading/exercises.ts';
+import { root } from '../lib/root.ts';
 
 const baseline = '140f19b3';
 const rounds = 3;
@@ -50,7 +50,7 @@ const median = (values: readonly number[]) =>
 function measure(checkout: string, folder: string) {
   const required = ['--require', join(folder, 'reporter.cjs'), '--require', 'tsx/cjs'];
   const grading = [
-    'tools/grade.ts',
+    'cli/grade.ts',
     join(folder, '11-membership.ts'),
     '--seed',
     '1',

@@ -7,9 +7,9 @@ import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { chapter as voting } from '../chapters/03-voting/chapter.ts';
 import { startBrowser } from './browser.ts';
-import { fillingOf } from './exercises.ts';
-import { serve } from './notebook.ts';
-import { buildSite } from './site.ts';
+import { fillingOf } from '../grading/exercises.ts';
+import { serve } from '../cli/notebook.ts';
+import { buildSite } from '../book/site/site.ts';
 
 const rounds = 9;
 

@@ -7,11 +7,11 @@ import { Run } from '../lib/cluster/run.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { mustHold } from '../lib/scenario/scenario.ts';
 import { explore } from '../lib/search/exhaustive/search.ts';
-import { command, main } from '../lib/stepper/flags.ts';
+import { command, main } from '../lib/terminal/flags.ts';
 import { benchCluster, commitsPerSecond } from './bench-database.ts';
 import { benchGrading } from './bench-grading.ts';
 import { benchNotebook } from './bench-notebook.ts';
-import { chapterFrom } from './choose-chapter.ts';
+import { chapterFrom } from '../cli/choose-chapter.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E'];
 const rounds = 7;

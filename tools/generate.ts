@@ -1,33 +1,25 @@
 // `npm run generate`: writes the generated files again, all of them or only some kinds.
 
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { Argument } from 'commander';
 import { writeWhole } from '../lib/trace/files.ts';
-import { command, main } from '../lib/stepper/flags.ts';
-import type * as Exercises from './exercises.ts';
-import type * as Harm from './harm.ts';
-import type * as Myths from './myths.ts';
-import type * as Points from './points.ts';
-import { load, root } from './root.ts';
-import type * as Types from './types.ts';
-import type * as Walkthroughs from './walkthroughs.ts';
-import type * as WhatBreaks from './what-breaks.ts';
-
-/** The text of each file by its path from the root of the project. A file without a text is deleted. */
-export type Files = ReadonlyMap<string, string | undefined>;
+import { command, main } from '../lib/terminal/flags.ts';
+import { root } from '../lib/root.ts';
+import type { Files } from '../book/files.ts';
+import { currentText } from '../book/files.ts';
 
 /** In this order, because each kind is made from those before it. Each is loaded only after those are written. */
 export const kinds = {
-  types: () => (load('tools/types.ts') as typeof Types).typeFiles(),
-  exercises: () => (load('tools/exercises.ts') as typeof Exercises).exerciseFiles(),
-  myths: () => (load('tools/myths.ts') as typeof Myths).mythTraceFiles(),
-  harm: () => (load('tools/harm.ts') as typeof Harm).harmFiles(),
-  points: () => (load('tools/points.ts') as typeof Points).pointsFiles(),
-  'what-breaks': () => (load('tools/what-breaks.ts') as typeof WhatBreaks).whatBreaksFiles(),
-  pages: () => (load('tools/walkthroughs.ts') as typeof Walkthroughs).walkthroughFiles(),
-} satisfies Record<string, () => Files | Promise<Files>>;
+  types: async () => (await import('./types.ts')).typeFiles(),
+  exercises: async () => (await import('./exercises.ts')).exerciseFiles(),
+  myths: async () => (await import('../book/myths.ts')).mythTraceFiles(),
+  harm: async () => (await import('./harm.ts')).harmFiles(),
+  points: async () => (await import('../grading/points.ts')).pointsFiles(),
+  'what-breaks': async () => (await import('../book/what-breaks.ts')).whatBreaksFiles(),
+  pages: async () => (await import('../book/walkthroughs.ts')).walkthroughFiles(),
+} satisfies Record<string, () => Promise<Files>>;
 
 export const generate = command('npm run generate --', 'Writes the generated files again.')
   .addArgument(
@@ -44,12 +36,6 @@ export const generate = command('npm run generate --', 'Writes the generated fil
       console.log(`${kind}: ${changed.length} of ${files.size} files changed`);
     }
   });
-
-/** What a file contains now; undefined if there is none. */
-export function currentText(file: string): string | undefined {
-  const path = join(root, file);
-  return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
-}
 
 /** Writes and deletes all of these files. Ctrl-C has to wait, so that it leaves nothing half done. */
 async function writeAll(files: readonly (readonly [string, string | undefined])[]): Promise<void> {

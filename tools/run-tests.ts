@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { resolve } from 'node:path';
 import test from 'tape';
-import { root } from './root.ts';
+import { root } from '../lib/root.ts';
 
 /** Adds the tests of the next file, so that they run after this one. */
 async function addNextFile(t: test.Test): Promise<void> {

@@ -2,9 +2,9 @@
 
 import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
-import { command, main, UsageError } from '../lib/stepper/flags.ts';
-import { within } from './pages.ts';
-import { root } from './root.ts';
+import { command, main, UsageError } from '../lib/terminal/flags.ts';
+import { within } from '../book/files.ts';
+import { root } from '../lib/root.ts';
 
 export const test = command(
   'npm test --',
@@ -13,6 +13,8 @@ export const test = command(
   .argument('[paths...]', 'run only test files whose path contains one of these')
   .option('--long', 'also run the tests that take minutes')
   .action(async (paths: readonly string[], { long }: { readonly long?: true }) => {
+    // Threads and processes run the compiled files.
+    require('../bin/refresh.js');
     // The long ones first, so that no process has to wait for them at the end.
     const files = [...(long ? [/\.long\.ts$/] : []), /\.test\.ts$/]
       .flatMap((kind) => within('test').filter((file) => kind.test(file)))

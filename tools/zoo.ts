@@ -13,13 +13,13 @@ import { settle } from '../lib/report/manifest.ts';
 import type { Score } from '../lib/report/report.ts';
 import { counts, scoreOf } from '../lib/report/report.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
-import { command, main } from '../lib/stepper/flags.ts';
+import { command, main } from '../lib/terminal/flags.ts';
 import { writeWhole } from '../lib/trace/files.ts';
 import type { Bug, Variant } from '../test/bugs/bug.ts';
 import { bugs } from '../test/bugs/bugs.ts';
 import { variants } from '../test/bugs/variants/variants.ts';
-import { pointsFor } from './points.ts';
-import { root } from './root.ts';
+import { pointsFor } from '../grading/points.ts';
+import { root } from '../lib/root.ts';
 
 export const resultsFile = 'docs/zoo.md';
 

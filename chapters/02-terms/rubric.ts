@@ -7,11 +7,11 @@ import {
 } from '../../lib/checks/election-properties.ts';
 import { lingeringLeader, needlessElections, slowElections } from '../../lib/checks/harms.ts';
 import {
-  oldRepliesDoNoHarm,
   repliesTellTheTerm,
   staleLeadersChangeNothing,
 } from '../../lib/checks/message-properties.ts';
 import { newerTermIsTold } from '../../lib/checks/pre-vote-properties.ts';
+import { oldRepliesDoNoHarm } from '../../lib/checks/probes/replies.ts';
 import { departure, unsafe } from '../../lib/checks/stakes.ts';
 import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';

@@ -15,8 +15,9 @@ import {
   votesAreNotRefused,
   votesGoToCurrentTerms,
 } from '../../lib/checks/message-properties.ts';
+import { voteCountsOnce } from '../../lib/checks/probes/votes.ts';
 import { departure, guarantee, unsafe } from '../../lib/checks/stakes.ts';
-import { leadersAreElected, voteCountsOnce } from '../../lib/checks/vote-properties.ts';
+import { leadersAreElected } from '../../lib/checks/vote-properties.ts';
 import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';
 import { evenSplit, majorityElects } from '../../lib/trials/elections.ts';

@@ -27,20 +27,14 @@ import {
   wrongAnswer,
 } from '../../lib/checks/harms.ts';
 import {
-  heartbeatsAreChecked,
-  onlyMatchingEntriesCount,
-} from '../../lib/checks/heartbeat-properties.ts';
-import {
   acknowledgmentsMoveOn,
   commitNeedsMajority,
   commitNeedsOwnTerm,
-  exchangesEnd,
   matchIndexIsReset,
   matchIndexIsTrue,
   matchIndexOnlyGrows,
   newLeaderKnowsNothing,
   nextIndexAfterMatchIndex,
-  nextIndexIsAnIndex,
   oldRepliesCountForNothing,
 } from '../../lib/checks/leader-properties.ts';
 import {
@@ -50,6 +44,11 @@ import {
   stateMachineSafety,
 } from '../../lib/checks/log-properties.ts';
 import { staleEntriesAreRejected, votesGoToGoodLogs } from '../../lib/checks/message-properties.ts';
+import {
+  heartbeatsAreChecked,
+  onlyMatchingEntriesCount,
+} from '../../lib/checks/probes/heartbeats.ts';
+import { exchangesEnd, nextIndexIsAnIndex } from '../../lib/checks/probes/replies.ts';
 import { departure, difference, guarantee, unsafe } from '../../lib/checks/stakes.ts';
 import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';

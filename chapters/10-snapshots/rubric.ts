@@ -1,9 +1,9 @@
 // How chapter 10 is graded.
 
 import { differentLogs, lostEntry, wrongAnswer } from '../../lib/checks/harms.ts';
+import { oldSnapshotsChangeNothing } from '../../lib/checks/probes/snapshots.ts';
 import {
   chunkIsSignOfLife,
-  oldSnapshotsChangeNothing,
   snapshotCoversLog,
   snapshotIsApplied,
   snapshotIsTrue,

@@ -2,7 +2,7 @@
 
 import { sameContent } from '../node/canonical.ts';
 import type { Message, NodeState, Snapshot, StepResult } from '../node/contract.ts';
-import type { Handled } from './evidence.ts';
+import type { HandledStep } from './evidence.ts';
 import type { Fields } from './fields.ts';
 
 /**
@@ -11,7 +11,7 @@ import type { Fields } from './fields.ts';
  */
 export function withContent(
   ours: StepResult<NodeState>,
-  { event, state }: Handled,
+  { event, state }: HandledStep,
   content: SnapshotContent = contentOf(state.snapshot),
 ): StepResult<NodeState> {
   const { snapshot } = ours.state;
@@ -45,11 +45,11 @@ export const contentOf = (snapshot: Partial<SnapshotContent> | null | undefined)
  */
 export function withSameChunk(
   message: Message,
-  twin: Message | undefined,
+  counterpart: Message | undefined,
   isFree: boolean,
 ): Message {
   if (message.type !== 'InstallSnapshot') return message;
-  const { offset, data, done }: Fields = { ...twin };
+  const { offset, data, done }: Fields = { ...counterpart };
   const { offset: own, data: said, done: isAll }: Fields = { ...message };
   const text = valuesIn(said).join('');
   const isSame = isFree

@@ -7,10 +7,12 @@ import type { RuleNode } from '../rules/node.ts';
 import type { RuleExplanation } from '../rules/step.ts';
 import { compareEffects } from '../scenario/effects.ts';
 import { contentOf, withContent, withSameChunk } from './chunks.ts';
-import type { Handled } from './evidence.ts';
-import { harmIn, workIn } from './harm.ts';
+import type { ComparedStep, Difference } from './difference.ts';
+import { sizeOf } from './difference.ts';
+import type { HandledStep } from './evidence.ts';
+import { harmIn, outputsOfEffects } from './harm.ts';
 import type { Fields } from './fields.ts';
-import { contractFields, ofLeaders, pick, twinOf } from './fields.ts';
+import { contractFields, counterpartOf, ofLeaders, pick } from './fields.ts';
 import {
   inOneWrite,
   isSame,
@@ -24,31 +26,13 @@ import {
 import { PrivateFields } from './private-fields.ts';
 import { Translator } from './translator.ts';
 
-/** How a step of the other node differs from what ours would have done. */
-export interface Difference {
-  readonly fields: readonly string[];
-  readonly missing: readonly Effect[];
-  readonly extra: readonly Effect[];
-}
-
-/** A step of the other node, and the same step of ours. */
-export interface Compared extends Difference {
-  readonly theirs: Handled;
-  readonly before: NodeState;
-  readonly event: NodeEvent;
-  readonly ours: StepResult<NodeState>;
-}
-
-export const sizeOf = ({ fields, missing, extra }: Difference): number =>
-  fields.length + missing.length + extra.length;
-
 /** After this, only the rules for any event apply. */
 const idle: NodeEvent = { type: 'Idle', from: '', to: '' };
 
 export class Comparison {
   private readonly reference: RuleNode;
   readonly fields = new PrivateFields();
-  readonly translator = new Translator();
+  private readonly translator = new Translator();
   /** What our node would be in a state of the other one, and how it would say a message. */
   private states = new WeakMap<NodeState, NodeState>();
   private messages = new WeakMap<NodeEvent, Message>();
@@ -59,28 +43,29 @@ export class Comparison {
   private catchesUp = false;
   /** Whether the other node ever answers a candidate. */
   private answersCandidates = false;
-  private readonly leadersWait: boolean;
+  private readonly leadersUseElectionTimer: boolean;
 
   /** Learns from some steps how the other node names its fields. */
-  constructor(reference: RuleNode, known: readonly Handled[]) {
+  constructor(reference: RuleNode, known: readonly HandledStep[]) {
     this.reference = reference;
     const leader = { ...reference.init('A', ['B', 'C']), role: 'leader' } as const;
-    this.leadersWait = reference.step(leader, { type: 'ElectionTimeout' }).state.role !== 'leader';
+    this.leadersUseElectionTimer =
+      reference.step(leader, { type: 'ElectionTimeout' }).state.role !== 'leader';
     for (const theirs of known) {
       const isNew = !this.states.has(theirs.before);
       const { before, ours } = this.follow(theirs);
       this.fields.learn(before, ours.state, theirs, isNew);
       for (const message of messagesIn(theirs.effects)) {
-        this.translator.learn(message, twinOf(message, ours.effects));
+        this.translator.learn(message, counterpartOf(message, ours.effects));
       }
     }
     this.states = new WeakMap();
     this.messages = new WeakMap();
-    this.fields.settle();
+    this.fields.finishLearning();
   }
 
   /** Shows our node the next step of the other one. */
-  follow(step: Handled): Compared {
+  follow(step: HandledStep): ComparedStep {
     const theirs = this.fields.inOurNames(step);
     const { before: their } = theirs;
     const { snapshot } = theirs.state;
@@ -96,8 +81,8 @@ export class Comparison {
     const compared = this.compare(before, this.messages.get(theirs.event) ?? theirs.event, theirs);
     this.states.set(theirs.state, compared.ours.state);
     for (const message of messagesIn(theirs.effects)) {
-      const twin = twinOf(message, compared.ours.effects);
-      const translated = this.translator.inOurWords(message, twin);
+      const counterpart = counterpartOf(message, compared.ours.effects);
+      const translated = this.translator.inOurWords(message, counterpart);
       // Any message may carry the term of its sender, so that others learn it (Fig. 2, All Servers 2).
       const { currentTerm: term } = theirs.state;
       const learns = !('term' in translated) && 'term' in message && message.term === term;
@@ -107,7 +92,7 @@ export class Comparison {
   }
 
   /** What each of our rules does in a step. Nothing if our node cannot handle what a faulty one has sent. */
-  explain({ before, event, ours, extra }: Compared): readonly RuleExplanation[] {
+  explain({ before, event, ours, extra }: ComparedStep): readonly RuleExplanation[] {
     try {
       const explanations = this.reference.explain(before, event);
       const isOver = explanations.at(-1)?.fired === true && explanations.at(-1)?.rule.last;
@@ -131,7 +116,7 @@ export class Comparison {
     return own;
   }
 
-  compare(before: NodeState, event: NodeEvent, step: Handled): Compared {
+  private compare(before: NodeState, event: NodeEvent, step: HandledStep): ComparedStep {
     const theirs = this.fields.inOurNames(step);
     const idleStep = { state: before, effects: [] };
     return (
@@ -152,8 +137,8 @@ export class Comparison {
    */
   stepOf(
     node: RuleNode,
-    { theirs, before, event }: Pick<Compared, 'theirs' | 'before' | 'event'>,
-  ): Compared | undefined {
+    { theirs, before, event }: Pick<ComparedStep, 'theirs' | 'before' | 'event'>,
+  ): ComparedStep | undefined {
     const compared = (result: StepResult<NodeState>) => {
       const { lastIncludedIndex = 0 } = theirs.state.snapshot ?? {};
       const ours = withContent(result, theirs, this.contents.get(lastIncludedIndex));
@@ -173,21 +158,21 @@ export class Comparison {
   }
 
   /** What the other node did, as ours would say it. `ours` is what that one did instead. */
-  inOurWords({ event, effects }: Handled, ours: readonly Effect[]): readonly Effect[] {
+  private inOurWords({ event, effects }: HandledStep, ours: readonly Effect[]): readonly Effect[] {
     const mayBeEmpty = this.catchesUp && event.type === 'HeartbeatTimeout';
     const isFree = event.type !== 'InstallSnapshotReply';
     return withoutRepeats(effects).map((effect) => {
       if (effect.type === 'answer') return withoutResult(effect, ours);
       if (effect.type !== 'send') return effect;
-      const twin = twinOf(effect.message, ours);
-      const own = this.translator.inOurWords(effect.message, twin);
-      const message = withAllEntries(own, twin, mayBeEmpty);
-      return { ...effect, message: withSameChunk(message, twin, isFree) };
+      const counterpart = counterpartOf(effect.message, ours);
+      const own = this.translator.inOurWords(effect.message, counterpart);
+      const message = withAllEntries(own, counterpart, mayBeEmpty);
+      return { ...effect, message: withSameChunk(message, counterpart, isFree) };
     });
   }
 
   /** How a result of our node differs from what the other one did. */
-  private difference({ state, effects }: StepResult<NodeState>, theirs: Handled): Difference {
+  private difference({ state, effects }: StepResult<NodeState>, theirs: HandledStep): Difference {
     const { event } = theirs;
     if (event.type === 'RequestVote') {
       this.answersCandidates ||= theirs.effects.length > 0;
@@ -198,10 +183,13 @@ export class Comparison {
     this.catchesUp ||= 'success' in event && event.success === true && repeatsEntries(theirs);
     const replies = messagesIn(effects).some(({ type }) => type === 'AppendEntriesReply');
     this.acknowledges ||= replies && state.log !== undefined;
-    const customs = { acknowledges: replies || this.acknowledges, leadersWait: this.leadersWait };
+    const features = {
+      acknowledges: replies || this.acknowledges,
+      leadersUseElectionTimer: this.leadersUseElectionTimer,
+    };
     const written = event.type === 'InstallSnapshot' ? withSnapshotApart : inOneWrite;
     const thatMatter = (these: readonly Effect[]) =>
-      written(theirs.before, these).filter((effect) => matters(effect, theirs, customs));
+      written(theirs.before, these).filter((effect) => matters(effect, theirs, features));
     const ours = withoutRepeats(effects);
     const [missing, extra] = compareEffects(
       thatMatter(ours),
@@ -219,7 +207,10 @@ export class Comparison {
   }
 
   /** The same step, but our node begins with what the other one has in some private fields. */
-  knowing(fields: readonly string[], { theirs, before, event }: Compared): Compared {
+  withTheirFields(
+    fields: readonly string[],
+    { theirs, before, event }: ComparedStep,
+  ): ComparedStep {
     const values = fields.map((field): [string, unknown] => [
       field,
       this.fields.valueOf(field, theirs.before, before),
@@ -228,7 +219,7 @@ export class Comparison {
   }
 
   /** The private fields in which the nodes differ after a step, but not before it. */
-  changedInside({ ours, theirs, before }: Compared): string[] {
+  newPrivateDifferences({ ours, theirs, before }: ComparedStep): string[] {
     const known = this.fields.differenceOf(before, theirs.before);
     return this.fields
       .differenceOf(ours.state, theirs.state)
@@ -236,14 +227,14 @@ export class Comparison {
   }
 
   /** The fields and kinds of effects that differ in a step, the worst first. */
-  differencesIn(step: Compared): string[] {
+  differencesIn(step: ComparedStep): string[] {
     const { fields, missing, extra } = step;
     return [
       ...harmIn(step),
       ...fields,
-      ...workIn(missing, extra),
-      ...workIn(extra, missing),
-      ...this.changedInside(step),
+      ...outputsOfEffects(missing, extra),
+      ...outputsOfEffects(extra, missing),
+      ...this.newPrivateDifferences(step),
     ];
   }
 }

@@ -6,18 +6,19 @@ import type { NodeState, RaftNode } from '../node/contract.ts';
 import type { RuleNode } from '../rules/node.ts';
 import type { RuleExplanation } from '../rules/step.ts';
 import type { Chapter } from '../scenario/scenario.ts';
-import type { Compared } from './comparison.ts';
-import { Comparison, sizeOf } from './comparison.ts';
+import { Comparison } from './comparison.ts';
+import type { ComparedStep } from './difference.ts';
+import { sizeOf } from './difference.ts';
 import type { Cause, Evidence } from './evidence.ts';
 import { stepsIn, valuesIn } from './evidence.ts';
 import { contractFields, pick } from './fields.ts';
-import { usualWork } from './habits.ts';
-import { harmIn, workOf, workOn } from './harm.ts';
+import { usualOutputs } from './usual-outputs.ts';
+import { harmIn, outputsOfRule, outputOfField } from './harm.ts';
 import { withOurNoOps } from './no-ops.ts';
 import type { Edit } from './small-edits.ts';
 import { editsOf, withValue } from './small-edits.ts';
 import { wrongStart } from './wrong-start.ts';
-import type { Wrong } from './wrong-step.ts';
+import type { WrongStep } from './wrong-step.ts';
 import { wrongStep } from './wrong-step.ts';
 
 const limits = { actsPerSample: 150, stepsOfFailure: 400, editsToConfirm: 12 };
@@ -56,13 +57,17 @@ export function byEditing(chapter: Chapter, node: RaftNode, evidence: Evidence):
 }
 
 /** In how many things our node differs from the other one in a step. */
-const distanceIn = (comparison: Comparison, step: Compared): number =>
+const distanceIn = (comparison: Comparison, step: ComparedStep): number =>
   harmIn(step).length +
   sizeOf(step) +
   comparison.fields.differenceOf(step.ours.state, step.theirs.state).length;
 
 /** By how much an edited node is farther from the other one in each step than ours. It keeps its own private fields. */
-function changesBy(node: RuleNode, comparison: Comparison, steps: readonly Compared[]): number[] {
+function changesBy(
+  node: RuleNode,
+  comparison: Comparison,
+  steps: readonly ComparedStep[],
+): number[] {
   const own = new Map<NodeState, NodeState>();
   return steps.map((step) => {
     const kept = own.get(step.theirs.before);
@@ -87,8 +92,8 @@ const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => tota
 function sameMistake(
   reference: RuleNode,
   comparison: Comparison,
-  steps: readonly Compared[],
-  usual: readonly Compared[],
+  steps: readonly ComparedStep[],
+  usual: readonly ComparedStep[],
   { replays }: Evidence,
 ) {
   const all = steps
@@ -118,18 +123,18 @@ function sameMistake(
 function ruleFor(
   chapter: Chapter,
   comparison: Comparison,
-  { step, what }: Wrong,
+  { step, what }: WrongStep,
 ): string | undefined {
   const { node: reference } = chapter;
   const { ours, theirs, event } = step;
   const explanations = comparison.explain(step);
-  const usually = ({ rule }: RuleExplanation, work: string) =>
-    usualWork(chapter, rule.name, event.type).has(workOn(work));
+  const usually = ({ rule }: RuleExplanation, output: string) =>
+    usualOutputs(chapter, rule.name, event.type).has(outputOfField(output));
   const handlers = explanations.filter(({ rule }) => rule.on === event.type);
   const likely = [
-    ...explanations.filter((each) => workOf(each).includes(workOn(what))).reverse(),
+    ...explanations.filter((each) => outputsOfRule(each).includes(outputOfField(what))).reverse(),
     ...handlers.filter((each) => usually(each, what)),
-    ...ifAlone(handlers.filter((each) => workOf(each).length > 0)),
+    ...ifAlone(handlers.filter((each) => outputsOfRule(each).length > 0)),
     ...ifAlone(handlers),
     ...explanations.filter((each) => usually(each, what)),
   ].map(({ rule }) => rule.name);
@@ -164,7 +169,7 @@ const ifAlone = <T>(items: readonly T[]) => (items.length === 1 ? items : []);
 function causeAt(
   { rules }: RuleNode,
   comparison: Comparison,
-  { theirs, ours, fields, missing, extra }: Compared,
+  { theirs, ours, fields, missing, extra }: ComparedStep,
   { rule, condition, lacks }: Pick<Edit, 'rule'> & Partial<Edit>,
   isExact: boolean,
 ): Cause {

@@ -58,7 +58,7 @@ export const valuesIn = (names: readonly string[], theirs: object, ours: object)
   }));
 
 /** What a node did with an event. */
-export interface Handled extends StepResult<NodeState> {
+export interface HandledStep extends StepResult<NodeState> {
   /** From 1. */
   readonly number: number;
   readonly before: NodeState;
@@ -82,7 +82,7 @@ const mostToApply = 10_000;
 /** What the nodes do in a run. The last step may be one that a check has only asked a node about. */
 export function stepsIn(submitted: RaftNode, run: Schedule & Pick<Evidence, 'violation'>) {
   const { nodes, start, acts, violation } = run;
-  const [starts, steps]: [Started[], Handled[]] = [[], []];
+  const [starts, steps]: [Started[], HandledStep[]] = [[], []];
   const node: RaftNode = {
     init(id, peers, saved) {
       const state = submitted.init(id, peers, saved);

@@ -20,9 +20,6 @@ export const contractFields = [
   'configuration',
 ] as const satisfies readonly (keyof NodeState)[];
 
-export const isInContract = (field: string): boolean =>
-  contractFields.some((each) => each === field);
-
 /** Only leaders need these, so others may keep any values there (Fig. 2, Volatile state on leaders). */
 export const ofLeaders: readonly string[] = ['matchIndex', 'nextIndex'];
 
@@ -87,5 +84,8 @@ export const flat = (message: Message): Fields =>
     ]),
   );
 
-export const twinOf = ({ type, to }: Message, effects: readonly Effect[]): Message | undefined =>
+export const counterpartOf = (
+  { type, to }: Message,
+  effects: readonly Effect[],
+): Message | undefined =>
   messagesIn(effects).find((message) => message.type === type && message.to === to);

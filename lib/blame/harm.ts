@@ -4,8 +4,8 @@ import { sameContent } from '../node/canonical.ts';
 import type { Effect } from '../node/contract.ts';
 import type { RuleExplanation } from '../rules/step.ts';
 import { changedFields } from '../rules/step.ts';
+import type { ComparedStep } from './difference.ts';
 import { ofStateMachine } from './fields.ts';
-import type { Compared } from './comparison.ts';
 
 /** What a rule is about if it has this effect: a type of message, a timer, … */
 export function kindOf(effect: Effect): string {
@@ -18,36 +18,40 @@ export function kindOf(effect: Effect): string {
  * The same for effects that others lack. A write stands for the fields that the others write differently, because the rule that
  * sets a field also writes it.
  */
-export const workIn = (effects: readonly Effect[], others: readonly Effect[] = []): string[] =>
+export const outputsOfEffects = (
+  effects: readonly Effect[],
+  others: readonly Effect[] = [],
+): string[] =>
   effects.flatMap((effect) => {
     if (effect.type !== 'persist') return [kindOf(effect)];
-    const twin = others.find((other) => other.type === 'persist')?.fields ?? {};
-    const different = Object.keys(changedFields(twin, effect.fields));
+    const counterpart = others.find((other) => other.type === 'persist')?.fields ?? {};
+    const different = Object.keys(changedFields(counterpart, effect.fields));
     // If it writes the same, it writes it in another way.
-    const isSame = different.length + Object.keys(changedFields(effect.fields, twin)).length === 0;
+    const isSame =
+      different.length + Object.keys(changedFields(effect.fields, counterpart)).length === 0;
     return isSame ? Object.keys(effect.fields) : different;
   });
 
-/** The fields that a rule sets, and the kinds of its effects. */
-export const workOf = ({
+/** The outputs of a rule: the fields that it sets, and the kinds of its effects. */
+export const outputsOfRule = ({
   changed,
   effects,
 }: Pick<RuleExplanation, 'changed' | 'effects'>): string[] => [
-  ...new Set(Object.keys(changed).map(workOn)),
-  ...workIn(effects),
+  ...new Set(Object.keys(changed).map(outputOfField)),
+  ...outputsOfEffects(effects),
 ];
 
 /** Sessions are a part of the state machine (§8). */
-export const workOn = (field: string): string =>
+export const outputOfField = (field: string): string =>
   ofStateMachine.includes(field) ? 'machine' : field;
 
 /**
  * The fields and effects of a step that differ and may do harm. nextIndex may be any index after matchIndex, messages may say
  * more or less, and a leader may send entries now or later.
  */
-export function harmIn(step: Compared): string[] {
+export function harmIn(step: ComparedStep): string[] {
   const { theirs, event, fields, missing, extra } = step;
-  if (lags(step) || differsInNoOp(step)) return [];
+  if (commitsLess(step) || differsInNoOp(step)) return [];
   const isDue = event.type === 'HeartbeatTimeout' || fields.includes('role');
   const only = (these: readonly Effect[], those: readonly Effect[]) =>
     these
@@ -61,9 +65,9 @@ export function harmIn(step: Compared): string[] {
   );
   return [
     ...fields.filter((field) => field !== 'nextIndex' || !isFree),
-    ...workIn(only(missing, extra), extra),
+    ...outputsOfEffects(only(missing, extra), extra),
     // A leader may send more heartbeats than it has to.
-    ...workIn(
+    ...outputsOfEffects(
       only(extra, missing).filter(
         (each) => theirs.state.role !== 'leader' || kindOf(each) !== 'AppendEntries',
       ),
@@ -84,12 +88,12 @@ function claimOf(effect: Effect) {
 }
 
 /** Whether the other node only commits less. It may do so later, and some are stricter than our first chapters (§5.4.2). */
-export const lags = ({ fields, ours, theirs }: Compared): boolean =>
+const commitsLess = ({ fields, ours, theirs }: ComparedStep): boolean =>
   fields.every((field) => field === 'commitIndex' || field === 'lastApplied') &&
   (theirs.state.commitIndex ?? 0) < (ours.state.commitIndex ?? 0);
 
 /** A new leader may begin its term with a no-op or without (§8). */
-const differsInNoOp = ({ fields, theirs }: Compared): boolean =>
+const differsInNoOp = ({ fields, theirs }: ComparedStep): boolean =>
   theirs.before.role !== 'leader' &&
   theirs.state.role === 'leader' &&
   fields.includes('log') &&

@@ -5,25 +5,24 @@ import type { Effect, Message, NodeState, Saved, Write } from '../node/contract.
 import { afterWrite, afterWrites, diskOf } from '../node/disk.ts';
 import { keyOf } from '../node/key-value.ts';
 import { logOf } from '../node/log.ts';
-import type { Handled } from './evidence.ts';
+import type { HandledStep } from './evidence.ts';
+import type { Fields } from './fields.ts';
 
 type Answer = Extract<Effect, { type: 'answer' }>;
 
-type Fields = Readonly<Record<string, unknown>>;
-
 /** What our nodes do only from some chapter on. */
-export interface Customs {
+interface ChapterFeatures {
   /** They reply to all entries and heartbeats. */
   readonly acknowledges: boolean;
   /** Leaders need their election timers, too. */
-  readonly leadersWait: boolean;
+  readonly leadersUseElectionTimer: boolean;
 }
 
 /** Whether it can matter that only one of two nodes has an effect. */
 export function matters(
   effect: Effect,
-  theirs: Handled,
-  { acknowledges, leadersWait }: Customs,
+  theirs: HandledStep,
+  { acknowledges, leadersUseElectionTimer }: ChapterFeatures,
 ): boolean {
   switch (effect.type) {
     case 'apply':
@@ -32,7 +31,7 @@ export function matters(
     case 'restartTimer':
     case 'stopTimer':
       if (effect.timer === 'heartbeat') return theirs.state.role === 'leader';
-      if (theirs.state.role === 'leader') return leadersWait;
+      if (theirs.state.role === 'leader') return leadersUseElectionTimer;
       // A leader whose election timer has kept running can step down without more.
       return theirs.before.role !== 'leader' || theirs.isWaiting !== true;
     case 'send':
@@ -67,7 +66,7 @@ export function isSame(field: keyof NodeState, ours: NodeState, theirs: NodeStat
 }
 
 /** Whether the disk takes all that a node writes in a step. */
-export function canWrite(before: NodeState, effects: readonly Effect[]): boolean {
+function canWrite(before: NodeState, effects: readonly Effect[]): boolean {
   try {
     afterWrites(diskOf(before), effects);
     return true;
@@ -154,7 +153,7 @@ function changes(was: Saved, is: Saved): Write {
 }
 
 /** Whether a leader sends entries although it has learned nothing new about a follower. */
-export const repeatsEntries = ({ before, state, effects }: Handled): boolean =>
+export const repeatsEntries = ({ before, state, effects }: HandledStep): boolean =>
   sameContent(before.matchIndex, state.matchIndex) &&
   effects.some((effect) => (entriesIn(effect) ?? []).length > 0);
 
@@ -185,10 +184,10 @@ export const isNothing = (value: unknown): boolean => value === 0 || value === -
 /** A message may carry more or fewer of the same entries, and some may carry none. */
 export function withAllEntries(
   message: Message,
-  twin: Message | undefined,
+  counterpart: Message | undefined,
   mayBeEmpty: boolean,
 ): Message {
-  const expected: Fields = { ...twin };
+  const expected: Fields = { ...counterpart };
   const same = Object.entries(message).filter(([field, value]: [string, unknown]) => {
     const other = expected[field];
     if (!Array.isArray(value) || !Array.isArray(other)) return false;

@@ -14,7 +14,7 @@ interface Step extends StepResult<NodeState> {
 export class PrivateFields {
   private readonly learned = new FieldNames({ isOfMessage: false });
   /** The lists of our node in which it is sometimes itself. */
-  readonly withItself = new Set<string>();
+  private readonly withItself = new Set<string>();
   /** What the other node calls the fields that only our node reads. */
   names: ReadonlyMap<string, string> = new Map();
   /** What it calls nextIndex and matchIndex, if it has other names for them. */
@@ -51,7 +51,7 @@ export class PrivateFields {
   }
 
   /** From now on, the names are known. */
-  settle(): void {
+  finishLearning(): void {
     const { names } = this.learned;
     const isOfLeaders = ([field]: readonly [string, string]) => ofLeaders.includes(field);
     const same = [...this.shared].map((field) => [field, field] as const);

@@ -10,7 +10,7 @@ import { listenersTo } from '../rules/step.ts';
 import { compareEffects } from '../scenario/effects.ts';
 import type { Cause, Evidence } from './evidence.ts';
 import { stepsIn, valuesIn } from './evidence.ts';
-import { aboutInit } from './wrong-start.ts';
+import { causeInInit } from './wrong-start.ts';
 
 /** Undefined if our rules cannot work with the state of this node, or if no single rule makes the difference. */
 export function bySwapping(
@@ -23,30 +23,30 @@ export function bySwapping(
   const fresh = node.init('A', ['B', 'C']);
   if (!ours || Object.keys(reference.init('A', ['B', 'C'])).some((field) => !(field in fresh)))
     return undefined;
-  const mix = new Mix(reference, ours, node, theirs);
-  const suspects = mix.differencesIn(evidence);
+  const mixer = new RuleMixer(reference, ours, node, theirs);
+  const suspects = mixer.differencesIn(evidence);
   const swapped = new Set(suspects.keys());
-  const telling = evidence.replays.filter(
-    (fails) => fails(mix.with(new Set())) && !fails(mix.with(swapped)),
+  const decisiveReplays = evidence.replays.filter(
+    (fails) => fails(mixer.with(new Set())) && !fails(mixer.with(swapped)),
   );
   // A harmless difference early in a run can derail all of it, so the earliest are given back first.
   for (const rule of suspects.keys()) {
     swapped.delete(rule);
-    if (telling.some((fails) => fails(mix.with(swapped)))) swapped.add(rule);
+    if (decisiveReplays.some((fails) => fails(mixer.with(swapped)))) swapped.add(rule);
   }
   const [blamed] = swapped;
   return blamed === undefined ? undefined : suspects.get(blamed)?.();
 }
 
 /** What a rule does with an event, or throws. */
-interface Done extends StepResult<NodeState> {
+interface RuleResult extends StepResult<NodeState> {
   readonly isFired: boolean;
   /** Whether later rules do not see the event. */
   readonly isLast: boolean;
   readonly error?: unknown;
 }
 
-class Mix {
+class RuleMixer {
   private readonly reference: RuleNode;
   private readonly ours: ByRule;
   private readonly node: RaftNode;
@@ -75,7 +75,12 @@ class Mix {
         const effects: Effect[] = [];
         let state = before;
         for (const rule of this.order) {
-          const done = doneBy(swapped.has(rule) ? this.ours : this.theirs, rule, state, event);
+          const done = resultOfRule(
+            swapped.has(rule) ? this.ours : this.theirs,
+            rule,
+            state,
+            event,
+          );
           if ('error' in done) throw done.error;
           state = done.state;
           effects.push(...done.effects);
@@ -97,15 +102,15 @@ class Mix {
         saved,
       );
       const fields = differences(ours, state).map(({ field }) => field);
-      if (fields.length > 0) found.set('init', () => aboutInit(number, fields, state, ours));
+      if (fields.length > 0) found.set('init', () => causeInInit(number, fields, state, ours));
     }
     const refusing = new Set<string>();
     for (const { number, before, event } of steps) {
       let state = before;
       for (const rule of this.order) {
         const [theirs, ours] = [
-          doneBy(this.theirs, rule, state, event),
-          doneBy(this.ours, rule, state, event),
+          resultOfRule(this.theirs, rule, state, event),
+          resultOfRule(this.ours, rule, state, event),
         ];
         const difference = differenceOf(theirs, ours);
         // That a rule fires when it should not says more than a detail of what it does.
@@ -128,7 +133,13 @@ class Mix {
   }
 
   /** What is wrong with a rule, as far as its conditions tell. */
-  private about(rule: string, state: NodeState, event: NodeEvent, theirs: Done, ours: Done) {
+  private about(
+    rule: string,
+    state: NodeState,
+    event: NodeEvent,
+    theirs: RuleResult,
+    ours: RuleResult,
+  ) {
     const [own, known] = [this.theirs, this.ours].map(({ rules }) =>
       rules.find(({ name }) => name === rule),
     );
@@ -159,7 +170,7 @@ class Mix {
   }
 }
 
-function doneBy(rules: ByRule, rule: string, state: NodeState, event: NodeEvent): Done {
+function resultOfRule(rules: ByRule, rule: string, state: NodeState, event: NodeEvent): RuleResult {
   const nothing = { state, effects: [], isFired: false, isLast: false };
   const [listener] = listenersTo(
     event,
@@ -176,8 +187,8 @@ function doneBy(rules: ByRule, rule: string, state: NodeState, event: NodeEvent)
 }
 
 function differenceOf(
-  theirs: Done,
-  ours: Done,
+  theirs: RuleResult,
+  ours: RuleResult,
 ): Pick<Cause, 'fields' | 'missing' | 'extra'> | undefined {
   if ('error' in theirs)
     return 'error' in ours ? undefined : { fields: [], missing: [], extra: [] };
@@ -197,4 +208,4 @@ function differenceOf(
 }
 
 /** A crash can come between two writes, so their order matters. */
-const writesIn = ({ effects }: Done) => effects.filter(({ type }) => type === 'persist');
+const writesIn = ({ effects }: RuleResult) => effects.filter(({ type }) => type === 'persist');

@@ -18,20 +18,20 @@ export class Translator {
   private countsMessages = false;
 
   /** Learns from a message of the other node, and what ours would have said instead, if anything. */
-  learn(message: Message, twin: Message | undefined): void {
+  learn(message: Message, counterpart: Message | undefined): void {
     const fields = this.fields.get(kindOfMessage(message)) ?? new FieldNames({ isOfMessage: true });
     this.fields.set(kindOfMessage(message), fields);
-    if (twin) fields.learn(twin, flat(message));
+    if (counterpart) fields.learn(counterpart, flat(message));
   }
 
   /** A message of the other node in our words. What we cannot translate is as our node would say it. */
-  inOurWords(message: Message, twin: Message | undefined): Message {
+  inOurWords(message: Message, counterpart: Message | undefined): Message {
     const names = this.fields.get(kindOfMessage(message))?.names;
     if (!names) return message;
     const { type, from, to } = message;
     const said = flat(message);
     const known = [...names].filter(([, name]) => name in said);
-    const expected: Fields = { ...twin };
+    const expected: Fields = { ...counterpart };
     const fields = Object.fromEntries(
       known.map(([field, name]): [string, unknown] => {
         const isSame = isNothing(said[name]) && isNothing(expected[field]);
@@ -44,7 +44,7 @@ export class Translator {
     const data = said[names.get('data') ?? ''] ?? text?.[1];
     const isOther = type === 'InstallSnapshot' && Array.isArray(expected.data);
     const pieces = isOther && !Array.isArray(data) ? this.piecesOf(data, fields.offset) : {};
-    return { ...twin, type, from, to, ...fields, ...pieces };
+    return { ...counterpart, type, from, to, ...fields, ...pieces };
   }
 
   /**

@@ -7,7 +7,7 @@ import { valuesIn } from './evidence.ts';
 import { contractFields, ofLeaders, ofStateMachine } from './fields.ts';
 import { isSame } from './harmless.ts';
 
-export const aboutInit = (
+export const causeInInit = (
   step: number,
   fields: readonly string[],
   theirs: NodeState,
@@ -37,7 +37,7 @@ export function wrongStart(
       saved,
     );
     const fields = differencesIn(ours, state);
-    if (fields.length > 0) return aboutInit(number, fields, state, ours);
+    if (fields.length > 0) return causeInInit(number, fields, state, ours);
   }
   return undefined;
 }

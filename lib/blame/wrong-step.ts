@@ -1,13 +1,14 @@
 // Picks the step in which a node went wrong, among all those in which it did something else than ours.
 
 import { sameContent } from '../node/canonical.ts';
-import type { Compared, Comparison } from './comparison.ts';
-import { sizeOf } from './comparison.ts';
-import { harmIn, workIn } from './harm.ts';
+import type { Comparison } from './comparison.ts';
+import type { ComparedStep } from './difference.ts';
+import { sizeOf } from './difference.ts';
+import { harmIn, outputsOfEffects } from './harm.ts';
 import { withChanges } from './harmless.ts';
 
-export interface Wrong {
-  readonly step: Compared;
+export interface WrongStep {
+  readonly step: ComparedStep;
   /** A field, or a kind of effect. */
   readonly what: string;
 }
@@ -18,39 +19,39 @@ export interface Wrong {
  */
 export function wrongStep(
   comparison: Comparison,
-  steps: readonly Compared[],
+  steps: readonly ComparedStep[],
   isViolation: boolean,
-): Wrong | undefined {
-  const wrongs = (among: readonly Compared[]) =>
+): WrongStep | undefined {
+  const wrongs = (among: readonly ComparedStep[]) =>
     among.flatMap((step) =>
       comparison
         .differencesIn(step)
         .slice(0, 1)
         .map((what) => ({ step, what })),
     );
-  const pick = (among: readonly Compared[]) =>
+  const pick = (among: readonly ComparedStep[]) =>
     isViolation ? wrongs(among).at(-1) : mostFrequent(wrongs(among));
   const found =
     (isViolation ? wrongWrite(steps.at(-1)) : undefined) ??
     pick(steps.filter((step) => harmIn(step).length > 0)) ??
     pick(steps.filter((step) => sizeOf(step) > 0)) ??
-    pick(steps.filter((step) => comparison.changedInside(step).length > 0));
+    pick(steps.filter((step) => comparison.newPrivateDifferences(step).length > 0));
   return found && (originOf(comparison, steps, found.step) ?? found);
 }
 
 /** A crash can come between two writes, so it may matter how a node writes the same as ours. */
-function wrongWrite(step: Compared | undefined): Wrong | undefined {
+function wrongWrite(step: ComparedStep | undefined): WrongStep | undefined {
   if (!step || sizeOf(step) > 0) return undefined;
   const [ours = [], theirs = []] = [step.ours, step.theirs].map(({ effects }) =>
     withChanges(step.theirs.before, effects).filter(({ type }) => type === 'persist'),
   );
   const at = theirs.findIndex((write, place) => !sameContent(write, ours[place]));
-  const [what] = workIn(theirs.slice(at, at + 1));
+  const [what] = outputsOfEffects(theirs.slice(at, at + 1));
   return what === undefined ? undefined : { step: { ...step, missing: ours, extra: theirs }, what };
 }
 
-function mostFrequent(wrongs: readonly Wrong[]): Wrong | undefined {
-  const kindOf = ({ step, what }: Wrong) => `${step.event.type} ${what}`;
+function mostFrequent(wrongs: readonly WrongStep[]): WrongStep | undefined {
+  const kindOf = ({ step, what }: WrongStep) => `${step.event.type} ${what}`;
   const counts = new Map<string, number>();
   for (const kind of wrongs.map(kindOf)) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   const most = Math.max(...counts.values());
@@ -60,18 +61,19 @@ function mostFrequent(wrongs: readonly Wrong[]): Wrong | undefined {
 /** If our node would do the same with what the other one has in a private field: the step in which that went wrong. */
 function originOf(
   comparison: Comparison,
-  steps: readonly Compared[],
-  wrong: Compared,
-): Wrong | undefined {
+  steps: readonly ComparedStep[],
+  wrong: ComparedStep,
+): WrongStep | undefined {
   const what = comparison.fields
     .differenceOf(wrong.before, wrong.theirs.before)
-    .find((field) => sizeOf(comparison.knowing([field], wrong)) < sizeOf(wrong));
+    .find((field) => sizeOf(comparison.withTheirFields([field], wrong)) < sizeOf(wrong));
   if (what === undefined) return undefined;
   const step = steps
     .slice(0, steps.indexOf(wrong))
     .findLast(
       (each) =>
-        each.theirs.before.id === wrong.before.id && comparison.changedInside(each).includes(what),
+        each.theirs.before.id === wrong.before.id &&
+        comparison.newPrivateDifferences(each).includes(what),
     );
   return step && { step, what };
 }

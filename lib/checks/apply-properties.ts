@@ -7,8 +7,7 @@ import type { Log } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
 import type { Property } from './property.ts';
-import { agreement, everyStep } from './property.ts';
-import { stepProperty } from './step-property.ts';
+import { agreement, everyStep, ifCompleted } from './property.ts';
 
 export const committedStays = everyStep({
   name: 'A committed entry stays',
@@ -26,7 +25,7 @@ export const committedStays = everyStep({
   },
 });
 
-export const appliesInOrder: Property = {
+export const appliesInOrder = everyStep({
   name: 'Each entry is applied once, in order',
   paper: '§5.3, Fig. 2 All Servers 1',
   says: 'A node applies the committed entries of its log one after the other, each once.',
@@ -73,7 +72,7 @@ export const appliesInOrder: Property = {
       return [`${node} has not applied entry ${skipped}`, `${node} has lastApplied ${lastApplied}`];
     };
   },
-};
+});
 
 /** The last index that a snapshot covers. */
 const coveredBy = (state: NodeState): number =>
@@ -119,19 +118,19 @@ const answeredUpTo =
     };
   };
 
-export const answersAreTrue: Property = {
+export const answersAreTrue = everyStep({
   name: 'A client hears only of committed commands',
   paper: '§5.3, §8, Fig. 2 Leaders 2',
   says: 'A node tells a client that a command was applied only if it is committed.',
   watch: answeredUpTo('commitIndex', 'committed'),
-};
+});
 
-export const answersFollowApplying: Property = {
+export const answersFollowApplying = everyStep({
   name: 'A command is applied before it is answered',
   paper: 'Fig. 2 Leaders 2',
   says: 'A node tells a client that a command was applied only after it applied it.',
   watch: answeredUpTo('lastApplied', 'applied'),
-};
+});
 
 /** From chapter 10 on, a snapshot says which commands of clients were applied. */
 function isInSnapshot(
@@ -157,16 +156,14 @@ export const machinesAgree = agreement({
   },
 });
 
-export const onlyOwnClientsAreAnswered = stepProperty(
-  {
-    name: 'A node answers only its own clients',
-    paper: '§8, Fig. 2 Leaders 2',
-    says: 'A node tells a client what became of a command only if the client sent it to this node.',
-  },
-  () => {
+export const onlyOwnClientsAreAnswered = everyStep({
+  name: 'A node answers only its own clients',
+  paper: '§8, Fig. 2 Leaders 2',
+  says: 'A node tells a client what became of a command only if the client sent it to this node.',
+  watch() {
     /** The nodes that were asked to execute a command. */
     const asked = new Map<string, Set<NodeId>>();
-    return ({ node, event, interrupted = event, effects = [] }) => {
+    return ifCompleted(({ node, event, interrupted = event, effects = [] }) => {
       if (interrupted?.type === 'ClientRequest' && 'command' in interrupted) {
         const { command } = interrupted;
         asked.set(command, (asked.get(command) ?? new Set()).add(node));
@@ -180,11 +177,11 @@ export const onlyOwnClientsAreAnswered = stepProperty(
         return [`a client has sent ${effect.command} to ${others}`, `${node} answers it`];
       }
       return undefined;
-    };
+    });
   },
-);
+});
 
-export const clientsAreSentToLeaders: Property = {
+export const clientsAreSentToLeaders = everyStep({
   name: 'Clients are sent to a leader',
   paper: '§5.1, §8',
   says: 'A node that is not the leader sends its clients to the leader that it hears from. Otherwise, it names an earlier leader, or none.',
@@ -211,4 +208,4 @@ export const clientsAreSentToLeaders: Property = {
       return undefined;
     };
   },
-};
+});

@@ -1,7 +1,7 @@
 // Judges the steps of a run by several properties, and tells them what happened before.
 
 import type { NodeEvent, NodeId, NodeState } from '../node/contract.ts';
-import { isFromLeader } from './step-property.ts';
+import { isFromLeader } from './steps.ts';
 import type { Contact, NodeStep, Property, Sent, Violation } from './property.ts';
 
 /** Judges one step after another; returns the first violation of each. */

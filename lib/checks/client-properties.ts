@@ -9,10 +9,11 @@ import { execute, isRead } from '../node/key-value.ts';
 import type { CommandResult, NodeId, NodeState, Snapshot } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
-import type { Fact, Property } from './property.ts';
-import { transfers } from './step-property.ts';
+import type { Fact } from './property.ts';
+import { everyStep } from './property.ts';
+import { transfers } from './steps.ts';
 
-export const linearizability: Property = {
+export const linearizability = everyStep({
   name: 'Linearizability',
   paper: '§8, thesis §6.3, §6.4',
   says: 'Each command seems to take effect in a single instant between its request and its answer.',
@@ -27,7 +28,7 @@ export const linearizability: Property = {
       return [latest(others), reason.replace(/\.$/, '')];
     };
   },
-};
+});
 
 /** The name of an operation; undefined when no client is named for it. */
 const nameIn = (about: Pick<CommandResult, 'client' | 'sequence'>): string | undefined =>
@@ -89,7 +90,7 @@ function machineOf(state: NodeState): Readonly<Record<string, unknown>> | undefi
   return isFlat ? { ...machine } : undefined;
 }
 
-export const machineFollowsLog: Property = {
+export const machineFollowsLog = everyStep({
   name: 'The state machine follows the log',
   paper: '§2, §5.3, §8, thesis §6.3',
   says: "The state machine holds the result of the applied entries. A client's numbered command counts once, no matter how often it is in the log.",
@@ -124,9 +125,9 @@ export const machineFollowsLog: Property = {
       ];
     };
   },
-};
+});
 
-export const answersAreResults: Property = {
+export const answersAreResults = everyStep({
   name: 'An answer is the result of the command',
   paper: '§8, thesis §6.3',
   says: 'A client gets the result that its command had when it was executed, no matter how late the answer is.',
@@ -164,9 +165,9 @@ export const answersAreResults: Property = {
       return undefined;
     };
   },
-};
+});
 
-export const readsAreFresh: Property = {
+export const readsAreFresh = everyStep({
   name: 'A read sees what was committed before it',
   paper: '§8, thesis §6.4',
   says: 'A node answers a read only after it has applied everything that was committed when the client asked.',
@@ -191,9 +192,9 @@ export const readsAreFresh: Property = {
       return undefined;
     };
   },
-};
+});
 
-export const votersKeepQuiet: Property = {
+export const votersKeepQuiet = everyStep({
   name: 'A node that hears from a leader does not vote',
   paper: 'thesis §4.2.3, §6.4.1',
   says: 'A node that has replied to a leader does not vote until one of its timers says that it has waited long enough.',
@@ -227,4 +228,4 @@ export const votersKeepQuiet: Property = {
       return undefined;
     };
   },
-};
+});

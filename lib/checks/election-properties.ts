@@ -4,16 +4,14 @@
 import type { NodeId } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
 import { resetsElectionTimer, startedTermOf } from './effects.ts';
-import type { Property } from './property.ts';
-import { agreement, everyStep } from './property.ts';
+import { agreement, everyStep, ifCompleted } from './property.ts';
 import { groupsOf, isMajority, sayShare } from './quorums.ts';
-import { field, inTerm, isPreVote, stepProperty, termOf, transfers } from './step-property.ts';
+import { field, inTerm, isPreVote, ledBefore, termOf, transfers } from './steps.ts';
 
 export const termsNeverDecrease = everyStep({
   name: 'Terms never decrease',
   paper: '§5.1, Fig. 2 currentTerm',
   says: "A node's currentTerm never goes back.",
-  otherwise: 'A node that goes back may take old messages for new ones, and vote twice in a term.',
   breaks({ node, state: { currentTerm = 0 } }, before) {
     const was = before?.state.currentTerm ?? 0;
     if (!before || was <= currentTerm) return undefined;
@@ -27,37 +25,38 @@ export const termsNeverDecrease = everyStep({
 /** Figure 2 lets a node keep a term only in memory until it replies, so a crash may take it away. */
 export const termIsKept = everyStep({
   ...termsNeverDecrease,
-  breaks: (now, before) => (now.restarted ? undefined : termsNeverDecrease.watch()(now, before)),
+  watch() {
+    const breaks = termsNeverDecrease.watch();
+    return (now, before) => (now.restarted ? undefined : breaks(now, before));
+  },
 });
 
-export const electionsStartTerms = stepProperty(
-  {
-    name: 'An election starts a new term',
-    paper: '§5.2, Fig. 2 Followers 2, Candidates 1',
-    says: 'A node that stands for election starts a new term. A rejected message is no reason to stand.',
-  },
-  () =>
-    ({ node, event, received, state }, before) => {
-      const [is, was, seen] = [termOf(state), termOf(before), received?.sender];
-      const stands = state.role === 'candidate' || state.role === 'leader';
-      if (event?.type === 'ElectionTimeout' && before.role !== 'leader' && stands && is === was)
-        return [`${node} is in term ${was}`, `${node} stands for election in the same term`];
-      // A pre-candidate may get the same type of message before it starts its term.
-      const isRefusal = event?.type === 'RequestVoteReply' && before.role === 'candidate';
-      if (!seen || !(isRefusal || event?.type.startsWith('AppendEntries'))) return undefined;
-      if (is <= Math.max(was, termOf(seen))) return undefined;
-      const hears = `${node} hears from ${seen.id} in term ${termOf(seen)}`;
-      return [hears, `${node} starts term ${is}`];
-    },
-);
+export const electionsStartTerms = everyStep({
+  name: 'An election starts a new term',
+  paper: '§5.2, Fig. 2 Followers 2, Candidates 1',
+  says: 'A node that stands for election starts a new term. A rejected message is no reason to stand.',
+  needsHistory: true,
+  breaks: ifCompleted(({ node, event, received, state }, before) => {
+    const [is, was, seen] = [termOf(state), termOf(before), received?.sender];
+    const stands = state.role === 'candidate' || state.role === 'leader';
+    if (event?.type === 'ElectionTimeout' && before.role !== 'leader' && stands && is === was)
+      return [`${node} is in term ${was}`, `${node} stands for election in the same term`];
+    // A pre-candidate may get the same type of message before it starts its term.
+    const isRefusal = event?.type === 'RequestVoteReply' && before.role === 'candidate';
+    if (!seen || !(isRefusal || event?.type.startsWith('AppendEntries'))) return undefined;
+    if (is <= Math.max(was, termOf(seen))) return undefined;
+    const hears = `${node} hears from ${seen.id} in term ${termOf(seen)}`;
+    return [hears, `${node} starts term ${is}`];
+  }),
+});
 
 export const electionSafety = agreement({
   name: 'Election Safety',
   paper: '§5.2, Fig. 3',
   says: 'At most one leader is elected in a term.',
-  shows({ node, state: { role, currentTerm: term = 0 } }, before) {
-    const led = before?.state.role === 'leader' && before.state.currentTerm === term;
-    if (role !== 'leader' || led) return [];
+  shows({ node, state }, before) {
+    if (state.role !== 'leader' || ledBefore(before?.state, state)) return [];
+    const term = termOf(state);
     return [{ about: `leader of term ${term}`, is: node, says: `${node} leads term ${term}` }];
   },
 });
@@ -66,8 +65,6 @@ export const oneVotePerTerm = agreement({
   name: 'One vote per term',
   paper: '§5.2, Fig. 2 votedFor',
   says: 'A node votes for at most one candidate in a term, itself included.',
-  otherwise:
-    'A node that votes twice can give each of two candidates a majority. Then a term has two leaders.',
   shows({ node, state: { votedFor, currentTerm: term = 0 } }, before) {
     const voted = before?.state.votedFor === votedFor && before?.state.currentTerm === term;
     if (votedFor === null || votedFor === undefined || voted) return [];
@@ -101,7 +98,7 @@ export const voteIsKept = everyStep({
   },
 });
 
-export const candidatesWait: Property = {
+export const candidatesWait = everyStep({
   name: 'A candidate waits while it can still win',
   paper: '§5.2',
   says: 'A candidate that is refused a vote goes on until it wins, somebody else does, or its election timer runs out.',
@@ -122,17 +119,16 @@ export const candidatesWait: Property = {
       return [says, `${node} gives up`];
     };
   },
-};
+});
 
-export const newerTermIsAdopted = stepProperty(
-  {
-    name: 'A newer term is adopted',
-    paper: '§5.1, §6, Fig. 2 All Servers 2',
-    says: 'A node that receives a message from a newer term adopts that term. Only a candidate may be ignored, by a node that hears from a leader.',
-  },
-  () => {
+export const newerTermIsAdopted = everyStep({
+  name: 'A newer term is adopted',
+  paper: '§5.1, §6, Fig. 2 All Servers 2',
+  says: 'A node that receives a message from a newer term adopts that term. Only a candidate may be ignored, by a node that hears from a leader.',
+  needsHistory: true,
+  watch() {
     const isTransfer = transfers();
-    return (now, before) => {
+    return ifCompleted((now, before) => {
       const { node, state, event, effects = [], contact } = now;
       const isWanted = isTransfer(now, { state: before });
       const term = event && startedTermOf(event);
@@ -144,9 +140,9 @@ export const newerTermIsAdopted = stepProperty(
         `${node} receives a message from term ${term}`,
         `${node} is in term ${termOf(state)}`,
       ];
-    };
+    });
   },
-);
+});
 
 export const voterResetsTimer = everyStep({
   name: 'A voter resets its election timer',

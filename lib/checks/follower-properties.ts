@@ -4,28 +4,25 @@ import type { NodeState } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { messagesIn } from './effects.ts';
-import type { Property } from './property.ts';
-import { everyStep } from './property.ts';
-import { isFromLeader, stepProperty, termOf } from './step-property.ts';
+import { everyStep, ifCompleted } from './property.ts';
+import { isFromLeader, termOf } from './steps.ts';
 
-export const followersOnlyLearn = stepProperty(
-  {
-    name: 'A follower commits only what its leader has committed',
-    paper: '§5.3, Fig. 2 AppendEntries 5',
-    says: 'A node that does not lead raises its commitIndex no further than the leader whose message it receives.',
-  },
-  () =>
-    ({ node, state: { role, commitIndex = 0 }, event, received }, before) => {
-      const { role: was, commitIndex: known = 0 } = before;
-      if (!event || (isMessage(event) && !received)) return undefined;
-      if (role === 'leader' || was === 'leader') return undefined;
-      // The state of the sender tells whether its leaderCommit is true.
-      const heard = received?.sender.commitIndex ?? 0;
-      if (commitIndex <= Math.max(known, heard)) return undefined;
-      const hears = `${node} is ${role} and hears that ${heard} is committed`;
-      return [hears, `${node} raises its commitIndex to ${commitIndex}`];
-    },
-);
+export const followersOnlyLearn = everyStep({
+  name: 'A follower commits only what its leader has committed',
+  paper: '§5.3, Fig. 2 AppendEntries 5',
+  says: 'A node that does not lead raises its commitIndex no further than the leader whose message it receives.',
+  needsHistory: true,
+  breaks: ifCompleted(({ node, state: { role, commitIndex = 0 }, event, received }, before) => {
+    const { role: was, commitIndex: known = 0 } = before;
+    if (!event || (isMessage(event) && !received)) return undefined;
+    if (role === 'leader' || was === 'leader') return undefined;
+    // The state of the sender tells whether its leaderCommit is true.
+    const heard = received?.sender.commitIndex ?? 0;
+    if (commitIndex <= Math.max(known, heard)) return undefined;
+    const hears = `${node} is ${role} and hears that ${heard} is committed`;
+    return [hears, `${node} raises its commitIndex to ${commitIndex}`];
+  }),
+});
 
 /** A node that has no vote may win an election and resign in the same step. */
 const hasResigned = (
@@ -57,7 +54,7 @@ export const onlyLeadersCreate = everyStep({
   },
 });
 
-export const entriesComeFromLeaders: Property = {
+export const entriesComeFromLeaders = everyStep({
   name: 'Entries come from the leader of their term',
   paper: '§5.1, §5.3',
   says: 'A node sends entries only in a term in which it was elected.',
@@ -78,7 +75,7 @@ export const entriesComeFromLeaders: Property = {
       return [`${node} was not elected in term ${term}`, `${node} sends entries to ${wrong.to}`];
     };
   },
-};
+});
 
 export const onlyLeadersReplicate = everyStep({
   name: 'Only a leader sends entries',
@@ -125,17 +122,17 @@ export const commitIsInLog = everyStep({
   },
 });
 
-export const commitIndexOnlyGrows = stepProperty(
-  {
-    name: 'commitIndex only grows',
-    paper: 'Fig. 2 commitIndex, AppendEntries 5',
-    says: 'A running node does not lower its commitIndex because a message has a lower one.',
-  },
-  () =>
+export const commitIndexOnlyGrows = everyStep({
+  name: 'commitIndex only grows',
+  paper: 'Fig. 2 commitIndex, AppendEntries 5',
+  says: 'A running node does not lower its commitIndex because a message has a lower one.',
+  needsHistory: true,
+  breaks: ifCompleted(
     ({ node, state: { commitIndex = 0 }, received, restarted }, { commitIndex: was = 0 }) => {
       if (restarted || commitIndex >= was) return undefined;
       // Taken literally, Figure 2 lowers it if a message has a higher leaderCommit but ends earlier. That does no harm.
       if ((received?.sender.commitIndex ?? 0) > was) return undefined;
       return [`${node} has commitIndex ${was}`, `${node} lowers it to ${commitIndex}`];
     },
-);
+  ),
+});

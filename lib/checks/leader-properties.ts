@@ -1,15 +1,14 @@
 // What a leader owes the others: what it knows about their logs is true, and it commits no more than that allows.
 
 import type { Configuration } from '../node/log.ts';
-import type { Message, NodeId, NodeState } from '../node/contract.ts';
+import type { NodeId, NodeState } from '../node/contract.ts';
 import { Log, logOf } from '../node/log.ts';
-import type { Contradiction, NodeStep, Property, Watch } from './property.ts';
-import { everyStep } from './property.ts';
-import { isEndless, recovers } from './exchange.ts';
+import type { Contradiction, NodeStep, Watch } from './property.ts';
+import { everyStep, ifCompleted } from './property.ts';
 import { groupsOf, meetsMajorities, sayShare } from './quorums.ts';
-import { field, stepProperty, termOf } from './step-property.ts';
+import { ledBefore, termOf } from './steps.ts';
 
-export const matchIndexIsTrue: Property = {
+export const matchIndexIsTrue = everyStep({
   name: 'matchIndex is true',
   paper: '§5.3, Fig. 2 matchIndex',
   says: 'A follower stores everything that its leader counts as stored by it.',
@@ -45,7 +44,7 @@ export const matchIndexIsTrue: Property = {
     return (now, before) => {
       const { node, state } = now;
       latest.set(node, now);
-      if (before && !ledBefore(before, state)) assumed.set(node, state.matchIndex);
+      if (before && !ledBefore(before.state, state)) assumed.set(node, state.matchIndex);
       const claims =
         state.role === 'leader' && before?.state.matchIndex !== state.matchIndex
           ? state.peers.map((peer) => [now, peer] as const)
@@ -62,7 +61,7 @@ export const matchIndexIsTrue: Property = {
       return undefined;
     };
   },
-};
+});
 
 export const nextIndexAfterMatchIndex = everyStep({
   name: 'nextIndex is after matchIndex',
@@ -84,7 +83,7 @@ export const acknowledgmentsMoveOn = everyStep({
   breaks({ node, state }, before) {
     const { role, peers, nextIndex = {}, matchIndex = {} } = state;
     const known = before?.state.matchIndex;
-    if (role !== 'leader' || !before || !ledBefore(before, state) || known === matchIndex)
+    if (role !== 'leader' || !before || !ledBefore(before.state, state) || known === matchIndex)
       return undefined;
     const peer = peers.find((id) => {
       const stored = matchIndex[id] ?? 0;
@@ -95,42 +94,6 @@ export const acknowledgmentsMoveOn = everyStep({
     return [learns, `${node} still has nextIndex ${nextIndex[peer]} for ${peer}`];
   },
 });
-
-export const exchangesEnd = stepProperty(
-  {
-    name: 'A leader does not repeat itself forever',
-    paper: '§5.2, §5.3, Fig. 2 Leaders 1 and 3',
-    says: 'A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever.',
-  },
-  () => {
-    /** The latest rejection that each leader got from each follower in a term. */
-    const rejections = new Map<string, Message>();
-    const latest = new Map<NodeId, NodeState>();
-    return ({ node, state, event, received, effects, ask }) => {
-      latest.set(node, state);
-      if (event?.type !== 'AppendEntriesReply' || !received || !ask) return undefined;
-      const { sender: follower } = received;
-      // The leader may already know what the follower has stored since it sent this reply.
-      const now = latest.get(follower.id) ?? follower;
-      if (logOf(now).lastIndex !== logOf(follower).lastIndex) return undefined;
-      const stores = `${follower.id} stores all that ${node} sends`;
-      if (isEndless(state, follower, effects, ask))
-        return [stores, `${node} answers each reply with another AppendEntries`];
-      const about = `${node} ${follower.id} ${termOf(state)}`;
-      const rejection = rejections.get(about);
-      if (field(event, 'success') === false) rejections.set(about, event);
-      // It hardly ever arrives again just now, so the leader is asked what it would do.
-      else if (rejection) {
-        const then = ask(state, rejection);
-        if (then && isEndless(then.state, follower, then.effects, ask)) {
-          const says = `${node} would send the same entries forever if an old rejection arrived late`;
-          return [stores, says, { event: rejection, when: 'next' }];
-        }
-      }
-      return undefined;
-    };
-  },
-);
 
 type IsWide = (storers: ReadonlySet<NodeId>) => boolean;
 type StoredBy = (index: number) => ReadonlySet<NodeId>;
@@ -167,7 +130,7 @@ function commitWatch(
   };
 }
 
-export const commitNeedsMajority: Property = {
+export const commitNeedsMajority = everyStep({
   name: 'A committed entry is stored',
   paper: '§5.3, Fig. 2 Leaders 4',
   says: 'A leader commits an entry only when every majority contains a node that has stored it.',
@@ -178,9 +141,9 @@ export const commitNeedsMajority: Property = {
       if (isWide(stored)) return undefined;
       return `${sayShare(groupsOf(leader), 'nodes', stored)} ever stored the entry at ${commitIndex}`;
     }),
-};
+});
 
-export const commitNeedsOwnTerm: Property = {
+export const commitNeedsOwnTerm = everyStep({
   name: 'A leader commits by an entry of its own term',
   paper: '§5.4.2, Fig. 2 Leaders 4',
   says: 'Entries of older terms are committed only together with one of the current term.',
@@ -196,11 +159,7 @@ export const commitNeedsOwnTerm: Property = {
       }
       return `no entry of term ${currentTerm} from ${commitIndex} on is on a majority`;
     }),
-};
-
-/** True when the node led the same term before the step. */
-const ledBefore = (before: NodeStep | undefined, { currentTerm }: NodeState): boolean =>
-  before?.state.role === 'leader' && before.state.currentTerm === currentTerm;
+});
 
 const isMember = ({ configuration, peers }: NodeState, id: NodeId): boolean =>
   configuration?.flat().includes(id) ?? peers.includes(id);
@@ -210,7 +169,7 @@ export const matchIndexOnlyGrows = everyStep({
   paper: 'Fig. 2 matchIndex',
   says: 'While it leads a term, a leader never forgets how much a follower stores.',
   breaks({ node, state }, before) {
-    if (!before || state.role !== 'leader' || !ledBefore(before, state)) return undefined;
+    if (!before || state.role !== 'leader' || !ledBefore(before.state, state)) return undefined;
     const [was, is] = [before.state.matchIndex ?? {}, state.matchIndex ?? {}];
     if (was === is) return undefined;
     // A node that joins the cluster starts from nothing, even if it was a member before.
@@ -229,7 +188,7 @@ export const newLeaderKnowsNothing = everyStep({
   says: 'A leader begins its term without knowing what any follower stores.',
   breaks({ node, state }, before) {
     const { role, currentTerm, matchIndex = {}, peers } = state;
-    if (role !== 'leader' || !before || ledBefore(before, state)) return undefined;
+    if (role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
     const known = peers.find((peer) => (matchIndex[peer] ?? 0) > 0);
     if (known === undefined) return undefined;
     const becomes = `${node} becomes leader of term ${currentTerm}`;
@@ -243,7 +202,7 @@ export const matchIndexIsReset = everyStep({
   says: 'A leader does not trust what it knew in an earlier term, because another leader may have replaced those entries.',
   breaks({ node, state }, before) {
     const { role, currentTerm, matchIndex = {}, peers } = state;
-    if (role !== 'leader' || !before || ledBefore(before, state)) return undefined;
+    if (role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
     const { matchIndex: old = {} } = before.state;
     const kept = peers.find((id) => (old[id] ?? 0) > 0 && matchIndex[id] === old[id]);
     if (kept === undefined) return undefined;
@@ -252,47 +211,21 @@ export const matchIndexIsReset = everyStep({
   },
 });
 
-export const oldRepliesCountForNothing = stepProperty(
-  {
-    name: 'A reply counts only in the term of its request',
-    paper: '§5.1, §5.3, Fig. 2 matchIndex',
-    says: 'A leader learns nothing about a log from a reply to something that it sent in an earlier term.',
-  },
-  () =>
-    ({ event, received, state }, before) => {
-      const asked = received?.asked;
-      if (!asked || event?.type !== 'AppendEntriesReply' || termOf(asked) >= termOf(before))
-        return undefined;
-      const follower = received.sender.id;
-      const [was = 0, is = 0] = [before.matchIndex?.[follower], state.matchIndex?.[follower]];
-      if (is <= was || state.role !== 'leader') return undefined;
-      return [
-        `${follower} replies to a message of term ${termOf(asked)}`,
-        `${state.id} leads term ${termOf(state)} and sets matchIndex to ${is} for ${follower}`,
-      ];
-    },
-);
-
-export const nextIndexIsAnIndex = stepProperty(
-  {
-    name: 'nextIndex is an index to send from',
-    paper: '§5.3, Fig. 2 nextIndex',
-    says: 'nextIndex is at least 1, and at most one more than the last index of the leader.',
-  },
-  () =>
-    ({ state, event, received, ask }, before) => {
-      const { id, role, nextIndex = {} } = state;
-      const end = logOf(state).lastIndex + 1;
-      const wrong = Object.entries(nextIndex).find(
-        ([peer, index]) => (index < 1 || index > end) && before.nextIndex?.[peer] !== index,
-      );
-      if (role !== 'leader' || !wrong) return undefined;
-      // With some nodes, this does no harm.
-      const isReply = event?.type === 'AppendEntriesReply' && received?.sender.id === wrong[0];
-      if (isReply && ask && recovers(state, received.sender, ask)) return undefined;
-      return [
-        `the next entry of ${id} has index ${end}, and the first has index 1`,
-        `${id} has nextIndex ${wrong[1]} for ${wrong[0]}`,
-      ];
-    },
-);
+export const oldRepliesCountForNothing = everyStep({
+  name: 'A reply counts only in the term of its request',
+  paper: '§5.1, §5.3, Fig. 2 matchIndex',
+  says: 'A leader learns nothing about a log from a reply to something that it sent in an earlier term.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, state }, before) => {
+    const asked = received?.asked;
+    if (!asked || event?.type !== 'AppendEntriesReply' || termOf(asked) >= termOf(before))
+      return undefined;
+    const follower = received.sender.id;
+    const [was = 0, is = 0] = [before.matchIndex?.[follower], state.matchIndex?.[follower]];
+    if (is <= was || state.role !== 'leader') return undefined;
+    return [
+      `${follower} replies to a message of term ${termOf(asked)}`,
+      `${state.id} leads term ${termOf(state)} and sets matchIndex to ${is} for ${follower}`,
+    ];
+  }),
+});

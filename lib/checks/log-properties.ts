@@ -5,6 +5,7 @@ import { Log, logOf } from '../node/log.ts';
 import type { Entry } from '../node/log.ts';
 import type { Claim } from './property.ts';
 import { agreement, everyStep } from './property.ts';
+import { ledBefore } from './steps.ts';
 
 const sayEntry = ({ term, command }: Pick<Entry, 'term' | 'command'>) =>
   `${command} (term ${term})`;
@@ -15,8 +16,8 @@ export const leaderAppendOnly = everyStep({
   says: 'A leader never overwrites or deletes entries in its log; it only appends.',
   breaks({ node, state }, before) {
     const { role, currentTerm: term = 0 } = state;
-    const led = before?.state.role === 'leader' && (before.state.currentTerm ?? 0) === term;
-    if (role !== 'leader' || !led || before.state.log === state.log) return undefined;
+    if (role !== 'leader' || !before || !ledBefore(before.state, state)) return undefined;
+    if (before.state.log === state.log) return undefined;
     const earlier = logOf(before.state);
     const index = earlier.firstDifference(logOf(state));
     const lost = earlier.entryAt(index);
@@ -69,7 +70,7 @@ export const leaderCompleteness = agreement<Leadership>({
     if (role !== 'leader') return [];
     const log = logOf(state);
     const claims: Leadership[] = [];
-    if (before?.state.role !== 'leader' || before.state.currentTerm !== term) {
+    if (!ledBefore(before?.state, state)) {
       const terms = log.entriesFrom(1).map((entry) => entry.term);
       const elected = { after: log.lastIncludedIndex, terms };
       const [about, says] = [`log of the leader of term ${term}`, `${node} leads term ${term}`];
@@ -136,8 +137,6 @@ export const commitIndexNeverDecreases = everyStep({
   name: 'commitIndex never decreases',
   paper: '§5.3, Fig. 2 commitIndex',
   says: 'A running node never forgets that an entry is committed, and its log reaches that far.',
-  otherwise:
-    'A committed entry may already be applied, and a client may know. If it is gone, another command can take its place.',
   breaks({ node, state, restarted }, before) {
     const { commitIndex = 0 } = state;
     const { lastIndex } = logOf(state);

@@ -4,10 +4,10 @@ import type { Configuration } from '../node/log.ts';
 import type { NodeId, NodeState, Snapshot } from '../node/contract.ts';
 import { Log, logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
-import type { NodeStep, Property } from './property.ts';
-import { everyStep } from './property.ts';
+import type { NodeStep } from './property.ts';
+import { everyStep, ifCompleted } from './property.ts';
 import { follows, isEnough, isMajority, isSame, sayVoters, tooFew } from './quorums.ts';
-import { stepProperty, transfers } from './step-property.ts';
+import { ledBefore, transfers } from './steps.ts';
 
 /** The latest configuration in a log up to an index, or else that of the snapshot; and where. */
 function latest(log: Log, snapshot: Snapshot | null | undefined, upTo = log.lastIndex) {
@@ -18,7 +18,7 @@ function latest(log: Log, snapshot: Snapshot | null | undefined, upTo = log.last
   return { index: log.lastIncludedIndex, configuration: snapshot?.configuration };
 }
 
-export const configurationIsLatest: Property = {
+export const configurationIsLatest = everyStep({
   name: 'The latest configuration is in force',
   paper: '§6, thesis §4.1',
   says: 'A node uses the latest configuration in its log, committed or not.',
@@ -41,7 +41,7 @@ export const configurationIsLatest: Property = {
       ];
     };
   },
-};
+});
 
 /** Judges each configuration that a leader appends to its log: says what is wrong with it. */
 const configurationsAppended =
@@ -99,11 +99,10 @@ export const leaderStaysUntilRemoved = everyStep({
   paper: '§6, thesis §4.2.2',
   says: 'A leader that has removed itself leads until that configuration is committed.',
   breaks({ node, state, event }, before) {
-    const { configuration, currentTerm, commitIndex = 0 } = state;
+    const { configuration, commitIndex = 0 } = state;
     const isForced = !event || event.type === 'ElectionTimeout';
-    if (!configuration || before?.state.role !== 'leader' || state.role === 'leader')
-      return undefined;
-    if (isForced || before.state.currentTerm !== currentTerm) return undefined;
+    const stepsDown = state.role !== 'leader' && ledBefore(before?.state, state);
+    if (!configuration || !stepsDown || isForced) return undefined;
     const found = latest(logOf(state), state.snapshot);
     // A leader that is a voter may step down at any time.
     if (configuration.flat().includes(node) || found.index <= commitIndex) return undefined;
@@ -117,15 +116,13 @@ export const leaderStaysUntilRemoved = everyStep({
 /** Enough for a leader to hand over first (thesis §4.2.2). */
 const heartbeatsToLeave = 12;
 
-export const removedLeaderLeaves = stepProperty(
-  {
-    name: 'A removed leader steps down',
-    paper: '§6, thesis §4.2.2',
-    says: 'A leader steps down once a configuration without it is committed.',
-  },
-  () => {
+export const removedLeaderLeaves = everyStep({
+  name: 'A removed leader steps down',
+  paper: '§6, thesis §4.2.2',
+  says: 'A leader steps down once a configuration without it is committed.',
+  watch() {
     const heartbeats = new Map<string, number>();
-    return ({ node, state, event }) => {
+    return ifCompleted(({ node, state, event }) => {
       const { role, configuration, currentTerm, commitIndex = 0 } = state;
       if (event?.type !== 'HeartbeatTimeout' || role !== 'leader') return undefined;
       if (!configuration || configuration.flat().includes(node)) return undefined;
@@ -137,11 +134,11 @@ export const removedLeaderLeaves = stepProperty(
         `${node} has committed the voters ${sayVoters(configuration)}`,
         `${count} heartbeats later, ${node} still leads`,
       ];
-    };
+    });
   },
-);
+});
 
-export const snapshotHoldsMembers: Property = {
+export const snapshotHoldsMembers = everyStep({
   name: 'A snapshot holds the members of the cluster',
   paper: '§7, thesis §5.1',
   says: 'A snapshot holds the latest configuration up to its last index, and no later one.',
@@ -168,9 +165,9 @@ export const snapshotHoldsMembers: Property = {
       ];
     };
   },
-};
+});
 
-export const newVotersHaveCaughtUp: Property = {
+export const newVotersHaveCaughtUp = everyStep({
   name: 'A new voter has caught up',
   paper: 'thesis §4.2.1',
   says: 'A leader gives a node a vote only once that node stores what was in the log when the leader was asked to add it.',
@@ -203,9 +200,9 @@ export const newVotersHaveCaughtUp: Property = {
       return judge(now, before);
     };
   },
-};
+});
 
-export const leaderIsLeftInPeace: Property = {
+export const leaderIsLeftInPeace = everyStep({
   name: 'A leader is not disturbed',
   paper: '§6, thesis §4.2.3',
   says: 'A node that leads, or hears from a leader, adopts no newer term from a candidate, unless that leader asked for the election.',
@@ -226,7 +223,7 @@ export const leaderIsLeftInPeace: Property = {
       ];
     };
   },
-};
+});
 
 export const everyGroupCommits = everyStep({
   name: 'Every group of voters commits',

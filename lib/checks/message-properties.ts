@@ -1,10 +1,9 @@
 // What a node does with the messages of an election, and when its election timer runs out.
 
-import type { NodeEvent, NodeId } from '../node/contract.ts';
+import type { NodeId } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { messagesIn, resetsElectionTimer } from './effects.ts';
-import { recovers } from './exchange.ts';
-import { everyStep } from './property.ts';
+import { everyStep, ifCompleted } from './property.ts';
 import { groupsOf } from './quorums.ts';
 import {
   answerTo,
@@ -13,43 +12,39 @@ import {
   isFromLeader,
   isPreVote,
   isUpToDate,
+  ledBefore,
   sayLog,
-  stepProperty,
   termOf,
-} from './step-property.ts';
+} from './steps.ts';
 
-export const votesGoToGoodLogs = stepProperty(
-  {
-    name: 'Only an up-to-date candidate gets a vote',
-    paper: '§5.4.1, Fig. 2 RequestVote 2',
-    says: 'A node votes only for a candidate whose log is at least as up to date as its own.',
-  },
-  () =>
-    ({ event, received, effects }, before) => {
-      if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
-      const { sender } = received;
-      if (!answerTo(effects, 'RequestVoteReply') || isUpToDate(sender, before)) return undefined;
-      return [`${sayLog(sender)}, and ${sayLog(before)}`, `${before.id} votes for ${sender.id}`];
-    },
-);
+export const votesGoToGoodLogs = everyStep({
+  name: 'Only an up-to-date candidate gets a vote',
+  paper: '§5.4.1, Fig. 2 RequestVote 2',
+  says: 'A node votes only for a candidate whose log is at least as up to date as its own.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, effects }, before) => {
+    if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
+    const { sender } = received;
+    if (!answerTo(effects, 'RequestVoteReply') || isUpToDate(sender, before)) return undefined;
+    return [`${sayLog(sender)}, and ${sayLog(before)}`, `${before.id} votes for ${sender.id}`];
+  }),
+});
 
-export const votesGoToCurrentTerms = stepProperty(
-  {
-    name: 'A candidate of an older term gets no vote',
-    paper: '§5.1, Fig. 2 RequestVote 1',
-    says: 'A node rejects a request for a vote if its term is older than its own.',
-  },
-  () =>
-    ({ event, received, effects }, before) => {
-      if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
-      const term = termOf(received.sender);
-      if (term >= termOf(before) || !answerTo(effects, 'RequestVoteReply')) return undefined;
-      return [
-        `${before.id} is in term ${termOf(before)}`,
-        `${before.id} votes for ${received.sender.id}, which asked in term ${term}`,
-      ];
-    },
-);
+export const votesGoToCurrentTerms = everyStep({
+  name: 'A candidate of an older term gets no vote',
+  paper: '§5.1, Fig. 2 RequestVote 1',
+  says: 'A node rejects a request for a vote if its term is older than its own.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, effects }, before) => {
+    if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
+    const term = termOf(received.sender);
+    if (term >= termOf(before) || !answerTo(effects, 'RequestVoteReply')) return undefined;
+    return [
+      `${before.id} is in term ${termOf(before)}`,
+      `${before.id} votes for ${received.sender.id}, which asked in term ${term}`,
+    ];
+  }),
+});
 
 const repliesWithTerm = ['RequestVoteReply', 'AppendEntriesReply', 'InstallSnapshotReply'];
 
@@ -74,16 +69,15 @@ export const repliesTellTheTerm = everyStep({
   },
 });
 
-export const votesAreNotRefused = stepProperty(
-  {
-    name: 'A vote is refused only for a reason',
-    paper: '§5.2, §5.4.1, §6, Fig. 2 RequestVote 2',
-    says: 'A node that can vote for a candidate does so, unless it hears from a leader.',
-  },
-  () => {
+export const votesAreNotRefused = everyStep({
+  name: 'A vote is refused only for a reason',
+  paper: '§5.2, §5.4.1, §6, Fig. 2 RequestVote 2',
+  says: 'A node that can vote for a candidate does so, unless it hears from a leader.',
+  needsHistory: true,
+  watch() {
     /** The latest term in which a node has heard from the leader. Nobody else can win that term. */
     const led = new Map<NodeId, number>();
-    return ({ event, received, effects, state, contact }, before) => {
+    return ifCompleted(({ event, received, effects, state, contact }, before) => {
       if (isFromLeader({ event, received })) led.set(state.id, termOf(state));
       if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
       if (contact?.hears) return undefined;
@@ -101,164 +95,109 @@ export const votesAreNotRefused = stepProperty(
         `${before.id} could vote for ${sender.id} in term ${termOf(sender)}${also}`,
         `${state.id} refuses`,
       ];
-    };
+    });
   },
-);
+});
 
-export const staleEntriesAreRejected = stepProperty(
-  {
-    name: 'Entries from an older term are rejected',
-    paper: '§5.1, §5.4.3, Fig. 2 AppendEntries 1',
-    says: 'A leader whose term is over cannot change the log of a node that knows a newer term.',
-  },
-  () =>
-    ({ event, received, state }, before) => {
-      // A leader appends by itself, with any event.
-      if (!received || event?.type !== 'AppendEntries' || state.role === 'leader') return undefined;
-      const { sender } = received;
-      if (termOf(sender) >= termOf(before)) return undefined;
-      const [log, old] = [logOf(state), logOf(before)];
-      const index = log.firstDifference(old);
-      if (index > Math.max(log.lastIndex, old.lastIndex)) return undefined;
-      return [
-        `${before.id} is in term ${termOf(before)}`,
-        `${before.id} changes its log at ${index} for ${sender.id}, which leads term ${termOf(sender)}`,
-      ];
-    },
-);
+export const staleEntriesAreRejected = everyStep({
+  name: 'Entries from an older term are rejected',
+  paper: '§5.1, §5.4.3, Fig. 2 AppendEntries 1',
+  says: 'A leader whose term is over cannot change the log of a node that knows a newer term.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, state }, before) => {
+    // A leader appends by itself, with any event.
+    if (!received || event?.type !== 'AppendEntries' || state.role === 'leader') return undefined;
+    const { sender } = received;
+    if (termOf(sender) >= termOf(before)) return undefined;
+    const [log, old] = [logOf(state), logOf(before)];
+    const index = log.firstDifference(old);
+    if (index > Math.max(log.lastIndex, old.lastIndex)) return undefined;
+    return [
+      `${before.id} is in term ${termOf(before)}`,
+      `${before.id} changes its log at ${index} for ${sender.id}, which leads term ${termOf(sender)}`,
+    ];
+  }),
+});
 
-export const staleLeadersChangeNothing = stepProperty(
-  {
-    name: 'A leader of an older term changes nothing',
-    paper: '§5.1, Fig. 2 AppendEntries 1',
-    says: 'A node rejects entries and heartbeats if their term is older than its own.',
-  },
-  () =>
-    ({ event, received, effects, state }, before) => {
-      const isLeaders = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
-      if (!received || !isLeaders) return undefined;
-      const term = termOf(received.sender);
-      if (term >= termOf(before)) return undefined;
-      const [log, old] = [logOf(state), logOf(before)];
-      const isOther = log.firstDifference(old) <= Math.max(log.lastIndex, old.lastIndex);
-      // A leader appends and commits by itself, with any event.
-      const obeys =
-        before.role !== 'leader' && (isOther || state.commitIndex !== before.commitIndex);
-      const changed = state.role !== before.role || obeys;
-      if (!changed && !resetsElectionTimer(effects)) return undefined;
-      const what = changed ? 'obeys' : 'restarts its election timer for';
-      return [
-        `${before.id} is in term ${termOf(before)}`,
-        `${before.id} ${what} ${received.sender.id}, which leads term ${term}`,
-      ];
-    },
-);
+export const staleLeadersChangeNothing = everyStep({
+  name: 'A leader of an older term changes nothing',
+  paper: '§5.1, Fig. 2 AppendEntries 1',
+  says: 'A node rejects entries and heartbeats if their term is older than its own.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, effects, state }, before) => {
+    const isLeaders = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
+    if (!received || !isLeaders) return undefined;
+    const term = termOf(received.sender);
+    if (term >= termOf(before)) return undefined;
+    const [log, old] = [logOf(state), logOf(before)];
+    const isOther = log.firstDifference(old) <= Math.max(log.lastIndex, old.lastIndex);
+    // A leader appends and commits by itself, with any event.
+    const obeys = before.role !== 'leader' && (isOther || state.commitIndex !== before.commitIndex);
+    const changed = state.role !== before.role || obeys;
+    if (!changed && !resetsElectionTimer(effects)) return undefined;
+    const what = changed ? 'obeys' : 'restarts its election timer for';
+    return [
+      `${before.id} is in term ${termOf(before)}`,
+      `${before.id} ${what} ${received.sender.id}, which leads term ${term}`,
+    ];
+  }),
+});
 
-export const leadersAreFollowed = stepProperty(
-  {
-    name: 'A node follows the leader',
-    paper: '§5.2, Fig. 2 Followers 2, Candidates 3',
-    says: 'A node that hears from the current leader is a follower and restarts its election timer.',
-  },
-  () =>
-    ({ event, received, effects, state }, before) => {
-      if (!received || event?.type !== 'AppendEntries' || before.role === 'leader')
-        return undefined;
-      const { sender } = received;
-      // Some leaders send messages to themselves, too, and step down before they arrive.
-      const isOther = sender.role === 'leader' && sender.id !== before.id;
-      if (!isOther || termOf(sender) < termOf(before)) return undefined;
-      const fact = `${before.id} hears from ${sender.id}, which leads${inTerm(sender)}`;
-      if (state.role !== 'follower') return [fact, `${before.id} is ${state.role}`];
-      return resetsElectionTimer(effects)
-        ? undefined
-        : [fact, `${before.id} does not restart its election timer`];
-    },
-);
+export const leadersAreFollowed = everyStep({
+  name: 'A node follows the leader',
+  paper: '§5.2, Fig. 2 Followers 2, Candidates 3',
+  says: 'A node that hears from the current leader is a follower and restarts its election timer.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, effects, state }, before) => {
+    if (!received || event?.type !== 'AppendEntries' || before.role === 'leader') return undefined;
+    const { sender } = received;
+    // Some leaders send messages to themselves, too, and step down before they arrive.
+    const isOther = sender.role === 'leader' && sender.id !== before.id;
+    if (!isOther || termOf(sender) < termOf(before)) return undefined;
+    const fact = `${before.id} hears from ${sender.id}, which leads${inTerm(sender)}`;
+    if (state.role !== 'follower') return [fact, `${before.id} is ${state.role}`];
+    return resetsElectionTimer(effects)
+      ? undefined
+      : [fact, `${before.id} does not restart its election timer`];
+  }),
+});
 
-interface Heard {
-  readonly term: number;
-  readonly message: NodeEvent;
-}
+export const timeoutsStartElections = everyStep({
+  name: 'An election timeout starts an election',
+  paper: '§5.2, Fig. 2 Followers 2, Candidates 1 and 4',
+  says: 'A node whose election timer runs out asks all others for votes, in a new term, or for pre-votes.',
+  breaks: ifCompleted(({ event, effects = [], state }, before) => {
+    // With a configuration (chapter 11), a node may have no vote, or not ask everybody.
+    if (event?.type !== 'ElectionTimeout' || before.role === 'leader' || before.configuration)
+      return undefined;
+    const requests = messagesIn(effects).filter(
+      (message) => message.type === 'RequestVote' || isPreVote(message),
+    );
+    const fact = `the election timer of ${before.id} runs out in term ${termOf(before)}`;
+    const isPre = requests.some(isPreVote) || state.role === 'pre-candidate';
+    const asked = new Set(requests.map(({ to }) => to)).size;
+    if (asked < before.peers.length)
+      return [fact, `${before.id} asks ${asked} of ${before.peers.length} other nodes`];
+    if (!isPre && termOf(state) !== termOf(before) + 1)
+      return [fact, `${before.id} stands for election in term ${termOf(state)}`];
+    return resetsElectionTimer(effects)
+      ? undefined
+      : [fact, `${before.id} does not restart its election timer`];
+  }),
+});
 
-export const oldRepliesDoNoHarm = stepProperty(
-  {
-    name: 'A leader survives a late rejection',
-    paper: '§5.1, Fig. 2 All Servers 2, nextIndex',
-    says: 'A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term.',
-  },
-  () => {
-    /** For each node: the latest message that it got from each leader, and the term of that leader. */
-    const heard = new Map<NodeId, Map<NodeId, Heard>>();
-    return ({ node, state, event, received, ask }) => {
-      const leader = received?.sender;
-      if (event?.type !== 'AppendEntries' || leader?.role !== 'leader' || !ask) return undefined;
-      const [term, known] = [termOf(leader), heard.get(node) ?? new Map<NodeId, Heard>()];
-      const old = known.get(leader.id);
-      if (old?.term === term) return undefined;
-      heard.set(node, known.set(leader.id, { term, message: event }));
-      if (!old || termOf(state) !== term) return undefined;
-      // Such a message hardly ever arrives again, so the nodes are asked what would happen.
-      const answer = ask(state, old.message);
-      const reply = messagesIn(answer?.effects).find(({ to }) => to === leader.id);
-      const then = reply && ask(leader, reply)?.state;
-      if (!answer || !then) return undefined;
-      const nextIndex = then.nextIndex?.[node] ?? 1;
-      const isLeader = then.role === 'leader';
-      if (isLeader && (nextIndex > 0 || recovers(then, answer.state, ask))) return undefined;
-      const harm = isLeader ? `have nextIndex ${nextIndex} for ${node}` : 'step down';
-      return [
-        `${leader.id} leads term ${term}`,
-        `${leader.id} would ${harm} if ${node} rejected a heartbeat of an earlier term`,
-        { event: reply, when: 'next' },
-      ];
-    };
-  },
-);
-
-export const timeoutsStartElections = stepProperty(
-  {
-    name: 'An election timeout starts an election',
-    paper: '§5.2, Fig. 2 Followers 2, Candidates 1 and 4',
-    says: 'A node whose election timer runs out asks all others for votes, in a new term, or for pre-votes.',
-  },
-  () =>
-    ({ event, effects = [], state }, before) => {
-      // With a configuration (chapter 11), a node may have no vote, or not ask everybody.
-      if (event?.type !== 'ElectionTimeout' || before.role === 'leader' || before.configuration)
-        return undefined;
-      const requests = messagesIn(effects).filter(
-        (message) => message.type === 'RequestVote' || isPreVote(message),
-      );
-      const fact = `the election timer of ${before.id} runs out in term ${termOf(before)}`;
-      const isPre = requests.some(isPreVote) || state.role === 'pre-candidate';
-      const asked = new Set(requests.map(({ to }) => to)).size;
-      if (asked < before.peers.length)
-        return [fact, `${before.id} asks ${asked} of ${before.peers.length} other nodes`];
-      if (!isPre && termOf(state) !== termOf(before) + 1)
-        return [fact, `${before.id} stands for election in term ${termOf(state)}`];
-      return resetsElectionTimer(effects)
-        ? undefined
-        : [fact, `${before.id} does not restart its election timer`];
-    },
-);
-
-export const leadersSpeakAtOnce = stepProperty(
-  {
-    name: 'A new leader speaks up',
-    paper: '§5.2, Fig. 2 Leaders 1',
-    says: 'A leader sends a heartbeat to every other node as soon as it is elected.',
-  },
-  () =>
-    ({ effects = [], state }, before) => {
-      const led = before.role === 'leader' && termOf(before) === termOf(state);
-      if (state.role !== 'leader' || led) return undefined;
-      const told = new Set(messagesIn(effects).map(({ to }) => to));
-      const missing = groupsOf(state)
-        .flat()
-        .find((id) => id !== state.id && !told.has(id));
-      return missing === undefined
-        ? undefined
-        : [`${state.id} becomes leader${inTerm(state)}`, `${state.id} sends nothing to ${missing}`];
-    },
-);
+export const leadersSpeakAtOnce = everyStep({
+  name: 'A new leader speaks up',
+  paper: '§5.2, Fig. 2 Leaders 1',
+  says: 'A leader sends a heartbeat to every other node as soon as it is elected.',
+  breaks: ifCompleted(({ effects = [], state }, before) => {
+    if (state.role !== 'leader' || ledBefore(before, state)) return undefined;
+    const told = new Set(messagesIn(effects).map(({ to }) => to));
+    const missing = groupsOf(state)
+      .flat()
+      .find((id) => id !== state.id && !told.has(id));
+    return missing === undefined
+      ? undefined
+      : [`${state.id} becomes leader${inTerm(state)}`, `${state.id} sends nothing to ${missing}`];
+  }),
+});

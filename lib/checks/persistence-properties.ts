@@ -7,10 +7,10 @@ import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
 import { startedTermOf, writtenBeforeSent } from './effects.ts';
-import type { NodeStep, Property } from './property.ts';
+import type { NodeStep } from './property.ts';
 import { everyStep } from './property.ts';
 import { groupsOf, meetsMajorities, sayShare } from './quorums.ts';
-import { field, isPreVote, termOf } from './step-property.ts';
+import { field, isPreVote, termOf } from './steps.ts';
 
 export const writtenBeforeSaid = everyStep({
   name: 'Nothing is promised before it is written',
@@ -58,7 +58,7 @@ function missing(message: Message, memory: NodeState, saved: Saved): string | un
   return isSame ? undefined : `a log that ends at ${onDisk.lastIndex} with term ${onDisk.lastTerm}`;
 }
 
-export const committedIsOnDisk: Property = {
+export const committedIsOnDisk = everyStep({
   name: 'A committed entry is on disk',
   paper: '§5.3, thesis §3.8, §10.2.1',
   says: 'A leader commits only entries that are on enough disks that no crash can undo them.',
@@ -81,7 +81,7 @@ export const committedIsOnDisk: Property = {
       return [`${share} hold the entry at ${commitIndex}`, `${node} commits up to ${commitIndex}`];
     };
   },
-};
+});
 
 export const startsFromDisk = everyStep({
   name: 'A node restarts from its disk',

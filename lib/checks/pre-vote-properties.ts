@@ -4,105 +4,90 @@ import type { NodeId, NodeState } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
 import { messagesIn, resetsElectionTimer } from './effects.ts';
 import type { NodeStep } from './property.ts';
+import { everyStep, ifCompleted } from './property.ts';
 import { groupsOf, isMajority, sayShare } from './quorums.ts';
-import {
-  answerTo,
-  field,
-  isFromLeader,
-  isPreVote,
-  isUpToDate,
-  sayLog,
-  stepProperty,
-  termOf,
-} from './step-property.ts';
+import { answerTo, field, isFromLeader, isPreVote, isUpToDate, sayLog, termOf } from './steps.ts';
 
-export const preVotesChangeNothing = stepProperty(
-  {
-    name: 'A pre-vote changes nothing',
-    paper: 'thesis §9.6',
-    says: 'A node that is asked for a pre-vote keeps its term, its vote, its role and its timers, unless the candidate is in a newer term.',
-  },
-  () =>
-    ({ event, effects, received, state }, before) => {
-      if (!event || !isPreVote(event) || event.type.endsWith('Reply')) return undefined;
-      // It may adopt a term that has begun (Fig. 2 All Servers 2), but not the one that the candidate asks about.
-      const term = received ? termOf(received.sender) : 0;
-      if (term > termOf(before) && term === termOf(state) && !state.votedFor) return undefined;
-      const changed =
-        termOf(state) !== termOf(before) ||
-        state.votedFor !== before.votedFor ||
-        state.role !== before.role;
-      if (!changed && !resetsElectionTimer(effects)) return undefined;
-      return [
-        `${state.id} is asked for a pre-vote`,
-        changed
-          ? `${state.id} changes its term, vote or role`
-          : `${state.id} restarts its election timer`,
-      ];
-    },
-);
+export const preVotesChangeNothing = everyStep({
+  name: 'A pre-vote changes nothing',
+  paper: 'thesis §9.6',
+  says: 'A node that is asked for a pre-vote keeps its term, its vote, its role and its timers, unless the candidate is in a newer term.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, effects, received, state }, before) => {
+    if (!event || !isPreVote(event) || event.type.endsWith('Reply')) return undefined;
+    // It may adopt a term that has begun (Fig. 2 All Servers 2), but not the one that the candidate asks about.
+    const term = received ? termOf(received.sender) : 0;
+    if (term > termOf(before) && term === termOf(state) && !state.votedFor) return undefined;
+    const changed =
+      termOf(state) !== termOf(before) ||
+      state.votedFor !== before.votedFor ||
+      state.role !== before.role;
+    if (!changed && !resetsElectionTimer(effects)) return undefined;
+    return [
+      `${state.id} is asked for a pre-vote`,
+      changed
+        ? `${state.id} changes its term, vote or role`
+        : `${state.id} restarts its election timer`,
+    ];
+  }),
+});
 
-export const preVotesAreHonest = stepProperty(
-  {
-    name: 'A pre-vote says what a vote would be',
-    paper: 'thesis §9.6, §4.2.3',
-    says: 'A node says yes to a pre-vote only if it hears from no leader and the log of the candidate is up to date. If it could vote for the candidate in its next term, it may say no only while it is a candidate itself.',
-  },
-  () =>
-    ({ event, received, effects, state, contact }, before) => {
-      if (!received || !event || !isPreVote(event)) return undefined;
-      const said = answerTo(effects, `${event.type}Reply`);
-      const { sender } = received;
-      const says = `${before.id} says ${said ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
-      const isOver = termOf(state) > termOf(before);
-      if (said && !isOver && (contact?.follows || before.role === 'leader')) {
-        const leader = before.role === 'leader' ? 'leads' : 'hears from the leader of';
-        return [`${before.id} ${leader} term ${termOf(before)}`, says];
-      }
-      if (said === undefined) return undefined;
-      if (!isUpToDate(sender, before))
-        return said ? [`${sayLog(sender)}, and ${sayLog(before)}`, says] : undefined;
-      const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
-      if (said || isBusy || termOf(sender) < termOf(before)) return undefined;
-      return [`${before.id} hears from no leader and could vote for ${sender.id}`, says];
-    },
-);
+export const preVotesAreHonest = everyStep({
+  name: 'A pre-vote says what a vote would be',
+  paper: 'thesis §9.6, §4.2.3',
+  says: 'A node says yes to a pre-vote only if it hears from no leader and the log of the candidate is up to date. If it could vote for the candidate in its next term, it may say no only while it is a candidate itself.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, effects, state, contact }, before) => {
+    if (!received || !event || !isPreVote(event)) return undefined;
+    const said = answerTo(effects, `${event.type}Reply`);
+    const { sender } = received;
+    const says = `${before.id} says ${said ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
+    const isOver = termOf(state) > termOf(before);
+    if (said && !isOver && (contact?.follows || before.role === 'leader')) {
+      const leader = before.role === 'leader' ? 'leads' : 'hears from the leader of';
+      return [`${before.id} ${leader} term ${termOf(before)}`, says];
+    }
+    if (said === undefined) return undefined;
+    if (!isUpToDate(sender, before))
+      return said ? [`${sayLog(sender)}, and ${sayLog(before)}`, says] : undefined;
+    const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
+    if (said || isBusy || termOf(sender) < termOf(before)) return undefined;
+    return [`${before.id} hears from no leader and could vote for ${sender.id}`, says];
+  }),
+});
 
-export const stalePreVotesAreRefused = stepProperty(
-  {
-    name: 'A pre-vote from an older term is refused',
-    paper: 'thesis §9.6',
-    says: 'A node says no to a candidate whose next term is not newer than its own, and tells it that term, unless it hears from a leader.',
-  },
-  () =>
-    ({ event, received, effects, contact }, before) => {
-      if (!received || !event || !isPreVote(event) || isReply(event)) return undefined;
-      const { sender } = received;
-      if (termOf(sender) >= termOf(before)) return undefined;
-      const asks = `${sender.id} asks in term ${termOf(sender)}, and ${before.id} is in term ${termOf(before)}`;
-      if (answerTo(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
-      // A node that hears from a leader leaves it to the leader to tell the candidate.
-      if (contact?.hears || before.role === 'leader' || tellsTerm(before, sender, effects))
-        return undefined;
-      return [asks, `${before.id} does not tell ${sender.id} its term`];
-    },
-);
+export const stalePreVotesAreRefused = everyStep({
+  name: 'A pre-vote from an older term is refused',
+  paper: 'thesis §9.6',
+  says: 'A node says no to a candidate whose next term is not newer than its own, and tells it that term, unless it hears from a leader.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, effects, contact }, before) => {
+    if (!received || !event || !isPreVote(event) || isReply(event)) return undefined;
+    const { sender } = received;
+    if (termOf(sender) >= termOf(before)) return undefined;
+    const asks = `${sender.id} asks in term ${termOf(sender)}, and ${before.id} is in term ${termOf(before)}`;
+    if (answerTo(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
+    // A node that hears from a leader leaves it to the leader to tell the candidate.
+    if (contact?.hears || before.role === 'leader' || tellsTerm(before, sender, effects))
+      return undefined;
+    return [asks, `${before.id} does not tell ${sender.id} its term`];
+  }),
+});
 
 const tellsTerm = (from: NodeState, to: NodeState, effects: NodeStep['effects']): boolean =>
   messagesIn(effects).some((each) => each.to === to.id && field(each, 'term') === termOf(from));
 
-export const electionsNeedPreVotes = stepProperty(
-  {
-    name: 'An election needs pre-votes from a majority',
-    paper: 'thesis §9.6',
-    says: 'A node starts an election only after a majority has said yes to its pre-vote in this term.',
-  },
-  () => {
+export const electionsNeedPreVotes = everyStep({
+  name: 'An election needs pre-votes from a majority',
+  paper: 'thesis §9.6',
+  says: 'A node starts an election only after a majority has said yes to its pre-vote in this term.',
+  needsHistory: true,
+  watch() {
     /** For each node that is asking for pre-votes: who has said yes. */
     const said = new Map<NodeId, Set<NodeId>>();
     /** A node without PreVote misses the goal about it. That is not charged again here. */
     let isUsed = false;
-    return ({ node, event, received, state, effects }, before) => {
+    return ifCompleted(({ node, event, received, state, effects }, before) => {
       isUsed ||= messagesIn(effects).some(isPreVote);
       if (event?.type === 'ElectionTimeout') said.set(node, new Set([node]));
       const term = termOf(before);
@@ -128,28 +113,26 @@ export const electionsNeedPreVotes = stepProperty(
         `${sayShare(groups, 'nodes', yes)} said yes to ${node} in term ${term}`,
         `${node} stands for election`,
       ];
-    };
+    });
   },
-);
+});
 
 /**
  * Without pre-votes, a node may also ignore such a message, because the next election removes its sender. With them, a node in a
  * newer term could wait forever: it does not follow the leader or vote for the candidate, and the others refuse its pre-votes.
  */
-export const newerTermIsTold = stepProperty(
-  {
-    name: 'A node in an older term is told the newer one',
-    paper: '§5.1, Fig. 2 AppendEntries 1',
-    says: 'A node replies with its own term to a leader of an older one.',
-  },
-  () =>
-    ({ event, received, effects }, before) => {
-      if (!received || event?.type !== 'AppendEntries') return undefined;
-      const { sender } = received;
-      if (termOf(sender) >= termOf(before) || tellsTerm(before, sender, effects)) return undefined;
-      return [
-        `${before.id} is in term ${termOf(before)}`,
-        `${before.id} does not say so to ${sender.id}, which leads term ${termOf(sender)}`,
-      ];
-    },
-);
+export const newerTermIsTold = everyStep({
+  name: 'A node in an older term is told the newer one',
+  paper: '§5.1, Fig. 2 AppendEntries 1',
+  says: 'A node replies with its own term to a leader of an older one.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, effects }, before) => {
+    if (!received || event?.type !== 'AppendEntries') return undefined;
+    const { sender } = received;
+    if (termOf(sender) >= termOf(before) || tellsTerm(before, sender, effects)) return undefined;
+    return [
+      `${before.id} is in term ${termOf(before)}`,
+      `${before.id} does not say so to ${sender.id}, which leads term ${termOf(sender)}`,
+    ];
+  }),
+});

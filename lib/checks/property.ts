@@ -1,4 +1,12 @@
 // A safety property: something that must hold after every step of a run, judged against all that happened before.
+//
+// There are two ways to write one:
+// - `everyStep` judges each step as it comes. An exhaustive search starts it anew for each step of a node, so there it
+//   knows nothing of the rest of the run.
+// - `agreement` lists what each step claims, and no two claims may contradict each other. An exhaustive search remembers claims,
+//   so this is the way for a property that it must check across nodes or across a whole run.
+//
+// The properties that also ask a node what it would do (`NodeStep.ask`) are in probes/.
 
 import type {
   Effect,
@@ -88,8 +96,6 @@ export interface Property {
   readonly name: string;
   readonly paper: string;
   readonly says: string;
-  /** What can follow from a violation, unless this is one of the properties of Fig. 3. */
-  readonly otherwise?: string;
   /** Starts watching a run. */
   watch(): Watch;
   /** True if it looks at `received` or `contact`. To remember every message takes time and memory. */
@@ -133,19 +139,12 @@ interface Memory<F extends Claim = Claim> {
   forgets?(now: NodeStep, before: NodeStep): boolean;
 }
 
-type About = Pick<Property, 'name' | 'paper' | 'says' | 'otherwise'>;
+type About = Pick<Property, 'name' | 'paper' | 'says'>;
 
 /** The property that everything shown about a subject agrees. */
 export function agreement<F extends Claim>(definition: About & Memory<F>): Property {
-  const { name, paper, says, otherwise } = definition;
-  return {
-    name,
-    paper,
-    says,
-    ...(otherwise !== undefined && { otherwise }),
-    remembers: definition,
-    watch: () => watchClaims(definition),
-  };
+  const { name, paper, says } = definition;
+  return { name, paper, says, remembers: definition, watch: () => watchClaims(definition) };
 }
 
 function watchClaims<F extends Claim>({ shows, contradicted }: Memory<F>): Watch {
@@ -176,11 +175,29 @@ function watchClaims<F extends Claim>({ shows, contradicted }: Memory<F>): Watch
   };
 }
 
-/** The property that no step breaks by itself, or together with the previous step of the same node. */
-export const everyStep = ({ breaks, ...about }: About & { readonly breaks: Watch }): Property => ({
+/** `breaks` judges a step. If that takes more than the previous step of the node, `watch` makes a new judge for each run. */
+type Judging =
+  | { readonly breaks: Watch; readonly watch?: never }
+  | { readonly watch: () => Watch; readonly breaks?: never };
+
+/** The property that no step breaks. */
+export const everyStep = ({
+  breaks,
+  watch,
+  ...about
+}: About & Pick<Property, 'needsHistory'> & Judging): Property => ({
   ...about,
-  watch: () => breaks,
+  watch: breaks ? () => breaks : watch,
 });
+
+/**
+ * Judges only the steps in which a node has handled an event to the end or has restarted: neither the start of a run nor a crash.
+ * So there always is a state before the step.
+ */
+export const ifCompleted =
+  (judge: (now: NodeStep, before: NodeState) => Contradiction | undefined): Watch =>
+  (now, before) =>
+    before && (now.restarted || now.event) ? judge(now, before.state) : undefined;
 
 /** The facts that contradict each other, without the earlier one if the later one repeats it. */
 export const factsOf = ({ earlier, later }: Violation) =>

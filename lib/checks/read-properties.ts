@@ -5,10 +5,10 @@ import { isMessage } from '../node/contract.ts';
 import { isRead } from '../node/key-value.ts';
 import { loggedCommands } from './effects.ts';
 import { nameOf, requestIn } from './linearizability/operation.ts';
-import type { Property } from './property.ts';
+import { everyStep } from './property.ts';
 import { groupsOf, isEnough, tooFew } from './quorums.ts';
 
-export const readsAreConfirmed: Property = {
+export const readsAreConfirmed = everyStep({
   name: 'A majority confirms a read',
   paper: '§8, thesis §6.4',
   says: 'A leader answers a read without the log or a lease only when a majority of the voters has replied to something that it sent after the read arrived. During joint consensus, that is a majority of each group. Only a leader has a lease.',
@@ -67,4 +67,4 @@ export const readsAreConfirmed: Property = {
       return undefined;
     };
   },
-};
+});

@@ -1,14 +1,12 @@
 // Properties about snapshots: a snapshot is the state after the entries that it replaces, and a node loses no other entry.
 
-import { canonical, sameContent } from '../node/canonical.ts';
-import type { Message, NodeId, NodeState, Saved, Snapshot } from '../node/contract.ts';
-import { isMessage } from '../node/contract.ts';
+import { canonical } from '../node/canonical.ts';
+import type { NodeId, NodeState, Saved, Snapshot } from '../node/contract.ts';
 import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
 import { resetsElectionTimer } from './effects.ts';
-import { agreement, everyStep } from './property.ts';
-import { stepProperty } from './step-property.ts';
+import { agreement, everyStep, ifCompleted } from './property.ts';
 
 const sayEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm }: Snapshot) =>
   `${node} has a snapshot up to ${lastIncludedIndex} of term ${lastIncludedTerm}`;
@@ -107,62 +105,18 @@ export const chunkIsSignOfLife = everyStep({
   },
 });
 
-export const snapshotsReplaceConflicts = stepProperty(
-  {
-    name: 'A snapshot replaces a log that conflicts with it',
-    paper: '§7, Fig. 13 InstallSnapshot 7',
-    says: 'A node that lacks the last entry of a snapshot discards its whole log when it gets the snapshot.',
-  },
-  () =>
-    ({ event, state }, before) => {
-      const [log, old] = [logOf(state), logOf(before)];
-      const { lastIndex, lastIncludedIndex: end, lastIncludedTerm } = log;
-      const isInstalled = event?.type === 'InstallSnapshot' && end > old.lastIncludedIndex;
-      if (!isInstalled || old.termAt(end) === lastIncludedTerm || lastIndex === end)
-        return undefined;
-      return [
-        `${state.id} gets a snapshot up to ${end}, and has another entry there, or none`,
-        `${state.id} keeps the entries up to ${lastIndex}`,
-      ];
-    },
-);
-
-export const oldSnapshotsChangeNothing = stepProperty(
-  {
-    name: 'An old snapshot changes nothing',
-    paper: '§7, Fig. 13 InstallSnapshot 6',
-    says: 'A node that has applied more than a snapshot holds keeps the state of its state machine if the snapshot arrives again.',
-  },
-  () => {
-    /** What the nodes call the state of their state machine. */
-    let names: readonly string[] = [];
-    /** For each node, the message with which it got its latest snapshot. */
-    const installed = new Map<NodeId, Message>();
-    return ({ node, event, state, ask }, before) => {
-      const { snapshot, lastApplied } = state;
-      if (!snapshot) return undefined;
-      const { machine, lastIncludedIndex: end } = snapshot;
-      if (before.snapshot !== snapshot) installed.delete(node);
-      if (before.snapshot !== snapshot && lastApplied === end && Object.keys(machine).length > 0) {
-        const fields = Object.entries(state).filter(([, value]) => sameContent(value, machine));
-        names = fields.map(([name]) => name);
-        if (event?.type === 'InstallSnapshot' && isMessage(event)) installed.set(node, event);
-      }
-      const again = installed.get(node);
-      if (!again || !ask) return undefined;
-      if (names.every((name) => sameContent(Reflect.get(state, name), machine))) return undefined;
-      // Such a message hardly ever arrives again, so the node is asked what would happen.
-      installed.delete(node);
-      const then = ask(state, again)?.state ?? state;
-      const changed = names.find(
-        (name) => !sameContent(Reflect.get(state, name), Reflect.get(then, name)),
-      );
-      if (changed === undefined) return undefined;
-      return [
-        `${node} has applied ${lastApplied}, and has a snapshot up to ${end}`,
-        `${node} would go back to the state of the snapshot if it arrived again`,
-        { event: again, when: 'next' },
-      ];
-    };
-  },
-);
+export const snapshotsReplaceConflicts = everyStep({
+  name: 'A snapshot replaces a log that conflicts with it',
+  paper: '§7, Fig. 13 InstallSnapshot 7',
+  says: 'A node that lacks the last entry of a snapshot discards its whole log when it gets the snapshot.',
+  breaks: ifCompleted(({ event, state }, before) => {
+    const [log, old] = [logOf(state), logOf(before)];
+    const { lastIndex, lastIncludedIndex: end, lastIncludedTerm } = log;
+    const isInstalled = event?.type === 'InstallSnapshot' && end > old.lastIncludedIndex;
+    if (!isInstalled || old.termAt(end) === lastIncludedTerm || lastIndex === end) return undefined;
+    return [
+      `${state.id} gets a snapshot up to ${end}, and has another entry there, or none`,
+      `${state.id} keeps the entries up to ${lastIndex}`,
+    ];
+  }),
+});

@@ -5,12 +5,12 @@ import { isRead } from '../node/key-value.ts';
 import { Log, logOf } from '../node/log.ts';
 import { loggedCommands } from './effects.ts';
 import { nameOf } from './linearizability/operation.ts';
-import type { Fact, Property } from './property.ts';
+import type { Fact } from './property.ts';
 import { everyStep } from './property.ts';
 import { groupsOf, sayVoters } from './quorums.ts';
-import { answerTo, isUpToDate, termOf, transfers } from './step-property.ts';
+import { answerTo, isUpToDate, termOf, transfers } from './steps.ts';
 
-export const successorIsComplete: Property = {
+export const successorIsComplete = everyStep({
   name: 'A successor stores the whole log',
   paper: 'thesis §3.10',
   says: 'A leader tells another node to start an election only when that node stores the whole log.',
@@ -41,9 +41,9 @@ export const successorIsComplete: Property = {
       return undefined;
     };
   },
-};
+});
 
-export const noLeaseAfterTransfer: Property = {
+export const noLeaseAfterTransfer = everyStep({
   name: 'A lease ends with a transfer',
   paper: 'thesis §3.10, §6.4.1',
   says: 'A leader that has told another node to start an election no longer answers reads from its lease.',
@@ -70,7 +70,7 @@ export const noLeaseAfterTransfer: Property = {
       return undefined;
     };
   },
-};
+});
 
 export const obeysCurrentLeader = everyStep({
   name: 'Nobody obeys a former leader',
@@ -86,7 +86,7 @@ export const obeysCurrentLeader = everyStep({
   },
 });
 
-export const successorGetsVotes: Property = {
+export const successorGetsVotes = everyStep({
   name: 'A successor gets votes',
   paper: 'thesis §3.10, §4.2.3',
   says: 'A node votes for a candidate whom the leader has told to start an election, even while it leads or hears from that leader.',
@@ -111,9 +111,9 @@ export const successorGetsVotes: Property = {
       ];
     };
   },
-};
+});
 
-export const successorIsVoter: Property = {
+export const successorIsVoter = everyStep({
   name: 'A successor is a voter',
   paper: 'thesis §3.10, §4.2.1',
   says: 'A leader that is asked to hand over to a node that is not a voter does not tell it to start an election.',
@@ -139,4 +139,4 @@ export const successorIsVoter: Property = {
       return undefined;
     };
   },
-};
+});

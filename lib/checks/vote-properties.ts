@@ -1,22 +1,12 @@
-// What keeps a second leader out of a term, judged by the votes that are sent and received, and not by what a node notes.
+// What keeps a second leader out of a term, judged by the votes that a candidate receives, and not by what it notes.
 
-import type { Message, NodeId, NodeState } from '../node/contract.ts';
-import { isMessage, timeoutEvent } from '../node/contract.ts';
-import { messagesIn } from './effects.ts';
-import type { Contradiction, Fact, NodeStep, Property } from './property.ts';
+import type { NodeId } from '../node/contract.ts';
+import { isMessage } from '../node/contract.ts';
+import { everyStep } from './property.ts';
 import { groupsOf, isEnough, sayShare } from './quorums.ts';
-import { field, isPreVote, termOf } from './step-property.ts';
+import { isVote, ledBefore, termIn, termOf } from './steps.ts';
 
-const isVote = (message: Message): boolean =>
-  message.type === 'RequestVoteReply' &&
-  !isPreVote(message) &&
-  field(message, 'voteGranted') === true;
-
-/** The term that a message names, or else that of its sender. */
-const termIn = (message: Message, sender: NodeState): number =>
-  Number(field(message, 'term') ?? termOf(sender));
-
-export const leadersAreElected: Property = {
+export const leadersAreElected = everyStep({
   name: 'A leader has a majority',
   paper: '§5.2, §6, Fig. 2 Candidates 2',
   says: 'A candidate leads only when a majority of the voters has sent it a vote in its term. During joint consensus, that is a majority of each group.',
@@ -37,86 +27,11 @@ export const leadersAreElected: Property = {
       }
       // A run may begin in the middle of an election.
       if (!before && state.votedFor) votersOf(state.votedFor, term).add(node);
-      const led = before?.state.role === 'leader' && termOf(before.state) === term;
-      if (state.role !== 'leader' || !before || led) return undefined;
+      if (state.role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
       const voters = votersOf(node, term);
       if (isEnough(voters, now, before)) return undefined;
       const share = sayShare(groupsOf(state), 'nodes', voters);
       return [`${share} voted for ${node} in term ${term}`, `${node} leads term ${term}`];
     };
   },
-};
-
-interface Vote {
-  readonly candidate: NodeId;
-  readonly fact: Fact;
-  /** The request that got the vote. With another name in it, it is as good a request from a rival. */
-  readonly request: Message;
-}
-
-/** Unlike `oneVotePerTerm`, this lets a candidate take back its own vote if it gives up without having led. That does no harm. */
-export const voteCountsOnce: Property = {
-  name: 'A vote counts for one candidate',
-  paper: '§5.2, Fig. 2 RequestVote 2',
-  says: 'In each term, at most one candidate can count the vote of a node.',
-  watch() {
-    /** By voter and term. */
-    const votes = new Map<string, Vote>();
-    const leaders = new Set<string>();
-    /** The kinds of requests after which a node was asked about a rival. */
-    const probed = new Set<string>();
-    /** The vote of a node that somebody can still count. */
-    const counted = (state: NodeState, term: number): Vote | undefined => {
-      const vote = votes.get(`${state.id} ${term}`);
-      const stands = state.role === 'candidate' && termOf(state) === term;
-      const isTakenBack = vote?.candidate === state.id && !leaders.has(`${state.id} ${term}`);
-      return isTakenBack && !stands ? undefined : vote;
-    };
-
-    /** A second request hardly ever arrives at the right moment, so the node is asked what it would do. */
-    const withRival = ({ node, state, ask, isRunning }: NodeStep): Contradiction | undefined => {
-      const term = termOf(state);
-      const vote = counted(state, term);
-      if (!vote || !ask) return undefined;
-      const { candidate, request } = vote;
-      const kind = `${candidate === node} ${Object.values(request).includes(true)}`;
-      if (probed.has(kind) && state.votedFor === candidate) return undefined;
-      probed.add(kind);
-      const rival = state.peers.find((id) => id !== candidate && !leaders.has(`${id} ${term}`));
-      if (rival === undefined) return undefined;
-      const named = Object.entries(request).map(([name, value]: [string, unknown]) => [
-        name,
-        value === candidate ? rival : value,
-      ]);
-      const event = { ...(Object.fromEntries(named) as Message), to: node };
-      // A node that hears from a leader may refuse only for now.
-      const later = isRunning?.('contact') ? ask(state, timeoutEvent.contact)?.state : state;
-      const then = later && ask(later, event);
-      const votesAgain = messagesIn(then?.effects).some(
-        (reply) => isVote(reply) && termIn(reply, state) === term,
-      );
-      if (!then || !votesAgain || !counted(then.state, term)) return undefined;
-      const says = `${node} would also vote for ${rival} in term ${term}`;
-      return [vote.fact, says, { event, when: 'next' }];
-    };
-
-    return (now) => {
-      const { step, node, event, interrupted = event, lost, effects } = now;
-      const state = lost ?? now.state;
-      if (state.role === 'leader' && !lost) leaders.add(`${node} ${termOf(state)}`);
-      for (const message of messagesIn(effects)) {
-        const asks = message.type === 'RequestVote' && !isPreVote(message);
-        const request = asks ? message : interrupted;
-        if (!(asks || isVote(message)) || !request || !isMessage(request)) continue;
-        const [candidate, term] = [asks ? node : message.to, termIn(message, state)];
-        const says = `${node} votes for ${candidate} in term ${term}`;
-        const earlier = counted(state, term);
-        // A vote for a node that has won already changes nothing.
-        if (earlier?.candidate === candidate || leaders.has(`${candidate} ${term}`)) continue;
-        if (earlier) return [earlier.fact, says];
-        votes.set(`${node} ${term}`, { candidate, request, fact: { step, says } });
-      }
-      return lost ? undefined : withRival(now);
-    };
-  },
-};
+});

@@ -1,12 +1,12 @@
 // The random schedule: on the virtual clock, whatever is due next happens, and faults come by chance. The same seed
 // gives the same run on every machine.
 
+import type { Violation } from '../checks/property.ts';
 import type { NodeId, TimerName } from '../node/contract.ts';
 import type { Clients } from './clients.ts';
 import type { Cluster } from './cluster.ts';
 import type { Random } from './random.ts';
-import type { Run } from './run.ts';
-import type { Act, Envelope, NodeAct } from './step.ts';
+import type { Act, Envelope, NodeAct, Step } from './step.ts';
 
 /** What goes wrong. Probabilities are from 0 to 1, and intervals are averages. */
 export interface Faults {
@@ -54,9 +54,16 @@ interface Recurring {
   at: number;
 }
 
+/** What a schedule needs of a run. */
+interface ScheduledRun {
+  readonly cluster: Cluster;
+  readonly violation: Violation | undefined;
+  act(act: Act): Step;
+}
+
 /** Lets a cluster run for a while on its virtual clock, or until something goes wrong. */
 export function runFor(
-  run: Run,
+  run: ScheduledRun,
   random: Random,
   milliseconds: number,
   during: Faults & Load = {},

@@ -2,7 +2,7 @@
 
 import type { Test } from 'tape';
 import { createHarness } from 'tape';
-import { isAboutSafety } from '../checks/stakes.ts';
+import { safetyOf } from '../scenario/rubric.ts';
 import { Run } from '../cluster/run.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
 import type { Chapter } from '../scenario/scenario.ts';
@@ -40,9 +40,7 @@ export async function runSuite(
     }
   };
   const rows = harness.createStream({ objectMode: true });
-  const properties = chapter.rubric.checks
-    .filter((check) => isAboutSafety(check) && !check.appliesTo)
-    .map(({ property }) => property);
+  const properties = safetyOf(chapter.rubric);
   suite(
     (name, play) =>
       harness(name, (t) => {

@@ -2,7 +2,7 @@
 
 import type { Cause } from '../blame/evidence.ts';
 import { factsOf } from '../checks/property.ts';
-import { harmPageOf } from '../checks/stakes.ts';
+import { harmRunOf } from '../checks/stakes.ts';
 import { declarationOf } from '../exercise/gaps.ts';
 import type { Effect } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
@@ -50,7 +50,9 @@ export function sayExplained({ shortest, cause, error }: Explanation, source?: S
   const { check } = shortest;
   const end = [
     ...(error === undefined ? [] : ['', shortened(`The search for the cause failed: ${error}`)]),
-    ...(check?.stake === 'unsafe' ? ['', `How this does harm: ${harmPageOf(check.property)}`] : []),
+    ...(check?.stake === 'unsafe'
+      ? ['', 'See how this does harm:', `  npx raft-notebook run ${harmRunOf(check.property)}`]
+      : []),
   ];
   const lines = [...sayFacts(shortest), ...(cause ? ['', sayRule(cause, source)] : [])];
   // The most telling lines come first, so the last ones can be left out.

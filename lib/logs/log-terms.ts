@@ -2,7 +2,6 @@
 // follower that has accepted entries has the same log as its leader up to there.
 
 import type { NodeId } from '../node/contract.ts';
-import type { Leaders } from './leaders.ts';
 import type { LogMessage, Observation } from './observation.ts';
 
 /** Entries of one term, from an index up to the next part. The term 0 stands for an unknown one. */
@@ -68,6 +67,11 @@ export function replacedFrom(
   });
 }
 
+/** Who led a term, and the terms in its log. */
+interface LeadersLogs {
+  of(term: number): { readonly node: NodeId; readonly parts: readonly Part[] } | undefined;
+}
+
 export class LogTerms {
   private readonly logs = new Map<NodeId, KnownLog>();
   private readonly causes = new Map<NodeId, Cause>();
@@ -86,7 +90,7 @@ export class LogTerms {
     return this.causes.get(node);
   }
 
-  see(now: Observation, before: Observation | undefined, leaders: Leaders): void {
+  see(now: Observation, before: Observation | undefined, leaders: LeadersLogs): void {
     const { node, event, message, lastIndex, currentTerm, line } = now;
     const known = this.logs.get(node);
     this.before = before && known;
@@ -126,7 +130,7 @@ export class LogTerms {
   }
 
   /** The terms in a log after an event of a node that keeps running. */
-  private changed(now: Observation, known: KnownLog, leaders: Leaders): readonly Part[] {
+  private changed(now: Observation, known: KnownLog, leaders: LeadersLogs): readonly Part[] {
     const { node, event, message, role, currentTerm = 0, lastIndex = 0 } = now;
     const { parts } = known;
     const own = leaders.of(currentTerm);

@@ -1,7 +1,7 @@
 // Writes what a log shows as a page of its own: the summary, a diagram, and every step. It needs no other file and no network.
 
-import { diagramOf } from '../pages/diagram/diagram.ts';
-import { markup } from '../pages/text.ts';
+import { diagramOf } from '../diagram/diagram.ts';
+import { markup } from '../diagram/markup.ts';
 import { changesBetween, sayChange } from '../trace/describe.ts';
 import type { Trace, TraceStep } from '../trace/trace.ts';
 import { statesOf } from '../trace/trace.ts';

@@ -1,7 +1,7 @@
 // The report for people, in a terminal: every test in a line, and then on one screen the main failure and the score.
 
-import type { Style } from '../stepper/text.ts';
-import { plainText, styled, wrap } from '../stepper/text.ts';
+import type { Style } from '../terminal/text.ts';
+import { plainText, styled, wrap } from '../terminal/text.ts';
 import type { Report, Status, TestResult } from './report.ts';
 import { byChapter, counts, mainFailureOf, scoreOf } from './report.ts';
 import { explanation, notesOf, oneLine, severalLines } from './clean.ts';

@@ -1,7 +1,7 @@
 // Turns a submission, and the parts of the notebook that it imports, into one script.
 
 import { existsSync, lstatSync, readFileSync, realpathSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import type { BuildFailure, OnResolveResult, Plugin } from 'esbuild';
 import { build, stop } from 'esbuild';
 import { ProgramError } from './errors.ts';
@@ -32,7 +32,7 @@ const maxBundlingMs = 20_000;
 /** The script. It returns the function that steps the node (inside.ts). Throws ProgramError. */
 export async function programOf(submitted: Submitted): Promise<string> {
   const entry =
-    `import { inside } from ${JSON.stringify(join(__dirname, 'inside.ts'))};\n` +
+    `import { inside } from ${JSON.stringify(join(submitted.root, 'lib/sandbox/inside.ts'))};\n` +
     `import * as submission from 'submission:';\nexport const ask = inside(submission);\n`;
   let timer: NodeJS.Timeout | undefined;
   const isSlow = new Promise<never>((_, reject) => {
@@ -43,7 +43,7 @@ export async function programOf(submitted: Submitted): Promise<string> {
   });
   try {
     const building = build({
-      stdin: { contents: entry, resolveDir: __dirname, loader: 'js' },
+      stdin: { contents: entry, resolveDir: submitted.root, loader: 'js' },
       bundle: true,
       write: false,
       format: 'iife',
@@ -66,18 +66,30 @@ export async function programOf(submitted: Submitted): Promise<string> {
   }
 }
 
+/** The path from the root that an import of the package means; undefined for any other import. */
+export function inPackage(path: string): string | undefined {
+  if (path === 'raft-notebook') return 'api/node.ts';
+  return path.startsWith('raft-notebook/')
+    ? posix.normalize(path.slice('raft-notebook/'.length))
+    : undefined;
+}
+
 /** Finds the file that an import of a submission means: its own, or one of the notebook. Throws ProgramError if it can't. */
 function resolveImport(
   { file, place, root, allowed }: Submitted,
   path: string,
   importer: string,
 ): OnResolveResult {
-  if (!path.startsWith('.')) {
+  const named = inPackage(path);
+  if (named === undefined && !path.startsWith('.')) {
     throw new ProgramError(`'${path}' cannot be imported: a node needs nothing from outside`);
   }
   const home = dirname(resolve(file));
   const own = resolve(dirname(importer), path);
-  const target = resolve(root, dirname(place), relative(home, dirname(importer)), path);
+  const target =
+    named === undefined
+      ? resolve(root, dirname(place), relative(home, dirname(importer)), path)
+      : resolve(root, named);
   const inNotebook = relative(root, target).replaceAll(sep, '/');
   if (inNotebook !== place && existsSync(target)) {
     const isAllowed = allowed.some((each) =>
@@ -128,7 +140,7 @@ function borders(submitted: Submitted): Plugin {
   };
 }
 
-function asProgramError(error: unknown): unknown {
+export function asProgramError(error: unknown): unknown {
   const [first] = (error as Partial<BuildFailure>).errors ?? [];
   if (!first) return error;
   const { text, location } = first;

@@ -2,7 +2,7 @@
 // share only the parsed files of the notebook and of TypeScript.
 
 import { existsSync } from 'node:fs';
-import { dirname, join, resolve, sep } from 'node:path';
+import { dirname, join, posix, resolve } from 'node:path';
 import ts from 'typescript';
 import type { Submitted } from './program.ts';
 import { readerOf } from './program.ts';
@@ -17,6 +17,9 @@ export interface TypeMistake {
   readonly message: string;
 }
 
+/** The compiler writes every path with forward slashes, also on Windows. */
+const slashed = (path: string) => path.replaceAll('\\', '/');
+
 /** The files that every submission sees, parsed once. */
 const parsed = new Map<string, ts.SourceFile | undefined>();
 /** Tells the next program how the imports of these files are resolved. */
@@ -27,7 +30,7 @@ export function typeCheck(submitted: Submitted): TypeMistake[] {
   const { file, place, root } = submitted;
   if (file.endsWith('.js')) return [];
   const options = optionsOf(root);
-  const seenAs = join(root, place);
+  const seenAs = slashed(join(root, place));
   /** The files of the submission, by where the compiler sees them. */
   const own = new Map<string, ts.SourceFile | undefined>();
   const usual = ts.createCompilerHost(options);
@@ -35,18 +38,18 @@ export function typeCheck(submitted: Submitted): TypeMistake[] {
   /** The file of the submission that the compiler sees at a path. */
   const ownAt = (path: string): string | undefined => {
     if (path === seenAs) return resolve(file);
-    const there = dirname(seenAs) + sep;
+    const there = `${posix.dirname(seenAs)}/`;
     if (!path.startsWith(there) || !path.endsWith('.ts') || usual.fileExists(path))
       return undefined;
     const beside = join(dirname(resolve(file)), path.slice(there.length));
     return existsSync(beside) ? beside : undefined;
   };
   /** A mistake may quote what a file says, so a submission must not make us read any other file. */
-  const ours = ['lib', 'chapters', 'node_modules'].map((folder) => join(root, folder));
+  const ours = ['api', 'lib', 'chapters'].map((folder) => join(root, folder));
   const isOurs = (path: string) =>
     path.endsWith('.ts') &&
     [...ours, dirname(ts.getDefaultLibFilePath(options))].some((folder) =>
-      path.startsWith(folder + sep),
+      path.startsWith(`${slashed(folder)}/`),
     );
   const host: ts.CompilerHost = {
     ...usual,
@@ -67,7 +70,7 @@ export function typeCheck(submitted: Submitted): TypeMistake[] {
     },
   };
   const program = ts.createProgram({
-    rootNames: [seenAs],
+    rootNames: [seenAs, slashed(join(root, 'lib/sandbox/submission-globals.d.ts'))],
     options,
     host,
     ...(earlier && { oldProgram: earlier }),
@@ -88,28 +91,23 @@ export function typeCheck(submitted: Submitted): TypeMistake[] {
   });
 }
 
-const known = new Map<string, ts.CompilerOptions>();
-
-function optionsOf(root: string): ts.CompilerOptions {
-  const file = join(root, 'tsconfig.json');
-  const options = known.get(root) ?? {
-    ...ts.parseJsonConfigFileContent(ts.readConfigFile(file, ts.sys.readFile).config, ts.sys, root)
-      .options,
-    // Finds TypeScript's own files in the notebook's node_modules, also if that is a link.
-    preserveSymlinks: true,
-    // Students get what `strict` means everywhere else, and not our stricter rules. They may also leave names unused.
-    erasableSyntaxOnly: false,
-    exactOptionalPropertyTypes: false,
-    noFallthroughCasesInSwitch: false,
-    noImplicitOverride: false,
-    noUncheckedIndexedAccess: false,
-    noUnusedLocals: false,
-    // What a node may use of Node. All of @types/node would take as long as everything else together.
-    types: ['node/console', './lib/sandbox/globals'],
-  };
-  known.set(root, options);
-  return options;
-}
+/** Students get what `strict` means everywhere else, and not our stricter rules. */
+const optionsOf = (root: string): ts.CompilerOptions => ({
+  target: ts.ScriptTarget.ES2023,
+  lib: ['lib.es2023.d.ts'],
+  module: ts.ModuleKind.Preserve,
+  moduleResolution: ts.ModuleResolutionKind.Bundler,
+  moduleDetection: ts.ModuleDetectionKind.Force,
+  allowImportingTsExtensions: true,
+  noEmit: true,
+  strict: true,
+  skipLibCheck: true,
+  types: [],
+  paths: {
+    'raft-notebook': [slashed(join(root, 'api/node.ts'))],
+    'raft-notebook/*': [slashed(join(root, '*'))],
+  },
+});
 
 /** The first two of a chain of messages: what is wrong, and the first reason. */
 const chain = ({ messageText, next }: ts.DiagnosticMessageChain): string =>

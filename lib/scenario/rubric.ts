@@ -2,6 +2,7 @@
 
 import type { Property } from '../checks/property.ts';
 import type { Check } from '../checks/stakes.ts';
+import { isAboutSafety } from '../checks/stakes.ts';
 import type { Abilities, ShortRun, Trial } from '../trials/trial.ts';
 
 /** A part of a protocol, and what follows from it for every node that has it. */
@@ -52,3 +53,9 @@ export const gradedBy = (rubric: Rubric) => ({
   obligations: rubric.checks.map(({ property }) => property),
   trials: rubric.goals,
 });
+
+/** What every node must keep to be safe. */
+export const safetyOf = ({ checks }: Rubric): readonly Property[] =>
+  checks
+    .filter((check) => isAboutSafety(check) && !check.appliesTo)
+    .map(({ property }) => property);

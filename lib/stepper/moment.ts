@@ -3,20 +3,11 @@
 
 import { sameContent } from '../node/canonical.ts';
 import { blocks, sayAct, sayFields, sayId, sayMessage } from '../trace/words.ts';
-import type { RuleNode } from '../rules/node.ts';
 import type { Chapter } from '../scenario/scenario.ts';
 import { nodeOf } from '../scenario/scenario.ts';
 import type { RuleDescription, RuleOutcome, StepDescription } from '../trace/describe.ts';
 import { describeStep, sayChange, sayReason } from '../trace/describe.ts';
-import type {
-  Disks,
-  InFlight,
-  Question,
-  States,
-  Trace,
-  TraceHeader,
-  TraceStep,
-} from '../trace/trace.ts';
+import type { Disks, InFlight, Question, Trace, TraceHeader, TraceStep } from '../trace/trace.ts';
 import {
   cutsAfter,
   disksOf,
@@ -26,9 +17,9 @@ import {
   prologueOf,
   statesOf,
 } from '../trace/trace.ts';
-import type { Column } from './table.ts';
+import type { Table } from './table.ts';
 import { columnsOf, longestLog, otherFields } from './table.ts';
-import { beside, hardSpace, padded, styled, wrap } from './text.ts';
+import { beside, hardSpace, padded, styled, wrap } from '../terminal/text.ts';
 
 /**
  * What the stepper can stop at: the start, a question before the step that answers it, and each step. A run that takes some
@@ -39,21 +30,12 @@ export type Moment =
   | { readonly kind: 'question'; readonly step: number; readonly question: Question }
   | { readonly kind: 'step'; readonly step: number; readonly record: TraceStep };
 
-export interface Scene {
+export interface Scene extends Table {
   readonly chapter: Chapter;
-  readonly trace: Trace;
-  /** The rules that ran it: those of the chapter or of a variant. */
-  readonly node: RuleNode;
   readonly moments: readonly Moment[];
-  /** By the number of steps that have happened, as are `disks`, `down`, and `inFlight`. */
-  readonly states: readonly States[];
-  /** None in a run in which no node writes. */
+  /** By the number of steps that have happened, as is `inFlight`. None in a run in which no node writes. */
   readonly disks: readonly Disks[];
-  readonly down: readonly ReadonlySet<string>[];
   readonly inFlight: readonly (readonly InFlight[])[];
-  /** Of the longest log in the run; 0 if no log has an entry. */
-  readonly logWidth: number;
-  readonly columns: readonly Column[];
 }
 
 export function sceneOf(chapter: Chapter, trace: Trace): Scene {

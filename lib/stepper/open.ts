@@ -1,9 +1,11 @@
 // Opens a chapter: on a terminal as the stepper, anywhere else as plain text.
 
+import type { Command } from 'commander';
+import { quoted, typed } from '../terminal/typed.ts';
 import { record, allScenarios, nodeOf } from '../scenario/scenario.ts';
 import type { Chapter, Scenario } from '../scenario/scenario.ts';
 import type { Trace } from '../trace/trace.ts';
-import { command, main, named, UsageError } from './flags.ts';
+import { command, main, named, UsageError } from '../terminal/flags.ts';
 import { viewOf } from './keys.ts';
 import { printMoment, printRun } from './screen.ts';
 import type { Scene } from './moment.ts';
@@ -11,7 +13,7 @@ import { momentOfStep, sceneOf } from './moment.ts';
 import type { Scenes } from './terminal.ts';
 import { stepThrough } from './terminal.ts';
 
-interface Flags {
+export interface StepperFlags {
   readonly list?: true;
   readonly scenario?: string;
   readonly step?: string;
@@ -19,29 +21,45 @@ interface Flags {
   readonly print?: true;
 }
 
-/** The command line of a chapter. */
-export const stepper = (chapter: Chapter, write = writeOut) =>
-  command(
-    `npx tsx chapters/${chapter.name}/run.ts`,
-    'Steps through the scenarios of a chapter. Press ? to see the keys and what the marks mean. ' +
-      'Prints plain text if there is no terminal to draw on.',
-  )
+export const withStepperFlags = (command: Command): Command =>
+  command
     .option('--list', 'list the scenarios of this chapter')
     .option('--scenario <name>', 'open this scenario instead of the first one')
     .option('--step <number>', 'open the scenario at this step; with --print, print only this step')
     .option('--trace <file>', 'open a recorded trace of this chapter')
-    .option('--print', 'print the scenario as plain text, or all scenarios')
-    .action((flags: Flags) => open(chapter, flags, write));
+    .option('--print', 'print the scenario as plain text, or all scenarios');
+
+/** The command line of a chapter. */
+export const stepper = (chapter: Chapter, write = writeOut) =>
+  withStepperFlags(
+    command(
+      `npx tsx chapters/${chapter.name}/run.ts`,
+      'Steps through the scenarios of a chapter. Press ? to see the keys and what the marks mean. ' +
+        'Prints plain text if there is no terminal to draw on.',
+    ),
+  ).action((flags: StepperFlags) => open(chapter, flags, { write }));
 
 /** Does what a chapter's command line says. */
 export const openChapter = (chapter: Chapter, args: readonly string[]): Promise<void> =>
   main(stepper(chapter), args);
 
-async function open(chapter: Chapter, flags: Flags, write: typeof writeOut): Promise<void> {
+interface Opening {
+  readonly write?: (text: string) => void;
+  /** Records a scenario, if not with the chapter's own node. */
+  readonly record?: (scenario: Scenario) => Trace;
+}
+
+export async function open(
+  chapter: Chapter,
+  flags: StepperFlags,
+  opening: Opening = {},
+): Promise<void> {
+  const { write = writeOut, record: traceOf = (scenario) => record(chapter, scenario).trace } =
+    opening;
   if (flags.list) return write(listOf(chapter));
   const { first, scenes } =
     flags.trace === undefined
-      ? recorded(chapter, flags.scenario)
+      ? recorded(chapter, flags.scenario, traceOf)
       : { first: 0, scenes: only(await read(chapter, flags.trace, flags.scenario)) };
   return show({ first, scenes }, flags, write);
 }
@@ -52,7 +70,7 @@ export const openTrace = (chapter: Chapter, trace: Trace): Promise<void> =>
 
 async function show(
   { first, scenes }: { readonly first: number; readonly scenes: Scenes },
-  flags: Flags,
+  flags: StepperFlags,
   write: typeof writeOut,
 ): Promise<void> {
   const moment = flags.step === undefined ? undefined : momentAt(scenes.at(first), flags.step);
@@ -66,7 +84,11 @@ async function show(
 }
 
 /** The scenarios of the chapter, each recorded in memory when it is first shown. */
-function recorded(chapter: Chapter, name: string | undefined): { first: number; scenes: Scenes } {
+function recorded(
+  chapter: Chapter,
+  name: string | undefined,
+  traceOf: (scenario: Scenario) => Trace,
+): { first: number; scenes: Scenes } {
   const chosen = name === undefined ? undefined : named(name, allScenarios(chapter), 'scenario');
   // The runs that only tests need are shown only by name.
   const isShown = chosen === undefined || chapter.scenarios.includes(chosen);
@@ -76,7 +98,7 @@ function recorded(chapter: Chapter, name: string | undefined): { first: number; 
   const at = (index: number) => {
     const scenario = scenarios[index];
     if (!scenario) throw new Error(`chapter ${chapter.name} has no scenario ${index}`);
-    const scene = made.get(scenario) ?? sceneOf(chapter, record(chapter, scenario).trace);
+    const scene = made.get(scenario) ?? sceneOf(chapter, traceOf(scenario));
     made.set(scenario, scene);
     return scene;
   };
@@ -96,13 +118,12 @@ async function read(chapter: Chapter, file: string, scenario: string | undefined
   const { chapter: other, myth } = trace.header;
   if (myth !== undefined && !Object.hasOwn(chapter.myths ?? {}, myth)) {
     throw new UsageError(
-      `${file} is a trace of the myth ${myth}; open it with: npx tsx myths/run.ts ${myth} --trace ${file}`,
+      `${file} is a trace of the myth ${myth}; open it with: ${typed('run')} ${quoted(file)}`,
     );
   }
   if (other !== chapter.name) {
     throw new UsageError(
-      `${file} is a trace of chapter ${other}; ` +
-        `open it with: npx tsx chapters/${other}/run.ts --trace ${file}`,
+      `${file} is a trace of chapter ${other}; ` + `open it with: ${typed('run')} ${quoted(file)}`,
     );
   }
   try {

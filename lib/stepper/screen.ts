@@ -7,7 +7,7 @@ import { bindings, placeOf } from './keys.ts';
 import type { Detail, Moment, Scene } from './moment.ts';
 import { actions, chapterHeading, headline, story, surroundings, whyLines } from './moment.ts';
 import { stateTable } from './table.ts';
-import { beside, fitted, padded, plainText, styled, widthOf, wrap } from './text.ts';
+import { beside, fitted, padded, plainText, styled, widthOf, wrap } from '../terminal/text.ts';
 
 export interface Size {
   readonly columns: number;
@@ -141,7 +141,7 @@ function browserLines({ chapter, trace }: Scene, { step }: Moment, width: number
   const address = `http://localhost:8000/chapters/${chapter.name}/#run=${trace.header.scenario}&step=${step}`;
   return [
     styled('strong', 'In the browser'),
-    ...wrap('Run npm run notebook in another terminal. This moment is then at:', width),
+    ...wrap('Run npx raft-notebook notebook in another terminal. This moment is then at:', width),
     styled('accent', address),
   ];
 }

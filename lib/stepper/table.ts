@@ -1,11 +1,11 @@
 // The table of the stepper: a row for each node, and as many columns as fit. The log is last, because it may need several rows.
 
 import { sameContent } from '../node/canonical.ts';
-import type { LogEntry, NodeRecord, States } from '../trace/trace.ts';
+import type { RuleNode } from '../rules/node.ts';
+import type { LogEntry, NodeRecord, States, Trace, TraceStep } from '../trace/trace.ts';
 import { logRows } from '../trace/trace.ts';
 import { sayValue } from '../trace/words.ts';
-import type { Moment, Scene } from './moment.ts';
-import { beside, hardSpace, padded, styled, widthOf } from './text.ts';
+import { beside, hardSpace, padded, styled, widthOf } from '../terminal/text.ts';
 
 export interface Column {
   readonly name: string;
@@ -13,6 +13,25 @@ export interface Column {
   readonly valueOf: (node: string, step: number) => unknown;
   /** Of the widest value in the whole run, so that the table stands still from step to step. */
   readonly width: number;
+}
+
+/** What the table needs of a recorded run. */
+export interface Table {
+  readonly trace: Trace;
+  /** The rules that ran it: those of the chapter or of a variant. */
+  readonly node: RuleNode;
+  /** By the number of steps that have happened, as is `down`. */
+  readonly states: readonly States[];
+  readonly down: readonly ReadonlySet<string>[];
+  /** Of the longest log in the run; 0 if no log has an entry. */
+  readonly logWidth: number;
+  readonly columns: readonly Column[];
+}
+
+/** How many steps have happened, and the last of them if the table is to show what it changed. */
+interface Position {
+  readonly step: number;
+  readonly record?: TraceStep;
 }
 
 /** The fields of Figure 2 that say most about a node. */
@@ -27,7 +46,7 @@ const leastForLog = 16;
 const gap = '  ';
 
 /** The columns before the log, the most important first. */
-export function columnsOf({ trace, states, down }: Omit<Scene, 'columns'>): Column[] {
+export function columnsOf({ trace, states, down }: Omit<Table, 'columns'>): Column[] {
   const { nodes } = trace.header;
   const column = (name: string, valueOf: Column['valueOf']): Column => {
     const values = new Set(states.flatMap((_, step) => nodes.map((node) => valueOf(node, step))));
@@ -53,7 +72,7 @@ export function longestLog(states: readonly States[]): number {
 }
 
 /** The columns that fit beside the log. Only the node and `firstFields` may make the log narrower than it is. */
-function fitting({ columns, logWidth }: Scene, width: number): Column[] {
+function fitting({ columns, logWidth }: Table, width: number): Column[] {
   const reserved = Math.min(logWidth, leastForLog);
   let room = width - gap.length - reserved;
   return columns.filter((column) => {
@@ -88,13 +107,12 @@ function boxesOf(state?: NodeRecord, before = state, withCommands = true): strin
 }
 
 /** A table of this width; changed values have a star, and the node that acts has an arrow. */
-export function stateTable(scene: Scene, moment: Moment, width: number): string[] {
-  const { trace, states, logWidth } = scene;
+export function stateTable(table: Table, { step, record }: Position, width: number): string[] {
+  const { trace, states, logWidth } = table;
   const { nodes } = trace.header;
-  const { step } = moment;
-  const before = moment.kind === 'step' ? step - 1 : step;
-  const acting = moment.kind === 'step' ? moment.record.node : undefined;
-  const columns = fitting(scene, width);
+  const before = record ? step - 1 : step;
+  const acting = record?.node;
+  const columns = fitting(table, width);
   const head = columns.map((column) => gap + padded(column.name, column.width)).join('') + gap;
   // With commands, the logs may take two rows for each of five nodes, or four for each of three.
   const withCommands = Math.ceil(logWidth / (width - widthOf(head))) * nodes.length <= 12;
@@ -113,12 +131,12 @@ export function stateTable(scene: Scene, moment: Moment, width: number): string[
 }
 
 /** The fields of the node that acts which have no column: those that are not as in a node that has just started. */
-export function otherFields(scene: Scene, moment: Moment, width: number): string {
-  const { node, changed = {} } = moment.kind === 'step' ? moment.record : {};
-  const state = node === undefined ? undefined : scene.states[moment.step]?.[node];
+export function otherFields(table: Table, { step, record }: Position, width: number): string {
+  const { node, changed = {} } = record ?? {};
+  const state = node === undefined ? undefined : table.states[step]?.[node];
   if (!state) return '';
-  const shown = new Set([...shownElsewhere, ...fitting(scene, width).map(({ name }) => name)]);
-  const fresh = new Map<string, unknown>(Object.entries(scene.node.init(state.id, state.peers)));
+  const shown = new Set([...shownElsewhere, ...fitting(table, width).map(({ name }) => name)]);
+  const fresh = new Map<string, unknown>(Object.entries(table.node.init(state.id, state.peers)));
   return Object.entries(state)
     .filter(([field]) => !shown.has(field) && !Object.hasOwn(changed, field))
     .filter(([field, value]) => !sameContent(value, fresh.get(field)))

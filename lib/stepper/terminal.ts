@@ -7,7 +7,7 @@ import { press, quitKeys } from './keys.ts';
 import type { Scene } from './moment.ts';
 import type { Screen, Size } from './screen.ts';
 import { screenOf } from './screen.ts';
-import { plainText } from './text.ts';
+import { plainText } from '../terminal/text.ts';
 
 /** The scenes to step through; each is made when it is first shown. */
 export interface Scenes {

@@ -2,8 +2,8 @@
 
 import ts from 'typescript';
 import { todosIn } from '../../lib/exercise/gaps.ts';
-import type { ExerciseTexts, SourceText, Texts } from '../../tools/rule-code.ts';
-import { filledIn } from '../../tools/rule-code.ts';
+import type { ExerciseTexts, SourceText, Texts } from '../../lib/exercise/rule-code.ts';
+import { filledIn } from '../../lib/exercise/rule-code.ts';
 
 export type TypeQuestion =
   | { readonly open: ExerciseTexts; readonly language: Texts }

@@ -6,7 +6,7 @@ import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { startingFrom } from '../../lib/scenario/start.ts';
 import { Sandbox } from '../../lib/sandbox/sandbox.ts';
 import { gapsOf, todosIn } from '../../lib/exercise/gaps.ts';
-import type { ExerciseTexts, Texts } from '../../tools/rule-code.ts';
+import type { ExerciseTexts, Texts } from '../../lib/exercise/rule-code.ts';
 import type { Place } from '../address.ts';
 import { freshCluster } from '../fresh.ts';
 import { Live } from '../live.tsx';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { byRule } from '../../lib/rules/by-rule.ts';
-import { root } from '../../tools/root.ts';
+import { root } from '../../lib/root.ts';
 import { resultOf, resultOfVariant, resultsFile } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';
 import { stalls } from './stalls.ts';

@@ -5,13 +5,12 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
-import { lessonFile } from '../../lib/pages/links.ts';
+import { exerciseFile, lessonFile } from '../../lib/scenario/files.ts';
 import { StepActions } from '../../lib/rules/step.ts';
 import type { Protocol, Rule } from '../../lib/rules/rule.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { exerciseFile } from '../../tools/choose-chapter.ts';
-import { filledInExercise, solutionOf, solutionText } from '../../tools/exercises.ts';
-import { root } from '../../tools/root.ts';
+import { filledInExercise, solutionOf, solutionText } from '../../grading/exercises.ts';
+import { root } from '../../lib/root.ts';
 
 const textOf = (chapter: Chapter) => readFileSync(join(root, exerciseFile(chapter)), 'utf8');
 

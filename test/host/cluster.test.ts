@@ -10,10 +10,10 @@ import test from 'tape';
 import { chapter } from '../../chapters/13-database/chapter.ts';
 import { Processes } from '../../host/processes.ts';
 import { replayBehavior } from '../../lib/scenario/replay.ts';
-import { Client } from '../../tools/client.ts';
-import { newCluster } from '../../tools/cluster.ts';
-import { replayRecords } from '../../tools/replay.ts';
-import { root } from '../../tools/root.ts';
+import { Client } from '../../host/client.ts';
+import { newCluster } from '../../cli/cluster.ts';
+import { replayRecords } from '../../cli/replay.ts';
+import { root } from '../../lib/root.ts';
 
 const data = mkdtempSync(join(tmpdir(), 'cluster-'));
 // The operating system gives higher ports to connections.
@@ -21,7 +21,7 @@ const cluster = newCluster(3, 10_000 + (process.pid % 20_000));
 writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
 const processes = new Processes(
   cluster,
-  [join(root, 'tools/node.ts'), '--data', data],
+  [join(root, 'bin/raft-notebook.js'), 'node', '--data', data],
   () => undefined,
 );
 const urls = cluster.voters.map((id) => processes.urlOf(id));

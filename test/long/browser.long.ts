@@ -8,8 +8,8 @@ import { database } from '../../chapters/13-database/database.ts';
 import { traceText } from '../../lib/trace/format.ts';
 import { placeIn } from '../../notebook/address.ts';
 import { play } from '../../notebook/live-run.ts';
-import { root } from '../../tools/root.ts';
-import { solutionText } from '../tools/solutions.ts';
+import { root } from '../../lib/root.ts';
+import { solutionText } from '../cli/solutions.ts';
 import { at, press, roleOf, visit } from './in-browser.ts';
 
 const lesson = 'chapters/03-voting/index.html';

@@ -10,10 +10,10 @@ import { Processes } from '../../host/processes.ts';
 import type { Operation } from '../../lib/checks/linearizability/operation.ts';
 import { explain } from '../../lib/checks/linearizability/order.ts';
 import { randomFrom } from '../../lib/cluster/random.ts';
-import { Client } from '../../tools/client.ts';
-import { newCluster } from '../../tools/cluster.ts';
-import { replayRecords } from '../../tools/replay.ts';
-import { root } from '../../tools/root.ts';
+import { Client } from '../../host/client.ts';
+import { newCluster } from '../../cli/cluster.ts';
+import { replayRecords } from '../../cli/replay.ts';
+import { root } from '../../lib/root.ts';
 
 const durationMs = Number(process.env.FAULT_MINUTES ?? 1) * 60_000;
 const seed = Number(process.env.FAULT_SEED ?? Date.now() % 1_000_000);
@@ -24,7 +24,7 @@ const cluster = newCluster(3, 15_000);
 writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
 const processes = new Processes(
   cluster,
-  [join(root, 'tools/node.ts'), '--data', data],
+  [join(root, 'bin/raft-notebook.js'), 'node', '--data', data],
   () => undefined,
 );
 const nodes = ['A', 'B', 'C', 'D'];

@@ -13,9 +13,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import type { Row } from '../../tools/grade-all.ts';
-import { hostileNode, inFile, inStep } from '../tools/hostile.ts';
-import { graded, solutionText } from '../tools/solutions.ts';
+import type { Row } from '../../grading/grade-all.ts';
+import { hostileNode, inFile, inStep } from '../cli/hostile.ts';
+import { graded, solutionText } from '../cli/solutions.ts';
 import { chapterNamed } from '../support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-hostile-'));

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import test from 'tape';
 import { hasBrowser, startBrowser } from '../../tools/browser.ts';
-import { serve } from '../../tools/notebook.ts';
-import { buildSite } from '../../tools/site.ts';
+import { serve } from '../../cli/notebook.ts';
+import { buildSite } from '../../book/site/site.ts';
 
 interface Notebook {
   readonly browser: Browser;

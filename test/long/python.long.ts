@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { explain } from '../../lib/grader/explain.ts';
 import { ProcessNode } from '../../lib/sandbox/process-node.ts';
-import { root } from '../../tools/root.ts';
+import { root } from '../../lib/root.ts';
 import { graded } from '../../tools/zoo.ts';
 
 const correct = readFileSync(join(root, 'test/lib/sandbox/raft.py'), 'utf8');

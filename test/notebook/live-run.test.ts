@@ -10,7 +10,7 @@ import { traceText } from '../../lib/trace/format.ts';
 import { viewOf } from '../../lib/stepper/keys.ts';
 import { momentOfStep, sceneOf } from '../../lib/stepper/moment.ts';
 import { screenOf } from '../../lib/stepper/screen.ts';
-import { plainText } from '../../lib/stepper/text.ts';
+import { plainText } from '../../lib/terminal/text.ts';
 import { addressOf, placeIn } from '../../notebook/address.ts';
 import { freshCluster } from '../../notebook/fresh.ts';
 import type { LiveRun } from '../../notebook/live-run.ts';

@@ -1,7 +1,8 @@
 // The generated files are up to date, but for what takes a long search to find.
 
 import test from 'tape';
-import { currentText, kinds } from '../../tools/generate.ts';
+import { kinds } from '../../tools/generate.ts';
+import { currentText } from '../../book/files.ts';
 
 for (const kind of ['types', 'exercises', 'points', 'pages'] as const) {
   test(`the generated ${kind} are up to date`, async (t) => {

@@ -10,8 +10,8 @@ import { sameContent } from '../../../lib/node/canonical.ts';
 import { differsAt } from '../../../lib/scenario/replay.ts';
 import { nodeOf } from '../../../lib/scenario/scenario.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
-import { currentText, kinds } from '../../../tools/generate.ts';
-import { harmTraceOf } from '../../../tools/harm.ts';
+import { currentText } from '../../../book/files.ts';
+import { harmFiles, harmTraceOf } from '../../../tools/harm.ts';
 import { guaranteesOf, violationsIn } from './harm.ts';
 import { harms } from './harms.ts';
 
@@ -107,7 +107,7 @@ test('the stepper explains a step by rules only if those rules do the same', (t)
 });
 
 test('the pages and the traces of these runs are up to date', (t) => {
-  for (const [file, text] of kinds.harm()) {
+  for (const [file, text] of harmFiles()) {
     t.ok(text === currentText(file), `${file}; if it is not, npm run generate -- harm`);
   }
   t.end();

@@ -7,7 +7,7 @@ import { etcdReader } from '../../../lib/logs/etcd.ts';
 import type { Report } from '../../../lib/logs/judge.ts';
 import { judge } from '../../../lib/logs/judge.ts';
 import type { Story } from '../../../lib/logs/story.ts';
-import { root } from '../../../tools/root.ts';
+import { root } from '../../../lib/root.ts';
 
 export const linesIn = (name: string): readonly string[] =>
   gunzipSync(readFileSync(join(root, `docs/etcd-logs/${name}.ndjson.gz`)))

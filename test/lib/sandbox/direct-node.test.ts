@@ -7,7 +7,7 @@ import test from 'tape';
 import { Run } from '../../../lib/cluster/run.ts';
 import { DirectNode } from '../../../lib/sandbox/direct-node.ts';
 import { programOf } from '../../../lib/sandbox/program.ts';
-import { root } from '../../../tools/root.ts';
+import { root } from '../../../lib/root.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-direct-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));

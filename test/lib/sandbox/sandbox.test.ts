@@ -8,7 +8,7 @@ import { voting } from '../../../chapters/03-voting/voting.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { programOf } from '../../../lib/sandbox/program.ts';
 import { Sandbox } from '../../../lib/sandbox/sandbox.ts';
-import { root } from '../../../tools/root.ts';
+import { root } from '../../../lib/root.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-sandbox-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));

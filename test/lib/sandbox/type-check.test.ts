@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
 import { typeCheck } from '../../../lib/sandbox/type-check.ts';
-import { root } from '../../../tools/root.ts';
-import { placeOf } from '../../../tools/submissions.ts';
+import { root } from '../../../lib/root.ts';
+import { placeOf } from '../../../grading/submissions.ts';
 import { chapterNamed } from '../../support.ts';
-import { solutionText } from '../../tools/solutions.ts';
+import { solutionText } from '../../cli/solutions.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-types-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,11 +1,11 @@
-// What a chapter prints where there is no terminal. Mistakes on its command line are in test/tools/commands.test.ts.
+// What a chapter prints where there is no terminal. Mistakes on its command line are in test/cli/commands.test.ts.
 
 import { execFileSync } from 'node:child_process';
 import { relative } from 'node:path';
 import test from 'tape';
-import { nearestTo, run } from '../../../lib/stepper/flags.ts';
+import { nearestTo, run } from '../../../lib/terminal/flags.ts';
 import { stepper } from '../../../lib/stepper/open.ts';
-import { traceFile } from '../../../lib/pages/links.ts';
+import { traceFile } from '../../../lib/scenario/files.ts';
 import { chapterNamed } from '../../support.ts';
 
 const chapter = chapterNamed('03-voting');

@@ -6,7 +6,7 @@ import { viewOf } from '../../../lib/stepper/keys.ts';
 import type { Scene } from '../../../lib/stepper/moment.ts';
 import { momentOfStep, sceneOf } from '../../../lib/stepper/moment.ts';
 import { screenOf } from '../../../lib/stepper/screen.ts';
-import { plainText } from '../../../lib/stepper/text.ts';
+import { plainText } from '../../../lib/terminal/text.ts';
 import { chapterNamed } from '../../support.ts';
 
 /** The scene of a scenario: `03-voting`, `one-vote-a-term`. */

@@ -7,7 +7,7 @@ import { recordActs } from '../../../lib/scenario/scenario.ts';
 import { viewOf } from '../../../lib/stepper/keys.ts';
 import { printRun, screenOf } from '../../../lib/stepper/screen.ts';
 import { sceneOf } from '../../../lib/stepper/moment.ts';
-import { plainText, widthOf } from '../../../lib/stepper/text.ts';
+import { plainText, widthOf } from '../../../lib/terminal/text.ts';
 import { shownRuns } from '../../support.ts';
 import { sceneNamed, screenAt } from './scenes.ts';
 

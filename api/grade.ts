@@ -1,0 +1,91 @@
+// Judges a node or a file from a program, by a chapter or by features.
+
+import { assignmentNamed } from '../chapters/assignments.ts';
+import { chapters } from '../chapters/chapters.ts';
+import { featureNames, isFeatureName } from '../chapters/features.ts';
+import { pointsFor } from '../grading/points.ts';
+import type { Property } from '../lib/checks/property.ts';
+import { explain } from '../lib/grader/explain.ts';
+import { judge } from '../lib/grader/judge.ts';
+import { resultsOf } from '../lib/grader/results.ts';
+import type { RaftNode } from '../lib/node/contract.ts';
+import { settle } from '../lib/report/manifest.ts';
+import type { Report, Score } from '../lib/report/report.ts';
+import { counts, scoreOf } from '../lib/report/report.ts';
+import { writeText } from '../lib/report/text.ts';
+import type { RuleNode } from '../lib/rules/node.ts';
+import type { Assignment } from '../lib/scenario/assignment.ts';
+import { chapterNumber } from '../lib/scenario/files.ts';
+import { safetyOf } from '../lib/scenario/rubric.ts';
+
+/** A chapter (`3`, `'voting'`, `'03-voting'`), or features (`'figure-2'`, `'figure-2,prevote'`). */
+export type Against = number | string;
+
+export function assignmentOf(against: Against): Assignment {
+  const typed = String(against);
+  const chapter = chapters.find(
+    ({ name }) => chapterNumber(name) === Number(typed) || [name, name.slice(3)].includes(typed),
+  );
+  const features = typed.split(/\s*[,+]\s*/);
+  const found = chapter
+    ? assignmentNamed(chapter.name)
+    : features.every(isFeatureName) && assignmentNamed(features.join('+'));
+  if (found) return found;
+  throw new Error(
+    `Expected a chapter from 1 to ${chapters.length}, or some of ${featureNames.join(',')}; found '${typed}'.`,
+  );
+}
+
+/** What a node must keep to be safe, for the option `properties` of a Run. */
+export const properties = (against: Against): readonly Property[] =>
+  safetyOf(assignmentOf(against).rubric);
+
+/** Our own node. */
+export const solution = (against: Against): RuleNode => assignmentOf(against).node;
+
+export interface Grade extends Report, Score {
+  /** Whether every test passed. */
+  readonly ok: boolean;
+  /** The report as the command prints it. */
+  readonly text: string;
+}
+
+const gradeOf = (report: Report): Grade => ({
+  ...report,
+  ...scoreOf(report.tests),
+  ok: report.tests.every(counts),
+  text: writeText(report),
+});
+
+/** Grades a node that you trust, in this process. */
+export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grade {
+  const assignment = assignmentOf(against);
+  const verdict = judge(assignment, node, seed);
+  const results = resultsOf(assignment, verdict, {
+    explanation: explain(assignment, node, verdict),
+  });
+  return gradeOf({
+    submission: 'the node',
+    seed,
+    tests: settle(pointsFor([assignment]), [assignment.name], results),
+  });
+}
+
+/** Grades a file or a folder in the sandbox, as the command does. Failing runs are written only if `runs` names a folder. */
+export async function gradeFile(
+  path: string,
+  against: Against,
+  { seed = 1, runs }: { readonly seed?: number; readonly runs?: string } = {},
+): Promise<Grade> {
+  const [grading, { submissionAt }, { Workers }] = await Promise.all([
+    import('../grading/grade.ts'),
+    import('../grading/submissions.ts'),
+    import('../grading/workers.ts'),
+  ]);
+  const [submission, workers] = [submissionAt(path, [assignmentOf(against)]), new Workers()];
+  return gradeOf(
+    await grading
+      .grade(submission, { workers, seed, runs, skipTypes: false })
+      .finally(() => workers.stop()),
+  );
+}

@@ -1,0 +1,14 @@
+// The public API: everything that `import … from 'raft-notebook'` offers. docs/api.md explains it.
+
+export type { Property, Violation } from '../lib/checks/property.ts';
+export { describeViolation } from '../lib/checks/property.ts';
+export { ImpossibleAct } from '../lib/cluster/network.ts';
+export type { RunOptions } from '../lib/cluster/run.ts';
+export { Run } from '../lib/cluster/run.ts';
+export type { Act, Step } from '../lib/cluster/step.ts';
+export type { Report, TestResult } from '../lib/report/report.ts';
+export type { Trace } from '../lib/trace/trace.ts';
+export type { Against, Grade } from './grade.ts';
+export { grade, gradeFile, properties, solution } from './grade.ts';
+export * from './node.ts';
+export { record, render } from './traces.ts';

@@ -1,0 +1,88 @@
+// Fills the marked regions of a lesson: its rules, its runs, diagrams, and links to the other lessons.
+
+import type { RuleInfo } from '../../lib/rules/rule.ts';
+import type { Chapter } from '../../lib/scenario/scenario.ts';
+import type { Trace } from '../../lib/trace/trace.ts';
+import { pageFile, pathBetween, ruleLink, whatBreaksFile } from './links.ts';
+import { chapterNumber, lessonFile } from '../../lib/scenario/files.ts';
+import { diagramImage } from './page.ts';
+import { code, details, event, markdown, table } from './text.ts';
+import { blocks, list } from '../../lib/trace/words.ts';
+
+/** A rule in words, with its conditions. Its code is folded, so that a reader can write it first. */
+export function ruleCard(
+  lesson: string,
+  chapter: Chapter,
+  rule: RuleInfo,
+  source: string,
+): readonly string[] {
+  const conditions = rule.conditions.map(({ name }) => `“${markdown(name)}”`);
+  const breaks = `${pathBetween(lesson, whatBreaksFile(chapter.name))}#${rule.name}`;
+  const card = blocks(
+    [`**${code(rule.name)}** on ${event(rule.on)} · ${markdown(rule.paper)}`],
+    [markdown(rule.says)],
+    conditions.length === 0 ? [] : [`Only if ${list(conditions)}.`],
+    [`[What breaks without it](${breaks})`],
+    details('Show the code', ['```ts', ...source.split('\n'), '```']),
+  );
+  return card.map((line) => `> ${line}`.trimEnd());
+}
+
+/** Every rule of a chapter in its order, folded. */
+export function rulesInOrder(
+  lesson: string,
+  chapters: readonly Chapter[],
+  chapter: Chapter,
+): readonly string[] {
+  const { rules } = chapter.node;
+  const before = chapter.beside ? [] : chapters.slice(0, chapters.indexOf(chapter));
+  const earlier = before.flatMap(({ node }) => node.rules);
+  const changeOf = (rule: RuleInfo) => {
+    if (earlier.length === 0 || earlier.includes(rule)) return '';
+    return earlier.some(({ name }) => name === rule.name) ? ' (changed)' : ' (new)';
+  };
+  return details(
+    `All ${rules.length} rules in the order in which a node applies them`,
+    rules.map(
+      (rule, index) =>
+        `${index + 1}. ${ruleLink(lesson, chapter, rule)} on ${event(rule.on)}${changeOf(rule)}: ${markdown(rule.says)}`,
+    ),
+  );
+}
+
+/** The runs of a chapter, with links to their pages. */
+export const scenarioList = (lesson: string, chapter: Chapter): readonly string[] =>
+  chapter.scenarios.map(({ name, title, about }) => {
+    const page = pathBetween(lesson, pageFile({ chapter: chapter.name, scenario: name }));
+    return `- [${markdown(title)}](${page}) (${code(name)}): ${markdown(about)}`;
+  });
+
+/** The diagram of a run, linked to its page. */
+export const picture = (lesson: string, trace: Trace): readonly string[] => [
+  `[${diagramImage(trace, lesson)}](${pathBetween(lesson, pageFile(trace.header))})`,
+];
+
+/** All chapters: what each one adds, and what is still broken at its end. */
+export const chapterTable = (page: string, chapters: readonly Chapter[]): readonly string[] =>
+  table(
+    ['chapter', 'adds', 'still broken at its end'],
+    chapters.map((chapter) => [
+      linkTo(page, chapter),
+      markdown(chapter.adds),
+      markdown(chapter.stillBroken),
+    ]),
+  );
+
+/** Links to the lesson before this one, to the list of all lessons, and to the next one. */
+export function neighborLine(lesson: string, chapters: readonly Chapter[], chapter: Chapter) {
+  const index = chapters.indexOf(chapter);
+  const [before, after] = [chapters[index - 1], chapters[index + 1]];
+  return [
+    ...(before ? [linkTo(lesson, before, '← ')] : []),
+    `[All chapters](${pathBetween(lesson, 'README.md')}#the-chapters)`,
+    ...(after ? [linkTo(lesson, after, '', ' →')] : []),
+  ].join(' · ');
+}
+
+const linkTo = (page: string, { name, title }: Chapter, before = '', after = '') =>
+  `[${before}${chapterNumber(name)} ${markdown(title)}${after}](${pathBetween(page, lessonFile(name))})`;

@@ -1,0 +1,32 @@
+// Puts plain text into Markdown so that it reads as it was written.
+
+import { markup } from '../../lib/diagram/markup.ts';
+
+/** Plain text as Markdown on one line: nothing in it is taken for markup. */
+export function markdown(text: string): string {
+  return text
+    .replace(/\s+/g, ' ')
+    .replace(/[\\`*_[\]<>|~$&]/g, '\\$&')
+    .replace(/^([-+#=])/, '\\$1')
+    .replace(/^(\d+)([.)])/, '$1\\$2');
+}
+
+/** A name in code type. */
+export const code = (name: string) => `\`${name.replaceAll('`', "'")}\``;
+
+/** What a rule listens to: the name of an event, or words such as "any message". */
+export const event = (on: string) => (on.startsWith('any ') ? on : code(on));
+
+/** A table with a head; cells are Markdown already. */
+export function table(
+  head: readonly string[],
+  rows: readonly (readonly string[])[],
+): readonly string[] {
+  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+  return [line(head), line(head.map(() => '---')), ...rows.map(line)];
+}
+
+/** Text that opens on a click; the summary is plain text, the lines are Markdown. */
+export function details(summary: string, lines: readonly string[]): readonly string[] {
+  return ['<details>', `<summary>${markup(summary)}</summary>`, '', ...lines, '', '</details>'];
+}

@@ -1,0 +1,221 @@
+// Builds the pages as a plain website, which also opens without a server.
+
+import { copyFileSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, posix } from 'node:path';
+import type { BuildOptions } from 'esbuild';
+import { buildSync } from 'esbuild';
+import { chapters } from '../../chapters/chapters.ts';
+import { mythsFile, pathBetween, protocolFile } from '../pages/links.ts';
+import { chapterNumber, exerciseFile } from '../../lib/scenario/files.ts';
+import { fillingOf } from '../../grading/exercises.ts';
+import { highlight } from './highlight.ts';
+import { parser, rewriteAddresses, sectionsOf, titleOf } from './markdown.ts';
+import { filesUnder, pageFiles } from '../files.ts';
+import { root, textOf } from '../../lib/root.ts';
+import type { Page } from './site-frame.ts';
+import { framed } from './site-frame.ts';
+import type { ExerciseTexts } from '../../lib/exercise/rule-code.ts';
+import { importedBy, languageFiles } from './workshop-files.ts';
+
+/** A section of a page that a reader can search for. */
+interface Entry {
+  readonly address: string;
+  readonly page: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+/** Walkthroughs and protocols say the same things again and again, so a search would only find those. */
+const isSearched = (file: string) =>
+  !file.startsWith('traces/') || file === mythsFile || file === protocolFile('11-membership');
+
+/** Empties the folder, and builds the website in it. `repository` is the address of the code. */
+export async function buildSite(folder: string, repository?: string): Promise<void> {
+  rmSync(folder, { recursive: true, force: true });
+  await writePages(folder, repository);
+  bundle(folder);
+}
+
+/** Writes every page, and the files to which they link. */
+export async function writePages(folder: string, repository?: string): Promise<void> {
+  const writePage = (page: Page) =>
+    write(folder, addressOf(page.file), framed(page, addressOf, repository));
+  const pages = pageFiles();
+  const others = new Set<string>();
+  const entries: Entry[] = [];
+  for (const file of pages) {
+    const { page, found } = render(textOf(file), file, pages, others);
+    writePage(page);
+    if (isSearched(file)) entries.push(...found);
+  }
+  for (const file of others) {
+    const chapter = exerciseIn(file);
+    if (chapter) {
+      const texts: ExerciseTexts = { files: importedBy(file), filling: fillingOf(chapter) };
+      write(folder, file.replace(/ts$/, 'json'), JSON.stringify(texts));
+    }
+    if (isCode(file)) writePage(renderCode(file));
+    else copy(join(root, file), join(folder, file));
+  }
+  write(folder, 'search.json', JSON.stringify(entries.map((entry, id) => ({ id, ...entry }))));
+}
+
+/** Adds the styles and the programs of the pages. */
+function bundle(folder: string): void {
+  buildSync({
+    entryPoints: [join(root, 'book/site/site.css')],
+    outdir: folder,
+    bundle: true,
+    minify: true,
+  });
+  write(folder, 'workshop/language.json', JSON.stringify(languageFiles()));
+  copy(require.resolve('@jitl/quickjs-wasmfile-release-sync/wasm'), join(folder, engine));
+  buildSync({
+    entryPoints: ['start.tsx', 'types.ts', 'judge.ts'].map((file) =>
+      join(root, 'notebook/workshop', file),
+    ),
+    outdir: join(folder, 'workshop'),
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    minify: true,
+    target: 'es2023',
+  });
+  // Last, because it lists all files for readers without a network.
+  buildSync(bundleFor(folder));
+}
+
+/** The engine of the sandbox. The bundled code looks for it under this name. */
+const engine = 'workshop/emscripten-module.wasm';
+
+/** How the interactive notebook is bundled into the folder of a website. */
+function bundleFor(folder: string): BuildOptions {
+  const files = [...filesUnder(folder), 'notebook.css', 'notebook.js'];
+  return {
+    entryPoints: ['notebook.tsx', 'notebook.css', 'offline.ts'].map((file) =>
+      join(root, 'notebook', file),
+    ),
+    outdir: folder,
+    bundle: true,
+    minify: true,
+    target: 'es2023',
+    define: { FILES: JSON.stringify(files.filter((file) => /\.\w+$/.test(file))) },
+  };
+}
+
+/** Where the website has a file of the project. A folder's README is its index. */
+function addressOf(file: string): string {
+  if (isCode(file)) return `${file}.html`;
+  return file.replace(/README\.md$/, 'index.html').replace(/\.md$/, '.html');
+}
+
+/** Code becomes a page, because a browser would offer to save the file. Pictures are copied. */
+const isCode = (file: string) => !/\.(md|svg|png)$/.test(file);
+
+const markdown = parser((text, language) => {
+  if (language === 'ts') return highlight(text);
+  return language === 'json' ? linesOf(text) : '';
+});
+/** Each line as an element, so that the stylesheet can indent the rest of a long one. */
+const linesOf = (text: string) =>
+  text.replace(/(.+)\n/g, (_, line: string) => `<span>${markdown.utils.escapeHtml(line)}</span>`);
+markdown.renderer.rules.table_open = () => '<div class="table"><table>\n';
+markdown.renderer.rules.table_close = () => '</table></div>\n';
+markdown.renderer.rules.code_inline = (tokens, index) =>
+  `<code>${inPieces(tokens[index]?.content ?? '')}</code>`;
+// No line begins with the dot between two links, or ends within a no-op, a pair such as `B 2` or `t1 x=1`, or a group of nodes.
+// Quotes are curly, as in what the project itself writes.
+markdown.renderer.rules.text = (tokens, index) =>
+  markdown.utils
+    .escapeHtml(tokens[index]?.content ?? '')
+    .replace(/(?<![^\s(])&quot;/g, '“')
+    .replaceAll('&quot;', '”')
+    .replaceAll(' · ', '&nbsp;· ')
+    .replaceAll('no-op', '<span class="piece">no-op</span>')
+    .replace(/\{[^{}]+\}|\bt\d+ |\b[A-Z]( [A-Z]\b)+/g, (pairs) =>
+      pairs.replace(/(?<!,) /g, '&nbsp;'),
+    );
+
+/** Code as HTML that breaks only at spaces and after the slashes of a path, not at hyphens. */
+const inPieces = (text: string): string =>
+  text.replace(/\S+/g, (word) => word.split('/').map(inOnePiece).join('/<wbr>'));
+const longest = 24;
+
+function inOnePiece(word: string): string {
+  const html = markdown.utils.escapeHtml(word);
+  return word.includes('-') && word.length <= longest ? `<span class="piece">${html}</span>` : html;
+}
+
+/** What a reader does in a terminal, and can do on the website without one. Markers have lines of their own. */
+const forTerminals = /^<!-- terminal -->$.*?^<!-- \/terminal -->$/gms;
+/** The same in the comments of an exercise. */
+const aboutCommands = /^\/\/.* npm run .*\n(\/\/\n)?/gm;
+
+/** A page as HTML. Adds the other files that it links to, such as pictures and code, to `others`. */
+function render(text: string, file: string, pages: readonly string[], others: Set<string>) {
+  const tokens = markdown.parse(text.replace(forTerminals, ''), {});
+  rewriteAddresses(tokens, (address) => {
+    if (/^([a-z]+:|#)/.test(address)) return address;
+    const [path = '', anchor] = address.split('#');
+    const target = posix.join(posix.dirname(file), path);
+    if (!pages.includes(target)) {
+      if (!isFile(target)) throw new Error(`${file} links to ${target}, which is no file`);
+      others.add(target);
+    }
+    const there = pathBetween(addressOf(file), addressOf(target));
+    return anchor === undefined ? there : `${there}#${anchor}`;
+  });
+  const title = titleOf(tokens);
+  const sections = sectionsOf(tokens);
+  // Long code, and on a phone a wide picture, scroll sideways, also by keyboard. A picture with a link can have the focus anyway.
+  const content = markdown.renderer
+    .render(tokens, markdown.options, {})
+    .replaceAll('<pre>', '<pre tabindex="0">')
+    .replaceAll('<p><img', '<p tabindex="0"><img');
+  return {
+    page: { file, title, content: content + traceOf(file), sections },
+    found: sections.map(({ id, title: section, text }): Entry => ({
+      address: `${addressOf(file)}#${id}`,
+      page: title,
+      title: section,
+      text,
+    })),
+  };
+}
+
+/** The run of a myth, for the notebook. It contains all other runs itself. */
+function traceOf(file: string): string {
+  const trace = file.replace(/\.md$/, '.trace.jsonl');
+  if (!file.startsWith('traces/myths/') || !isFile(trace)) return '';
+  return `<script type="text/plain" id="trace">${textOf(trace).replaceAll('<', '\\u003c')}</script>\n`;
+}
+
+function renderCode(file: string): Page {
+  const exercise = exerciseIn(file);
+  const text = exercise ? textOf(file).replace(aboutCommands, '') : textOf(file);
+  const shown = file.endsWith('.ts') ? highlight(text) : markdown.utils.escapeHtml(text);
+  const isProse = !file.includes('.');
+  const lesson = exercise && `Chapter ${chapterNumber(exercise.name)}`;
+  const title = exercise ? `${lesson}: write the rules` : file;
+  const heading = exercise ? `<a href="index.html">${lesson}</a>: write the rules` : inPieces(file);
+  const body = isProse ? markdown.render(text) : `<pre tabindex="0"><code>${shown}</code></pre>\n`;
+  const content = `<h1>${heading}</h1>\n${body}`;
+  return { file, title, content, sections: [], exercise: exercise?.name };
+}
+
+/** The chapter whose exercise a file is. */
+const exerciseIn = (file: string) => chapters.find((chapter) => file === exerciseFile(chapter));
+
+function isFile(file: string): boolean {
+  return statSync(join(root, file), { throwIfNoEntry: false })?.isFile() ?? false;
+}
+
+function write(folder: string, file: string, text: string): void {
+  mkdirSync(dirname(join(folder, file)), { recursive: true });
+  writeFileSync(join(folder, file), text);
+}
+
+function copy(from: string, to: string): void {
+  mkdirSync(dirname(to), { recursive: true });
+  copyFileSync(from, to);
+}

@@ -1,0 +1,69 @@
+// Records every run, makes its page and its diagram, and fills the lessons.
+
+import { chapters } from '../chapters/chapters.ts';
+import type { FinalRule } from './pages/final-rule.ts';
+import { finalRule } from './pages/final-rule.ts';
+import { pageFile, protocolFile, whatBreaksFile } from './pages/links.ts';
+import { topicFile, traceFile } from '../lib/scenario/files.ts';
+import { pageOf, picturesOf } from './pages/page.ts';
+import { protocolPage } from './pages/protocol.ts';
+import { whatBreaksPage } from './pages/what-breaks.ts';
+import type { RuleInfo } from '../lib/rules/rule.ts';
+import { record } from '../lib/scenario/scenario.ts';
+import type { Chapter } from '../lib/scenario/scenario.ts';
+import { traceText } from '../lib/trace/format.ts';
+import type { Files } from './files.ts';
+import { lessonsOf } from './lessons.ts';
+import { mythFiles } from './myth-pages.ts';
+import { within } from './files.ts';
+import { ruleDeclarations, sourceFiles, stateFiles } from './source.ts';
+import { knownFindings } from './what-breaks.ts';
+
+/** Every recorded run with its page and its diagram, the other pages, and nothing for files that are stale. */
+export function walkthroughFiles(): Files {
+  const declarationOf = ruleDeclarations(chapters.map(({ name }) => topicFile(name)));
+  const runs = chapters.map((chapter) => ({
+    chapter,
+    traces: chapter.scenarios.map((scenario) => record(chapter, scenario).trace),
+  }));
+  const known = new Map<RuleInfo, FinalRule>();
+  // Many rules are the same in several chapters.
+  const finalOf = (rule: RuleInfo) => {
+    const final = known.get(rule) ?? finalRule(sourceFiles, declarationOf, rule);
+    known.set(rule, final);
+    return final;
+  };
+  const files = runs.flatMap(({ chapter, traces }): [string, string][] => {
+    const builtOn = chaptersUpTo(chapter);
+    const sources = { files: sourceFiles, finalOf, builtOn, stateFiles: stateFiles(builtOn) };
+    const protocol = protocolPage(chapters, chapter, sources);
+    return [
+      [protocolFile(chapter.name), protocol],
+      [whatBreaksFile(chapter.name), whatBreaksPage(chapter, knownFindings(chapter))],
+      ...traces.flatMap((trace): [string, string][] => [
+        [traceFile(trace.header), traceText(trace)],
+        [pageFile(trace.header), pageOf(chapter, trace, chapters)],
+        ...picturesOf(trace),
+      ]),
+    ];
+  });
+  const traces = runs.flatMap((run) => run.traces);
+  const all = new Map<string, string | undefined>([
+    ...files,
+    ...lessonsOf(chapters, traces, declarationOf),
+    ...mythFiles(),
+  ]);
+  for (const file of staleFiles(all)) all.set(file, undefined);
+  return all;
+}
+
+const chaptersUpTo = (chapter: Chapter): readonly Chapter[] =>
+  chapter.beside
+    ? [chapter]
+    : chapters.slice(0, chapters.indexOf(chapter) + 1).filter(({ beside }) => !beside);
+
+/** Files in traces/ that are no longer generated. Searches write the runs of myths. */
+const staleFiles = (files: Files): string[] =>
+  within('traces').filter(
+    (file) => /^traces\/(\d\d-.*\.(md|svg|jsonl)|myths\/.*\.svg)$/.test(file) && !files.has(file),
+  );

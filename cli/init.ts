@@ -1,0 +1,119 @@
+// `raft-notebook init FOLDER`: makes a student's own project, or adds what is new to one. It never overwrites a file.
+
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
+import { chapters } from '../chapters/chapters.ts';
+import { gapCount, unformattedExercise } from '../grading/exercises.ts';
+import { root, textOf } from '../lib/root.ts';
+import { exerciseFile } from '../lib/scenario/files.ts';
+import type { Chapter } from '../lib/scenario/scenario.ts';
+import { subcommand, UsageError } from '../lib/terminal/flags.ts';
+import { quoted } from '../lib/terminal/typed.ts';
+
+export const command = subcommand(
+  'init',
+  'Makes a folder with your own exercises. After an upgrade, run it again: it adds what is new, and never overwrites a file.',
+)
+  .argument('<folder>', 'where they go, such as my-raft')
+  .option(
+    '--from <source>',
+    'where npm gets raft-notebook, such as a git URL; by default, where this copy is from',
+  )
+  .action((folder: string, { from }: { readonly from?: string }) => {
+    if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
+      throw new UsageError(`${folder} is a file, not a folder.`);
+    const files = Object.entries(filesOf(resolve(folder), from));
+    const added = files.filter(([file]) => !existsSync(join(folder, file)));
+    for (const [file, text] of added) {
+      mkdirSync(dirname(join(folder, file)), { recursive: true });
+      writeFileSync(join(folder, file), text, { flag: 'wx' });
+    }
+    if (added.length === files.length) {
+      console.log(
+        `Your exercises are in ${folder}. Next:\n\n  cd ${quoted(folder)}\n  npm install\n  npx raft-notebook watch 1`,
+      );
+    } else if (added.length === 0) console.log(`${folder} has everything already.`);
+    else
+      console.log(`Added ${added.map(([file]) => file).join(', ')}. Everything else is as it was.`);
+  });
+
+const json = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
+
+const filesOf = (folder: string, source = sourceFor(folder)): Record<string, string> => ({
+  ...Object.fromEntries(chapters.map((chapter) => [exerciseFile(chapter), exerciseFor(chapter)])),
+  'package.json': json({
+    name: 'my-raft',
+    private: true,
+    scripts: { test: 'raft-notebook grade' },
+    dependencies: { 'raft-notebook': source },
+  }),
+  'tsconfig.json': json({
+    compilerOptions: {
+      target: 'es2023',
+      module: 'nodenext',
+      // For console and structuredClone.
+      lib: ['es2023', 'dom'],
+      types: [],
+      strict: true,
+      noEmit: true,
+      allowImportingTsExtensions: true,
+      skipLibCheck: true,
+    },
+    include: ['chapters'],
+  }),
+  '.gitignore': 'node_modules/\ngraded/\ndata/\n',
+  'README.md': readme,
+});
+
+/** What the project that has installed this copy asks npm for, or else this copy itself. */
+function sourceFor(folder: string): string {
+  const above = basename(dirname(root)) === 'node_modules' ? join(root, '../..') : undefined;
+  const asked = above === undefined ? undefined : dependencyIn(join(above, 'package.json'));
+  if (asked !== undefined && !asked.startsWith('file:')) return asked;
+  const path =
+    above !== undefined && asked !== undefined ? resolve(above, asked.slice('file:'.length)) : root;
+  return `file:${relative(folder, existsSync(path) ? path : root).replaceAll(sep, '/')}`;
+}
+
+function dependencyIn(file: string): string | undefined {
+  if (!existsSync(file)) return undefined;
+  type Manifest = Partial<Record<'dependencies' | 'devDependencies', Record<string, string>>>;
+  const { dependencies, devDependencies } = JSON.parse(
+    readFileSync(file, 'utf8').trimStart(),
+  ) as Manifest;
+  return { ...devDependencies, ...dependencies }['raft-notebook'];
+}
+
+/** The exercise, with its imports from the package. */
+function exerciseFor(chapter: Chapter): string {
+  const [stored, blank] = [textOf(exerciseFile(chapter)), unformattedExercise(chapter)];
+  const folder = posix.dirname(exerciseFile(chapter));
+  // Somebody may have solved it in a checkout.
+  return (gapCount(stored) < gapCount(blank) ? blank : stored)
+    .replace(
+      /from '(\.[^']+)'/g,
+      (_, path: string) => `from 'raft-notebook/${posix.join(folder, path)}'`,
+    )
+    .replace('npm run generate -- exercises', 'npx raft-notebook init .')
+    .replace(/npm run (\w+) --/g, 'npx raft-notebook $1');
+}
+
+const readme = `# My Raft
+
+These are the exercises of the Raft notebook. Each \`chapters/…/exercise.ts\` is a list of rules with gaps for you to fill.
+
+| command | what it does |
+|---|---|
+| \`npm install\` | installs the notebook; run it once |
+| \`npx raft-notebook notebook\` | opens the lessons in a browser |
+| \`npx raft-notebook watch 1\` | checks that chapter's exercise each time you save it |
+| \`npx raft-notebook hint 1\` | lists its gaps, and gives hints |
+| \`npx raft-notebook run 1 --exercise\` | steps through its scenarios with your node; without \`--exercise\`, with ours |
+| \`npx raft-notebook progress\` | shows how far you are |
+| \`npx raft-notebook grade 1\` | grades it as your instructor will |
+
+Hand in an \`exercise.ts\` as it is, or this folder without \`node_modules\`.
+
+After you upgrade the notebook, \`npx raft-notebook init .\` adds new exercises. It never overwrites a file. To start an exercise
+over, delete it first.
+`;

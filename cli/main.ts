@@ -1,0 +1,61 @@
+// `raft-notebook`: finds the command that was typed, and loads only that one.
+
+import type { Command } from 'commander';
+import { textOf } from '../lib/root.ts';
+import { main, nearestTo } from '../lib/terminal/flags.ts';
+import { isScript } from '../lib/terminal/typed.ts';
+
+type Loaded = Promise<{ readonly command: Command }>;
+
+const commands: Readonly<Record<string, readonly [does: string, load: () => Loaded]>> = {
+  notebook: [
+    'read the lessons in a browser, and break their clusters',
+    () => import('./notebook.ts'),
+  ],
+  run: ['step through a chapter or a recorded run in the terminal', () => import('./run.ts')],
+  init: ['make a folder with your own exercises', () => import('./init.ts')],
+  watch: ['check an exercise each time you save it', () => import('./watch.ts')],
+  hint: ['get help with a rule', () => import('./hint.ts')],
+  progress: ['see how far you are', () => import('./progress.ts')],
+  grade: ['grade an exercise, any Raft, or a whole class', () => import('./grade.ts')],
+  search: ['look for a run that breaks a property', () => import('./search.ts')],
+  cluster: ['run a real database on this computer', () => import('./cluster.ts')],
+  node: ['run one node of that database', () => import('./node.ts')],
+  replay: ['replay what that database did', () => import('./replay.ts')],
+  'check-log': ["check a log of etcd's Raft library", () => import('./check-log.ts')],
+};
+
+const help = `The Raft notebook: learn Raft by stepping through it, and check an implementation.
+
+New here? Start with one of these:
+  npx raft-notebook notebook        chapter 1 in your browser
+  npx raft-notebook run 1           chapter 1 in this terminal
+  npx raft-notebook init my-raft    then write the rules yourself
+
+All commands:
+${Object.entries(commands)
+  .map(([name, [does]]) => `  ${name.padEnd(11)}${does}`)
+  .join('\n')}
+
+Each explains itself with --help. A chapter is 3, voting, or 03-voting.
+`;
+
+async function start([name = '--help', ...args]: readonly string[]): Promise<void> {
+  if (name === 'help' && args[0] !== undefined) return start([args[0], '--help']);
+  if (['help', '--help', '-h'].includes(name)) return void process.stdout.write(help);
+  if (['--version', '-v'].includes(name)) {
+    return console.log((JSON.parse(textOf('package.json')) as { version: string }).version);
+  }
+  const [, load] = (Object.hasOwn(commands, name) && commands[name]) || [];
+  if (!load) {
+    const meant = /^\d+$/.test(name) ? `run ${name}` : nearestTo(name, Object.keys(commands));
+    console.error(`There is no command '${name}'. Did you mean ${meant}?`);
+    process.exitCode = 2;
+    return;
+  }
+  // npm runs a script in the root of the checkout, but a path is meant from where it was typed.
+  if (isScript() && process.env.INIT_CWD) process.chdir(process.env.INIT_CWD);
+  await main((await load()).command, args);
+}
+
+void start(process.argv.slice(2));

@@ -1,0 +1,73 @@
+// `raft-notebook progress`: shows how much of each chapter's exercise is done, and what to do next.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { chapters } from '../chapters/chapters.ts';
+import { gapsOf, todosIn } from '../lib/exercise/gaps.ts';
+import { counts } from '../lib/report/report.ts';
+import { chapterNumber, exerciseFile } from '../lib/scenario/files.ts';
+import type { Chapter } from '../lib/scenario/scenario.ts';
+import { typed } from '../lib/terminal/typed.ts';
+import { inProject, lessonAt, ownWork } from './project.ts';
+import { subcommand, UsageError } from '../lib/terminal/flags.ts';
+import { grade } from '../grading/grade.ts';
+import { submissionAt } from '../grading/submissions.ts';
+import { Workers } from '../grading/workers.ts';
+
+export const command = subcommand(
+  'progress',
+  'Shows how many rules of each exercise are written, how many tests pass, and what to do next.',
+)
+  .argument('[folder]', 'the folder with your exercises')
+  .action(showProgress);
+
+async function showProgress(folder = ownWork('chapters')): Promise<void> {
+  const inner = existsSync(join(folder, 'chapters')) ? join(folder, 'chapters') : folder;
+  const fileOf = ({ name }: { readonly name: string }) => join(inner, name, 'exercise.ts');
+  const present = chapters.filter((chapter) => existsSync(fileOf(chapter)));
+  if (present.length === 0) {
+    throw new UsageError(
+      `There is no exercise in ${folder}. Expected files such as ${fileOf({ name: '03-voting' })}.`,
+    );
+  }
+  const width = Math.max(...present.map(({ title }) => title.length));
+  process.stdout.write(`${'chapter'.padEnd(width + 3)}   written  tests pass\n`);
+  const workers = new Workers();
+  let unsolved: Chapter | undefined;
+  for (const chapter of present) {
+    const file = fileOf(chapter);
+    const left = todosIn(readFileSync(file, 'utf8')).size;
+    const rules = gapsOf(chapter).length;
+    const options = {
+      workers,
+      seed: 1,
+      skipTypes: left > 0,
+      runs: inProject('graded/runs'),
+      isOwn: true,
+    };
+    const { tests } = await grade(submissionAt(file, [chapter]), options);
+    const passed = tests.filter(counts).length;
+    const isSolved = passed === tests.length;
+    if (!isSolved) unsolved ??= chapter;
+    const cells = [
+      `${chapterNumber(chapter.name)}`.padStart(2),
+      chapter.title.padEnd(width),
+      `${rules - left} of ${rules}`.padStart(9),
+      `${passed} of ${tests.length}`.padStart(10),
+      isSolved ? '✓ solved' : '',
+    ];
+    process.stdout.write(`${cells.join(' ').trimEnd()}\n`);
+  }
+  await workers.stop();
+  process.stdout.write(
+    `\n${unsolved ? nextStep(unsolved, fileOf(unsolved)) : 'All chapters are solved.'}\n`,
+  );
+}
+
+function nextStep(chapter: Chapter, file: string): string {
+  const argument = file === inProject(exerciseFile(chapter)) ? '' : ` ${file}`;
+  return (
+    `Next: ${typed('watch')} ${chapterNumber(chapter.name)}${argument}\n` +
+    `      edit ${file}; the lesson is ${lessonAt(chapter)}`
+  );
+}

@@ -1,0 +1,34 @@
+// Notes what each rule of a chapter usually does, in its recorded runs.
+
+import { Run } from '../cluster/run.ts';
+import type { Assignment } from '../scenario/assignment.ts';
+import { chapterOf } from '../scenario/assignment.ts';
+import type { Chapter } from '../scenario/scenario.ts';
+import { allScenarios, record } from '../scenario/scenario.ts';
+import { outputsOfRule } from './harm.ts';
+
+const known = new WeakMap<Chapter, ReadonlyMap<string, ReadonlySet<string>>>();
+
+/** The fields that a rule sets after a type of event, and the kinds of its effects. */
+export function usualOutputs(chapter: Chapter, rule: string, event: string): ReadonlySet<string> {
+  const outputs = known.get(chapter) ?? outputsByRule(chapter);
+  known.set(chapter, outputs);
+  return outputs.get(`${rule} ${event}`) ?? new Set();
+}
+
+function outputsByRule(assignment: Assignment): Map<string, Set<string>> {
+  const chapter = chapterOf(assignment);
+  const outputs = new Map<string, Set<string>>();
+  for (const scenario of allScenarios(chapter).filter(({ variant }) => variant === undefined)) {
+    const run = new Run(chapter.node, scenario);
+    run.listen(({ event, before }) => {
+      if (!event || !before) return;
+      for (const explanation of chapter.node.explain(before, event)) {
+        const key = `${explanation.rule.name} ${event.type}`;
+        outputs.set(key, new Set([...(outputs.get(key) ?? []), ...outputsOfRule(explanation)]));
+      }
+    });
+    for (const act of record(chapter, scenario).run.acts) run.attempt(act);
+  }
+  return outputs;
+}

@@ -1,0 +1,74 @@
+// What properties ask about a step, and about the states and messages in it.
+
+import type { Effect, Message, NodeEvent, NodeState } from '../node/contract.ts';
+import { isMessage, isReply } from '../node/contract.ts';
+import { logOf } from '../node/log.ts';
+import type { NodeStep } from './property.ts';
+
+export const termOf = ({ currentTerm = 0 }: NodeState) => currentTerm;
+
+/** Whether the node led the same term before the step. */
+export const ledBefore = (before: NodeState | undefined, state: NodeState): boolean =>
+  before?.role === 'leader' && termOf(before) === termOf(state);
+
+/** ` in term 2`, or nothing for a node that has no terms. */
+export const inTerm = ({ currentTerm }: NodeState): string =>
+  currentTerm === undefined ? '' : ` in term ${currentTerm}`;
+
+/** Whether the node handles a message from a leader. A heartbeat may have a type of its own, as in etcd. */
+export const isFromLeader = ({ event, received }: Pick<NodeStep, 'event' | 'received'>): boolean =>
+  event?.type === 'AppendEntries' ||
+  event?.type === 'InstallSnapshot' ||
+  (event !== undefined && !isReply(event) && received?.sender.role === 'leader');
+
+/** Whether a log is at least as up to date as another (§5.4.1). */
+export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
+  const [theirs, mine] = [logOf(candidate), logOf(voter)];
+  return theirs.lastTerm === mine.lastTerm
+    ? theirs.lastIndex >= mine.lastIndex
+    : theirs.lastTerm > mine.lastTerm;
+}
+
+export const sayLog = (state: NodeState) =>
+  `the log of ${state.id} ends at ${logOf(state).lastIndex} with term ${logOf(state).lastTerm}`;
+
+export const field = (message: Message, name: string): unknown => Reflect.get(message, name);
+
+/** The answer to a request for a vote or a pre-vote; undefined if the node did not answer. */
+export const answerTo = (effects: readonly Effect[] = [], type: string): boolean | undefined => {
+  const found = effects.find((effect) => effect.type === 'send' && effect.message.type === type);
+  return found?.type === 'send' ? field(found.message, 'voteGranted') === true : undefined;
+};
+
+/** True for a request for a pre-vote, and for any message with the flag `preVote`. */
+export const isPreVote = (event: NodeEvent) =>
+  event.type.endsWith('PreVote') || (isMessage(event) && field(event, 'preVote') === true);
+
+export const isVote = (message: Message): boolean =>
+  message.type === 'RequestVoteReply' &&
+  !isPreVote(message) &&
+  field(message, 'voteGranted') === true;
+
+/** The term that a message names, or else that of its sender. */
+export const termIn = (message: Message, sender: NodeState): number =>
+  Number(field(message, 'term') ?? termOf(sender));
+
+/** Says of each step whether a candidate asks the node for a vote because a leader has told it to stand (thesis §3.10). */
+export function transfers(): (
+  now: NodeStep,
+  before: Pick<NodeStep, 'state'> | undefined,
+) => boolean {
+  /** Each such election: its candidate and its term. */
+  const begun = new Set<string>();
+  return ({ node, event, interrupted = event, received, state }, before) => {
+    // If the node crashed before it wrote the new term, it has not begun this election.
+    const isNewTerm = before && termOf(state) > termOf(before.state);
+    if (interrupted?.type === 'TimeoutNow' && isNewTerm) begun.add(`${node} ${termOf(state)}`);
+    const asks = event?.type === 'RequestVote' && !isPreVote(event);
+    return (
+      asks &&
+      received !== undefined &&
+      begun.has(`${received.sender.id} ${termOf(received.sender)}`)
+    );
+  };
+}

@@ -1,0 +1,215 @@
+// Puts the rules of a chapter into one text, and leaves gaps for what a student has to write. Also runs in the browser.
+
+import ts from 'typescript';
+import type { RuleInfo } from '../rules/rule.ts';
+
+/** How a file gets its `rule` and `refine`. */
+const typedRules = /^const \{.*\}(?= = rulesFor<)/;
+
+export interface SourceText {
+  readonly file: string;
+  readonly text: string;
+}
+
+/** Texts by their place in the project. */
+export type Texts = Readonly<Record<string, string>>;
+
+/** What a browser needs to check and run an exercise. */
+export interface ExerciseTexts {
+  /** The exercise, and every file that it imports. */
+  readonly files: Texts;
+  /** Our rules, for those that a student has not written yet. */
+  readonly filling: SourceText;
+}
+
+/** One name that a file imports. */
+export interface Import {
+  readonly keyword: string;
+  /** As it is written: `refine`, or `* as chapter3`. */
+  readonly name: string;
+  readonly from: string;
+}
+
+/**
+ * Puts the declarations of several files into one text, without `leftOut` and without anything private that is not
+ * used. Also returns the imports that are no longer needed.
+ */
+export function join(
+  files: readonly SourceText[],
+  leftOut: ReadonlySet<string> = new Set(),
+): { readonly text: string; readonly unused: readonly Import[] } {
+  const statements = files.flatMap((file) => [...parse(file).statements]);
+  const declarations = new Map(
+    statements.flatMap((each) => namesOf(each).map((name) => [name, each] as const)).reverse(),
+  );
+  const isWanted = (each: ts.Statement) =>
+    isExported(each) && namesOf(each).some((name) => !leftOut.has(name));
+  const needed = new Set(statements.filter(isWanted));
+  const used = new Set<string>();
+  for (const each of needed) {
+    for (const name of namesUsed(each)) {
+      used.add(name);
+      const declaration = declarations.get(name);
+      if (declaration) needed.add(declaration);
+    }
+  }
+
+  const isOwn = ({ from }: Import) =>
+    files.some(({ file }) => from === `./${file.split('/').at(-1)}`);
+  const isUsed = ({ name }: Import) => used.has(name.replace('* as ', ''));
+  const imports = statements.flatMap(importsIn);
+  const isValueToo = ({ keyword, name, from }: Import) =>
+    keyword === 'import type' &&
+    imports.some((each) => each.keyword === 'import' && each.name === name && each.from === from);
+  const foreign = imports.filter((each) => !isOwn(each) && !isValueToo(each));
+  // Each file gets its `rule` and `refine` from one call; the joined text needs that call once.
+  const calls = statements.filter((each) => needed.has(each) && typedRules.test(each.getText()));
+  const names = [...new Set(calls.flatMap(namesOf))].filter((name) => used.has(name)).join(', ');
+  const text = statements
+    .filter((each) => needed.has(each) && !calls.slice(1).includes(each))
+    .map((each) => each.getFullText().trim().replace(typedRules, `const { ${names} }`))
+    .join('\n\n');
+  // The rules that were `transfer.abortTransfer` in another file are now in the same text.
+  const local = imports.filter(isOwn).map(({ name }) => name.replace('* as ', ''));
+  const prefix = new RegExp(`(?<![\\w.])(${local.join('|')})\\.(?=\\w)`, 'g');
+  return {
+    text: `${importLines(foreign.filter(isUsed))}\n\n${local.length > 0 ? text.replace(prefix, '') : text}\n`,
+    unused: foreign.filter((each) => !isUsed(each)),
+  };
+}
+
+/** One line for each module, in the order of their paths. */
+export function importLines(imports: readonly Import[]): string {
+  const lineOf = ({ keyword, name, from }: Import) => `${from} ${keyword} ${name.startsWith('*')}`;
+  return [...new Map(imports.map((each) => [lineOf(each), each]))]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([line, { keyword, from }]) => {
+      const those = imports.filter((each) => lineOf(each) === line);
+      const names = [...new Set(those.map(({ name }) => name))].sort().join(', ');
+      return `${keyword} ${names.startsWith('*') ? names : `{ ${names} }`} from '${from}';`;
+    })
+    .join('\n');
+}
+
+/**
+ * The files with a gap instead of each function that belongs to a rule, or that a rule uses. `rules` are by the names
+ * of their exports; `comment` is what stands above a rule.
+ */
+export function withGaps(
+  files: readonly SourceText[],
+  rules: ReadonlyMap<string, RuleInfo>,
+  comment: (rule: RuleInfo, code: string) => string,
+): SourceText[] {
+  const sources = files.map(parse);
+  const ruleIn = (statement: ts.Statement) => rules.get(namesOf(statement)[0] ?? '');
+  const gaps = new Map<string, string>();
+  for (const statement of sources.flatMap(({ statements }) => [...statements])) {
+    const rule = ruleIn(statement);
+    if (!rule) continue;
+    for (const name of namesUsed(statement)) gaps.set(name, gaps.get(name) ?? rule.name);
+  }
+  return sources.map((source) => {
+    // What a file says about itself stands above its first gap.
+    let heading = sources.length > 1 ? /^(\/\/.*\n)*/.exec(source.text)?.[0] : undefined;
+    const texts = source.statements.map((statement) => {
+      const rule = ruleIn(statement);
+      const gap = rule?.name ?? gaps.get(namesOf(statement)[0] ?? '');
+      if (gap === undefined) return statement.getFullText();
+      const text = withGap(statement, gap);
+      if (!text.includes('todo(')) return text;
+      const above = heading === undefined ? '' : `\n\n${heading}`;
+      heading = undefined;
+      return `${above}${rule ? `\n\n${comment(rule, text)}\n${text.trim()}` : text}`;
+    });
+    return { file: source.fileName, text: texts.join('') };
+  });
+}
+
+/** The text of a statement in which the body of each function is a todo. */
+function withGap(statement: ts.Statement, gap: string): string {
+  const { text } = statement.getSourceFile();
+  let written = '';
+  let end = statement.getFullStart();
+  const visit = (node: ts.Node): void => {
+    const body = ts.isFunctionLike(node) && 'body' in node ? node.body : undefined;
+    if (!body) return ts.forEachChild(node, visit);
+    const todo = ts.isArrowFunction(node) ? `todo('${gap}')` : `{ todo('${gap}'); }`;
+    written += text.slice(end, body.getStart()) + todo;
+    end = body.end;
+  };
+  visit(statement);
+  return written + text.slice(end, statement.end);
+}
+
+/** An exercise, with the solution of its chapter wherever a todo is left. */
+export function filledIn(exercise: SourceText, solution: SourceText): string {
+  const textOf = (statements: readonly ts.Statement[]) =>
+    statements.map((each) => each.getFullText()).join('');
+  const written = parse(exercise).statements.filter((each) => !each.getText().includes('todo('));
+  const names = new Set(written.flatMap(namesOf));
+  const missing = parse(solution).statements.filter(
+    (each) => typedRules.test(each.getText()) || !namesOf(each).some((name) => names.has(name)),
+  );
+  const { file } = exercise;
+  return join([
+    { file, text: textOf(missing) },
+    { file, text: textOf(written) },
+  ]).text;
+}
+
+/** The latest text of each file. */
+const parsed = new Map<string, ts.SourceFile>();
+
+function parse({ file, text }: SourceText): ts.SourceFile {
+  const known = parsed.get(file);
+  if (known?.text === text) return known;
+  const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
+  parsed.set(file, source);
+  return source;
+}
+
+/** The names that a statement declares. */
+function namesOf(statement: ts.Statement): string[] {
+  if (ts.isVariableStatement(statement)) {
+    return statement.declarationList.declarations.flatMap(({ name }) =>
+      ts.isObjectBindingPattern(name)
+        ? name.elements.map((each) => each.name.getText())
+        : [name.getText()],
+    );
+  }
+  const isNamed =
+    ts.isFunctionDeclaration(statement) ||
+    ts.isTypeAliasDeclaration(statement) ||
+    ts.isInterfaceDeclaration(statement);
+  return isNamed && statement.name ? [statement.name.text] : [];
+}
+
+/** Every name that is used under a node. The names of what it declares, and of properties, are not. */
+function namesUsed(node: ts.Node): ReadonlySet<string> {
+  const names = new Set<string>();
+  const visit = (each: ts.Node): void => {
+    const { parent } = each;
+    // In `{ term }`, the name of the property is also that of a variable.
+    const isNew =
+      'name' in parent && parent.name === each && !ts.isShorthandPropertyAssignment(parent);
+    if (ts.isIdentifier(each) && !isNew) names.add(each.text);
+    ts.forEachChild(each, visit);
+  };
+  visit(node);
+  return names;
+}
+
+function importsIn(statement: ts.Statement): Import[] {
+  if (!ts.isImportDeclaration(statement) || !statement.importClause?.namedBindings) return [];
+  const { isTypeOnly, namedBindings } = statement.importClause;
+  const names = ts.isNamedImports(namedBindings) ? namedBindings.elements : [namedBindings];
+  const keyword = isTypeOnly ? 'import type' : 'import';
+  const from = statement.moduleSpecifier.getText().slice(1, -1);
+  return names.map((each) => ({ keyword, name: each.getText(), from }));
+}
+
+/** True for a statement that the file exports. */
+function isExported(statement: ts.Statement): boolean {
+  const modifiers = ts.canHaveModifiers(statement) ? ts.getModifiers(statement) : undefined;
+  return modifiers?.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword) ?? false;
+}

@@ -1,0 +1,60 @@
+// Loads a TypeScript or JavaScript file of the person who runs the command, without a sandbox: a course's tests, or a node for a
+// real cluster.
+
+import { existsSync } from 'node:fs';
+import { createRequire, Module } from 'node:module';
+import { dirname, join, relative, resolve } from 'node:path';
+import type { Plugin } from 'esbuild';
+import { build } from 'esbuild';
+import { root, runningFile } from '../root.ts';
+import { asProgramError, inPackage } from './program.ts';
+
+/** What Node.js itself uses to run the text of a module. */
+interface Compiling {
+  _compile(code: string, file: string): void;
+}
+
+/** The exports of the file. Throws ProgramError if it cannot be compiled, and otherwise whatever the file throws. */
+export async function loadTrusted(path: string): Promise<unknown> {
+  const file = resolve(path);
+  const { outputFiles } = await build({
+    entryPoints: [file],
+    outdir: dirname(file),
+    bundle: true,
+    write: false,
+    platform: 'node',
+    format: 'cjs',
+    sourcemap: 'inline',
+    logLevel: 'silent',
+    plugins: [sharing],
+  }).catch((error: unknown) => {
+    throw asProgramError(error);
+  });
+  // Then a stack trace has the lines of the file as it was written.
+  process.setSourceMapsEnabled(true);
+  const module = new Module(file) as Module & Compiling;
+  module.filename = file;
+  module.require = createRequire(file);
+  module._compile(outputFiles[0]?.text ?? '', file);
+  return module.exports;
+}
+
+/** The file gets the very modules that this process uses, so that both mean the same class by `Log`. */
+const sharing: Plugin = {
+  name: 'sharing',
+  setup(builder) {
+    builder.onResolve({ filter: /.*/ }, ({ path, resolveDir, kind }) => {
+      if (kind === 'entry-point') return undefined;
+      if (path === 'tape') return { path: require.resolve('tape'), external: true };
+      const named = path === 'raft-notebook' ? 'api/index.ts' : inPackage(path);
+      if (named === undefined && !path.startsWith('.')) return { path, external: true };
+      const ours = named ?? relative(root, join(resolveDir, path));
+      const isShared =
+        !ours.startsWith('..') &&
+        !/(exercise|course)\.ts$/.test(ours) &&
+        ours.endsWith('.ts') &&
+        existsSync(runningFile(ours));
+      return isShared ? { path: runningFile(ours), external: true } : undefined;
+    });
+  },
+};

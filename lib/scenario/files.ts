@@ -1,0 +1,29 @@
+// Where the files of a chapter and of a recorded run are, as paths from the root of the package.
+
+/** A chapter's scenario or a trace header, as far as its files go. */
+export interface RunAddress {
+  readonly chapter: string;
+  readonly scenario: string;
+  /** Set when a myth ran it. The runs of myths have a folder of their own. */
+  readonly myth?: string;
+}
+
+/** The path of a run's files, without their endings. */
+export const pathOf = ({ chapter, scenario, myth }: RunAddress) =>
+  `traces/${myth === undefined ? chapter : 'myths'}/${scenario}`;
+
+export const traceFile = (run: RunAddress) => `${pathOf(run)}.trace.jsonl`;
+
+export const lessonFile = (chapter: string) => `chapters/${chapter}/README.md`;
+
+export const exerciseFile = ({ name }: { readonly name: string }) => `chapters/${name}/exercise.ts`;
+
+/** The file with a chapter's list of rules: `chapters/03-voting/voting.ts`. */
+export const topicFile = (chapter: string) =>
+  `chapters/${chapter}/${chapter.replace(/^\d+-/, '')}.ts`;
+
+/** The file that declares a chapter's state and messages, when they are not in the topic file. */
+export const stateFile = (chapter: string) => `chapters/${chapter}/state.ts`;
+
+/** The number in a chapter's name: 3 for `03-voting`. */
+export const chapterNumber = (chapter: string) => Number.parseInt(chapter, 10);

@@ -1,0 +1,85 @@
+// Reads command lines. A mistake in one ends the command with a single line that says what was expected.
+
+import { Command, CommanderError, InvalidArgumentError } from 'commander';
+import { closest } from 'fastest-levenshtein';
+import { TraceError } from '../trace/trace.ts';
+import { typed } from './typed.ts';
+
+/** A mistake of the person at the keyboard; its message is all they need to see. */
+export class UsageError extends Error {}
+
+/** A command without arguments or options yet. It is named as it is typed: `npm run hint --`. */
+export const command = (name: string, does: string): Command =>
+  new Command(name)
+    .description(does)
+    .exitOverride()
+    .configureOutput({ outputError: () => undefined });
+
+/** A command of `raft-notebook`. */
+export const subcommand = (name: string, does: string): Command => command(typed(name), does);
+
+/** Reads a flag's value from 1 up to a limit. */
+export const wholeNumber = (highest: number) => (text: string) => {
+  const number = Number(text);
+  if (Number.isInteger(number) && number > 0 && number <= highest) return number;
+  throw new InvalidArgumentError(`Expected a whole number up to ${highest}.`);
+};
+
+/** Runs a command with these arguments. Throws UsageError if something is wrong with them, or with a file they name. */
+export async function run(command: Command, args: readonly string[]): Promise<void> {
+  try {
+    await command.parseAsync(args, { from: 'user' });
+  } catch (error) {
+    if (error instanceof CommanderError) {
+      // Asking for help is no mistake.
+      if (error.exitCode !== 0) throw new UsageError(describe(error));
+    } else if (error instanceof TraceError || isSystemError(error)) {
+      throw new UsageError(error.message);
+    } else throw error;
+  }
+}
+
+/** True if a file cannot be read or written. */
+const isSystemError = (error: unknown): error is Error =>
+  error instanceof Error && 'syscall' in error;
+
+/** Commander puts its suggestion on a second line: `(Did you mean --format?)`. */
+function describe({ message }: CommanderError): string {
+  const [mistake = '', hint = '(See --help.)'] = message.replace('error: ', '').split('\n');
+  const sentence = mistake.charAt(0).toUpperCase() + mistake.slice(1).replace(/\.$/, '');
+  return `${sentence}. ${hint.slice(1, -1)}`;
+}
+
+/** Runs a command as the whole program: exit code 2 after a mistake, and no complaint when `head` stops reading. */
+export async function main(
+  command: Command,
+  args: readonly string[] = process.argv.slice(2),
+): Promise<void> {
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') throw error;
+    process.exit(0);
+  });
+  try {
+    await run(command, args);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    process.stderr.write(`${error.message}\n`);
+    process.exitCode = 2;
+  }
+}
+
+/** The one with the name that was typed. Throws UsageError with the nearest name if there is none. */
+export function named<Named extends { readonly name: string }>(
+  typed: string,
+  all: readonly Named[],
+  what: string,
+): Named {
+  const found = all.find(({ name }) => name === typed);
+  if (found) return found;
+  const names = all.map(({ name }) => name);
+  throw new UsageError(`There is no ${what} '${typed}'. Did you mean ${nearestTo(typed, names)}?`);
+}
+
+/** The name that begins with what was typed, or else the one most like it. */
+export const nearestTo = (typed: string, names: readonly string[]): string =>
+  names.find((name) => typed !== '' && name.startsWith(typed)) ?? closest(typed, names);

@@ -1,0 +1,17 @@
+// How a person types our commands, so that a message can name the next one.
+
+/** Whether an npm script of a checkout has started this process. */
+export const isScript = (): boolean =>
+  process.env.npm_package_name === 'raft-notebook' && process.env.npm_command !== 'exec';
+
+/** `npm run hint --` after an npm script of a checkout, and otherwise `npx raft-notebook hint`. */
+export const typed = (command: string): string =>
+  isScript() && command !== 'run' && command !== 'init'
+    ? `npm run ${command} --`
+    : `npx raft-notebook ${command}`;
+
+/** A path as a shell reads it. */
+export function quoted(path: string): string {
+  if (/^[\w./-]+$/.test(path)) return path;
+  return process.platform === 'win32' ? `"${path}"` : `'${path.replaceAll("'", "'\\''")}'`;
+}

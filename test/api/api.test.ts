@@ -1,0 +1,49 @@
+// The public API says what is wrong with its arguments, and its page names all of it. test/long/package.long.ts runs the examples.
+
+import test from 'tape';
+import * as api from '../../api/index.ts';
+import { textOf } from '../../lib/root.ts';
+import { parseTrace } from '../../lib/trace/format.ts';
+
+test('docs/api.md names every function and class, and each method that it lists exists', (t) => {
+  const page = textOf('docs/api.md');
+  t.deepEqual(
+    Object.keys(api).filter((name) => !new RegExp(`[\`{ ]${name}\\b`).test(page)),
+    [],
+  );
+  const methodsAfter = (heading: string) =>
+    [
+      ...page
+        .split(heading)[1]
+        .split('\n\n')[0]
+        .matchAll(/^\| (.*?) \|/gm),
+    ].flatMap(([, cell]) => [...cell.matchAll(/`(\w+)(?:\(|`)/g)].map(([, name]) => name));
+  const run = new api.Run(api.solution(3), { nodes: ['A'] });
+  t.deepEqual(
+    methodsAfter('| `run.` | what it does |').filter((name) => !(name in run)),
+    [],
+  );
+  t.deepEqual(
+    methodsAfter('| | |').filter((name) => !(name in api.Log.empty)),
+    [],
+  );
+  t.end();
+});
+
+test('a chapter has any of its names, and anything else is refused', (t) => {
+  for (const name of [3, '3', 'voting', '03-voting']) t.equal(api.solution(name), api.solution(3));
+  t.throws(() => api.properties('raft'), /Expected a chapter from 1 to 13, or some of figure-2,/);
+  t.end();
+});
+
+test('a recorded run says what broke, and can be read again', (t) => {
+  const options = { nodes: ['A', 'B', 'C'], chapter: 3, properties: api.properties(3) };
+  const trace = api.record(
+    api.solution(3).without('become-leader', 'has votes from a majority'),
+    options,
+    (run) => run.timeout('A'),
+  );
+  t.match(trace.header.outcome.says, /A leader has a majority/);
+  t.deepEqual(parseTrace(api.render(trace, 'jsonl'), 'trace'), trace);
+  t.end();
+});

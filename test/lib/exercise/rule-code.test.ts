@@ -1,0 +1,26 @@
+// How an exercise is put together: its imports, and the rules that are still missing.
+
+import test from 'tape';
+import { filledIn, join } from '../../../lib/exercise/rule-code.ts';
+
+test('an import stays if it is used, also as the short form of a property', (t) => {
+  const text = "import { one, two } from './numbers.ts';\n\nexport const numbers = { one };\n";
+  const joined = join([{ file: 'chapter.ts', text }]);
+  t.equal(joined.text, text.replace(', two', ''));
+  t.deepEqual(
+    joined.unused.map(({ name }) => name),
+    ['two'],
+  );
+  t.end();
+});
+
+test('an exercise is filled in only where something is missing', (t) => {
+  const exercise = "export const one = 'mine';\n\nexport const two = () => todo('two');\n";
+  const solution = "export const one = 'ours';\n\nexport const two = () => 'ours';\n";
+  const file = 'exercise.ts';
+  t.equal(
+    filledIn({ file, text: exercise }, { file, text: solution }).trim(),
+    "export const two = () => 'ours';\n\nexport const one = 'mine';",
+  );
+  t.end();
+});

@@ -1,0 +1,159 @@
+// The package as a new user gets it: from a tarball or from a git URL, in an empty folder with a space in its name.
+
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import test from 'tape';
+import { filesUnder } from '../../book/files.ts';
+import { root } from '../../lib/root.ts';
+import { writeExamples } from '../api/examples.ts';
+import { solutionText } from '../cli/solutions.ts';
+import { chapterNamed } from '../support.ts';
+
+const home = mkdtempSync(join(tmpdir(), 'raft-package-'));
+test.onFinish(() => rmSync(home, { recursive: true, force: true }));
+
+/** As in a terminal, and not inside an npm script of ours. */
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(
+    ([name]) => !/^(npm_(?!config_(registry|cache|userconfig))|INIT_CWD)/i.test(name),
+  ),
+);
+
+/** npm is a batch file on Windows, which only a shell can start. */
+const npm = (cwd: string, ...args: string[]) =>
+  execFileSync('npm', process.platform === 'win32' ? args.map((each) => `"${each}"`) : args, {
+    cwd,
+    env,
+    stdio: 'pipe',
+    shell: process.platform === 'win32',
+  });
+
+const node = (cwd: string, ...args: string[]) =>
+  spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
+
+/** Packing builds dist/ again, so it must not happen in a checkout in which other tests run. */
+function copyOfCheckout(name: string): string {
+  const copy = join(home, name);
+  const listed = execFileSync(
+    'git',
+    ['ls-files', '-z', '--cached', '--others', '--exclude-standard'],
+    { cwd: root, encoding: 'utf8' },
+  );
+  for (const file of listed
+    .split('\0')
+    .filter((each) => each !== '' && existsSync(join(root, each))))
+    cpSync(join(root, file), join(copy, file));
+  return copy;
+}
+
+function tarball(): string {
+  const copy = copyOfCheckout('packed');
+  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
+  npm(copy, 'pack');
+  return join(
+    copy,
+    readdirSync(copy).find((file) => file.endsWith('.tgz')),
+  );
+}
+
+function gitUrl(): string {
+  const cwd = copyOfCheckout('repository');
+  const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com'];
+  for (const args of [['init'], ['add', '.'], [...author, 'commit', '-m', 'Test']])
+    execFileSync('git', args, { cwd, stdio: 'pipe' });
+  return `git+${pathToFileURL(cwd).href}`;
+}
+
+for (const [kind, source] of [
+  ['a tarball', tarball],
+  ['a git URL', gitUrl],
+] as const) {
+  test(`installed from ${kind}, it runs a chapter, grades a student's project, serves the notebook, and has an API`, async (t) => {
+    const folder = join(home, `from ${kind}`);
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'package.json'), '{}');
+    npm(folder, 'install', '--prefer-offline', '--no-audit', source());
+    const installed = join(folder, 'node_modules/raft-notebook');
+    const stamps = () =>
+      filesUnder(installed).map((file) => `${file} ${statSync(join(installed, file)).mtimeMs}`);
+    const before = stamps();
+    const bin = join(installed, 'bin/raft-notebook.js');
+    t.deepEqual(
+      readdirSync(join(folder, 'node_modules')).filter((name) =>
+        /lint|fmt|playwright|tsx|axe/.test(name),
+      ),
+      [],
+    );
+    t.match(String(npm(folder, 'exec', '--no', 'raft-notebook')), /New here\?/);
+    t.match(node(folder, bin, 'run', 'voting', '--print').stdout, /A clean election/);
+    t.match(
+      node(folder, bin, 'run', 'a-leader-has-a-majority', '--print').stdout,
+      /Election Safety/,
+    );
+    t.match(node(folder, bin, 'run', 'longest-log-leads', '--print').stdout, /Outcome/);
+    t.equal(node(folder, bin, 'watch', '3').status, 2, 'there are no exercises yet');
+
+    node(folder, bin, 'init', 'my raft');
+    const project = join(folder, 'my raft');
+    const exercise = join(project, 'chapters/03-voting/exercise.ts');
+    t.match(node(project, bin, 'watch', '3', '--once').stdout, /Hint: npx raft-notebook hint 3/);
+    const solved = solutionText(chapterNamed('03-voting'))
+      .replaceAll("'../../", "'raft-notebook/")
+      .replaceAll("'../", "'raft-notebook/chapters/");
+    writeFileSync(exercise, solved);
+    rmSync(join(project, 'chapters/13-database'), { recursive: true });
+    t.match(
+      node(folder, bin, 'init', 'my raft').stdout,
+      /^Added chapters\/13-database\/exercise\.ts\. /,
+    );
+    t.equal(readFileSync(exercise, 'utf8'), solved);
+    const { stdout } = node(join(project, 'chapters'), bin, 'grade', '3');
+    t.match(stdout, /30 of 30 points/);
+    t.doesNotMatch(stdout, /Note:/);
+    t.match(node(project, bin, 'run', '3', '--exercise', '--print').stdout, /with your node/);
+    const tsc = join(folder, 'node_modules/typescript/bin/tsc');
+    t.equal(node(project, tsc).stdout, '', 'an editor finds all types');
+
+    const server = spawn(process.execPath, [bin, 'notebook'], { cwd: folder, env });
+    t.teardown(() => server.kill());
+    const [address] = /http\S+/.exec(String(await once(server.stdout, 'data')));
+    for (const page of ['chapters/03-voting/index.html', 'notebook.js', 'workshop/judge.js']) {
+      t.equal((await fetch(address.replace('localhost', '127.0.0.1') + page)).status, 200, page);
+    }
+
+    const examples = writeExamples(folder);
+    const strict = ['--noEmit', '--strict', '--module', 'nodenext', '--allowImportingTsExtensions'];
+    t.equal(
+      node(folder, tsc, ...strict, ...examples).stdout,
+      '',
+      'the examples have the right types',
+    );
+    for (const example of examples) {
+      const { status, stdout, stderr } = node(
+        folder,
+        '--require',
+        require.resolve('tsx/cjs'),
+        example,
+      );
+      t.ok(status === 0 && stdout.includes('# ok'), `${example} ${stderr}`);
+    }
+    const imported = "import { Run } from 'raft-notebook'; console.log(typeof Run)";
+    t.equal(node(folder, '--input-type=module', '--eval', imported).stdout.trim(), 'function');
+    t.deepEqual(stamps(), before, 'nothing has written into the installation');
+  });
+}

@@ -1,0 +1,17 @@
+// Adds to dist/ what only a package needs: the declarations of its types, and the website.
+
+const { execFileSync } = require('node:child_process');
+const { join, relative } = require('node:path');
+
+const root = join(__dirname, '..');
+
+const compiler = require.resolve('typescript/bin/tsc');
+execFileSync(process.execPath, [compiler, '-p', join(__dirname, 'tsconfig.types.json')], {
+  stdio: 'inherit',
+});
+
+// A checkout builds the website when it is opened, so installing its own dependencies need not wait for that.
+const { npm_command: command = '', INIT_CWD: typedIn = root } = process.env;
+const isOwnInstall =
+  ['ci', 'install'].includes(command) && !relative(root, typedIn).startsWith('..');
+if (!isOwnInstall) void require('../dist/book/site/site.js').buildSite(join(root, 'dist/site'));

@@ -1,0 +1,68 @@
+// Compiles each changed source file into dist/. It is JavaScript, because it runs before anything is compiled.
+
+const fs = require('node:fs');
+const { dirname, join } = require('node:path');
+
+const root = join(__dirname, '..');
+const folders = ['api', 'book', 'chapters', 'cli', 'grading', 'host', 'lib', 'myths'];
+
+/** What students and courses write is read when it is graded. */
+const isCompiled = (file) => /\.(ts|cjs)$/.test(file) && !/(\.d|exercise|course)\.ts$/.test(file);
+
+const changedAt = (file) => fs.statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+
+const compiledOf = (file) => join('dist', file.replace(/\.ts$/, '.js'));
+
+function compile() {
+  const within = (folder) =>
+    fs.readdirSync(join(root, folder), { recursive: true }).map((file) => join(folder, file));
+  const data = fs
+    .readdirSync(join(root, 'traces'))
+    .map((folder) => join('traces', folder, 'what-breaks.json'));
+  const sources = [
+    ...folders.flatMap(within).filter(isCompiled),
+    ...data.filter((file) => fs.existsSync(join(root, file))),
+  ];
+  const changed = sources.filter((file) => changedAt(file) > changedAt(compiledOf(file)));
+  try {
+    for (const file of changed) write(compiledOf(file), compiled(file));
+  } catch (error) {
+    // A copy of a checkout may be read-only, and have other times than the original.
+    const isReadOnly = ['EROFS', 'EACCES'].includes(error.code);
+    if (!isReadOnly || changedAt('dist/cli/main.js') === 0) throw error;
+  }
+}
+
+function compiled(file) {
+  const text = fs.readFileSync(join(root, file), 'utf8');
+  if (!file.endsWith('.ts')) return text;
+  let code;
+  try {
+    const options = {
+      loader: 'ts',
+      format: 'cjs',
+      platform: 'node',
+      target: 'node20',
+      sourcefile: file,
+    };
+    ({ code } = require('esbuild').transformSync(text, {
+      ...options,
+      supported: { 'dynamic-import': false },
+    }));
+  } catch (error) {
+    if (!error.errors) throw error;
+    // A file that somebody is still writing must not stop the commands that don't need it.
+    return `throw new Error(${JSON.stringify(error.message)});\n`;
+  }
+  return code.replace(/(\brequire\("\.[^"]*)\.ts"\)/g, '$1.js")');
+}
+
+/** Another command may read the file at the same time. */
+function write(file, text) {
+  const [path, part] = [join(root, file), join(root, `${file}.${process.pid}`)];
+  fs.mkdirSync(dirname(path), { recursive: true });
+  fs.writeFileSync(part, text);
+  fs.renameSync(part, path);
+}
+
+module.exports = { compile };
