@@ -1,16 +1,16 @@
-// The README and CONTRIBUTING name every folder of lib/, every command, and every package, and nothing that is gone.
+// The README, CONTRIBUTING, and the list of commands name every folder of lib/, every command, and every package, and nothing that is gone.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { root } from '../lib/root.ts';
 
-const text = ['README.md', 'CONTRIBUTING.md']
+const text = ['README.md', 'docs/commands.md', 'CONTRIBUTING.md']
   .map((name) => readFileSync(join(root, name), 'utf8'))
   .join('\n');
-const { scripts, devDependencies } = JSON.parse(
+const { scripts, dependencies, devDependencies } = JSON.parse(
   readFileSync(join(root, 'package.json'), 'utf8'),
-) as Record<'scripts' | 'devDependencies', Record<string, string>>;
+);
 
 /** Everything between backquotes in the first column of a table. */
 const namesIn = (tables: string): string[] =>
@@ -31,15 +31,27 @@ test('the documentation says what each folder of lib is for', (t) => {
 
 test('the documentation says what each command does', (t) => {
   const named = namesIn(text)
-    .map((command) => /^npm (?:run )?([\w:-]+)/.exec(command)?.[1])
+    .map((command) => /^np[mx] (?:run |raft-notebook )?([\w:-]+)/.exec(command)?.[1])
     .filter((name) => name !== undefined);
-  t.deepEqual([...new Set(named)].sort(), Object.keys(scripts).sort());
+  t.deepEqual(
+    [...new Set(named)].sort(),
+    [...Object.keys(scripts), 'init', 'run'].filter((name) => name !== 'start').sort(),
+  );
   t.end();
 });
 
 test('CONTRIBUTING gives the reason for each package that is installed', (t) => {
   const [, table = ''] = text.split('## Dependencies');
-  t.deepEqual(namesIn(table).sort(), Object.keys(devDependencies).sort());
+  t.deepEqual(namesIn(table).sort(), Object.keys({ ...dependencies, ...devDependencies }).sort());
+  t.end();
+});
+
+test('the README lists every page of the manual', (t) => {
+  const pages = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
+  t.deepEqual(
+    pages.filter((name) => !text.includes(`](docs/${name}) |`)),
+    [],
+  );
   t.end();
 });
 

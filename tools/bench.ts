@@ -9,7 +9,7 @@ import { mustHold } from '../lib/scenario/scenario.ts';
 import { explore } from '../lib/search/exhaustive/search.ts';
 import { command, main } from '../lib/terminal/flags.ts';
 import { benchCluster, commitsPerSecond } from './bench-database.ts';
-import { benchGrading } from './bench-grading.ts';
+import { benchCommands } from './bench-commands.ts';
 import { benchNotebook } from './bench-notebook.ts';
 import { chapterFrom } from '../cli/choose-chapter.ts';
 
@@ -49,14 +49,14 @@ export const bench = command(
 )
   .option('--notebook', 'measure only the notebook, in a browser')
   .option('--cluster', 'measure only a real cluster, and etcd if it is installed')
-  .option('--grading', 'measure only the grader, beside an earlier commit')
+  .option('--grading', 'measure only grading and the start of a chapter, beside an earlier commit')
   .action(
     async ({
       notebook,
       cluster,
       grading,
     }: Partial<Record<'notebook' | 'cluster' | 'grading', true>>) => {
-      if (grading) return benchGrading();
+      if (grading) return benchCommands();
       if (notebook) return benchNotebook();
       if (cluster) return benchCluster();
       console.log(
@@ -84,7 +84,7 @@ export const bench = command(
         await report(`${name}, ${requests}`, () => commitsPerSecond(node, requests, commits));
       }
 
-      benchGrading();
+      benchCommands();
       await benchCluster();
       await benchNotebook();
     },

@@ -114,7 +114,13 @@ async function gradeZoo(): Promise<void> {
     `${count('isNamedHidden')} if the grader cannot see their rules. ` +
     `${right.filter(({ isAccepted }) => isAccepted).length} of ${variants.length} correct variants get full marks.`;
   const table = (head: readonly string[], results: readonly { readonly row: string }[]) =>
-    [row(head), row(head.map(() => '---')), ...results.map((result) => result.row)].join('\n');
+    [
+      `<details><summary>All ${results.length}</summary>\n`,
+      row(head),
+      row(head.map(() => '---')),
+      ...results.map((result) => result.row),
+      '\n</details>',
+    ].join('\n');
   const parts = [
     '# The results of the zoo',
     'Written by `npm run zoo`, with seed 1 and the default points. A rule that is wrongly blamed is struck through.',

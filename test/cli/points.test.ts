@@ -75,7 +75,11 @@ test('a verdict from the sandbox has the line, the values, and a command with th
     unwrapped,
     /your 'has not voted for another candidate this term' is true: votedFor is \w/,
   );
-  t.ok(text.includes(`--trace '${join(folder, 'my runs', '03-voting', 'safety.trace.jsonl')}'`));
+  t.ok(
+    text.includes(
+      `raft-notebook run '${join(folder, 'my runs', '03-voting', 'safety.trace.jsonl')}'`,
+    ),
+  );
 });
 
 test('Figure 2 from a blank file gets full marks with --features figure-2', async (t) => {

@@ -22,7 +22,8 @@ import { play } from '../../notebook/live-run.ts';
 import { chapterNamed } from '../support.ts';
 
 const stored = (name: string) => readFileSync(join(__dirname, name), 'utf8');
-const node = (args: string[], cwd = root) => promisify(execFile)(process.execPath, args, { cwd });
+const node = (args: string[], cwd = root) =>
+  promisify(execFile)(process.execPath, args, { cwd, env: { ...process.env, INIT_CWD: cwd } });
 
 test("an exercise gets full marks with a course's own test and its points, in the course's copy of the notebook", async (t) => {
   const copy = mkdtempSync(join(tmpdir(), 'raft-released-'));

@@ -42,7 +42,7 @@ test("a wrong condition is shown with the student's own value, and its line", (t
     /your 'has votes from a majority' is true: votesGranted is \[\w, \w\]/,
   );
   t.match(source.text.split('\n')[(main?.line ?? 0) - 1] ?? '', /'has votes from a majority'/);
-  t.match(main?.details ?? '', /traces\/harm\/a-leader-has-a-majority\.md/);
+  t.match(main?.details ?? '', /raft-notebook run a-leader-has-a-majority/);
   t.end();
 });
 
