@@ -53,6 +53,7 @@ export function typeCheck(submitted: Submitted): TypeMistake[] {
     );
   const host: ts.CompilerHost = {
     ...usual,
+    jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
     getCurrentDirectory: () => root,
     // Otherwise, a folder of the submission would have to be in the notebook, too.
     directoryExists: () => true,
