@@ -32,7 +32,7 @@ export class Workers {
   }
 
   run(job: Job): Promise<JobResult> {
-    if (this.size === 0) return import('./job.ts').then(({ work }) => work(job));
+    if (this.size === 0) return import('./worker.ts').then(({ work }) => work(job));
     return new Promise((resolve) => {
       this.waiting.push({ job, resolve });
       this.next();
@@ -57,7 +57,7 @@ export class Workers {
   }
 
   private start(): Worker {
-    const worker = new Worker(join(root, 'dist/grading/job.js'), {
+    const worker = new Worker(join(root, 'dist/grading/worker.js'), {
       execArgv: [],
       resourceLimits: { maxOldGenerationSizeMb: 1500 },
     });

@@ -111,7 +111,7 @@ async function withOurs<T>(use: (target: Target) => Promise<T>): Promise<T> {
   const data = mkdtempSync(join(tmpdir(), 'bench-'));
   const cluster = newCluster(3, 16_000);
   writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
-  const program = [join(__dirname, 'node.ts'), '--data', data];
+  const program = [join(__dirname, '../bin/raft-notebook.js'), 'node', '--data', data];
   const processes = new Processes(cluster, program, () => undefined);
   try {
     for (const id of nodes) processes.start(id);

@@ -1,0 +1,23 @@
+// What a thread does with a submission: checks its types, or judges it. It loads only what its job needs.
+
+import { parentPort } from 'node:worker_threads';
+import { ProgramError } from '../lib/sandbox/errors.ts';
+import type { Job, JobResult } from './job.ts';
+
+export async function work(job: Job): Promise<JobResult> {
+  try {
+    // A program in another language has no types to check here.
+    if (job.kind !== 'types' || 'command' in job.submitted)
+      return await (await import('./judge-job.ts')).judgeJob(job);
+    const { typeCheck } = await import('../lib/sandbox/type-check.ts');
+    return { mistakes: typeCheck(job.submitted) };
+  } catch (error) {
+    // The sandbox refuses it for the same reason.
+    if (error instanceof ProgramError && job.kind === 'types') return { mistakes: [] };
+    return { stopped: error instanceof Error ? error.message : String(error) };
+  }
+}
+
+parentPort?.on('message', (job: Job) => {
+  void work(job).then((result) => parentPort?.postMessage(result));
+});
