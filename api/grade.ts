@@ -71,21 +71,35 @@ export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grad
   });
 }
 
-/** Grades a file or a folder in the sandbox, as the command does. Failing runs are written only if `runs` names a folder. */
+interface FileOptions {
+  readonly seed?: number;
+  readonly runs?: string;
+  /** The folder of a course. */
+  readonly course?: string;
+}
+
+/** Grades a file, a folder, or a zip file in the sandbox, as the command does. Failing runs are written only if `runs` names a folder. */
 export async function gradeFile(
   path: string,
   against: Against,
-  { seed = 1, runs }: { readonly seed?: number; readonly runs?: string } = {},
+  { seed, runs, course: folder }: FileOptions = {},
 ): Promise<Grade> {
-  const [grading, { submissionAt }, { Workers }] = await Promise.all([
+  const [grading, { courseAt }, { submissionAt }, { Workers }] = await Promise.all([
     import('../grading/grade.ts'),
+    import('../grading/course.ts'),
     import('../grading/submissions.ts'),
     import('../grading/workers.ts'),
   ]);
-  const [submission, workers] = [submissionAt(path, [assignmentOf(against)]), new Workers()];
+  const chapters = [assignmentOf(against)];
+  const [course, submission] = [
+    await courseAt(folder, chapters, seed),
+    await submissionAt(path, { chapters }),
+  ];
+  const workers = new Workers();
+  const options = { course, workers, seed: course.seed ?? 1, skipTypes: false };
   return gradeOf(
     await grading
-      .grade(submission, { workers, seed, runs, skipTypes: false })
+      .grade(submission, { ...options, runs: runs === undefined ? undefined : { folder: runs } })
       .finally(() => workers.stop()),
   );
 }

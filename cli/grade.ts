@@ -1,10 +1,19 @@
 // `raft-notebook grade [PATH]`: grades exercises and writes the verdicts in the format that a course uses.
 
-import { appendFileSync, existsSync, mkdirSync } from 'node:fs';
+import {
+  accessSync,
+  appendFileSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { randomInt } from 'node:crypto';
 import { Option } from 'commander';
+import { chapters } from '../chapters/chapters.ts';
 import { featureNames, isFeatureName, withFeatures } from '../chapters/features.ts';
 import { classroomOutput } from '../lib/report/classroom.ts';
 import type { FormatName } from '../lib/report/formats.ts';
@@ -12,31 +21,30 @@ import { formatNames, formats } from '../lib/report/formats.ts';
 import { writeText } from '../lib/report/text.ts';
 import { writeWhole } from '../lib/trace/files.ts';
 import type { Report } from '../lib/report/report.ts';
-import { counts } from '../lib/report/report.ts';
+import { counts, forStudent } from '../lib/report/report.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
 import { list } from '../lib/trace/words.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { typed } from '../lib/terminal/typed.ts';
 import { nameMeantBy } from './chapter-names.ts';
 import { inProject, ownWork } from './project.ts';
-import { subcommand, UsageError } from '../lib/terminal/flags.ts';
+import { seedFrom, subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { chapterFrom } from './choose-chapter.ts';
 import type { Outcome } from '../grading/grade-all.ts';
 import { gradeAll } from '../grading/grade-all.ts';
 import { grade } from '../grading/grade.ts';
-import type { ProgramFlags, Submission } from '../grading/submissions.ts';
-import {
-  emptySubmission,
-  finderFor,
-  namedBy,
-  NothingHandedIn,
-  submissionsIn,
-} from '../grading/submissions.ts';
+import { courseAt, settingsFile } from '../grading/course.ts';
+import { classAt } from '../grading/intake/class.ts';
+import { Refused } from '../grading/intake/items.ts';
+import type { ProgramFlags } from '../grading/programs.ts';
+import { commandsFrom, programAt } from '../grading/programs.ts';
+import { emptySubmission, shownPath, submissionAt } from '../grading/submissions.ts';
 import { Workers } from '../grading/workers.ts';
 
 interface Flags extends ProgramFlags {
   readonly chapter?: readonly Chapter[];
   readonly features?: Assignment;
+  readonly course?: string;
   readonly format: FormatName;
   readonly out?: string;
   readonly runs?: string;
@@ -50,11 +58,11 @@ interface Flags extends ProgramFlags {
 export const gradeCommand = (tell: (outcome: Outcome) => void) =>
   subcommand(
     'grade',
-    'Grades exercises. The exit code is 0 if every test passed, 1 if one failed, and 2 if the command line is wrong.',
+    'Grades exercises. The exit code is 0 if every test passed, 1 if one failed, 2 if the command line or the course is wrong, and 3 if the grader itself failed.',
   )
     .argument(
       '[path]',
-      'a chapter of your own, an exercise, a folder like chapters/, or with --all a folder of submissions; without it, all of your own',
+      'a chapter of your own, an exercise, a folder, a zip file, or with --all a folder or zip file of submissions; without it, all of your own',
     )
     .option('--chapter <chapter>', 'grade only this chapter; may be repeated', addChapter)
     .addOption(
@@ -63,6 +71,7 @@ export const gradeCommand = (tell: (outcome: Outcome) => void) =>
         `grade by features instead of a chapter: ${featureNames.join(',')}`,
       ).argParser(featuresFrom),
     )
+    .option('--course <folder>', "use a course's own seed, points, and tests")
     .option('--exec <command>', 'grade a program in any language, which this starts in the folder')
     .option('--build <command>', 'compile the program first')
     .addOption(
@@ -74,14 +83,9 @@ export const gradeCommand = (tell: (outcome: Outcome) => void) =>
     .option('--runs <folder>', 'write failing runs there instead of beside the result')
     .option('--all', 'grade every submission in the folder')
     .option('--continue', 'with --all, keep the results of an interrupted grading')
-    .option('--seed <number>', 'repeat a grading with the number in its result', wholeNumber)
+    .option('--seed <number>', 'repeat a grading with the number in its result', seedFrom)
     .option('--skip-types', 'do not type-check')
     .action(async (path: string | undefined, flags: Flags) => tell(await gradeAt(path, flags)));
-
-function wholeNumber(text: string): number {
-  if (/^\d{1,9}$/.test(text)) return Number(text);
-  throw new UsageError(`--seed expects a whole number, found '${text}'.`);
-}
 
 function featuresFrom(text: string): Assignment {
   const names = text
@@ -106,68 +110,82 @@ async function gradeAt(given: string | undefined, flags: Flags): Promise<Outcome
   if (features && given === undefined && exec === undefined) {
     throw new UsageError(`Say which file to grade: ${typed('grade')} FILE --features figure-2`);
   }
-  const asked = features ? [features] : chapter;
+  // A course's tests run without the sandbox, so they are never picked up by accident.
+  if (flags.course === undefined && existsSync(settingsFile) && given !== undefined)
+    throw new UsageError(`This folder has a ${settingsFile}. To grade with it, add --course .`);
+  const asked = { chapters: features ? [features] : chapter, importsAs: features && chapter[0] };
   const path = given ?? (exec === undefined ? ownWork('chapters') : '.');
-  const finder = finderFor(flags);
-  // An exercise that is graded by features still imports from where it belongs.
-  const find: typeof finder = (at, wanted) => {
-    const importsAs = features && (chapter[0] ?? namedBy(at));
-    return { ...finder(at, wanted), ...(importsAs && { importsAs }) };
+  const commands = commandsFrom(flags, asked);
+  const courseFor = async (counting: readonly Assignment[]) => {
+    const course = await courseAt(flags.course, counting, seed);
+    for (const warning of course.warnings) console.error(warning);
+    return course;
   };
   if (flags.all) {
     if (runs !== undefined) throw new UsageError('--runs cannot be used with --all.');
-    const submissions = submissionsIn(path, asked, find);
-    return gradeAll(submissions, {
+    const course = await courseFor(asked.chapters.length > 0 ? asked.chapters : chapters);
+    const folder = out ?? inProject('graded');
+    const all = await classAt(path, folder);
+    const isContinued = flags.continue ?? false;
+    return gradeAll(all, {
+      asked,
+      commands,
+      course,
       format,
-      out: out ?? inProject('graded'),
-      seed,
+      out: folder,
       skipTypes,
-      isContinued: flags.continue ?? false,
-    });
+      isContinued,
+    }).finally(all.close);
   }
-  const submission = out === undefined ? find(path, asked) : handedIn(path, asked, find);
   const runsFolder = runs ?? join(out === undefined ? inProject('graded') : dirname(out), 'runs');
-  mkdirSync(runsFolder, { recursive: true });
+  const scratch = join(runsFolder, '.unpacked');
+  const finding = commands ? programAt(path, asked, commands, scratch) : submissionAt(path, asked);
+  const submission = await finding.catch((error: unknown) => {
+    // Where a result is awaited, somebody who handed in nothing that can be graded gets one, too: no points, and why.
+    if (out === undefined || !(error instanceof Refused)) throw error;
+    return emptySubmission(shownPath(path), asked, error.message);
+  });
+  const course = await courseFor(submission.chapters);
+  if (out !== undefined) mustBeWritable(out);
+  mustBeWritable(join(runsFolder, 'index.html'));
   // Programs have their own processes and their own limits.
-  const workers = new Workers(exec === undefined ? undefined : 0);
+  const workers = new Workers(commands ? 0 : undefined);
   const report = await grade(submission, {
+    course,
     workers,
-    seed: seed ?? randomInt(1_000_000),
+    seed: course.seed ?? randomInt(1_000_000),
     skipTypes,
-    runs: runsFolder,
+    runs: { folder: runsFolder },
     hasSpareThread: submission.exercises.size === 1 && availableParallelism() > 1,
-    onReport: (partial) => out !== undefined && write(partial, format, out),
-  }).finally(() => workers.stop());
+  }).finally(() => {
+    rmSync(scratch, { recursive: true, force: true });
+    return workers.stop();
+  });
   write(report, 'html', join(runsFolder, 'index.html'));
+  if (out !== undefined) write(report, format, out);
   if (format === 'classroom' && process.env.GITHUB_OUTPUT) {
-    appendFileSync(process.env.GITHUB_OUTPUT, classroomOutput(report));
+    appendFileSync(process.env.GITHUB_OUTPUT, classroomOutput(forStudent(report)));
   }
   const color = format === 'text' && process.stdout.isTTY && process.env.NO_COLOR === undefined;
   const text =
-    out !== undefined || color ? writeText(report, { color }) : formats[format].write(report);
+    out !== undefined || color
+      ? writeText(forStudent(report), { color })
+      : formats[format].write(report);
   return { text, ok: report.tests.length > 0 && report.tests.every(counts) };
 }
 
-/** Where a result is awaited, somebody who handed in nothing that can be graded gets one, too: no points, and why. */
-function handedIn(
-  path: string,
-  asked: readonly Chapter[],
-  find: ReturnType<typeof finderFor>,
-): Submission {
-  try {
-    return find(path, asked);
-  } catch (error) {
-    if (!(error instanceof NothingHandedIn)) throw error;
-    return emptySubmission(path, asked, error.message);
-  }
-}
-
-function write(report: Report, format: FormatName, file: string): void {
+/** Nothing is written before the grading is over, because a result without points would look like a zero. */
+function mustBeWritable(file: string): void {
   mkdirSync(dirname(file), { recursive: true });
-  writeWhole(file, formats[format].write(report));
+  accessSync(dirname(file), constants.W_OK);
+  if (statSync(file, { throwIfNoEntry: false })?.isDirectory())
+    throw new UsageError(`${file} is a folder. Without --all, --out names a file.`);
 }
 
-export const command = gradeCommand(({ text, ok }) => {
+const write = (report: Report, format: FormatName, file: string): void =>
+  writeWhole(file, formats[format].write(report));
+
+export const command = gradeCommand(({ text, ok, isIncomplete }) => {
   process.stdout.write(text);
-  process.exitCode = ok ? 0 : 1;
+  process.exitCode = isIncomplete ? 3 : Number(!ok);
 });

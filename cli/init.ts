@@ -9,6 +9,7 @@ import { exerciseFile } from '../lib/scenario/files.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { quoted } from '../lib/terminal/typed.ts';
+import { courseFiles } from './course-files.ts';
 
 export const command = subcommand(
   'init',
@@ -19,27 +20,34 @@ export const command = subcommand(
     '--from <source>',
     'where npm gets raft-notebook, such as a git URL; by default, where this copy is from',
   )
-  .action((folder: string, { from }: { readonly from?: string }) => {
-    if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
-      throw new UsageError(`${folder} is a file, not a folder.`);
-    const files = Object.entries(filesOf(resolve(folder), from));
-    const added = files.filter(([file]) => !existsSync(join(folder, file)));
-    for (const [file, text] of added) {
-      mkdirSync(dirname(join(folder, file)), { recursive: true });
-      writeFileSync(join(folder, file), text, { flag: 'wx' });
-    }
-    if (added.length === files.length) {
-      console.log(
-        `Your exercises are in ${folder}. Next:\n\n  cd ${quoted(folder)}\n  npm install\n  npx raft-notebook watch 1`,
+  .option('--course', "instead, make an instructor's folder for a course's seed, points, and tests")
+  .action(
+    (folder: string, { from, course }: { readonly from?: string; readonly course?: true }) => {
+      if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
+        throw new UsageError(`${folder} is a file, not a folder.`);
+      const files = Object.entries(
+        (course ? courseFiles : filesOf)(from ?? sourceFor(resolve(folder))),
       );
-    } else if (added.length === 0) console.log(`${folder} has everything already.`);
-    else
-      console.log(`Added ${added.map(([file]) => file).join(', ')}. Everything else is as it was.`);
-  });
+      const added = files.filter(([file]) => !existsSync(join(folder, file)));
+      for (const [file, text] of added) {
+        mkdirSync(dirname(join(folder, file)), { recursive: true });
+        writeFileSync(join(folder, file), text, { flag: 'wx' });
+      }
+      if (added.length === files.length) {
+        console.log(
+          `Your ${course ? 'course is' : 'exercises are'} in ${folder}. Next:\n\n  cd ${quoted(folder)}\n  npm install\n  npx raft-notebook ${course ? 'test 03-voting/course.ts' : 'watch 1'}`,
+        );
+      } else if (added.length === 0) console.log(`${folder} has everything already.`);
+      else
+        console.log(
+          `Added ${added.map(([file]) => file).join(', ')}. Everything else is as it was.`,
+        );
+    },
+  );
 
 const json = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
 
-const filesOf = (folder: string, source = sourceFor(folder)): Record<string, string> => ({
+const filesOf = (source: string): Record<string, string> => ({
   ...Object.fromEntries(chapters.map((chapter) => [exerciseFile(chapter), exerciseFor(chapter)])),
   'package.json': json({
     name: 'my-raft',

@@ -18,6 +18,7 @@ const commands: Readonly<Record<string, readonly [does: string, load: () => Load
   hint: ['get help with a rule', () => import('./hint.ts')],
   progress: ['see how far you are', () => import('./progress.ts')],
   grade: ['grade an exercise, any Raft, or a whole class', () => import('./grade.ts')],
+  test: ['run a tape suite on a submission', () => import('./test.ts')],
   search: ['look for a run that breaks a property', () => import('./search.ts')],
   cluster: ['run a real database on this computer', () => import('./cluster.ts')],
   node: ['run one node of that database', () => import('./node.ts')],

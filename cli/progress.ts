@@ -1,6 +1,6 @@
 // `raft-notebook progress`: shows how much of each chapter's exercise is done, and what to do next.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { chapters } from '../chapters/chapters.ts';
 import { gapsOf, todosIn } from '../lib/exercise/gaps.ts';
@@ -11,7 +11,8 @@ import { typed } from '../lib/terminal/typed.ts';
 import { inProject, lessonAt, ownWork } from './project.ts';
 import { subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { grade } from '../grading/grade.ts';
-import { submissionAt } from '../grading/submissions.ts';
+import { courseAt } from '../grading/course.ts';
+import { submissionAt, textIn } from '../grading/submissions.ts';
 import { Workers } from '../grading/workers.ts';
 
 export const command = subcommand(
@@ -32,20 +33,22 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
   }
   const width = Math.max(...present.map(({ title }) => title.length));
   process.stdout.write(`${'chapter'.padEnd(width + 3)}   written  tests pass\n`);
+  const course = await courseAt(undefined, present);
   const workers = new Workers();
   let unsolved: Chapter | undefined;
   for (const chapter of present) {
-    const file = fileOf(chapter);
-    const left = todosIn(readFileSync(file, 'utf8')).size;
+    const submission = await submissionAt(fileOf(chapter), { chapters: [chapter] });
+    const left = todosIn(textIn(submission, chapter)).size;
     const rules = gapsOf(chapter).length;
     const options = {
+      course,
       workers,
       seed: 1,
       skipTypes: left > 0,
-      runs: inProject('graded/runs'),
+      runs: { folder: inProject('graded/runs') },
       isOwn: true,
     };
-    const { tests } = await grade(submissionAt(file, [chapter]), options);
+    const { tests } = await grade(submission, options);
     const passed = tests.filter(counts).length;
     const isSolved = passed === tests.length;
     if (!isSolved) unsolved ??= chapter;

@@ -1,13 +1,13 @@
 // `raft-notebook watch 3`: the verdict on a chapter's exercise, again each time you save it.
 
 import { randomInt } from 'node:crypto';
-import { existsSync, readFileSync, watch as watchFolder } from 'node:fs';
+import { existsSync, watch as watchFolder } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { chapters } from '../chapters/chapters.ts';
 import { gapsOf, todosIn } from '../lib/exercise/gaps.ts';
 import { writeText } from '../lib/report/text.ts';
 import type { Report } from '../lib/report/report.ts';
-import { counts } from '../lib/report/report.ts';
+import { counts, forStudent } from '../lib/report/report.ts';
 import { chapterNumber, exerciseFile } from '../lib/scenario/files.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { typed } from '../lib/terminal/typed.ts';
@@ -15,8 +15,11 @@ import { subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { aboutChapter, chapterFrom } from './choose-chapter.ts';
 import { grade } from '../grading/grade.ts';
 import { inProject, lessonAt, ownWork } from './project.ts';
-import type { ProgramFlags } from '../grading/submissions.ts';
-import { finderFor } from '../grading/submissions.ts';
+import { courseAt } from '../grading/course.ts';
+import { Refused } from '../grading/intake/items.ts';
+import type { ProgramFlags } from '../grading/programs.ts';
+import { commandsFrom, programAt } from '../grading/programs.ts';
+import { emptySubmission, submissionAt, textIn } from '../grading/submissions.ts';
 import { Workers } from '../grading/workers.ts';
 
 export const command = subcommand(
@@ -39,17 +42,31 @@ async function watchExercise(
   const given = path ?? (exec === undefined ? ownWork(exerciseFile(chapter)) : '.');
   const file = resolve(given);
   if (!existsSync(file)) throw new UsageError(`There is no file ${given}.`);
-  const find = finderFor(flags);
+  const asked = { chapters: [chapter] };
+  const commands = commandsFrom(flags, asked);
+  const course = await courseAt(undefined, [chapter]);
   const shown = path ?? exec ?? given;
   // One thread for the types, and one for the runs.
   const workers = new Workers(2);
   /** Grades what is saved now. */
   const gradeNow = async (seed: number) => {
-    const submission = { ...find(file, [chapter]), path: shown };
-    const options = { workers, seed, runs: inProject('graded/runs'), isOwn: true };
-    const report = await grade(submission, { ...options, skipTypes: false });
-    // A program in another language has no todos.
-    return { report, text: exec === undefined ? readFileSync(file, 'utf8') : '' };
+    const finding = commands
+      ? programAt(file, asked, commands, inProject('graded/.unpacked'))
+      : submissionAt(file, asked);
+    const submission = await finding.catch((error: unknown) => {
+      // An editor may remove the file for a moment while it saves.
+      if (error instanceof Refused && !once) return emptySubmission(shown, asked, error.message);
+      throw error;
+    });
+    const options = {
+      course,
+      workers,
+      seed,
+      runs: { folder: inProject('graded/runs') },
+      isOwn: true,
+    };
+    const report = await grade({ ...submission, title: shown }, { ...options, skipTypes: false });
+    return { report: forStudent(report), text: textIn(submission, chapter) };
   };
   let saves = 0;
   const check = async (seed = randomInt(1_000_000)): Promise<boolean> => {

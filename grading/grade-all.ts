@@ -1,16 +1,23 @@
-// Grades many submissions, and writes a result for each and a summary that opens in a spreadsheet.
+// Grades a class, a few submissions at a time, and writes a result for each and the gradebook.
 
-import { accessSync, constants, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { randomInt } from 'node:crypto';
+import { accessSync, constants, existsSync, mkdirSync, rmSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { oneLine } from '../lib/report/clean.ts';
 import type { FormatName } from '../lib/report/formats.ts';
 import { formats } from '../lib/report/formats.ts';
+import { readJson } from '../lib/terminal/json-file.ts';
 import { writeWhole } from '../lib/trace/files.ts';
-import type { Report } from '../lib/report/report.ts';
-import { counts, mainFailureOf, scoreOf } from '../lib/report/report.ts';
+import type { Course } from './course.ts';
 import { grade } from './grade.ts';
-import type { Submission } from './submissions.ts';
+import type { Class, HandedIn } from './intake/class.ts';
+import { Refused } from './intake/items.ts';
+import type { Commands } from './programs.ts';
+import { programIn } from './programs.ts';
+import type { Asked } from './submissions.ts';
+import { emptySubmission, submissionIn } from './submissions.ts';
+import type { Row } from './summary.ts';
+import { csvOf, rowOf, tableOf, ungradedRow } from './summary.ts';
 import { Workers } from './workers.ts';
 
 /** What a command line leads to. */
@@ -19,77 +26,126 @@ export interface Outcome {
   readonly text: string;
   /** Whether every test passed. */
   readonly ok: boolean;
+  /** Whether the grader has failed for somebody. */
+  readonly isIncomplete?: boolean;
 }
 
 export interface Batch {
+  readonly asked: Asked;
+  /** How to start each submission, if they are programs in another language. */
+  readonly commands: Commands | undefined;
+  readonly course: Course;
   readonly format: FormatName;
   /** The folder for the results. */
   readonly out: string;
-  /** Chosen at random unless it is given. An interrupted grading goes on with the seed it had. */
-  readonly seed: number | undefined;
   readonly skipTypes: boolean;
-  /** Keep the results that an interrupted grading has left. */
+  /** Keep the results that an interrupted grading has left, and its seed. */
   readonly isContinued: boolean;
 }
 
-/** How one submission fared. */
-export interface Row {
-  readonly name: string;
-  readonly points: number;
-  readonly maxPoints: number;
-  readonly passed: number;
-  readonly tests: number;
-  readonly seed: number;
-  /** The worst problem, in one line. */
-  readonly problem: string;
-}
+/** How often the rows are saved, and how often a log gets a line of progress. */
+const everyMs = { save: 1000, log: 10_000 };
 
-/** Grades them all. `ok` if every test of each passed. */
-export async function gradeAll(submissions: readonly Submission[], batch: Batch): Promise<Outcome> {
-  const { out, format, isContinued } = batch;
+export async function gradeAll({ handedIn, leftOut }: Class, batch: Batch): Promise<Outcome> {
+  const { out, course, isContinued } = batch;
   mkdirSync(out, { recursive: true });
   accessSync(out, constants.W_OK);
   // No result can have this name, because no submission's name begins with a dot.
   const rowsFile = join(out, '.rows.json');
-  const earlier = existsSync(rowsFile) ? (JSON.parse(readFileSync(rowsFile, 'utf8')) as Row[]) : [];
-  const seed = batch.seed ?? (isContinued ? earlier[0]?.seed : undefined) ?? randomInt(1_000_000);
+  const earlier = existsSync(rowsFile) ? (readJson(rowsFile) as Row[]) : [];
+  const seed = course.seed ?? (isContinued ? earlier[0]?.seed : undefined) ?? randomInt(1_000_000);
+  const names = new Set(handedIn.map(({ name }) => name));
   const done = new Map<string, Row>();
+  rmSync(join(out, 'summary.csv'), { force: true });
   for (const row of earlier) {
-    const isKept = isContinued && submissions.some(({ name }) => name === row.name);
-    if (isKept) done.set(row.name, row);
+    if (isContinued && names.has(row.name) && row.points !== null) done.set(row.name, row);
     else removeResults(out, row.name);
   }
+  const lines = () =>
+    handedIn.flatMap((each) =>
+      [done.get(each.name)].flatMap((row) => (row ? [[each, row] as const] : [])),
+    );
+  const save = () => writeWhole(rowsFile, `${JSON.stringify(lines().map(([, row]) => row))}\n`);
+  save();
+  const { isTTY } = process.stderr;
+  const progress = () =>
+    process.stderr.write(
+      `${isTTY ? '\r' : ''}${done.size} of ${handedIn.length} graded${isTTY ? '' : '\n'}`,
+    );
+  const timers = [
+    setInterval(save, everyMs.save),
+    setInterval(progress, isTTY ? 200 : everyMs.log),
+  ];
   const workers = new Workers();
-  const write = () => {
-    const rows = submissions.flatMap(({ name }) => done.get(name) ?? []);
-    writeWhole(rowsFile, `${JSON.stringify(rows)}\n`);
-    return rows;
+  const waiting = handedIn.filter(({ name }) => !done.has(name)).values();
+  const work = async () => {
+    for (const each of waiting) done.set(each.name, await rowFor(each, batch, seed, workers));
   };
-  await Promise.all(
-    submissions.map(async (submission) => {
-      const { name } = submission;
-      if (done.has(name)) return;
-      const { extension, write: say } = formats[format];
-      const file = join(out, `${name}.${extension}`);
-      const runs = join(out, 'runs', name);
-      const report = await grade(submission, { ...batch, seed, workers, runs });
-      writeWhole(file, say(report));
-      writeWhole(join(out, `${name}.html`), formats.html.write(report));
-      done.set(name, rowOf(name, seed, report));
-      write();
-      if (process.stderr.isTTY) {
-        process.stderr.write(`\r${done.size} of ${submissions.length} graded`);
-      }
-    }),
-  );
-  if (process.stderr.isTTY) process.stderr.write('\n');
-  await workers.stop();
-  const rows = write();
-  writeWhole(join(out, 'summary.csv'), csvOf(rows));
+  try {
+    // Enough to keep every thread busy. All of them at once would not fit into memory.
+    await Promise.all(Array.from({ length: 2 * availableParallelism() }, work));
+  } finally {
+    timers.forEach(clearInterval);
+    await workers.stop();
+    save();
+  }
+  if (isTTY) process.stderr.write(`\r${done.size} of ${handedIn.length} graded\n`);
+  const all = withAttempts(lines());
+  writeWhole(join(out, 'summary.csv'), csvOf(all));
+  const rows = all.map(([, row]) => row);
   return {
-    text: tableOf(rows),
-    ok: rows.every(({ passed, tests }) => passed === tests && tests > 0),
+    text: tableOf(rows, leftOut),
+    ok: rows.every(({ passed, tests }) => passed === tests && Boolean(tests)),
+    isIncomplete: rows.some(({ points }) => points === null),
   };
+}
+
+async function rowFor(
+  { name, originals, folder }: HandedIn,
+  batch: Batch,
+  seed: number,
+  workers: Workers,
+): Promise<Row> {
+  const { asked, commands, course, format, out, skipTypes } = batch;
+  const [title = name] = originals;
+  const scratch = join(out, '.unpacked', name);
+  try {
+    const finding = commands
+      ? programIn(title, folder, asked, commands, scratch)
+      : submissionIn(title, folder, asked);
+    const submission = await finding.catch((error: unknown) => {
+      // One empty folder is no reason to grade nobody.
+      if (error instanceof Refused) return emptySubmission(title, asked, error.message);
+      throw error;
+    });
+    const runs = { folder: join(out, 'runs', name), shownAs: `runs/${name}` };
+    const report = await grade(submission, { course, seed, skipTypes, workers, runs });
+    for (const { extension, write } of new Set([formats[format], formats.html]))
+      writeWhole(join(out, `${name}.${extension}`), write(report));
+    return rowOf(name, seed, report, [
+      ...new Set([...submission.exercises.values()].flatMap(({ notes }) => notes)),
+    ]);
+  } catch (error) {
+    removeResults(out, name);
+    return ungradedRow(name, seed, error instanceof Error ? error.message : String(error));
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}
+
+/** Blackboard's download has every attempt, and only the instructor knows which one counts. */
+function withAttempts(lines: readonly (readonly [HandedIn, Row])[]) {
+  const attempts = new Map<string | undefined, number>();
+  for (const [{ student }] of lines)
+    if (student?.id) attempts.set(student.id, (attempts.get(student.id) ?? 0) + 1);
+  return lines.map(([each, row]) => {
+    const count = attempts.get(each.student?.id) ?? 1;
+    const notes = [
+      ...(row.notes ?? []),
+      ...(count > 1 ? [`This student has ${count} submissions.`] : []),
+    ];
+    return [each, { ...row, notes }] as const;
+  });
 }
 
 /** Removes what an earlier grading wrote for a student, who may have withdrawn since. */
@@ -98,49 +154,4 @@ function removeResults(out: string, name: string): void {
   for (const { extension } of Object.values(formats))
     rmSync(join(out, `${name}.${extension}`), { force: true });
   rmSync(join(out, 'runs', name), { recursive: true, force: true });
-}
-
-function rowOf(name: string, seed: number, { error, tests }: Report): Row {
-  const failed = tests.filter((test) => !counts(test));
-  const first = mainFailureOf(tests) ?? failed[0];
-  const problem = oneLine(error ?? first?.verdict ?? '', 200);
-  return {
-    name,
-    ...scoreOf(tests),
-    passed: tests.length - failed.length,
-    tests: tests.length,
-    seed,
-    problem,
-  };
-}
-
-/** A spreadsheet takes a cell that begins with one of =+-@ for a formula, so an apostrophe goes before it. */
-const cell = (value: string | number): string => {
-  if (typeof value === 'number') return String(value);
-  return `"${value.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')}"`;
-};
-
-function csvOf(rows: readonly Row[]): string {
-  const head = ['submission', 'points', 'out of', 'passed', 'tests', 'problem', 'seed'];
-  const lines = rows.map(({ name, points, maxPoints, passed, tests, problem, seed }) => [
-    name,
-    points,
-    maxPoints,
-    passed,
-    tests,
-    problem,
-    seed,
-  ]);
-  return [head, ...lines].map((line) => `${line.map(cell).join(',')}\r\n`).join('');
-}
-
-function tableOf(rows: readonly Row[]): string {
-  const width = Math.max(10, ...rows.map(({ name }) => name.length));
-  const lines = rows.map(
-    ({ name, points, maxPoints, problem }) =>
-      `${name.padEnd(width)}  ${`${points} / ${maxPoints}`.padStart(11)}  ${problem.slice(0, 120)}`,
-  );
-  return [`${'submission'.padEnd(width)}  ${'points'.padStart(11)}  problem`, ...lines]
-    .map((line) => `${line.trimEnd()}\n`)
-    .join('');
 }

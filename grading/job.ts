@@ -2,8 +2,9 @@
 
 import type { Unscored } from '../lib/report/manifest.ts';
 import type { Program } from '../lib/sandbox/process-node.ts';
-import type { Submitted } from '../lib/sandbox/program.ts';
+import type { Submitted } from '../lib/sandbox/submitted.ts';
 import type { TypeMistake } from '../lib/sandbox/type-check.ts';
+import type { Runs } from './write-run.ts';
 
 export interface Job {
   readonly kind: 'types' | 'runs' | 'screening';
@@ -12,7 +13,9 @@ export interface Job {
   readonly submitted: Submitted | Program;
   readonly seed: number;
   /** Where the run of the worst failure is written. */
-  readonly runs: string | undefined;
+  readonly runs: Runs | undefined;
+  /** The file with the course's own tests. */
+  readonly suite: string | undefined;
   /** Whether it runs on the computer of its author, who needs no sandbox. */
   readonly isOwn: boolean;
   /** The tests for which the course gives no points. */
@@ -24,5 +27,7 @@ export interface Job {
 export type JobResult =
   | { readonly mistakes: readonly TypeMistake[] }
   | { readonly results: readonly Unscored[] }
-  /** Why the job did not end. */
-  | { readonly stopped: string };
+  /** The limit at which the submission was stopped. */
+  | { readonly stopped: string }
+  /** What went wrong in the grader. It must not become a grade. */
+  | { readonly failed: string };

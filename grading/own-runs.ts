@@ -1,18 +1,15 @@
 // Records the scenarios of a chapter with a student's own node, for the stepper.
 
-import { readFileSync } from 'node:fs';
 import { explainedOnlyIfSame } from '../lib/grader/trace.ts';
 import { todosIn } from '../lib/exercise/gaps.ts';
-import { root } from '../lib/root.ts';
-import { LimitError, ProgramError } from '../lib/sandbox/errors.ts';
-import { programOf } from '../lib/sandbox/program.ts';
-import { Sandbox } from '../lib/sandbox/sandbox.ts';
+import type { RaftNode } from '../lib/node/contract.ts';
+import { withText } from '../lib/sandbox/submitted.ts';
 import type { Chapter, Scenario } from '../lib/scenario/scenario.ts';
 import { aboutOf, mustHold, record, recordRun } from '../lib/scenario/scenario.ts';
 import { describeViolation } from '../lib/checks/property.ts';
-import { UsageError } from '../lib/terminal/flags.ts';
 import type { Trace } from '../lib/trace/trace.ts';
-import { placeOf } from './submissions.ts';
+import { namedNode } from './load.ts';
+import { submissionAt, textIn } from './submissions.ts';
 
 /** The node gets the same timeouts, requests, and faults as ours. A message that it does not send is not delivered. */
 export async function recorderFor(
@@ -44,23 +41,14 @@ export async function recorderFor(
   };
 }
 
-async function sandboxOf(chapter: Chapter, file: string): Promise<Sandbox> {
-  const written = readFileSync(file, 'utf8');
-  const filledIn =
-    todosIn(written).size > 0 &&
-    (await import('./exercises.ts')).filledInExercise(chapter, written);
-  try {
-    return await Sandbox.load(
-      await programOf({
-        file,
-        root,
-        ...placeOf(chapter),
-        ...(filledIn && { text: filledIn.text }),
-      }),
-    );
-  } catch (error) {
-    if (error instanceof ProgramError || error instanceof LimitError)
-      throw new UsageError(`${file} cannot be loaded: ${error.message}`);
-    throw error;
-  }
+async function sandboxOf(chapter: Chapter, file: string): Promise<RaftNode> {
+  const submission = await submissionAt(file, { chapters: [chapter] });
+  const [submitted, written] = [
+    submission.exercises.get(chapter)?.submitted,
+    textIn(submission, chapter),
+  ];
+  if (!submitted || 'command' in submitted || todosIn(written).size === 0)
+    return namedNode(submitted, file);
+  const { filledInExercise } = await import('./exercises.ts');
+  return namedNode(withText(submitted, filledInExercise(chapter, written).text), file);
 }

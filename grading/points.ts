@@ -1,19 +1,21 @@
 // What each test is worth: what chapters/points.json says, and for a choice of features our default.
 
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chapters } from '../chapters/chapters.ts';
 import { safetyTest, testsOf } from '../lib/grader/results.ts';
 import type { Manifest } from '../lib/report/manifest.ts';
 import { readManifest } from '../lib/report/manifest.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
+import { readJson } from '../lib/terminal/json-file.ts';
 import { root } from '../lib/root.ts';
 
 export const pointsFile = 'chapters/points.json';
 
-/** The points as the file has them. */
-export const manifest = (): Manifest =>
-  readManifest(readFileSync(join(root, pointsFile), 'utf8'), pointsFile);
+export const manifestAt = (path: string, shownAs = path): Manifest =>
+  readManifest(readJson(path, shownAs), shownAs);
+
+/** The points as our file has them. */
+export const manifest = (): Manifest => manifestAt(join(root, pointsFile), pointsFile);
 
 /** Safety is worth as much as everything else together. */
 function usualPoints(assignment: Assignment): Map<string, number> {

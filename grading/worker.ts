@@ -14,7 +14,7 @@ export async function work(job: Job): Promise<JobResult> {
   } catch (error) {
     // The sandbox refuses it for the same reason.
     if (error instanceof ProgramError && job.kind === 'types') return { mistakes: [] };
-    return { stopped: error instanceof Error ? error.message : String(error) };
+    return { failed: error instanceof Error ? error.message : String(error) };
   }
 }
 

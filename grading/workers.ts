@@ -81,7 +81,13 @@ export class Workers {
       if (cpuMs() > end) done({ stopped: 'it takes too long' }, true);
     }, 200);
     const succeed = (result: JobResult) => done(result, false);
-    const fail = ({ message }: Error) => done({ stopped: message }, true);
+    const fail = ({ message, code }: NodeJS.ErrnoException) =>
+      done(
+        code === 'ERR_WORKER_OUT_OF_MEMORY'
+          ? { stopped: 'it needs too much memory' }
+          : { failed: message },
+        true,
+      );
     worker.on('message', succeed).on('error', fail);
     worker.postMessage(job);
   }

@@ -1,29 +1,47 @@
 // Writes a run that went wrong as a trace for the stepper, and draws it.
 
 import { mkdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { diagramOf } from '../lib/diagram/diagram.ts';
 import type { TestResult } from '../lib/report/report.ts';
-import { writeTrace } from '../lib/trace/files.ts';
+import { writeWhole } from '../lib/trace/files.ts';
+import { formatTrace } from '../lib/trace/format.ts';
 import type { Trace } from '../lib/trace/trace.ts';
 import { quoted, typed } from '../lib/terminal/typed.ts';
 
-/** The picture of a longer run would tell nobody anything. */
-const maxStepsInPicture = 150;
+/** The picture of a longer run would tell nobody anything, so it shows only its end. */
+const stepsInPicture = { whole: 150, end: 40 };
 
-/** Writes `03-voting/safety.trace.jsonl` into a folder. Returns the command that opens it at a step, and a picture as SVG. */
+/** A longer trace is not put into a page. */
+const maxCharactersInPage = 2_000_000;
+
+export interface Runs {
+  readonly folder: string;
+  /** What a result calls the folder, if its reader is not on this computer. */
+  readonly shownAs?: string;
+}
+
+/** Writes `03-voting/safety.trace.jsonl` into a folder. Returns the command that opens it at a step, a picture as SVG, and its text. */
 export function writeRun(
   trace: Trace,
-  folder: string,
+  { folder, shownAs = folder }: Runs,
   step?: number,
-): Pick<TestResult, 'command' | 'picture'> {
+): Pick<TestResult, 'command' | 'picture' | 'trace'> {
   const { chapter, scenario, steps } = trace.header;
-  const file = join(folder, chapter, `${scenario}.trace.jsonl`);
-  mkdirSync(dirname(file), { recursive: true });
-  writeTrace(trace, file);
+  const name = join(chapter, `${scenario}.trace.jsonl`);
+  const text = formatTrace(trace, name);
+  mkdirSync(join(folder, chapter), { recursive: true });
+  writeWhole(join(folder, name), text);
   const at = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
+  const folded = steps > stepsInPicture.whole ? steps - stepsInPicture.end : 0;
+  const shown = trace.steps.map((each) =>
+    each.step <= folded ? { ...each, prologue: true as const } : each,
+  );
   return {
-    command: `${typed('run')} ${quoted(file)}${at}`,
-    ...(steps <= maxStepsInPicture && { picture: diagramOf(trace) }),
+    command: `${typed('run')} ${quoted(join(shownAs, name))}${at}`,
+    ...(text.length <= maxCharactersInPage && {
+      picture: diagramOf({ ...trace, steps: shown }),
+      trace: text,
+    }),
   };
 }

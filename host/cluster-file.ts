@@ -1,7 +1,8 @@
 // The file that says which nodes there are, and where. All nodes of a cluster need the same one.
 
-import { readFileSync } from 'node:fs';
 import type { NodeId } from '../lib/node/contract.ts';
+import { UsageError } from '../lib/terminal/flags.ts';
+import { readJson } from '../lib/terminal/json-file.ts';
 
 export interface Address {
   readonly host: string;
@@ -19,16 +20,18 @@ export interface ClusterFile {
 
 const isLocal = ({ host }: Address) => ['localhost', '127.0.0.1', '::1'].includes(host);
 
-/** Reads the file. Throws if it is not complete. */
+/** Reads the file. Throws UsageError if it is not complete. */
 export function readCluster(path: string): ClusterFile {
-  const { voters, nodes, secret } = JSON.parse(readFileSync(path, 'utf8')) as Partial<ClusterFile>;
+  const { voters, nodes, secret } = (readJson(path) ?? {}) as Partial<ClusterFile>;
   if (!voters || !nodes || secret === undefined) {
-    throw new Error(`${path}: expected the fields voters, nodes, and secret`);
+    throw new UsageError(`${path}: expected the fields voters, nodes, and secret`);
   }
   const missing = voters.find((id) => !nodes[id]);
-  if (missing !== undefined) throw new Error(`${path}: expected the addresses of ${missing}`);
+  if (missing !== undefined) throw new UsageError(`${path}: expected the addresses of ${missing}`);
   if (secret.length < 16 && !Object.values(nodes).every(({ peers }) => isLocal(peers))) {
-    throw new Error(`${path}: expected a secret of at least 16 characters for other computers`);
+    throw new UsageError(
+      `${path}: expected a secret of at least 16 characters for other computers`,
+    );
   }
   return { voters, nodes, secret };
 }

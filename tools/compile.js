@@ -7,7 +7,8 @@ const root = join(__dirname, '..');
 const folders = ['api', 'book', 'chapters', 'cli', 'grading', 'host', 'lib', 'myths'];
 
 /** What students and courses write is read when it is graded. */
-const isCompiled = (file) => /\.(ts|cjs)$/.test(file) && !/(\.d|exercise|course)\.ts$/.test(file);
+const isCompiled = (file) =>
+  /\.(ts|cjs)$/.test(file) && !/(\.d|^chapters.*(exercise|course))\.ts$/.test(file);
 
 const changedAt = (file) => fs.statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs ?? 0;
 

@@ -17,6 +17,7 @@ export const kinds = {
   myths: async () => (await import('../book/myths.ts')).mythTraceFiles(),
   harm: async () => (await import('./harm.ts')).harmFiles(),
   points: async () => (await import('../grading/points.ts')).pointsFiles(),
+  suites: async () => (await import('./suites.ts')).suiteFiles(),
   'what-breaks': async () => (await import('../book/what-breaks.ts')).whatBreaksFiles(),
   pages: async () => (await import('../book/walkthroughs.ts')).walkthroughFiles(),
 } satisfies Record<string, () => Promise<Files>>;

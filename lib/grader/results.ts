@@ -3,6 +3,8 @@
 import type { Unscored } from '../report/manifest.ts';
 import type { Assignment } from '../scenario/assignment.ts';
 import type { Trial } from '../trials/trial.ts';
+import { isAboutSafety } from '../checks/stakes.ts';
+import { codeOfCheck, codeOfGoal } from './checks-code.ts';
 import type { Explanation } from './explain.ts';
 import type { Failure, Verdict } from './judge.ts';
 import type { Source } from './words.ts';
@@ -47,7 +49,7 @@ export const failAll = (
 export interface Context {
   readonly explanation?: Explanation | undefined;
   /** What else the result of the explained failure has. */
-  readonly shown?: Pick<Unscored, 'picture' | 'command'> | undefined;
+  readonly shown?: Pick<Unscored, 'picture' | 'command' | 'trace'> | undefined;
   readonly source?: Source | undefined;
   /** The goals for which a course gives no points. A node can earn the points for safety without them. */
   readonly waived?: readonly string[] | undefined;
@@ -65,6 +67,7 @@ export function resultsOf(
     return failAll(assignment, `it does not keep the contract: ${contract}`);
   const resultOf = (test: Test, failure: Failure | string | undefined, took = 0): Unscored => ({
     ...passed(assignment, test),
+    code: codeOf(assignment, test),
     milliseconds: Math.round(took),
     ...(failure !== undefined && { status: 'failed', ...said(failure, context) }),
   });
@@ -77,6 +80,15 @@ export function resultsOf(
     { ...resultOf(paperTest, paper), ...(notes.length > 0 && { notes }) },
     resultOf(safetyTest, againstSafety(assignment, verdict, context), milliseconds.get(undefined)),
   ];
+}
+
+function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
+  if (test === safetyTest) return checks.filter(isAboutSafety).map(codeOfCheck).join('\n');
+  if (test !== paperTest) return codeOfGoal(test);
+  return checks
+    .filter(({ stake }) => stake === 'departure')
+    .map(codeOfCheck)
+    .join('\n');
 }
 
 const nothingReached = 'It reaches no goal, and a node that does nothing breaks nothing.';

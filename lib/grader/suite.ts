@@ -1,60 +1,139 @@
-// Runs a course's own tests on a submission. They are a tape suite: start a run of the submitted nodes, act, and assert.
+// Runs a course's own tests on a submission, and puts their failures into words.
 
+import { inspect } from 'node:util';
 import type { Test } from 'tape';
-import { createHarness } from 'tape';
-import { safetyOf } from '../scenario/rubric.ts';
-import { Run } from '../cluster/run.ts';
-import type { NodeId, RaftNode } from '../node/contract.ts';
-import type { Chapter } from '../scenario/scenario.ts';
+import type { RaftNode } from '../node/contract.ts';
 import type { Unscored } from '../report/manifest.ts';
+import type { Assignment } from '../scenario/assignment.ts';
+import { chapterOf } from '../scenario/assignment.ts';
+import { recordRun } from '../scenario/scenario.ts';
+import { startingFrom } from '../scenario/start.ts';
+import type { Trace } from '../trace/trace.ts';
+import type { Define, Failed, Ran } from './harness.ts';
+import { runTests } from './harness.ts';
 import { passed } from './results.ts';
+import { explainedOnlyIfSame } from './trace.ts';
+import type { Subject, UnderTest } from './under-test.ts';
+import { underTestOf, whileGrading } from './under-test.ts';
 
-/** Starts a cluster of the submitted nodes. Its run notes the first violation of a check about safety. */
-export type Start = (...nodes: NodeId[]) => Run;
+export type Start = UnderTest['start'];
 
-/** What `chapters/03-voting/course.ts` exports as its default. */
-export type Suite = (test: (name: string, play: (t: Test) => void) => void, start: Start) => void;
+/** Instead of importing tape, a suite may export this as its default. Then its tests need no `t.end()`. */
+export type Suite = (
+  test: (name: string, play: (t: Test) => void | Promise<void>) => void,
+  start: Start,
+) => void;
 
-/** What tape reports, one after the other: a test, and then its assertions. */
-interface Row {
-  readonly type: 'test' | 'assert' | 'end';
-  readonly name?: string;
-  readonly ok?: boolean;
+/** A file with tests. */
+export interface SuiteFile {
+  /** As a stack trace names it, and as a student may see it. */
+  readonly path: string;
+  readonly shown: string;
+  /** Runs the file with this in place of the module `tape`, and returns its exports. */
+  readonly load: (tape: Define) => unknown;
 }
+
+interface Options {
+  /** Stores the run of a failure. */
+  readonly write?: ((trace: Trace) => Partial<Unscored>) | undefined;
+  readonly onTap?: ((text: string) => void) | undefined;
+}
+
+export interface SuiteResult extends Unscored {
+  /** Whether the test itself has made a mistake, such as calling a function that does not exist. */
+  readonly isBroken?: true;
+}
+
+type Shown = Parameters<NonNullable<Subject['show']>>[0];
+
+/** A longer run would take too long to open. */
+const maxStepsInTrace = 20_000;
 
 /** The results. In points.json, the test 'Elects one of five' is called `elects-one-of-five`. */
 export async function runSuite(
-  chapter: Chapter,
-  suite: Suite,
+  assignment: Assignment,
+  suite: Suite | SuiteFile,
   node: RaftNode,
   seed: number,
-): Promise<Unscored[]> {
-  const harness = createHarness();
-  const results: Unscored[] = [];
-  const see = ({ type, name = '', ok }: Row) => {
-    const words = name.toLowerCase().match(/[a-z0-9]+/g) ?? [];
-    if (type === 'test') results.push(passed(chapter, { name: words.join('-'), title: name }));
-    const last = results.at(-1);
-    if (ok === false && last?.status === 'passed') {
-      results.splice(-1, 1, { ...last, status: 'failed', verdict: name });
-    }
-  };
-  const rows = harness.createStream({ objectMode: true });
-  const properties = safetyOf(chapter.rubric);
-  suite(
-    (name, play) =>
-      harness(name, (t) => {
-        try {
-          play(t);
-        } catch (error) {
-          t.fail(error instanceof Error ? error.message : String(error));
-        }
-        t.end();
-      }),
-    (...nodes) => new Run(node, { nodes, seed, properties }),
+  { write, onTap }: Options = {},
+): Promise<SuiteResult[]> {
+  const file = typeof suite === 'function' ? undefined : suite;
+  let latest: Shown | undefined;
+  const runs = new Map<Ran, Shown>();
+  const subject: Subject = { node, seed, show: (run) => void (latest = run) };
+  const all = await runTests(
+    (tape) => {
+      const loaded = file ? whileGrading(subject, () => file.load(tape)) : { default: suite };
+      const { default: exported } = loaded as { readonly default?: Suite };
+      exported?.(
+        (name, play) => tape(name, endingByItself(play)),
+        underTestOf(assignment, () => subject).start,
+      );
+    },
+    {
+      onStart: () => (latest = undefined),
+      onFailure: (test) => latest && runs.set(test, { ...latest, acts: [...latest.acts] }),
+      onTap,
+    },
   );
-  return new Promise((resolve) => {
-    rows.on('data', see);
-    rows.on('end', () => resolve(results));
+  return all.map((test) => {
+    const { name: title, code, failed } = test;
+    const name = idOf(title);
+    const result = { ...passed(assignment, { name, title }), code };
+    if (!failed) return result;
+    const said = sayFailed(failed, file);
+    const run = runs.get(test);
+    const isShown = write && run && run.acts.length > 0 && run.acts.length <= maxStepsInTrace;
+    const about = { chapter: chapterOf(assignment).name, scenario: name, title, about: title };
+    const trace =
+      isShown &&
+      recordRun(
+        { ...about, outcome: { says: said.verdict, nodes: {} } },
+        startingFrom(run.start, explainedOnlyIfSame(node, chapterOf(assignment).node)),
+        { nodes: run.nodes, seed: run.seed, ...(run.start && { start: {} }) },
+        (again) => run.acts.forEach((act) => again.attempt(act)),
+      ).trace;
+    return { ...result, status: 'failed', ...said, ...(trace && write(trace)) };
   });
+}
+
+function idOf(title: string): string {
+  const lower = title.toLowerCase();
+  return (lower.match(/[a-z0-9]+/g) ?? lower.match(/[\p{L}\p{N}]+/gu) ?? ['test'])
+    .join('-')
+    .slice(0, 200);
+}
+
+/** A test that neither plans, nor ends, nor returns a promise, is over when it returns. */
+function endingByItself(play: (t: Test) => void | Promise<void>) {
+  const test = (t: Test) => {
+    const returned = play(t);
+    return returned ?? (/\.(end|plan)\b/.test(String(play)) ? undefined : Promise.resolve());
+  };
+  return Object.assign(test, { toString: () => String(play) });
+}
+
+function sayFailed(failed: Failed, file: SuiteFile | undefined) {
+  const { name = '', operator, expected, actual, error } = failed;
+  const thrown = operator === 'error' && error instanceof Error ? error : undefined;
+  const value = (each: unknown) =>
+    inspect(each, { depth: 4, breakLength: 70, maxStringLength: 2000 });
+  const values =
+    thrown || !('actual' in failed)
+      ? []
+      : [`expected: ${value(expected)}`, `actual:   ${value(actual)}`];
+  const stack = error instanceof Error ? (error.stack ?? '') : '';
+  const [, line] = (file && /^:(\d+)/.exec(stack.split(file.path)[1] ?? '')) ?? [];
+  const [verdict = '', ...more] = (thrown?.message ?? name).split('\n');
+  return {
+    verdict,
+    details: [
+      ...more,
+      ...values,
+      ...(file && line ? [`in the test at ${file.shown}:${line}`] : []),
+    ].join('\n'),
+    ...((thrown instanceof TypeError || thrown instanceof ReferenceError) && {
+      isBroken: true as const,
+    }),
+  };
 }

@@ -12,6 +12,13 @@ export function nodeIn(module: unknown, preferred?: string): RaftNode {
   if (chosen) return chosen;
   const [node, ...others] = new Set(nodes.values());
   if (!node) {
+    const [name] = Object.values(module ?? {})
+      .filter(isNodeClass)
+      .map((each) => each.name);
+    if (name !== undefined)
+      throw new Error(
+        `Expected a node, found a class. Export an instance: export default new ${name}();`,
+      );
     throw new Error('Expected an export with the functions init and step (lib/node/contract.ts).');
   }
   if (others.length > 0) {
@@ -43,3 +50,6 @@ const isNode = (value: unknown): value is RaftNode =>
   typeof value.init === 'function' &&
   'step' in value &&
   typeof value.step === 'function';
+
+const isNodeClass = (value: unknown): value is { readonly name: string } =>
+  typeof value === 'function' && isNode(value.prototype);

@@ -37,5 +37,5 @@ const testOf = (test: TestResult) => ({
   name: oneLine(test.name),
   status: statuses[test.status],
   ...(test.status === 'passed' ? {} : { message: explanation(test) }),
-  test_code: test.id,
+  test_code: test.code ?? `// ${test.id}`,
 });

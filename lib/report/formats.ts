@@ -1,6 +1,7 @@
 // Every format a grader writes, by name.
 
 import type { Report } from './report.ts';
+import { forStudent } from './report.ts';
 import { writeClassroom } from './classroom.ts';
 import { writeExercism } from './exercism.ts';
 import { writeGradescope } from './gradescope.ts';
@@ -30,12 +31,22 @@ export const formatNames = [
 
 export type FormatName = (typeof formatNames)[number];
 
+const hiding = (write: Format['write']) => (report: Report) => write(forStudent(report));
+
 export const formats: Readonly<Record<FormatName, Format>> = {
-  text: { says: 'for people', extension: 'txt', write: (report) => writeText(report) },
-  html: { says: 'a page for a browser', extension: 'html', write: writeHtml },
-  tap: { says: 'TAP version 14', extension: 'tap', write: writeTap },
+  text: { says: 'for people', extension: 'txt', write: hiding(writeText) },
+  html: { says: 'a page for a browser', extension: 'html', write: hiding(writeHtml) },
+  tap: { says: 'TAP version 14', extension: 'tap', write: hiding(writeTap) },
   gradescope: { says: "Gradescope's results.json", extension: 'json', write: writeGradescope },
-  classroom: { says: "GitHub Classroom's result", extension: 'json', write: writeClassroom },
-  junit: { says: 'JUnit XML', extension: 'xml', write: writeJUnit },
-  exercism: { says: "Exercism's results.json, version 3", extension: 'json', write: writeExercism },
+  classroom: {
+    says: "GitHub Classroom's result",
+    extension: 'json',
+    write: hiding(writeClassroom),
+  },
+  junit: { says: 'JUnit XML', extension: 'xml', write: hiding(writeJUnit) },
+  exercism: {
+    says: "Exercism's results.json, version 3",
+    extension: 'json',
+    write: hiding(writeExercism),
+  },
 };

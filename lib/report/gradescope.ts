@@ -34,6 +34,6 @@ function testOf(test: TestResult, index: number) {
     ...(chapter === undefined ? {} : { number: `${chapter}.${index + 1}` }),
     output: explanation(test),
     output_format: 'text',
-    visibility: 'visible',
+    visibility: test.visibility ?? 'visible',
   };
 }

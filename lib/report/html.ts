@@ -41,9 +41,14 @@ function testLines(test: TestResult): string[] {
   return [
     `<h3>${head}</h3>`,
     `<pre>${escaped(explanation(test))}</pre>`,
-    ...paragraphs(
-      test.command === undefined ? [] : [`See this run: ${oneLine(test.command, 1000)}`],
-    ),
+    ...(test.trace === undefined ? [] : [downloadOf(test.id, test.trace)]),
     test.picture ?? '',
   ];
+}
+
+/** The page is sent to a student, so it holds the run itself, and no path. */
+function downloadOf(id: string, trace: string): string {
+  const name = `${id.replace(/[^\w+-]/g, '-')}.trace.jsonl`;
+  const data = `data:application/jsonl;charset=utf-8,${encodeURIComponent(trace)}`;
+  return `<p><a download="${name}" href="${data}">Download this run</a>, and step through it with <code>npx raft-notebook run ${name}</code></p>`;
 }

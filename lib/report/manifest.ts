@@ -1,5 +1,6 @@
 // The manifest: how many points each test is worth, and which tests must have run.
 
+import { UsageError } from '../terminal/flags.ts';
 import type { TestResult } from './report.ts';
 import { counts } from './report.ts';
 
@@ -13,15 +14,20 @@ export interface Manifest {
 /** The result of a test that ran. What it is worth is for the manifest to say. */
 export type Unscored = Omit<TestResult, 'points' | 'maxPoints'>;
 
-/** Reads `{ "03-voting": { "one-vote-a-term": 2 } }`: chapter, test, points. Throws if it is anything else. */
-export function readManifest(text: string, file: string): Manifest {
+/** Reads `{ "03-voting": { "one-vote-a-term": 2 } }`: chapter, test, points. Throws UsageError if it is anything else. */
+export function readManifest(value: unknown, file: string): Manifest {
+  const entriesOf = (each: unknown, what: string) => {
+    if (typeof each === 'object' && each !== null && !Array.isArray(each))
+      return Object.entries(each) as [string, unknown][];
+    throw new UsageError(`${file}: expected ${what}`);
+  };
   const chapters = new Map<string, ReadonlyMap<string, number>>();
-  for (const [chapter, tests] of entriesOf(parsed(text, file))) {
+  for (const [chapter, tests] of entriesOf(value, 'an object with chapters')) {
     const points = new Map<string, number>();
-    for (const [test, worth] of entriesOf(tests)) {
+    for (const [test, worth] of entriesOf(tests, `an object with the tests of ${chapter}`)) {
       if (typeof worth !== 'number' || worth < 0) {
         const found = JSON.stringify(worth);
-        throw new Error(
+        throw new UsageError(
           `${file}: expected a number of points for ${chapter}/${test}, not ${found}`,
         );
       }
@@ -31,17 +37,6 @@ export function readManifest(text: string, file: string): Manifest {
   }
   return { file, chapters };
 }
-
-function parsed(text: string, file: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    throw new Error(`${file}: ${error instanceof Error ? error.message : String(error)}`);
-  }
-}
-
-const entriesOf = (value: unknown): [string, unknown][] =>
-  typeof value === 'object' && value !== null ? Object.entries(value) : [];
 
 /**
  * One result for every test that the manifest lists in these chapters, in its order, with points. A test without a

@@ -12,6 +12,11 @@ export interface Finding {
 /** `missing`: the list of points has the test, and it never ran. */
 export type Status = 'passed' | 'failed' | 'missing';
 
+/** When Gradescope shows a hidden test. Every other format never does. */
+export const visibilities = ['hidden', 'after_due_date', 'after_published'] as const;
+
+export type Visibility = (typeof visibilities)[number];
+
 /** The verdict on one test. */
 export interface TestResult {
   /** `03-voting/one-vote-a-term`: chapter and test, as the manifest lists them. */
@@ -37,6 +42,12 @@ export interface TestResult {
   readonly command?: string;
   /** An SVG of the run that went wrong. */
   readonly picture?: string;
+  /** That run as a trace file. */
+  readonly trace?: string;
+  /** The test as a tape suite would have it. */
+  readonly code?: string;
+  /** Set if a course hides the test from its students. */
+  readonly visibility?: Visibility;
   /** A place in the submission, when one is known; the line counts from 1. */
   readonly file?: string;
   readonly line?: number;
@@ -96,3 +107,16 @@ export const mainFailureOf = (tests: readonly TestResult[]): TestResult | undefi
   tests.find(({ isMain, finding }) => isMain ?? finding) ??
   tests.find(({ status }) => status === 'failed') ??
   tests.find(({ status, details }) => status === 'missing' && details !== '');
+
+/** The report in which each hidden test has nothing but its points. */
+export function forStudent(report: Report): Report {
+  let count = 0;
+  const tests = report.tests.map((test): TestResult => {
+    if (test.visibility === undefined) return test;
+    const { chapter, status, points, maxPoints } = test;
+    const [id, name] = [`${chapter}/hidden-${++count}`, `Hidden test ${count}`];
+    const verdict = status === 'failed' ? 'The course does not show why.' : test.verdict;
+    return { id, name, chapter, status, points, maxPoints, verdict, details: '', milliseconds: 0 };
+  });
+  return { ...report, tests };
+}

@@ -24,6 +24,8 @@ export function writeText(report: Report, { color = false } = {}): string {
       ...those.flatMap((test) => testLines(test, said)),
       ...those.flatMap(notesOf).flatMap((note) => wrapped(note, '  │ ')),
     ]),
+    // Nothing else explains a course's own tests.
+    ...tests.filter((test) => test !== main && test.command !== undefined).map(inFull),
     ...(main ? [inFull(main)] : []),
     ...(error === undefined ? [] : [[styled('bad', 'It could not run:'), ...barred(error)]]),
     closing(report),

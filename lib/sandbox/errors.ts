@@ -2,11 +2,11 @@
 
 /** The submission cannot be loaded. The message is for its author. */
 export class ProgramError extends Error {
-  readonly line: number | undefined;
+  readonly place: { readonly file: string; readonly line: number } | undefined;
 
-  constructor(message: string, line?: number) {
+  constructor(message: string, place?: ProgramError['place']) {
     super(message);
-    this.line = line;
+    this.place = place;
   }
 }
 

@@ -34,7 +34,7 @@ export function inside(submission: unknown): Ask {
     const { id, peers, saved } = JSON.parse(text) as Start;
     const disk = saved?.log ? { ...saved, log: Log.of(saved.log) } : saved;
     const state = node.init(id, peers, disk);
-    mustBePlain(state, 'the state');
+    mustBePlainState(state);
     return { state, effects: [] };
   };
   const stateIn = (text: string): NodeState => {
@@ -50,7 +50,7 @@ export function inside(submission: unknown): Ask {
     if ('conditionsOf' in want)
       return { conditions: byRule(node)?.conditionsOf(want.conditionsOf, before, event) };
     const result = node.step(before, event);
-    for (const [field, value] of Object.entries(result.state)) mustBePlain(value, field);
+    mustBePlainState(result.state);
     mustBePlain(result.effects, 'the effects');
     const isKept = JSON.stringify(before) === stateText && JSON.stringify(event) === eventText;
     return isKept ? result : { ...result, mutates: true };
@@ -62,6 +62,8 @@ export function inside(submission: unknown): Ask {
       return JSON.stringify(step(first, event, want ? (JSON.parse(want) as Want) : undefined));
     } catch (error) {
       if (error instanceof GapError) return JSON.stringify({ gap: error.gap });
+      if (error instanceof Error && 'breaksContract' in error)
+        return JSON.stringify({ broken: error.message });
       return JSON.stringify({ threw: error instanceof Error ? error.message : String(error) });
     }
   };
@@ -77,16 +79,32 @@ function keepsItsLog(init: () => NodeState): boolean {
   }
 }
 
+function mustBePlainState(state: NodeState): void {
+  for (const [field, value] of Object.entries(state)) mustBePlain(value, field);
+  if (Object.getPrototypeOf(state) !== Object.prototype) mustBePlain(state, 'the state');
+}
+
+const insteadOf: Readonly<Record<string, string>> = {
+  Set: "use a list, such as ['A', 'B']",
+  Map: 'use an object, such as { A: 1, B: 2 }',
+  function: 'keep functions outside of it',
+  bigint: 'use a number',
+};
+
 /** Throws unless JSON can hold the value. */
 function mustBePlain(value: unknown, where: string, depth = 0): void {
-  if (typeof value === 'function' || typeof value === 'symbol' || typeof value === 'bigint') {
-    throw new Error(`expected plain data in ${where}, found a ${typeof value}`);
-  }
+  const refuse = (
+    found: string,
+    instead = insteadOf[found] ?? 'use an object literal, { … }, without a class',
+  ) => {
+    const error = new Error(`expected plain data in ${where}, found a ${found}; ${instead}`);
+    throw Object.assign(error, { breaksContract: true });
+  };
+  if (['function', 'symbol', 'bigint'].includes(typeof value)) refuse(typeof value);
   if (typeof value !== 'object' || value === null || value instanceof Log) return;
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (depth > 20) throw new Error(`expected plain data in ${where}, found too many levels`);
-  if (prototype !== Object.prototype && prototype !== Array.prototype && prototype !== null) {
-    throw new Error(`expected plain data in ${where}, found a ${value.constructor.name}`);
-  }
+  if (depth > 20) refuse('value with too many levels', 'it may contain itself');
+  if (prototype !== Object.prototype && prototype !== Array.prototype && prototype !== null)
+    refuse(value.constructor.name);
   for (const inner of Object.values(value)) mustBePlain(inner, where, depth + 1);
 }

@@ -13,7 +13,7 @@ import type {
 import type { PlainLog } from '../node/log.ts';
 import { Log } from '../node/log.ts';
 import type { ByRule } from '../rules/by-rule.ts';
-import { LimitError } from './errors.ts';
+import { ContractError, LimitError } from './errors.ts';
 import type { Want } from './inside.ts';
 
 const limits = {
@@ -45,6 +45,7 @@ export type Answer = StepResult<NodeState>;
 interface Said {
   readonly threw?: string;
   readonly gap?: string;
+  readonly broken?: string;
   readonly mutates?: true;
   readonly rules?: ByRule['rules'];
   readonly conditions?: ReturnType<ByRule['conditionsOf']>;
@@ -127,8 +128,9 @@ export abstract class JsonNode implements RaftNode {
 
   /** What inside.ts answered. Throws what the node threw. */
   protected answerIn(text: string): Answer {
-    const { threw, gap, mutates, ...answer } = this.parse(text) as Answer & Said;
+    const { threw, gap, broken, mutates, ...answer } = this.parse(text) as Answer & Said;
     if (gap !== undefined) throw new GapError(gap);
+    if (broken !== undefined) throw new ContractError(broken);
     if (threw !== undefined) throw new Error(threw);
     if (mutates) this.mutates = true;
     return answer;

@@ -1,15 +1,41 @@
 // The script that makes a function of a bundled submission: one that takes a question and returns an answer (inside.ts).
 
-/** Takes away the clock and chance, and adds what the sandbox lacks. */
+const noClock = 'a node has no clock. Remove it; to wait for something, restart a timer';
+const noTimers = 'return the effect restartTimer, and handle the timeout as an event';
+
+/** What a node must not use, and what it is told if it does. */
+export const unavailable: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    Date: noClock,
+    performance: noClock,
+    setTimeout: noTimers,
+    setInterval: noTimers,
+    'Math.random': 'a node must not use random numbers; the cluster draws the timeouts',
+  }).map(([name, instead]) => [name, `${name} cannot be used: ${instead}`]),
+);
+
+/** Takes away the clock and chance, lets debugging code do nothing, and removes the differences between QuickJS and Node.js. */
 const prelude = `'use strict';
-delete globalThis.Date;
-delete globalThis.performance;
-Math.random = () => { throw new Error('a node must not use random numbers; the cluster draws the timeouts') };
-globalThis.console = { log() {}, info() {}, warn() {}, error() {}, debug() {} };
+{
+  const refusing = (message) => {
+    const refuse = function () { throw Object.assign(new Error(message), { breaksContract: true }) };
+    return Object.assign(refuse, { now: refuse });
+  };
+  ${[...unavailable].map(([name, says]) => `globalThis.${name} = refusing(${JSON.stringify(says)});`).join('\n')}
+  const nothing = () => {};
+  globalThis.console = new Proxy({}, { get: () => nothing });
+  globalThis.process = { env: {}, argv: [], stdout: { write: nothing }, stderr: { write: nothing } };
+  globalThis.module = {};
+  delete globalThis.Intl;
+  String.prototype.localeCompare = function (other) { return this < other ? -1 : this > other ? 1 : 0 };
+  Number.prototype.toLocaleString = function () { return String(this) };
+}
 globalThis.structuredClone = (value) =>
-  Array.isArray(value) ? value.map(structuredClone)
-  : value && Object.getPrototypeOf(value) === Object.prototype
+  typeof value !== 'object' || value === null ? value
+  : Array.isArray(value) ? value.map(structuredClone)
+  : Object.getPrototypeOf(value) === Object.prototype
     ? Object.fromEntries(Object.entries(value).map(([name, each]) => [name, structuredClone(each)]))
+  : value instanceof Set || value instanceof Map ? new value.constructor(structuredClone([...value]))
   : value;
 `;
 

@@ -2,7 +2,9 @@
 
 declare function structuredClone<T>(value: T): T;
 
-declare const console: Record<
-  'log' | 'info' | 'warn' | 'error' | 'debug',
-  (...data: unknown[]) => void
->;
+declare const console: Record<string, (...data: unknown[]) => void>;
+
+declare const process: Record<'stdout' | 'stderr', { write(text: string): boolean }> & {
+  env: Record<string, string | undefined>;
+  argv: string[];
+};

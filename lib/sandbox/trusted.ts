@@ -1,13 +1,15 @@
 // Loads a TypeScript or JavaScript file of the person who runs the command, without a sandbox: a course's tests, or a node for a
 // real cluster.
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire, Module } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import type { Plugin } from 'esbuild';
 import { build } from 'esbuild';
 import { root, runningFile } from '../root.ts';
-import { asProgramError, inPackage } from './program.ts';
+import { savedText } from '../saved-text.ts';
+import { asProgramError } from './program.ts';
+import { inPackage } from './submitted.ts';
 
 /** What Node.js itself uses to run the text of a module. */
 interface Compiling {
@@ -15,7 +17,13 @@ interface Compiling {
 }
 
 /** The exports of the file. Throws ProgramError if it cannot be compiled, and otherwise whatever the file throws. */
-export async function loadTrusted(path: string): Promise<unknown> {
+export const loadTrusted = async (path: string): Promise<unknown> =>
+  (await compileTrusted(path))({});
+
+/** A function that runs the file anew, with stand-ins for some packages, and returns its exports. */
+export async function compileTrusted(
+  path: string,
+): Promise<(packages: Readonly<Record<string, unknown>>) => unknown> {
   const file = resolve(path);
   const { outputFiles } = await build({
     entryPoints: [file],
@@ -28,24 +36,30 @@ export async function loadTrusted(path: string): Promise<unknown> {
     logLevel: 'silent',
     plugins: [sharing],
   }).catch((error: unknown) => {
-    throw asProgramError(error);
+    throw asProgramError(error, (name) => name);
   });
   // Then a stack trace has the lines of the file as it was written.
   process.setSourceMapsEnabled(true);
-  const module = new Module(file) as Module & Compiling;
-  module.filename = file;
-  module.require = createRequire(file);
-  module._compile(outputFiles[0]?.text ?? '', file);
-  return module.exports;
+  const usual = createRequire(file);
+  return (packages) => {
+    const module = new Module(file) as Module & Compiling;
+    module.filename = file;
+    module.require = (id): unknown => packages[id] ?? (id === 'tape' ? require(id) : usual(id));
+    module._compile(outputFiles[0]?.text ?? '', file);
+    return module.exports as unknown;
+  };
 }
 
 /** The file gets the very modules that this process uses, so that both mean the same class by `Log`. */
 const sharing: Plugin = {
   name: 'sharing',
   setup(builder) {
+    builder.onLoad({ filter: /\.[cm]?[jt]s$/ }, ({ path }) => ({
+      contents: savedText(readFileSync(path)),
+      loader: 'default',
+    }));
     builder.onResolve({ filter: /.*/ }, ({ path, resolveDir, kind }) => {
       if (kind === 'entry-point') return undefined;
-      if (path === 'tape') return { path: require.resolve('tape'), external: true };
       const named = path === 'raft-notebook' ? 'api/index.ts' : inPackage(path);
       if (named === undefined && !path.startsWith('.')) return { path, external: true };
       const ours = named ?? relative(root, join(resolveDir, path));

@@ -25,6 +25,11 @@ export const wholeNumber = (highest: number) => (text: string) => {
   throw new InvalidArgumentError(`Expected a whole number up to ${highest}.`);
 };
 
+export function seedFrom(text: string): number {
+  if (/^\d{1,9}$/.test(text)) return Number(text);
+  throw new UsageError(`--seed expects a whole number, found '${text}'.`);
+}
+
 /** Runs a command with these arguments. Throws UsageError if something is wrong with them, or with a file they name. */
 export async function run(command: Command, args: readonly string[]): Promise<void> {
   try {

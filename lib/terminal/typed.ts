@@ -6,7 +6,7 @@ export const isScript = (): boolean =>
 
 /** `npm run hint --` after an npm script of a checkout, and otherwise `npx raft-notebook hint`. */
 export const typed = (command: string): string =>
-  isScript() && command !== 'run' && command !== 'init'
+  isScript() && !['run', 'init', 'test'].includes(command)
     ? `npm run ${command} --`
     : `npx raft-notebook ${command}`;
 

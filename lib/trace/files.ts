@@ -3,6 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { savedText } from '../saved-text.ts';
 import { formatTrace, parseTrace } from './format.ts';
 import type { Trace } from './trace.ts';
 import { TraceError } from './trace.ts';
@@ -11,7 +12,7 @@ import { TraceError } from './trace.ts';
 export function readTrace(file: string): Trace {
   let text: string;
   try {
-    text = readFileSync(file, 'utf8');
+    text = savedText(readFileSync(file));
   } catch {
     throw new TraceError(file, undefined, 'expected a trace file, found none that can be read');
   }

@@ -9,8 +9,9 @@ const traceVersion = 1;
 
 /** Parses the text of a trace; `file` is named in errors. Throws TraceError. */
 export function parseTrace(text: string, file: string): Trace {
-  const lines = text.split('\n');
-  if (lines.at(-1) === '') lines.pop();
+  // Editors add a BOM, and blank lines at the end.
+  const lines = text.replace(/^\uFEFF/, '').split('\n');
+  while (lines.at(-1)?.trim() === '') lines.pop();
   const values = lines.map((line, index) => parseLine(line, file, index + 1));
   const [first, ...rest] = values;
   const header = readHeader(first, file);

@@ -53,7 +53,7 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
   [
     generate,
     'page',
-    'Allowed choices are types, exercises, myths, harm, points, what-breaks, pages.',
+    'Allowed choices are types, exercises, myths, harm, points, suites, what-breaks, pages.',
   ],
   [
     grade,
@@ -66,9 +66,13 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
   [grade, 'raft.ts --features figure-2,pre-vote', "There is no feature 'pre-vote'."],
   [grade, '--features figure-2', 'Say which file to grade'],
   [grade, 'chapters --all --runs x', '--runs cannot be used with --all.'],
-  [grade, 'README.md --all', '--all expects a folder of submissions; README.md is none.'],
+  [
+    grade,
+    'README.md --all',
+    '--all expects a folder or a zip file of submissions; README.md is neither.',
+  ],
   [grade, 'chapters --all --out README.md', "file already exists, mkdir 'README.md'"],
-  [grade, 'chapters/01-roles --out docs', 'illegal operation on a directory'],
+  [grade, 'chapters/01-roles --out docs', 'Without --all, --out names a file.'],
   [grade, 'chapters/01-roles --runs README.md/x', "not a directory, mkdir 'README.md/x'"],
   [hint, '3 grant-vot', "There is no gap 'grant-vot'. Did you mean grant-vote?"],
   [hint, '3 constructor', "There is no gap 'constructor'."],

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import type { Row } from '../../grading/grade-all.ts';
+import type { Row } from '../../grading/summary.ts';
 import { chapterNamed } from '../support.ts';
 import { graded, solutionText } from './solutions.ts';
 

@@ -5,10 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
 import { UsageError } from '../../lib/terminal/flags.ts';
-import { grade } from '../../grading/grade.ts';
-import { submissionAt } from '../../grading/submissions.ts';
-import { chapterNamed } from '../support.ts';
-import { Workers } from '../../grading/workers.ts';
 import { graded } from './solutions.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-grade-one-'));
@@ -16,16 +12,17 @@ test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
 
 const wrong = join(folder, 'submission');
 mkdirSync(wrong);
-writeFileSync(join(wrong, 'my-voting.ts'), '');
+writeFileSync(join(wrong, 'my-voting.py'), '');
+writeFileSync(join(folder, 'my-voting.ts'), '');
 writeFileSync(join(wrong, 'my-voting.md'), '');
 const out = join(folder, 'results', 'results.json');
 const asked = ['--chapter', '3', '--format', 'gradescope', '--out', out];
 
 test('a submission without an exercise gets a result that says what was expected', async (t) => {
   const cases: [path: string, problem: RegExp][] = [
-    [wrong, /holds no exercise; expected exercise\.ts, .* found my-voting\.md, my-voting\.ts\.$/],
-    [join(wrong, 'my-voting.md'), /is neither a \.ts nor a \.js file\.$/],
-    [join(folder, 'nowhere'), /There is no file or folder .*nowhere\.$/],
+    [wrong, /holds no exercise; expected exercise\.ts, .* found my-voting\.md, my-voting\.py\.$/],
+    [join(wrong, 'my-voting.md'), /is neither TypeScript, nor JavaScript, nor a zip file\.$/],
+    [join(wrong, 'exercise.ts'), /There is no file or folder .*exercise\.ts\.$/],
   ];
   for (const [path, problem] of cases) {
     rmSync(out, { force: true });
@@ -43,7 +40,9 @@ test('if the chapter or the file for the result is missing, it is a mistake', as
   rmSync(out, { force: true });
   const cases: [args: string[], says: RegExp][] = [
     [[wrong, '--chapter', '3'], /holds no exercise/],
-    [[join(wrong, 'my-voting.ts'), '--out', out], /say of which chapter it is with --chapter N/],
+    [[join(folder, 'nowhere'), ...asked], /There is no file or folder/],
+    [[join(folder, 'my-voting.ts'), '--chapter', '3', '--out', wrong], /is a folder/],
+    [[join(folder, 'my-voting.ts'), '--out', out], /say of which chapter it is with --chapter N/],
   ];
   for (const [args, says] of cases) {
     const error: unknown = await graded(...args).catch((error: unknown) => error);
@@ -51,21 +50,4 @@ test('if the chapter or the file for the result is missing, it is a mistake', as
     t.match(String(error), says);
   }
   t.notOk(existsSync(out));
-});
-
-test('a result that cannot be written stops the grading before it starts', async (t) => {
-  const submission = submissionAt('chapters/01-roles', [chapterNamed('01-roles')]);
-  const reports: string[][] = [];
-  const failing = grade(submission, {
-    runs: folder,
-    workers: new Workers(0),
-    seed: 1,
-    skipTypes: true,
-    onReport({ tests }) {
-      reports.push(tests.map(({ status }) => status));
-      throw new Error('disk full');
-    },
-  });
-  t.match(String(await failing.catch((error: unknown) => error)), /disk full/);
-  t.deepEqual(reports, [['missing', 'missing', 'missing', 'missing']]);
 });

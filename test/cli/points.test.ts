@@ -94,7 +94,7 @@ test('Figure 2 from a blank file gets full marks with --features figure-2', asyn
 
 test("a course's points from an earlier version keep their weights and their total", (t) => {
   const edited = { 'steady-leader': 1, 'even-split': 0, 'scattered-terms': 2.5, safety: 7 };
-  const written = readManifest(JSON.stringify({ [voting.name]: edited }), 'points.json');
+  const written = readManifest({ [voting.name]: edited }, 'points.json');
   const results = testsOf(voting).map((each) => passed(voting, each));
   const tests = settle(pointsFor([voting], written), [voting.name], results);
   t.deepEqual(

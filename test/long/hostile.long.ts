@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import type { Row } from '../../grading/grade-all.ts';
+import type { Row } from '../../grading/summary.ts';
 import { hostileNode, inFile, inStep } from '../cli/hostile.ts';
 import { graded, solutionText } from '../cli/solutions.ts';
 import { chapterNamed } from '../support.ts';

@@ -136,6 +136,12 @@ for (const [kind, source] of [
       t.equal((await fetch(address.replace('localhost', '127.0.0.1') + page)).status, 200, page);
     }
 
+    node(folder, bin, 'init', 'my course', '--course');
+    const course = ['grade', exercise, '--course', 'my course'];
+    t.match(node(folder, bin, ...course).stdout, /35 of 35 points/);
+    const tape = join(folder, 'node_modules/tape/bin/tape');
+    t.match(node(folder, tape, 'my course/03-voting/course.ts').stdout, /# pass +1\n/);
+
     const examples = writeExamples(folder);
     const strict = ['--noEmit', '--strict', '--module', 'nodenext', '--allowImportingTsExtensions'];
     t.equal(

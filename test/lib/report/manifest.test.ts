@@ -8,7 +8,7 @@ const text = `{
   "03-voting": { "one-vote-a-term": 2, "clean-election": 0.5 },
   "04-replication": { "first-entry": 3 }
 }`;
-const manifest = readManifest(text, 'points.json');
+const manifest = readManifest(JSON.parse(text), 'points.json');
 
 const result = (id: string, status: Unscored['status'] = 'passed'): Unscored => ({
   id,
@@ -32,8 +32,8 @@ test('a manifest keeps the order of its chapters and tests', (t) => {
 });
 
 test('a manifest with a mistake says where it is', (t) => {
-  const reading = (wrong: string) => () => readManifest(wrong, 'points.json');
-  t.throws(reading('{'), /^Error: points\.json: /);
+  const reading = (wrong: string) => () => readManifest(JSON.parse(wrong), 'points.json');
+  t.throws(reading('[]'), /^Error: points\.json: /);
   for (const worth of ['"2"', '-1', 'null']) {
     const message = `points.json: expected a number of points for 03-voting/a, not ${worth}`;
     t.throws(reading(`{ "03-voting": { "a": ${worth} } }`), new RegExp(message));

@@ -19,7 +19,7 @@ function inFolder(use: (folder: string) => void): void {
 }
 
 test('results written after each test are whole each time, and what has not run is missing', (t) => {
-  const manifest = readManifest('{ "03-voting": { "a": 1, "b": 2, "c": 3 } }', 'points.json');
+  const manifest = readManifest({ '03-voting': { a: 1, b: 2, c: 3 } }, 'points.json');
   const result = (id: string): Unscored => ({
     id,
     name: id,

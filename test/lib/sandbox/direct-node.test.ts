@@ -1,30 +1,23 @@
 // Without the sandbox, a submission gets the verdict that the sandbox would give it, or none.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import test from 'tape';
 import { Run } from '../../../lib/cluster/run.ts';
 import { DirectNode } from '../../../lib/sandbox/direct-node.ts';
 import { programOf } from '../../../lib/sandbox/program.ts';
-import { root } from '../../../lib/root.ts';
-
-const folder = mkdtempSync(join(tmpdir(), 'raft-direct-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+import { submittedText } from '../../../grading/intake/imports.ts';
+import { chapterNamed } from '../../support.ts';
 
 /** The result of a run of nodes that do this in each step, and count as followers in term `me.currentTerm`. */
 async function play(code: string, before = ''): Promise<number | string | undefined> {
-  const file = join(folder, 'exercise.ts');
-  writeFileSync(
-    file,
+  const submitted = submittedText(
+    chapterNamed('01-roles'),
     `${before}
     const log = { lastIncludedIndex: 0, lastIncludedTerm: 0, entries: [] };
     const init = (id, peers) => ({ id, peers, role: 'follower', currentTerm: 0, known: [], log });
     const step = (state, event) => { const me = { ...state }; ${code}; return { state: me, effects: [] }; };
     export default { init, step };`,
   );
-  const place = 'chapters/01-roles/exercise.ts';
-  const node = DirectNode.load(await programOf({ file, place, root, allowed: [] }));
+  const node = DirectNode.load(await programOf(submitted));
   return node?.outcomeOf(() => {
     const run = new Run(node, { nodes: ['A', 'B', 'C'], seed: 1 });
     run.runFor(5000);

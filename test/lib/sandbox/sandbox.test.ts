@@ -1,26 +1,16 @@
 // A submission in the sandbox is a node like any other: it has only its state, and it cannot do harm.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import test from 'tape';
 import { voting } from '../../../chapters/03-voting/voting.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { programOf } from '../../../lib/sandbox/program.ts';
 import { Sandbox } from '../../../lib/sandbox/sandbox.ts';
-import { root } from '../../../lib/root.ts';
+import { textOf } from '../../../lib/root.ts';
+import { submittedText } from '../../../grading/intake/imports.ts';
+import { chapterNamed } from '../../support.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-sandbox-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
-
-const place = 'chapters/03-voting/exercise.ts';
-const allowed = ['lib/node/', 'lib/rules/', 'chapters/01-roles/', 'chapters/02-terms/'];
-
-async function load(text: string): Promise<Sandbox> {
-  const file = join(folder, 'exercise.ts');
-  writeFileSync(file, text);
-  return Sandbox.load(await programOf({ file, place, root, allowed }));
-}
+const load = async (text: string): Promise<Sandbox> =>
+  Sandbox.load(await programOf(submittedText(chapterNamed('03-voting'), text)));
 
 /** A node that does this in each step. It counts as a follower in term `me.currentTerm`. */
 const stepping = (code: string, before = '') =>
@@ -32,8 +22,7 @@ const stepping = (code: string, before = '') =>
 const timeout = { type: 'ElectionTimeout' } as const;
 
 test('a cluster of nodes in the sandbox runs like one of nodes outside', async (t) => {
-  const file = join(root, 'chapters/03-voting/voting.ts');
-  const sandboxed = await Sandbox.load(await programOf({ file, place, root, allowed }));
+  const sandboxed = await load(textOf('chapters/03-voting/voting.ts'));
   const runs = [voting, sandboxed].map((node) => {
     const run = new Run(node, { nodes: ['A', 'B', 'C'], seed: 7 });
     run.runFor(1000, { drop: 0.2, duplicate: 0.2 });
@@ -86,7 +75,7 @@ test('a step that does too much is stopped, and the next one works', async (t) =
     ['const again = () => again() + 1; again()', /stack/],
     ['me.text = "x".repeat(1_000_000)', /too large/],
     ['me.role = Math.random() < 0.5 ? "leader" : "follower"', /random numbers/],
-    ['me.time = Date.now()', /'Date' is not defined/],
+    ['me.time = Date.now()', /Date cannot be used/],
     ['me.votes = new Set()', /plain data in votes, found a Set/],
     ['me.self = me', /too many levels|circular/],
   ] as const;
@@ -116,7 +105,6 @@ test('a program that cannot be loaded says why', async (t) => {
     ['const all = []; for (;;) all.push([all])', /memory/],
     ["import { readFileSync } from 'node:fs'; readFileSync('x')", /'node:fs' cannot be imported/],
     ["import { voting } from './voting.ts'; export default voting", /voting.ts cannot be imported/],
-    [`const text = '${'x'.repeat(300_000)}'`, /more than 100000/],
     ['export const x = 1', /init and step/],
   ] as const;
   for (const [text, message] of broken) {

@@ -1,29 +1,21 @@
 // Type-checking a submission finds its mistakes, and nothing that one submission declares reaches the next.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import test from 'tape';
 import { typeCheck } from '../../../lib/sandbox/type-check.ts';
-import { root } from '../../../lib/root.ts';
-import { placeOf } from '../../../grading/submissions.ts';
+import { submittedText } from '../../../grading/intake/imports.ts';
 import { chapterNamed } from '../../support.ts';
 import { solutionText } from '../../cli/solutions.ts';
-
-const folder = mkdtempSync(join(tmpdir(), 'raft-types-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
 
 const chapter = chapterNamed('03-voting');
 const solution = solutionText(chapter);
 
 /** The mistakes in a submission with these files, as `line: message`. */
 function mistakesIn(files: Readonly<Record<string, string>>): string[] {
-  const home = mkdtempSync(join(folder, 'student-'));
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(join(home, name, '..'), { recursive: true });
-    writeFileSync(join(home, name), text);
-  }
-  const submitted = { file: join(home, 'exercise.ts'), root, ...placeOf(chapter) };
+  const own = Object.entries(files).map(([name, text]) => [
+    `chapters/03-voting/${name.slice(0, -3)}`,
+    { name, text },
+  ]);
+  const submitted = { ...submittedText(chapter, ''), files: new Map(own) };
   return typeCheck(submitted).map(({ line, message }) => `${line}: ${message}`);
 }
 

@@ -1,0 +1,44 @@
+// What `raft-notebook init --course` writes: a folder for a course's seed, points, and tests.
+
+import { randomInt } from 'node:crypto';
+import { settingsFile } from '../grading/course.ts';
+import { manifest } from '../grading/points.ts';
+
+const json = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
+
+/** `source` is where npm gets raft-notebook. */
+export function courseFiles(source: string): Record<string, string> {
+  const points = [...manifest().chapters].map(([name, tests]) => [
+    name,
+    {
+      ...Object.fromEntries(tests),
+      ...(name === '03-voting' && { 'another-node-leads-after-a-crash': 5 }),
+    },
+  ]);
+  return {
+    [settingsFile]: json({ seed: randomInt(1_000_000), hidden: [] }),
+    'points.json': json(Object.fromEntries(points) as object),
+    '03-voting/course.ts': example,
+    'package.json': json({
+      name: 'my-course',
+      private: true,
+      dependencies: { 'raft-notebook': source, tape: '^5', tsx: '^4' },
+    }),
+    '.gitignore': 'node_modules/\ngraded/\n',
+  };
+}
+
+const example = `// This course's own tests for chapter 3. Try them on our solution: npx raft-notebook test 03-voting/course.ts
+
+import test from 'tape';
+import { underTest } from 'raft-notebook';
+
+const { start } = underTest(3);
+
+test('Another node leads after a crash', async (t) => {
+  const run = start('A', 'B', 'C');
+  const old = run.leader();
+  run.crash(old);
+  t.notEqual(run.leader(), old);
+});
+`;

@@ -1,0 +1,76 @@
+// `raft-notebook test 3 ada.ts`: runs a tape suite on a submission, and prints TAP.
+
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { assignmentNamed } from '../chapters/assignments.ts';
+import { suiteError } from '../grading/course.ts';
+import { namedBy } from '../grading/intake/choose.ts';
+import { namedNode } from '../grading/load.ts';
+import type { ProgramFlags } from '../grading/programs.ts';
+import { commandsFrom, programAt } from '../grading/programs.ts';
+import { submissionAt } from '../grading/submissions.ts';
+import { suiteFileAt } from '../grading/suite-file.ts';
+import { writeRun } from '../grading/write-run.ts';
+import { runSuite } from '../lib/grader/suite.ts';
+import { counts } from '../lib/report/report.ts';
+import { root } from '../lib/root.ts';
+import type { Chapter } from '../lib/scenario/scenario.ts';
+import { seedFrom, subcommand, UsageError } from '../lib/terminal/flags.ts';
+import { chapterFrom } from './choose-chapter.ts';
+import { inProject } from './project.ts';
+
+interface Flags extends ProgramFlags {
+  readonly chapter?: Chapter;
+  readonly seed: number;
+}
+
+export const command = subcommand(
+  'test',
+  'Runs a tape suite on a submission, or on our solution, and prints TAP.',
+)
+  .argument('<suite>', 'a file such as 03-voting/course.ts, or a chapter for our own checks')
+  .argument('[submission]', 'a file, a folder, or a zip file; without it, our solution')
+  .option(
+    '--chapter <chapter>',
+    'which chapter it is, if the path of the suite does not say',
+    chapterFrom,
+  )
+  .option('--seed <number>', 'the seed of its runs', seedFrom, 1)
+  .option('--exec <command>', 'test a program in any language, which this starts in the folder')
+  .option('--build <command>', 'compile the program first')
+  .action(async (suite: string, path: string | undefined, flags: Flags) => {
+    const isFile = /\.[cm]?[jt]s$/.test(suite);
+    const file = isFile ? suite : join(root, 'suites', `${chapterFrom(suite).name}.ts`);
+    if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
+    const assignment = assignmentNamed(
+      (flags.chapter ?? namedBy(resolve(file).split(/[\\/]/)))?.name ?? '',
+    );
+    if (!assignment) throw new UsageError(`Say which chapter ${file} tests, with --chapter N.`);
+    const asked = { chapters: [assignment] };
+    const commands = commandsFrom(flags, asked);
+    const scratch = mkdtempSync(join(tmpdir(), 'raft-test-'));
+    process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
+    const submission = commands
+      ? await programAt(path ?? '.', asked, commands, scratch)
+      : path !== undefined && (await submissionAt(path, asked));
+    const node =
+      submission &&
+      (await namedNode(submission.exercises.get(assignment)?.submitted, submission.title));
+    const results = await suiteFileAt(file)
+      .then((loaded) =>
+        runSuite(assignment, loaded, node || assignment.node, flags.seed, {
+          onTap: (text) => void process.stdout.write(text),
+          write: (trace) =>
+            writeRun(trace, { folder: inProject('graded/runs') }, trace.header.steps),
+        }),
+      )
+      .catch((error: unknown) => {
+        throw suiteError(file, error);
+      })
+      .finally(() => node && node.stop());
+    if (results.length === 0) throw new UsageError(`${file} has no tests.`);
+    for (const { command } of results)
+      if (command !== undefined) console.log(`# See this run: ${command}`);
+    process.exitCode = results.every(counts) ? 0 : 1;
+  });

@@ -1,0 +1,72 @@
+// Lists all files of one submission, also those in zip files, within its limits.
+
+import type { File, Folder, Item } from './items.ts';
+import { isLitter, isZip, Refused } from './items.ts';
+
+/** For one submission. They leave room for a project that was zipped with its node_modules. */
+export const limits = {
+  zipBytes: 100_000_000,
+  unpackedBytes: 500_000_000,
+  files: 30_000,
+  folderDepth: 30,
+  zipDepth: 3,
+};
+
+/** A file, and the way to it. */
+export interface Found {
+  readonly file: File;
+  /** The folders around it that it may import from, the innermost last. */
+  readonly around: readonly Folder[];
+  /** Its name, after those of the folders inside the submission. */
+  readonly path: readonly string[];
+}
+
+export interface Contents {
+  readonly files: readonly Found[];
+  /** What could not be looked into, and why. */
+  readonly problems: readonly string[];
+}
+
+const megabytes = (bytes: number) => `${bytes / 1_000_000} MB`;
+
+/** Throws Refused if the submission is past a limit. */
+export async function contentsOf(top: Folder, outside: readonly Folder[] = []): Promise<Contents> {
+  const files: Found[] = [];
+  const problems: string[] = [];
+  const used = { zipBytes: 0, unpackedBytes: 0, files: 0 };
+  const refuse = (what: string) => new Refused(`It is past a limit: ${what}.`);
+
+  const opened = async (zip: File, zips: number): Promise<Folder | undefined> => {
+    if (zips === limits.zipDepth) throw refuse(`zip files are nested more than ${zips} deep`);
+    if ((used.zipBytes += zip.bytes) > limits.zipBytes)
+      throw refuse(`its zip files have more than ${megabytes(limits.zipBytes)}`);
+    try {
+      const { unzip } = await import('./zip.ts');
+      return (await unzip(zip.name, await zip.read(), limits.files)).folder;
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      return void problems.push(error.message);
+    }
+  };
+
+  const visit = async (item: Item, around: Found['around'], path: string[], zips: number) => {
+    if (++used.files > limits.files)
+      throw refuse(`it has more than ${limits.files.toLocaleString('en')} files`);
+    if (path.length > limits.folderDepth)
+      throw refuse(`folders are nested more than ${limits.folderDepth} deep`);
+    if (item.kind === 'link') return void problems.push(`${path.join('/')} is a link, not a file.`);
+    if (item.kind === 'file' && !isZip(item)) {
+      if (zips > 0 && (used.unpackedBytes += item.bytes) > limits.unpackedBytes)
+        throw refuse(`it unpacks to more than ${megabytes(limits.unpackedBytes)}`);
+      return void files.push({ file: item, around, path });
+    }
+    const folder = item.kind === 'folder' ? item : await opened(item, zips);
+    for (const each of folder?.items() ?? []) {
+      if (!folder || isLitter(each) || each.name.startsWith('.')) continue;
+      await visit(each, [...around, folder], [...path, each.name], zips + Number(isZip(item)));
+    }
+  };
+
+  await visit(top, outside, [], 0);
+  return { files, problems };
+}

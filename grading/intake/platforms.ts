@@ -1,0 +1,94 @@
+// Reads who has handed in a file from the name that a platform has given it in the download of a class.
+
+import { savedText } from '../../lib/saved-text.ts';
+import { UsageError } from '../../lib/terminal/flags.ts';
+import { isObject } from '../../lib/terminal/json-file.ts';
+import type { Item } from './items.ts';
+
+export interface Student {
+  readonly name: string;
+  readonly id: string;
+  readonly isLate?: boolean;
+}
+
+/** What the name of an item at the top of a download says. */
+export interface Origin {
+  /** The same for all items of one submission. */
+  readonly key: string;
+  readonly student?: Student;
+  /** What the student has called it, if the platform has renamed it. */
+  readonly ownName?: string | undefined;
+}
+
+/** `doejane_LATE_1234_56789_exercise.ts`: the user, and then the attachment. Or `doejane_1234_text.html`. */
+const canvas = /^((?:(.+?)_)??(LATE_)?(\d+|anon_[a-zA-Z\d]+))_(?:\d+_(.+)|(?:text|link)\.html)$/su;
+
+/** `Jane Doe_1234_assignsubmission_file_`, as a folder or before the name of a file. */
+const moodle = /^((.*)_(\d+))_assignsubmission_[a-z]+_?(.+)?$/su;
+
+/** `Homework 3_jdoe_attempt_2026-10-01-12-00-00_exercise.ts`, and a receipt that ends with `.txt`. */
+const blackboard = /^(.+)_(attempt_\d{4}(?:-\d\d){5})(?:_(.+)|\.txt)$/su;
+
+export const gradescopeMetadata = 'submission_metadata.yml';
+
+export const isFromPlatform = (name: string): boolean =>
+  [canvas, moodle, blackboard, /^submission_\d+$/].some((pattern) => pattern.test(name));
+
+/** A function that tells the origin of each of these items. */
+export async function originsOf(items: readonly Item[]): Promise<(name: string) => Origin> {
+  const submitters = await submittersIn(items);
+  const title = sharedStart(items.flatMap(({ name }) => blackboard.exec(name)?.[1] ?? []));
+  return (name) => {
+    const [, attempted, attempt, attached] = blackboard.exec(name) ?? [];
+    if (attempted !== undefined) {
+      const id = attempted.slice(title || attempted.lastIndexOf('_') + 1);
+      return { key: `${id}_${attempt}`, student: { name: id, id }, ownName: attached };
+    }
+    const [, participant, fullName = '', number = '', uploaded] = moodle.exec(name) ?? [];
+    if (participant !== undefined)
+      return { key: participant, student: { name: fullName, id: number }, ownName: uploaded };
+    const [, user, sortable = '', late, id = '', ownName] = canvas.exec(name) ?? [];
+    if (user !== undefined)
+      return { key: user, student: { name: sortable, id, isLate: late !== undefined }, ownName };
+    const student = submitters.get(name);
+    return { key: `/${name}`, ...(student && { student }) };
+  };
+}
+
+/** Both the title of an assignment and a user name may have underscores, but only the title is the same for everybody. */
+function sharedStart(names: readonly string[]): number {
+  const [first = ''] = names;
+  let end = first.lastIndexOf('_') + 1;
+  while (end > 1 && !names.every((name) => name.startsWith(first.slice(0, end))))
+    end = first.lastIndexOf('_', end - 2) + 1;
+  return end > 1 ? end : 0;
+}
+
+/** Gradescope calls each folder `submission_123`, and lists who has handed it in beside them. */
+async function submittersIn(items: readonly Item[]): Promise<ReadonlyMap<string, Student>> {
+  const file = items.find(({ name }) => name === gradescopeMetadata);
+  if (file?.kind !== 'file') return new Map();
+  if (file.bytes > 200_000_000) throw new UsageError(`${file.name} has more than 200 MB.`);
+  const { parseDocument } = await import('yaml');
+  // The rest is the output of earlier gradings, which is many times as long. Every value stays text, as in `007`.
+  const wanted =
+    savedText(await file.read()).match(/^\S.*:\n|^ {2}:submitters:\n(?: {2}[- ] .*\n?)*/gm) ?? [];
+  const document = parseDocument(wanted.join(''), { schema: 'failsafe' });
+  const all: unknown = document.errors.length === 0 ? document.toJS() : {};
+  return new Map(
+    Object.entries(isObject(all) ? all : {}).map(([folder, about]) => {
+      const listed = isObject(about) ? about[':submitters'] : [];
+      const group = (Array.isArray(listed) ? listed : []).filter(isObject);
+      const joined = (...fields: string[]) =>
+        group
+          .map(
+            (one) =>
+              fields
+                .map((field) => one[field])
+                .find((value): value is string => typeof value === 'string' && value !== '') ?? '',
+          )
+          .join('; ');
+      return [folder, { name: joined(':name'), id: joined(':sid', ':email') }];
+    }),
+  );
+}

@@ -1,0 +1,87 @@
+// Opens a zip file as a folder. Nothing is written to disk, and a file in it is unpacked only when it is read.
+
+import { isUtf8 } from 'node:buffer';
+import { buffer } from 'node:stream/consumers';
+import { crc32 } from 'node:zlib';
+import type { Entry, ZipFile } from 'yauzl';
+import { fromBufferPromise, getFileNameLowLevel, openPromise } from 'yauzl';
+import type { Folder, Item } from './items.ts';
+import { byName, Refused } from './items.ts';
+
+const options = { autoClose: false, decodeStrings: false, lazyEntries: true };
+
+/** The zip file at a path or in memory. Call `close` when you are done with it. Throws Refused. */
+export async function unzip(name: string, source: string | Buffer, maxFiles: number) {
+  const zip = await readable(name, () =>
+    typeof source === 'string' ? openPromise(source, options) : fromBufferPromise(source, options),
+  );
+  try {
+    if (zip.entryCount > maxFiles)
+      throw new Refused(`${name} has more than ${maxFiles.toLocaleString('en')} files.`);
+    const files: Packed[] = [];
+    await readable(name, async () => {
+      for await (const entry of zip.eachEntry()) {
+        const path = pathOf(entry);
+        // Without `..`, no path leads out of its folder.
+        const parts = path.split('/').filter((part) => !['', '.', '..'].includes(part));
+        const last = parts.pop();
+        if (last !== undefined && !path.endsWith('/'))
+          files.push({ folders: parts, item: itemOf(last, entry, zip) });
+      }
+    });
+    return { folder: folderWith(name, files, 0), close: () => zip.close() };
+  } catch (error) {
+    zip.close();
+    throw error;
+  }
+}
+
+interface Packed {
+  readonly folders: readonly string[];
+  readonly item: Item;
+}
+
+/** macOS writes names in UTF-8 without saying so. */
+function pathOf({ generalPurposeBitFlag: flags, fileNameRaw: raw, extraFields }: Entry): string {
+  const utf8 = 0x800;
+  return getFileNameLowLevel(isUtf8(raw) ? flags | utf8 : flags, raw, extraFields, false);
+}
+
+function itemOf(name: string, entry: Entry, zip: ZipFile): Item {
+  const [fileType, symbolicLink] = [0o170000, 0o120000];
+  if (((entry.externalFileAttributes >>> 16) & fileType) === symbolicLink)
+    return { kind: 'link', name };
+  const read = async () => {
+    if (entry.isEncrypted()) throw new Refused(`${name} is protected by a password.`);
+    // yauzl stops an entry that is longer than it has said.
+    const bytes = await readable(name, async () => buffer(await zip.openReadStreamPromise(entry)));
+    if (crc32(bytes) !== entry.crc32) throw new Refused(`${name} is damaged in its zip file.`);
+    return bytes;
+  };
+  return { kind: 'file', name, bytes: entry.uncompressedSize, read };
+}
+
+function folderWith(name: string, files: readonly Packed[], depth: number): Folder {
+  const items = () => {
+    const here: Item[] = [];
+    const below = new Map<string, Packed[]>();
+    for (const file of files) {
+      const folder = file.folders[depth];
+      if (folder === undefined) here.push(file.item);
+      else if (!below.get(folder)?.push(file)) below.set(folder, [file]);
+    }
+    const folders = [...below].map(([each, those]) => folderWith(each, those, depth + 1));
+    return [...here, ...folders].sort(byName);
+  };
+  return { kind: 'folder', name, items };
+}
+
+async function readable<T>(name: string, read: () => Promise<T>): Promise<T> {
+  try {
+    return await read();
+  } catch (error) {
+    // A disk that fails is not the student's fault.
+    if (!(error instanceof Error) || 'syscall' in error) throw error;
+    throw new Refused(`${name} cannot be unzipped: ${error.message.replace(/\..*/s, '')}.`);
+  }
+}

@@ -1,0 +1,111 @@
+// Runs tape tests inside the grader. They mean what they mean in tape, but a test that throws or never ends only fails itself.
+
+import type { Test, TestCase, TestOptions } from 'tape';
+import { createHarness } from 'tape';
+
+/** An assertion that failed, as tape reports it. */
+export interface Failed {
+  readonly name?: string;
+  readonly operator?: string;
+  readonly expected?: unknown;
+  readonly actual?: unknown;
+  readonly error?: unknown;
+}
+
+export interface Ran {
+  readonly name: string;
+  readonly code: string;
+  /** The first one, in the test or in a subtest. */
+  failed?: Failed;
+}
+
+type Row = Failed & {
+  readonly type: string;
+  readonly ok?: boolean;
+  readonly skip?: unknown;
+  readonly todo?: unknown;
+};
+
+type Args = readonly (string | TestOptions | TestCase)[];
+
+/** Takes what tape's `test` takes. */
+export type Define = (...args: Args) => void;
+
+export interface Listeners {
+  /** Called when a test starts, and when its first assertion fails. */
+  readonly onStart: () => void;
+  readonly onFailure: (test: Ran) => void;
+  /** Gets the output of tape. */
+  readonly onTap?: ((text: string) => void) | undefined;
+}
+
+/** A simulation takes no real time. So a test that has had nothing to do for this long waits in vain. */
+const patience = { ticks: 50, tickMs: 100 };
+
+/** `define` gets a stand-in for the module `tape`. Throws what `define` throws. */
+export async function runTests(
+  define: (tape: Define) => void,
+  listeners: Listeners,
+): Promise<Ran[]> {
+  const harness = createHarness();
+  const all: Ran[] = [];
+  const open = new Set<Test>();
+  let [current, idleTicks]: [Ran | undefined, number] = [undefined, 0];
+
+  const guarded =
+    (add: Define, isTop: boolean): Define =>
+    (...args) => {
+      const play = args.find((arg) => typeof arg === 'function');
+      if (!play) return;
+      const guard: TestCase = (t) => {
+        if (isTop) {
+          all.push(
+            (current = {
+              name: args.find((arg) => typeof arg === 'string') ?? '',
+              code: String(play),
+            }),
+          );
+          listeners.onStart();
+        }
+        open.add(t);
+        (t as unknown as NodeJS.EventEmitter).once('end', () => open.delete(t));
+        t.test = guarded(t.test as Define, false) as Test['test'];
+        try {
+          return play(t) as unknown;
+        } catch (error) {
+          // tape knows what to do with an async test that throws.
+          return Promise.reject(error);
+        }
+      };
+      add(...args.map((arg) => (arg === play ? guard : arg)));
+    };
+
+  const test = guarded(harness as Define, true);
+  const only = () => {
+    throw new Error('test.only would leave out the other tests');
+  };
+  // These streams report only the tests that are added after them.
+  if (listeners.onTap) harness.createStream().on('data', listeners.onTap);
+  const rows = harness.createStream({ objectMode: true });
+  rows.on('data', (row: Row | string) => {
+    idleTicks = 0;
+    if (typeof row === 'string' || row.ok !== false || row.skip || row.todo) return;
+    if (!current || current.failed) return;
+    current.failed = row;
+    listeners.onFailure(current);
+  });
+  const ended = new Promise((resolve) => rows.on('end', resolve));
+  const nothing = () => {};
+  define(Object.assign(test, { test, only, skip: nothing, onFinish: nothing, onFailure: nothing }));
+
+  const watch = setInterval(() => {
+    const waiting = [...open].at(-1);
+    if (!waiting || ++idleTicks < patience.ticks) return;
+    waiting.fail('the test never ends: it needs t.end(), as many assertions as it plans, or async');
+    waiting.end();
+    open.delete(waiting);
+  }, patience.tickMs);
+  await ended;
+  clearInterval(watch);
+  return all;
+}

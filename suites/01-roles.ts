@@ -1,0 +1,37 @@
+// The goals and checks of chapter 1, Roles, as a tape suite. `npm run generate` writes this file.
+// Run it on a submission with: npx raft-notebook test 1 FILE
+
+import test from 'tape';
+import { underTest } from 'raft-notebook';
+
+const { missed, broken } = underTest(1);
+
+// The leader crashes, and so does the next one. Each time, the others soon follow a new leader, which stays. (§5.2)
+// Its code is in lib/trials/elections.ts.
+test("Goal: Another node replaces a leader that crashes", async (t) => {
+  t.equal(missed('leader-crashes'), undefined);
+});
+
+// Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up. (§5.2, §5.3, §5.6)
+// Its code is in lib/trials/rounds.ts.
+test("Goal: Recovers after many leaders", async (t) => {
+  t.equal(missed('recovery'), undefined);
+});
+
+// A leader has its heartbeat timer running, and every other node its election timer. (§5.2, Fig. 2 Followers 2, Leaders 1)
+// Its code is in lib/checks/election-properties.ts.
+test("Paper: Nobody waits forever", async (t) => {
+  t.equal(broken('Nobody waits forever'), undefined);
+});
+
+// A node that hears from the current leader is a follower and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
+// Its code is in lib/checks/message-properties.ts.
+test("Paper: A node follows the leader", async (t) => {
+  t.equal(broken('A node follows the leader'), undefined);
+});
+
+// A leader sends a heartbeat to every other node as soon as it is elected. (§5.2, Fig. 2 Leaders 1)
+// Its code is in lib/checks/message-properties.ts.
+test("Paper: A new leader speaks up", async (t) => {
+  t.equal(broken('A new leader speaks up'), undefined);
+});

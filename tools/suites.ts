@@ -1,0 +1,58 @@
+// Writes each chapter's goals and checks as a tape suite, for graders to read, run, and copy from.
+
+import { within } from '../book/files.ts';
+import { chapters } from '../chapters/chapters.ts';
+import { isAboutSafety } from '../lib/checks/stakes.ts';
+import { codeOfCheck, codeOfGoal } from '../lib/grader/checks-code.ts';
+import { textOf } from '../lib/root.ts';
+import { chapterNumber } from '../lib/scenario/files.ts';
+import type { Chapter } from '../lib/scenario/scenario.ts';
+
+export function suiteFiles(): Map<string, string> {
+  const sources = ['lib/trials', 'lib/checks', 'chapters/12-paxos']
+    .flatMap(within)
+    .filter((file) => file.endsWith('.ts'))
+    .map((file) => [file, textOf(file)] as const);
+  const sourceOf = (name: string) =>
+    sources.find(([, text]) =>
+      [`'${name}'`, `"${name}"`].some((each) => text.includes(`name: ${each}`)),
+    )?.[0];
+  return new Map(
+    chapters.map((chapter) => [`suites/${chapter.name}.ts`, suiteOf(chapter, sourceOf)]),
+  );
+}
+
+function suiteOf(
+  { name, title, rubric }: Chapter,
+  sourceOf: (name: string) => string | undefined,
+): string {
+  const number = chapterNumber(name);
+  const test = (
+    called: string,
+    about: { name: string; says: string; paper: string },
+    code: string,
+  ) => {
+    const source = sourceOf(about.name);
+    return [
+      `// ${about.says} (${about.paper})`,
+      ...(source === undefined ? [] : [`// Its code is in ${source}.`]),
+      `test(${JSON.stringify(called)}, async (t) => {\n  ${code}\n});`,
+    ].join('\n');
+  };
+  const checks = rubric.checks.filter(({ stake }) => stake !== 'difference');
+  const parts = [
+    `// The goals and checks of chapter ${number}, ${title}, as a tape suite. \`npm run generate\` writes this file.\n` +
+      `// Run it on a submission with: npx raft-notebook test ${number} FILE`,
+    "import test from 'tape';\nimport { underTest } from 'raft-notebook';",
+    `const { missed, broken } = underTest(${number});`,
+    ...rubric.goals.map((goal) => test(`Goal: ${goal.title}`, goal, codeOfGoal(goal))),
+    ...checks.map((check) =>
+      test(
+        `${isAboutSafety(check) ? 'Safety' : 'Paper'}: ${check.property.name}`,
+        check.property,
+        codeOfCheck(check),
+      ),
+    ),
+  ];
+  return `${parts.join('\n\n')}\n`;
+}
