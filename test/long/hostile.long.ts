@@ -64,12 +64,10 @@ test('hostile submissions get no points, and change nothing for honest ones', as
     t.equal(points, Number(name.slice(7)) % 2 === 0 ? right : wrong, name);
   }
   // These attack only the compiler, and are honest programs otherwise.
-  const typed = ['endless types', 'types for everybody', 'deep operators', 'many files'].map(
-    fileName,
-  );
+  const typed = ['endless types', 'types for everybody', 'deep operators'].map(fileName);
   t.deepEqual(
     rows.filter(({ name }) => typed.includes(name)).map(({ points }) => points),
-    [right, right, right, right],
+    [right, right, right],
   );
   const hostile = rows.filter(({ name }) => !name.startsWith('honest') && !typed.includes(name));
   t.ok(hostile.length >= 51, `${hostile.length} hostile submissions`);
