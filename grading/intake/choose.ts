@@ -46,10 +46,11 @@ export async function choose(
         ({ file, path }) => isSource(file.name) && (namedBy(path) ?? chapter).name === chapter.name,
       )
     : [];
-  const likely = new Set([
-    ...exercisesOf(chapter, all),
-    ...unnamed.filter((each) => isCalledExercise(each) && !namedBy(each.path)),
-  ]);
+  const named = exercisesOf(chapter, all);
+  // Beside a file that names the chapter, only one nearer to the top can be meant.
+  const isRival = ({ path }: Found) =>
+    !namedBy(path) && named.every((each) => path.length < each.path.length);
+  const likely = new Set([...named, ...unnamed.filter(isCalledExercise).filter(isRival)]);
   // Somebody who knows what an exercise is called has not hidden this one under another name.
   const isGuess =
     likely.size === 0 && !all.some((each) => isSource(each.file.name) && isCalledExercise(each));
@@ -72,11 +73,11 @@ export async function choose(
   const shown = ({ found }: typeof best) => oneLine(found.path.join('/'), 80);
   const rivals = others.filter(({ text }) => text !== best.text).map(shown);
   if (rivals.length === 0) return { found: best.found };
-  const named = list([
+  const listed = list([
     ...rivals.slice(0, 2),
     ...(rivals.length > 2 ? [`${rivals.length - 2} more`] : []),
   ]);
-  const note = `It is unclear which file is meant. ${shown(best)} was graded, and not ${named}.`;
+  const note = `It is unclear which file is meant. ${shown(best)} was graded, and not ${listed}.`;
   return { found: best.found, note };
 }
 

@@ -7,6 +7,7 @@ import { escaped } from './junit.ts';
 
 const style = `body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
 pre { white-space: pre-wrap; background: #f6f6f6; padding: 1rem }
+figure { margin: 0; max-height: 80vh; overflow: auto }
 svg { max-width: 100%; height: auto }`;
 
 export function writeHtml(report: Report): string {
@@ -42,7 +43,7 @@ function testLines(test: TestResult): string[] {
     `<h3>${head}</h3>`,
     `<pre>${escaped(explanation(test))}</pre>`,
     ...(test.trace === undefined ? [] : [downloadOf(test.id, test.trace)]),
-    test.picture ?? '',
+    test.picture === undefined ? '' : `<figure tabindex="0">${test.picture}</figure>`,
   ];
 }
 

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { courseAt } from '../../grading/course.ts';
 import { suiteFileAt } from '../../grading/suite-file.ts';
+import { readCluster } from '../../host/cluster-file.ts';
 import { runSuite } from '../../lib/grader/suite.ts';
 import { root, textOf } from '../../lib/root.ts';
 import { parseTrace } from '../../lib/trace/format.ts';
@@ -93,6 +94,9 @@ test('files that people edit are read as they save them', async (t) => {
   };
   const { seed, points } = await courseAt(holding(files), [voting]);
   t.deepEqual([seed, points.chapters.get('03-voting').get('safety')], [7, 2]);
+  const cluster = { voters: [], nodes: {}, secret: '' };
+  const home = holding({ 'cluster.json': saved(JSON.stringify(cluster, null, 2)) });
+  t.deepEqual(readCluster(join(home, 'cluster.json')), cluster);
   const trace = textOf('traces/01-roles/two-leaders.trace.jsonl');
   t.deepEqual(parseTrace(saved(trace), 'trace'), parseTrace(trace, 'trace'));
 });

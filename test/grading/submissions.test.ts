@@ -57,6 +57,7 @@ test('an exercise is found under any name, in any folder, and in zip files', asy
   });
   const cases = [
     ...names.map((name) => ({ [name]: solution })),
+    { 'ada/chapters/03-voting/exercise.ts': solution, 'ada/test/old/exercise.ts': 'init step' },
     { 'ada.zip': zip },
     { 'ada/hw3.ZIP': zip },
     { 'ada.zip': await zipped({ 'inner.zip': zip }) },
