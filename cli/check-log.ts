@@ -1,57 +1,140 @@
-// `raft-notebook check-log FILE`: reads what a real cluster has recorded, and says who led when and whether Raft's properties hold.
+// `raft-notebook check-log FILE…`: reads what a real cluster has recorded, and says who led when and whether Raft's properties hold.
 
 import { createReadStream, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { basename } from 'node:path';
+import { basename, resolve } from 'node:path';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { stripVTControlCharacters } from 'node:util';
 import { constants, createGunzip } from 'node:zlib';
-import { etcdReader } from '../lib/logs/etcd.ts';
-import type { Report } from '../lib/logs/judge.ts';
-import { judge } from '../lib/logs/judge.ts';
-import { isGzipped, linesOf } from '../lib/logs/lines.ts';
+import { kindOf } from '../lib/logs/kinds.ts';
+import type { Source } from '../lib/logs/lines.ts';
+import { isGzipped, linesOf, UnusableLog } from '../lib/logs/lines.ts';
+import { judgeTraces } from '../lib/logs/merge.ts';
+import { factsIn } from '../lib/logs/ordinary/facts.ts';
+import { ordinarySummaryOf } from '../lib/logs/ordinary/summary.ts';
 import { logPage } from '../lib/logs/page.ts';
-import { Story } from '../lib/logs/story.ts';
+import type { Section } from '../lib/logs/summary.ts';
 import { summaryOf } from '../lib/logs/summary.ts';
 import { logChapter, traceOf } from '../lib/logs/trace.ts';
 import { subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { openTrace } from '../lib/stepper/open.ts';
 import { beside, padded, styled } from '../lib/terminal/text.ts';
+import type { Trace } from '../lib/trace/trace.ts';
 
-/** Reads a file, gzipped or not. If it was cut off, what is there is read. */
-async function read(file: string): Promise<AsyncIterable<Uint8Array>> {
+/** Opens a file, or the standard input for `-`. A pipe can be read only once, so its bytes are kept. */
+async function sourceOf(file: string, name: string): Promise<Source> {
+  const kept = (bytes: Uint8Array) => sourceFrom(name, bytes, () => Readable.from(chunksOf(bytes)));
+  if (file === '-' || file === '/dev/stdin') return kept(await buffer(process.stdin));
   const handle = await open(file);
-  if ((await handle.stat()).isDirectory()) throw new UsageError(`${file} is a folder, not a log.`);
-  const { buffer } = await handle.read(new Uint8Array(2), 0, 2, 0);
-  await handle.close();
-  const bytes = createReadStream(file);
-  if (!isGzipped(buffer)) return bytes;
-  const unpacked = createGunzip({ finishFlush: constants.Z_SYNC_FLUSH, chunkSize: 1 << 16 });
-  return bytes.pipe(unpacked);
+  try {
+    const stats = await handle.stat();
+    if (stats.isDirectory()) throw new UsageError(`${file} is a folder, not a log.`);
+    if (!stats.isFile()) return kept(await handle.readFile());
+    const start = await handle.read(new Uint8Array(2), 0, 2, 0);
+    return sourceFrom(name, start.buffer, () => createReadStream(file));
+  } finally {
+    await handle.close();
+  }
 }
 
-/** Checks a log file of etcd's Raft library. */
-export async function checkLog(file: string, story?: Story): Promise<Report> {
-  const report = await judge(linesOf(await read(file)), etcdReader(), story);
-  if (report.events > 0) return report;
-  const [first] = report.unreadable;
-  const found = first ? `; line ${first.line}: ${first.expected}` : '';
-  throw new UsageError(
-    `${file}: expected events of etcd's Raft library, one line of JSON each${found}. See docs/etcd-logs.md.`,
-  );
+const chunkSize = 1 << 16;
+
+function* chunksOf(bytes: Uint8Array): Generator<Uint8Array> {
+  for (let at = 0; at < bytes.length; at += chunkSize) yield bytes.subarray(at, at + chunkSize);
 }
 
-const labelWidth = 10;
+/** Reads bytes, gzipped or not. If they were cut off, what is there is read. */
+const sourceFrom = (name: string, start: Uint8Array, read: () => Readable): Source => ({
+  name,
+  async *lines() {
+    const bytes = read();
+    const options = { finishFlush: constants.Z_SYNC_FLUSH, chunkSize };
+    try {
+      yield* linesOf(isGzipped(start) ? bytes.pipe(createGunzip(options)) : bytes);
+    } catch (error) {
+      const isZlib =
+        error instanceof Error && 'code' in error && String(error.code).startsWith('Z_');
+      throw isZlib ? new UsageError(`${name} is a damaged gzip file: ${error.message}.`) : error;
+    } finally {
+      bytes.destroy();
+    }
+  },
+});
 
-const titleOf = (file: string, { events, nodes }: Report): string =>
-  `${basename(file)}: ${events} events of ${nodes.length} nodes (${nodes.join(' ')})`;
+/** What logs show. */
+export interface Result {
+  readonly title: string;
+  readonly summary: readonly Section[];
+  /** What happened, step by step. Only traces show that. */
+  readonly trace?: Trace | undefined;
+  readonly placeOf?: (line: number) => string;
+}
 
-/** The summary of a log for a terminal. */
-export function print(file: string, report: Report, width: number): string {
-  const sections = summaryOf(report).map(({ heading, isBad, lines }) => [
-    styled(isBad ? 'bad' : 'strong', heading),
-    ...lines.flatMap(([label, text]) => beside(`  ${padded(label, labelWidth)}`, text, width)),
-  ]);
-  return [[styled('strong', titleOf(file, report))], ...sections]
+/** Checks logs of one cluster: traces of etcd's library, or etcd's ordinary logs. */
+export async function checkLogs(given: readonly string[], wantsSteps = false): Promise<Result> {
+  const files = [...new Map(given.map((file) => [resolve(file), file])).values()];
+  const isShort = new Set(files.map((file) => basename(file))).size === files.length;
+  const [traces, ordinary]: [Source[], Source[]] = [[], []];
+  const quiet: string[] = [];
+  for (const file of files) {
+    const name = file === '-' ? 'standard input' : isShort ? basename(file) : file;
+    const source = await sourceOf(file, name);
+    const kind = await kindOf(source);
+    if (kind.is === 'other')
+      throw new UsageError(`${file === '-' ? name : file}: ${kind.says} See docs/etcd-logs.md.`);
+    if (kind.is === 'quiet') quiet.push(`${name}: ${kind.says}`);
+    else (kind.is === 'trace' ? traces : ordinary).push(source);
+  }
+  if (traces.length + ordinary.length === 0) throw new UsageError(quiet[0]);
+  if (traces[0] && ordinary[0])
+    throw new UsageError(
+      `${traces[0].name} is a trace of etcd's library, and ${ordinary[0].name} is an ordinary log. Check each kind by itself.`,
+    );
+  const result = await (
+    traces[0] ? checkTraces(traces, wantsSteps) : checkOrdinary(ordinary)
+  ).catch((error: unknown) => {
+    throw error instanceof UnusableLog ? new UsageError(error.message) : error;
+  });
+  if (quiet.length === 0) return result;
+  const unused: Section = { heading: 'Not used', lines: quiet.map((says) => ['', says]) };
+  return { ...result, summary: [...result.summary, unused] };
+}
+
+const namesOf = (sources: readonly Source[]) => sources.map(({ name }) => name).join(', ');
+
+async function checkTraces(sources: readonly Source[], wantsSteps: boolean): Promise<Result> {
+  const { report, story } = await judgeTraces(sources, wantsSteps);
+  const { events, nodes, timeline } = report;
+  const count = `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'}`;
+  return {
+    title: `${namesOf(sources)}: ${events} events of ${count} (${nodes.join(' ')})`,
+    summary: summaryOf(report),
+    trace: story && traceOf(story, report, namesOf(sources)),
+    placeOf: timeline.placeOf,
+  };
+}
+
+const checkOrdinary = async (sources: readonly Source[]): Promise<Result> => ({
+  title: `${namesOf(sources)}: ${sources.length === 1 ? 'an ordinary log' : 'ordinary logs'} of etcd`,
+  summary: ordinarySummaryOf(await factsIn(sources)),
+});
+
+const minLabelWidth = 10;
+
+/** The summary of logs for a terminal. */
+export function print({ title, summary }: Result, width: number): string {
+  const sections = summary.map(({ heading, isBad, lines }) => {
+    const labelWidth = lines.reduce(
+      (most, [label]) => Math.max(most, label.length + 1),
+      minLabelWidth,
+    );
+    return [
+      styled(isBad ? 'bad' : 'strong', heading),
+      ...lines.flatMap(([label, text]) => beside(`  ${padded(label, labelWidth)}`, text, width)),
+    ];
+  });
+  return [[styled('strong', title)], ...sections]
     .map((lines) => `${lines.join('\n')}\n`)
     .join('\n');
 }
@@ -63,22 +146,29 @@ interface Flags {
 
 export const command = subcommand(
   'check-log',
-  "Checks a log of etcd's Raft library: who led when, and whether the properties of Raft hold. Exit code 1 if one is broken.",
+  "Checks etcd's logs or traces of its Raft library: who led when, and whether the properties of Raft hold. Exit code 1 if one is broken.",
 )
-  .argument('<file>', 'the log, plain or gzipped')
+  .argument('[files...]', 'the logs of one cluster, plain or gzipped; - or none reads a pipe')
   .option('--steps', 'step through what happened')
   .option('--page <file>', 'write a page with a diagram of what happened')
-  .action(async (file: string, { steps, page }: Flags) => {
+  .action(async (given: readonly string[], { steps, page }: Flags) => {
+    if (given.length === 0 && process.stdin.isTTY)
+      throw new UsageError('Name a log, or send one through a pipe. See docs/etcd-logs.md.');
+    const files = given.length > 0 ? given : ['-'];
+    if (steps && files.includes('-'))
+      throw new UsageError('--steps needs the keyboard, so it cannot read a pipe. Name a file.');
     // To tell the story of a long log takes as long as to check it.
-    const story = steps || page !== undefined ? new Story() : undefined;
-    const report = await checkLog(file, story);
-    if (report.violations.size > 0) process.exitCode = 1;
-    const trace = story && traceOf(story, report, basename(file));
-    if (trace && page !== undefined)
-      writeFileSync(page, logPage(titleOf(file, report), summaryOf(report), trace));
+    const result = await checkLogs(files, steps === true || page !== undefined);
+    const { title, summary, trace, placeOf } = result;
+    if (steps && !trace)
+      throw new UsageError(
+        "--steps needs a trace of etcd's library. Ordinary logs show too little for it.",
+      );
+    if (page !== undefined) writeFileSync(page, logPage(title, summary, trace, placeOf));
+    if (summary.some(({ isBad }) => isBad)) process.exitCode = 1;
     if (trace && steps) return openTrace(logChapter, trace);
     const { columns, isTTY } = process.stdout;
-    const text = print(file, report, Math.min(columns || 100, 120));
+    const text = print(result, Math.min(columns || 100, 120));
     const isColored = isTTY && process.env.NO_COLOR === undefined;
     process.stdout.write(isColored ? text : stripVTControlCharacters(text));
   });

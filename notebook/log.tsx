@@ -1,10 +1,8 @@
 // Shows what the log of a real cluster tells: a file that a reader drops on a run. It is read here and sent nowhere.
 
 import { useState } from 'preact/hooks';
-import { etcdReader } from '../lib/logs/etcd.ts';
-import { judge } from '../lib/logs/judge.ts';
 import { isGzipped, linesOf } from '../lib/logs/lines.ts';
-import { Story as LogStory } from '../lib/logs/story.ts';
+import { judgeTraces } from '../lib/logs/merge.ts';
 import type { Section } from '../lib/logs/summary.ts';
 import { summaryOf } from '../lib/logs/summary.ts';
 import { logChapter, traceOf } from '../lib/logs/trace.ts';
@@ -25,12 +23,11 @@ export interface ShownLog {
 /** Reads a log, gzipped or not; undefined if the file is no such log. */
 export async function logIn(file: File): Promise<ShownLog | undefined> {
   const start = new Uint8Array(await file.slice(0, 2).arrayBuffer());
-  const bytes = isGzipped(start)
-    ? file.stream().pipeThrough(new DecompressionStream('gzip'))
-    : file.stream();
-  const story = new LogStory();
-  const report = await judge(linesOf(chunksOf(bytes)), etcdReader(), story);
-  if (report.events === 0) return undefined;
+  const bytes = () =>
+    isGzipped(start) ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream();
+  const source = { name: file.name, lines: () => linesOf(chunksOf(bytes())) };
+  const { report, story } = await judgeTraces([source], true);
+  if (!story || report.events === 0) return undefined;
   return { played: playedOf(traceOf(story, report, file.name)), summary: summaryOf(report) };
 }
 

@@ -39,19 +39,22 @@ const roles: Readonly<Record<string, NodeState['role']>> = {
 const eventNames =
   /^(InitState|Become(Follower|Candidate|Leader)|Commit|Replicate|ChangeConf|ApplyConfChange|Ready|(Send|Receive)(AppendEntriesRe(quest|sponse)|RequestVoteRe(quest|sponse)|Snapshot))$/;
 
+/** zap's console format, in which a line without fields has no JSON. */
+const consoleLine = /^\S+\t(debug|info|warn|error)\t/i;
+
 /** Starts reading a log of etcd's library. */
-export function etcdReader(): LineReader {
+export function etcdReader(nameOf = nodeNames()): LineReader {
   /** What each node was in its latest event; nothing while it loads its term and its vote. */
   const known = new Map<string, TracingEvent | undefined>();
   const kinds = new Map<string, Observation['event']>();
   const configurations = new Map<string, Configuration>();
-  const nameOf = nodeNames();
   let number: unknown;
 
   return (text, line) => {
     if (text.trim() === '') return undefined;
     const parsed = parse(text);
     if (!isObject(parsed)) {
+      if (consoleLine.test(text) && !text.includes('{')) return undefined;
       if (typeof number === 'number') number++;
       return {
         line,
@@ -159,8 +162,8 @@ function messageOf(
     case 'MsgHeartbeatResp':
       return { type: 'HeartbeatReply', ...address };
     case 'MsgSnap':
-      // The library writes the index of a snapshot where it writes the number of entries otherwise.
-      return { type: 'InstallSnapshot', ...address, lastIncludedIndex: entries };
+      // Some traces have the index of a snapshot in place of the number of entries, and others in `index`.
+      return { type: 'InstallSnapshot', ...address, lastIncludedIndex: entries || index };
     default:
       return undefined;
   }
@@ -170,7 +173,7 @@ function messageOf(
  * Names nodes by their numbers: `N3`. Of a long number, it takes the first digits as etcd prints them: `N8e9e` for
  * 8e9e05c52164694d.
  */
-function nodeNames(): (id: string) => NodeId {
+export function nodeNames(): (id: string) => NodeId {
   const names = new Map<string, NodeId>();
   const taken = new Set<NodeId>();
   return (id) => {
@@ -188,9 +191,12 @@ function nodeNames(): (id: string) => NodeId {
   };
 }
 
+/** The JSON in a line, also behind a prefix such as that of zap's console format or journald. */
 function parse(text: string): unknown {
+  const start = text.indexOf('{');
+  if (start < 0) return undefined;
   try {
-    return JSON.parse(text);
+    return JSON.parse(text.slice(start));
   } catch {
     return undefined;
   }

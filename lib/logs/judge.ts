@@ -29,6 +29,8 @@ export interface Report {
   readonly unreadableCount: number;
   /** How often events may be missing elsewhere. */
   readonly gaps: number;
+  /** True if the events of a node all come after those of a node that has heard from it, as when files are joined. */
+  readonly isConcatenated: boolean;
 }
 
 const maxUnreadable = 5;
@@ -38,13 +40,16 @@ export async function judge(
   lines: AsyncIterable<readonly string[]>,
   read: LineReader,
   story?: Story,
+  timeline = new Timeline(),
 ): Promise<Report> {
   const watches = allLogChecks.map(({ property, watch }) => ({ property, watch: watch() }));
   const violations = new Map<string, Violation>();
   const latest = new Map<NodeId, { readonly now: Observation; readonly gaps: number }>();
   const [leaders, logs] = [new Leaders(), new LogTerms()];
   const seen = { leaders, logs };
-  const timeline = new Timeline();
+  const firstLines = new Map<NodeId, number>();
+  /** Who has received a message of a node before the first event of that node. */
+  const early = new Map<NodeId, NodeId>();
   const unreadable: Unreadable[] = [];
   const mentioned = new Set<NodeId>();
   let [line, events, gaps, unreadableCount] = [0, 0, 0, 0];
@@ -72,6 +77,9 @@ export async function judge(
     unreadable,
     unreadableCount,
     gaps: gaps - unreadableCount,
+    isConcatenated: [...early].some(
+      ([from, to]) => (latest.get(to)?.now.line ?? 0) < (firstLines.get(from) ?? 0),
+    ),
   };
 
   function observe(found: Observation): void {
@@ -83,6 +91,8 @@ export async function judge(
     const now = isAfterGap === (found.isAfterGap ?? false) ? found : { ...found, isAfterGap };
     const before = isAfterGap || now.event === 'start' ? undefined : last?.now;
     latest.set(now.node, { now, gaps });
+    if (!last) firstLines.set(now.node, now.line);
+    if (now.message && !latest.has(now.message.from)) early.set(now.message.from, now.node);
     if (!last) leaders.begun = Math.max(leaders.begun, now.lastIndex ?? 0);
     leaders.see(now, before, logs.of(now.node));
     logs.see(now, before, leaders);

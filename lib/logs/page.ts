@@ -19,8 +19,13 @@ svg { max-width: 100%; height: auto; }
 li { margin: 0.6rem 0; }
 `;
 
-/** The page as HTML. */
-export function logPage(title: string, summary: readonly Section[], trace: Trace): string {
+/** The page as HTML. Without a trace, it has only the summary. */
+export function logPage(
+  title: string,
+  summary: readonly Section[],
+  trace?: Trace,
+  placeOf = (line: number) => `line ${line}`,
+): string {
   const parts = [
     `<h1>${markup(title)}</h1>`,
     ...summary.map(
@@ -29,10 +34,14 @@ export function logPage(title: string, summary: readonly Section[], trace: Trace
           .map(([label, text]) => `<dt>${markup(label)}</dt><dd>${markup(text)}</dd>`)
           .join('\n')}\n</dl>`,
     ),
-    '<h2>What happened</h2>',
-    `<p>${markup(trace.header.about)}</p>`,
-    diagramOf(trace),
-    `<ol>\n${trace.steps.map((step) => stepItem(step, trace)).join('\n')}\n</ol>`,
+    ...(trace
+      ? [
+          '<h2>What happened</h2>',
+          `<p>${markup(trace.header.about)}</p>`,
+          diagramOf(trace),
+          `<ol>\n${trace.steps.map((step) => stepItem(step, trace, placeOf(step.time))).join('\n')}\n</ol>`,
+        ]
+      : []),
   ];
   return `<!doctype html>
 <html lang="en">
@@ -50,7 +59,7 @@ ${parts.join('\n')}
 }
 
 /** What a step did: on the node that acted, and on those that followed. */
-function stepItem(step: TraceStep, trace: Trace): string {
+function stepItem(step: TraceStep, trace: Trace, place: string): string {
   const before = statesOf(trace)[step.step - 1];
   const all = { ...(step.node !== undefined && { [step.node]: step.changed }), ...step.others };
   const changes = Object.entries(all).flatMap(([node, changed]) => {
@@ -58,7 +67,7 @@ function stepItem(step: TraceStep, trace: Trace): string {
     return says === '' ? [] : [`${node}: ${says}`];
   });
   return [
-    `<li id="step-${step.step}"><b>${markup(sayActBriefly(step))}</b> <span class="quiet">line ${step.time}</span>`,
+    `<li id="step-${step.step}"><b>${markup(sayActBriefly(step))}</b> <span class="quiet">${markup(place)}</span>`,
     ...(step.note === undefined ? [] : [`<br>${markup(step.note)}`]),
     ...changes.map((each) => `<br><span class="quiet">${markup(each)}</span>`),
     '</li>',

@@ -111,7 +111,7 @@ export class Story {
       this.insert({ line: crashedAt, node, says: `${node} crashes`, fault: 'crash' });
       return { says: `${node} restarts`, fault: 'restart' };
     }
-    const sideOf = (id: NodeId) => this.sides?.find((side) => side.includes(id));
+    const sideOf = (id: NodeId) => this.sides?.find((side) => side.includes(id)) ?? this.sides?.[0];
     if (event !== 'receive' || !message || sideOf(message.from) === sideOf(message.to))
       return undefined;
     this.sides = undefined;

@@ -36,14 +36,20 @@ const violationSections = (report: Report): Section[] =>
   violationsIn(report).map(({ property, paper, earlier, later }, place) => ({
     heading: `${place === 0 ? 'Broken' : 'Also broken'}: ${property} (${paper})`,
     isBad: true,
-    lines: [earlier, later].map(({ step, says }) => [`line ${step}`, says] as const),
+    lines: [earlier, later].map(({ step, says }) => [report.timeline.placeOf(step), says] as const),
   }));
 
 /** What could not be read. */
-function troubleSection({ unreadable, unreadableCount, gaps, missing }: Report): Section[] {
+function troubleSection({
+  unreadable,
+  unreadableCount,
+  gaps,
+  missing,
+  timeline,
+}: Report): Section[] {
   const more = unreadableCount - unreadable.length;
   const lines = [
-    ...unreadable.map(({ line, expected }) => [`line ${line}`, expected] as const),
+    ...unreadable.map(({ line, expected }) => [timeline.placeOf(line), expected] as const),
     ...(more > 0 ? [['', `and ${more} more such lines`] as const] : []),
     ...(gaps > 0 ? [['', `Lines are missing in ${gaps} places.`] as const] : []),
     ...(missing.length > 0
@@ -62,9 +68,9 @@ function leaderSection({ timeline }: Report): Section {
     const votes = voters ? `, elected by ${[...voters].sort().join(' ')}` : '';
     const why = timeline.why(reign);
     return [
-      [`term ${term}`, `${node} leads from line ${line}${votes}`] as const,
+      [`term ${term}`, `${node} leads from ${timeline.placeOf(line)}${votes}`] as const,
       ...(why === undefined ? [] : [['', `Why: ${why}.`] as const]),
-      ...(end ? [['', `Until line ${end.line}: ${end.says}.`] as const] : []),
+      ...(end ? [['', `Until ${timeline.placeOf(end.line)}: ${end.says}.`] as const] : []),
     ];
   };
   return {

@@ -41,7 +41,7 @@ export function traceOf(story: Story, report: Report, file: string): Trace {
     return {
       step: index + 1,
       time: line,
-      act: actOf(scene, delivered?.message),
+      act: actOf(scene, nodes, delivered?.message),
       ...(delivered && { message: delivered.id }),
       ...(node !== undefined && fault !== 'heal' && { node }),
       ...(delivered && { event: delivered.message }),
@@ -81,10 +81,21 @@ export function traceOf(story: Story, report: Report, file: string): Trace {
   };
 }
 
-function actOf({ says, node = '', fault }: Scene, delivered?: MessageRecord): TraceStep['act'] {
+function actOf(
+  { says, node = '', fault }: Scene,
+  nodes: readonly string[],
+  delivered?: MessageRecord,
+): TraceStep['act'] {
   if (fault === 'heal') return { type: 'heal' };
   if (fault === 'crash' || fault === 'restart') return { type: fault, node };
-  if (fault) return { type: 'partition', groups: fault.map((side) => [...side]) };
+  if (fault) {
+    // A partition must place every node. One that joins later has lost no message of the leader, whose side is the first.
+    const later = nodes.filter((id) => !fault.flat().includes(id));
+    return {
+      type: 'partition',
+      groups: fault.map((side, index) => [...side, ...(index === 0 ? later : [])]),
+    };
+  }
   if (!delivered) return { type: 'observed', says };
   const { type, from, to } = delivered;
   return { type: 'deliver', message: { type, from, to } };

@@ -12,7 +12,7 @@ import type { LogCheck } from '../check.ts';
 import { onlyTerms } from '../check.ts';
 import type { LogTerms } from '../log-terms.ts';
 import { termAt } from '../log-terms.ts';
-import type { LogMessage } from '../observation.ts';
+import type { LogMessage, Observation } from '../observation.ts';
 
 const appendOnly: LogCheck = {
   property: leaderAppendOnly,
@@ -145,15 +145,29 @@ interface Promised {
   readonly upTo: number;
 }
 
+/** The voters that a node has dropped since its last event. */
+function removedBy({ configuration }: Observation, before: Observation | undefined): NodeId[] {
+  const was = before?.configuration;
+  if (!was || !configuration || was === configuration) return [];
+  return was.flat().filter((id) => !configuration.flat().includes(id));
+}
+
 const fromDisk: LogCheck = {
   property: startsFromDisk,
   hidden: 'It sees only what the node has told others before the crash.',
   watch() {
     const promises = new Map<NodeId, Promised>();
     const terms = new Map<NodeId, number>();
+    /** A node that was removed may come back as a new member, with an empty disk. */
+    const removed = new Set<NodeId>();
     return (now, before) => {
       const { node, line, event, currentTerm: term, votedFor, lastIndex, message } = now;
       if (now.isAfterGap) promises.delete(node);
+      for (const id of removedBy(now, before)) removed.add(id);
+      if (event === 'start' && removed.has(node)) {
+        promises.delete(node);
+        if (lastIndex === 0) removed.delete(node);
+      }
       const promised = promises.get(node);
       if (promised && lastIndex !== undefined && lastIndex < promised.upTo) {
         // A leader of a later term may have deleted entries. Only a crash must not.

@@ -6,7 +6,9 @@ import { gunzipSync } from 'node:zlib';
 import { etcdReader } from '../../../lib/logs/etcd.ts';
 import type { Report } from '../../../lib/logs/judge.ts';
 import { judge } from '../../../lib/logs/judge.ts';
+import type { Source } from '../../../lib/logs/lines.ts';
 import type { Story } from '../../../lib/logs/story.ts';
+import type { Section } from '../../../lib/logs/summary.ts';
 import { root } from '../../../lib/root.ts';
 
 export const linesIn = (name: string): readonly string[] =>
@@ -22,3 +24,15 @@ async function* atOnce(lines: readonly string[]) {
 /** What a log shows that has these lines. */
 export const judged = (lines: readonly string[], story?: Story): Promise<Report> =>
   judge(atOnce(lines), etcdReader(), story);
+
+/** A file that has these lines. */
+export const sourceOf = (name: string, lines: readonly string[]): Source => ({
+  name,
+  lines: () => atOnce(lines),
+});
+
+/** A summary as plain text, a line for each of its lines. */
+export const textOf = (summary: readonly Section[]): string =>
+  summary
+    .flatMap(({ heading, lines }) => [heading, ...lines.map((each) => each.join(' ').trim())])
+    .join('\n');
