@@ -2,27 +2,34 @@
 
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import type { ClusterFile } from '../host/cluster-file.ts';
+import { setTimeout } from 'node:timers/promises';
+import type { Address, ClusterFile } from '../host/cluster-file.ts';
 import { readCluster } from '../host/cluster-file.ts';
 import { Processes } from '../host/processes.ts';
+import { objectionTo, plainText } from '../host/websites.ts';
 import { typed } from '../lib/terminal/typed.ts';
 import { root } from '../lib/root.ts';
 import { inProject } from './project.ts';
 import { subcommand, UsageError, wholeNumber } from '../lib/terminal/flags.ts';
 import { Client } from '../host/client.ts';
 import type { NodeFlags } from './node.ts';
+import { ownNode } from './node.ts';
 
 const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G'];
 
 /** Where a running cluster takes orders, after the ports of all nodes. */
 const orderPort = (port: number) => port + names.length + 1;
 
+/** If an order takes longer, the next line is read anyway. It may be the one that brings back a majority. */
+const patienceMs = 3000;
+
 const help = `Type what should happen, or press Ctrl-C to end:
-  set x 1     writes x; get x reads it
+  set x 1     writes x; get x reads it; delete x
   crash B     ends B as kill -9 does; start B starts it again
   pause B     stops B for a while; resume B continues
   fill B      makes the disk of B full, so that B ends at its next write
@@ -47,61 +54,136 @@ export const command = subcommand('cluster', 'Runs a database on this computer.'
   )
   .option('--node <file>', 'your own node, from chapter 9 on, instead of our rules')
   .option('--loses-unsynced', 'make a crash undo the last second of writes, like a power failure')
-  .action(async (order: readonly string[], { nodes, port, data, node, losesUnsynced }: Flags) => {
-    if (order.length > 0) return tell(port, order);
-    const file = join(data, 'cluster.json');
-    if (!existsSync(file)) {
-      mkdirSync(data, { recursive: true });
-      writeFileSync(file, `${JSON.stringify(newCluster(nodes, port), null, 2)}\n`);
-    }
-    const flags = [
-      '--data',
-      data,
-      ...(node === undefined ? [] : ['--node', node]),
-      ...(losesUnsynced ? ['--loses-unsynced'] : []),
-    ];
-    const program = [join(root, 'bin/raft-notebook.js'), 'node', ...flags];
-    const processes = new Processes(readCluster(file), program, (text) => console.log(text));
-    const end = () => void processes.stop().then(() => process.exit());
-    process.on('SIGINT', end).on('SIGTERM', end).on('SIGHUP', end);
-    const { voters } = processes.cluster;
-    for (const id of voters) processes.start(id);
-    const { id } = await processes.leader(60_000);
-    for (const voter of voters) console.log(`${voter}  ${processes.urlOf(voter)}`);
+  .action((order: readonly string[], flags: Flags) =>
+    order.length > 0 ? tell(flags.port, order) : launch(flags),
+  );
+
+async function launch(flags: Flags): Promise<void> {
+  const { port, data, node, losesUnsynced } = flags;
+  // Otherwise, each process would report the same mistake.
+  if (node !== undefined) await ownNode(node);
+  const { cluster, members } = await open(flags);
+  const program = [
+    join(root, 'bin/raft-notebook.js'),
+    'node',
+    '--data',
+    data,
+    ...(node === undefined ? [] : ['--node', node]),
+    ...(losesUnsynced ? ['--loses-unsynced'] : []),
+  ];
+  const processes = new Processes(cluster, program, (text) => console.log(text));
+  const running = { processes, client: new Client(() => processes.urls()) };
+  const end = () => void processes.stop().then(() => process.exit());
+  process.on('SIGINT', end).on('SIGTERM', end).on('SIGHUP', end);
+  for (const id of members) processes.start(id);
+  const leader = await processes.leader(15_000).catch(() => undefined);
+  if (processes.urls().length === 0) throw new UsageError('No node could start.');
+  createServer((request, response) => {
+    serve(running, request, response).catch(() => response.writeHead(400).end());
+  })
+    .on('error', ({ message }) => console.log(`Orders can only be typed here: ${message}`))
+    .listen(orderPort(port), 'localhost');
+  for (const id of leader?.voters ?? members) console.log(`${id}  ${processes.urlOf(id)}`);
+  const url = leader && `${processes.urlOf(leader.id)}x`;
+  console.log(
+    url
+      ? `\nTry: curl -X PUT ${url} -d 1\n     curl ${url}\n`
+      : '\nThere is no leader yet. A majority of the voters has to be running.\n',
+  );
+  process.stdout.write(help);
+  for await (const line of createInterface(process.stdin)) {
+    const outcome = obey(running, wordsOf(line));
+    const early = await Promise.race([outcome, setTimeout(patienceMs)]);
     console.log(
-      `\nTry: curl -X PUT ${processes.urlOf(id)}x -d 1\n     curl ${processes.urlOf(id)}x\n`,
+      early?.says ?? `Still waiting for "${line}". Is a majority running? You can go on typing.`,
     );
-    process.stdout.write(help);
-    createServer(async (request, response) => {
-      if (request.method === 'GET') {
-        // The notebook shows it.
-        response.setHeader('Access-Control-Allow-Origin', '*');
-        response.end(JSON.stringify(await processes.states()));
-        return;
-      }
-      // Only a browser says where a request comes from, and no website may give orders.
-      const isOrder = request.headers.origin === undefined;
-      const { ok, says } = isOrder
-        ? await obey(processes, await text(request))
-        : { ok: false, says: 'Expected an order from a terminal.' };
-      response.writeHead(ok ? 200 : 400).end(says);
-    })
-      .on('error', ({ message }) => console.log(`Orders can only be typed here: ${message}`))
-      .listen(orderPort(port), 'localhost');
-    for await (const line of createInterface(process.stdin)) {
-      console.log((await obey(processes, line)).says);
-    }
+    if (!early) void outcome.then(({ says }) => console.log(`${line}: ${says}`));
+  }
+}
+
+/** The cluster in the folder, and the nodes to start. It writes a new file only if the ports are free. */
+async function open({ nodes, port, data }: Flags) {
+  const file = join(data, 'cluster.json');
+  const isNew = !existsSync(file);
+  const cluster = isNew ? newCluster(nodes, port) : readCluster(file);
+  // The founders may all have been removed since. Only the logs say who votes now, so every node that has one starts.
+  const members = Object.entries(cluster.nodes).filter(
+    ([id]) => cluster.voters.includes(id) || existsSync(join(data, id)),
+  );
+  for (const address of members.flatMap(([, { clients, peers }]) => [clients, peers])) {
+    await expectFree(address, isNew ? 'choose another --port' : `change the ports in ${file}`);
+  }
+  await expectFree({ host: 'localhost', port: orderPort(port) }, 'choose another --port');
+  const isGiven = (flag: string) => command.getOptionValueSource(flag) === 'cli';
+  const isOther =
+    (isGiven('nodes') && nodes !== cluster.voters.length) ||
+    (isGiven('port') && port + 1 !== cluster.nodes.A?.clients.port);
+  if (isOther)
+    console.log(
+      `The nodes and their ports stay as in ${file}. For a new cluster, choose another --data.`,
+    );
+  if (isNew) {
+    mkdirSync(data, { recursive: true });
+    writeFileSync(file, `${JSON.stringify(cluster, null, 2)}\n`);
+  }
+  return { cluster, members: members.map(([id]) => id) };
+}
+
+/** Throws UsageError if another program has the port. A node reports any other trouble with its address itself. */
+function expectFree({ host, port }: Address, advice: string): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const server = createServer().on('error', ({ code }: NodeJS.ErrnoException) => {
+      if (code !== 'EADDRINUSE') return resolve();
+      reject(
+        new UsageError(
+          `Port ${port} is taken, perhaps by another cluster. Stop that, or ${advice}.`,
+        ),
+      );
+    });
+    server.listen(port, host, () => server.close(() => resolve()));
   });
+}
+
+interface Running {
+  readonly processes: Processes;
+  readonly client: Client;
+}
+
+/** Shows the nodes to a notebook on this computer, and takes orders from other terminals. */
+async function serve(running: Running, request: IncomingMessage, response: ServerResponse) {
+  const { method, headers } = request;
+  const objection = objectionTo(headers, running.processes.cluster);
+  if (objection) return response.writeHead(403, plainText).end(objection);
+  if (method === 'GET') {
+    if (headers.origin) response.setHeader('Access-Control-Allow-Origin', headers.origin);
+    const states = JSON.stringify(await running.processes.states());
+    return response.writeHead(200, plainText).end(states);
+  }
+  // Only a browser says where a request comes from, and no page may give orders.
+  if (headers.origin !== undefined) {
+    return response.writeHead(400, plainText).end('Expected an order from a terminal.');
+  }
+  const body = await text(request);
+  const words = body.startsWith('[') ? (JSON.parse(body) as unknown[]).map(String) : wordsOf(body);
+  const { ok, says } = await obey(running, words);
+  return response.writeHead(ok ? 200 : 400, plainText).end(says);
+}
+
+/** The value of `set` is the rest of the line, with the spaces in it. */
+const wordsOf = (line: string): readonly string[] =>
+  /^(set)\s+(\S+)\s+(.*)$/s.exec(line.trim())?.slice(1) ?? line.trim().split(/\s+/);
 
 /** Passes an order to a running cluster. */
 async function tell(port: number, order: readonly string[]): Promise<void> {
   const address = `http://localhost:${orderPort(port)}`;
-  const response = await fetch(address, { method: 'POST', body: order.join(' ') }).catch(() => {
+  // A list keeps the spaces in a key or a value. A single argument is a whole line.
+  const body = order.length > 1 ? JSON.stringify(order) : order.join('');
+  const response = await fetch(address, { method: 'POST', body }).catch(() => {
     throw new UsageError(
       `No cluster takes orders at ${address}. Start one with ${typed('cluster').replace(/ --$/, '')}.`,
     );
   });
-  const says = await response.text();
+  const says = Buffer.from(await response.arrayBuffer()).toString();
   if (!response.ok) throw new UsageError(says);
   console.log(says);
 }
@@ -122,24 +204,25 @@ export const newCluster = (nodes: number, port: number): ClusterFile => ({
 });
 
 /** Does what was typed, and says how it went. */
-async function obey(processes: Processes, line: string) {
+async function obey(running: Running, words: readonly string[]) {
   try {
-    return { ok: true, says: (await carryOut(processes, line.trim().split(/\s+/))) ?? 'OK' };
+    return { ok: true, says: (await carryOut(running, words)) ?? 'OK' };
   } catch (error) {
     return { ok: false, says: error instanceof Error ? error.message : String(error) };
   }
 }
 
 async function carryOut(
-  processes: Processes,
+  { processes, client }: Running,
   [verb = '', id = '', ...others]: readonly string[],
 ): Promise<string | void> {
-  const client = new Client(processes.cluster.voters.map((voter) => processes.urlOf(voter)));
   switch (verb) {
     case 'set':
       return client.set(id, others.join(' '));
     case 'get':
       return (await client.get(id)) ?? `There is no ${id}.`;
+    case 'delete':
+      return client.delete(id);
     case 'crash':
       return processes.crash(id);
     case 'start':

@@ -1,5 +1,6 @@
 // `raft-notebook node A`: runs a single node of a cluster, so that a cluster can span several computers.
 
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { foundedBy } from '../chapters/11-membership/state.ts';
 import { database } from '../chapters/13-database/database.ts';
@@ -33,7 +34,8 @@ export const command = subcommand('node', 'Runs a single node of a cluster.')
       console.error(`${name} stops: ${message}`);
       process.exit(1);
     };
-    process.on('uncaughtException', stop);
+    // It comes before the command's own listener, which would print a stack trace.
+    process.prependListener('uncaughtException', stop);
     // If it was started by `cluster`, it ends with it.
     process.on('disconnect', () => process.exit());
     await startNode(rules, name, {
@@ -49,7 +51,9 @@ export const command = subcommand('node', 'Runs a single node of a cluster.')
     }).catch(stop);
   });
 
-async function ownNode(file: string): Promise<RaftNode> {
+/** Throws UsageError if the file has no node. */
+export async function ownNode(file: string): Promise<RaftNode> {
+  if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
   const { loadTrusted } = await import('../lib/sandbox/trusted.ts');
   try {
     return nodeIn(await loadTrusted(file), 'database');

@@ -1,32 +1,40 @@
 // HTTP for people and their programs: `PUT /x` sets x, `GET /x` reads it, and `GET /` tells how the node is.
 
-import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import type { ClientCommand, LocalEvent, NodeId } from '../lib/node/contract.ts';
+import { isRead } from '../lib/node/key-value.ts';
 import type { ClusterFile } from './cluster-file.ts';
+import { deleted, storedKey, unsafeKey } from './commands.ts';
 import type { DiskFile } from './disk.ts';
 import type { Answer, Host } from './host.ts';
 import type { Peers } from './peers.ts';
-
-/** The longest command, in characters, after what is special in a URL has been escaped. */
-const maxLength = 64_000;
+import {
+  allowOnly,
+  bodyOf,
+  commandOf,
+  numberIn,
+  orderIn,
+  pathOf,
+  Refusal,
+  targetOf,
+} from './requests.ts';
+import { isReused, latestOf } from './sessions.ts';
+import { objectionTo, plainText } from './websites.ts';
 
 /** After this time without an answer, the client is told that the outcome is unknown. */
 const answerMs = 5000;
-
-/** Something that is wrong with a request, and its status code. */
-class Refusal extends Error {
-  readonly status: number;
-  constructor(status: number, message: string) {
-    super(message);
-    this.status = status;
-  }
-}
 
 interface Reply {
   readonly status: number;
   readonly text: string;
   readonly location?: string;
+  /** Leaves out the final line feed. */
+  readonly isExact?: boolean;
+}
+
+interface Waiter {
+  readonly command: string | undefined;
+  readonly tell: (answer: Answer) => void;
 }
 
 export class Front {
@@ -36,7 +44,7 @@ export class Front {
   private readonly peers: Peers;
   private readonly disk: DiskFile;
   /** Who waits for an answer, by client and number, or by the command of an administrator. */
-  private readonly waiting = new Map<string, ((answer: Answer) => void)[]>();
+  private readonly waiting = new Map<string, readonly Waiter[]>();
   /** Names for clients that have none. A name is used again, so that the nodes do not have to remember more and more of them. */
   private readonly unused: { readonly client: string; sequence: number }[] = [];
   private names = 0;
@@ -65,50 +73,79 @@ export class Front {
     const key = keyOf(answer);
     const waiting = this.waiting.get(key) ?? [];
     this.waiting.delete(key);
-    for (const tell of waiting) tell(answer);
+    for (const { tell } of waiting) tell(answer);
   }
 
   private async reply(request: IncomingMessage): Promise<Reply> {
     const { method = '', url = '/' } = request;
-    const { pathname, searchParams } = new URL(url, 'http://node');
+    const objection = objectionTo(request.headers, this.cluster);
+    if (objection) throw new Refusal(403, objection);
+    const { key, parameters } = targetOf(url);
     const body = await bodyOf(request);
-    if (pathname === '/') {
-      const isAll = searchParams.has('all');
-      if (method === 'GET')
-        return { status: 200, text: isAll ? JSON.stringify(this.host.state) : this.status() };
+    if (key === undefined) {
+      allowOnly(parameters, method === 'GET' ? ['all'] : []);
       if (method === 'POST') return this.administer(body, request);
-      throw new Refusal(405, 'Expected GET, or POST from an administrator.');
+      if (method !== 'GET') throw new Refusal(405, 'Expected GET, or POST from an administrator.');
+      const text = parameters.has('all') ? JSON.stringify(this.host.state) : this.status();
+      return { status: 200, text };
     }
-    const key = escaped(decoded(pathname.slice(1)));
-    const [client, sequence] = [searchParams.get('client'), Number(searchParams.get('sequence'))];
-    if (
-      client !== null &&
-      !(/^[a-z][a-zA-Z0-9]{0,63}$/.test(client) && Number.isSafeInteger(sequence) && sequence > 0)
-    ) {
-      throw new Refusal(
-        400,
-        'Expected ?client=ann&sequence=1, with a name in small letters and a number from 1.',
-      );
+    const command = commandOf(method, key, body, parameters);
+    const number = numberIn(parameters);
+    const path = pathOf(key, parameters);
+    if (key === unsafeKey) {
+      const answer = await this.moveUnsafeKey();
+      if (!answer?.applied) return this.replyTo(command, answer, path);
     }
-    const expected = searchParams.get('if');
-    const command = commandOf(method, key, escaped(body), expected && escaped(expected));
-    if (command.length > maxLength)
-      throw new Refusal(413, `Expected at most ${maxLength} characters.`);
-    // A lease would not be safe here: a process that was paused does not notice that time has passed.
-    const read = method === 'GET' ? ({ read: 'index' } as const) : {};
-    if (client !== null) return this.execute({ command, client, sequence, ...read }, url);
+    if (number) this.checkNumber({ command, ...number });
+    // A read changes nothing, so it needs no session.
+    const answer = await (number && method !== 'GET'
+      ? this.executeOnce({ command, ...number })
+      : this.execute(command));
+    return { ...this.replyTo(command, answer, path), isExact: parameters.has('exact') };
+  }
+
+  private checkNumber(command: Required<Omit<ClientCommand, 'read'>>): void {
+    const latest = latestOf(this.host.state, command.client);
+    if (latest > command.sequence) {
+      throw new Refusal(409, `This client is already at number ${latest}. Nothing was changed.`);
+    }
+    const isRival = this.waiting
+      .get(keyOf(command))
+      ?.some((each) => each.command !== command.command);
+    if (isRival || isReused(this.host.state, command)) throw reused();
+  }
+
+  private async executeOnce(command: ClientCommand): Promise<Answer | undefined> {
+    const answer = await this.ask({ type: 'ClientRequest', ...command }, keyOf(command));
+    // Another command with this number may have been in the log, but not yet applied.
+    const isOther = answer?.command !== command.command || isReused(this.host.state, command);
+    if (answer?.applied && isOther) throw reused();
+    return answer;
+  }
+
+  /** Executes a command under a name of this node. */
+  private async execute(command: string): Promise<Answer | undefined> {
     const name = this.unused.pop() ?? {
       client: `${this.id}${this.peers.life}n${++this.names}`,
       sequence: 0,
     };
     name.sequence += 1;
-    const reply = await this.execute({ command, ...name, ...read }, url);
+    // A lease would not be safe here: a process that was paused does not notice that time has passed.
+    const request = { command, ...name, ...(isRead(command) && ({ read: 'index' } as const)) };
+    const answer = await this.ask({ type: 'ClientRequest', ...request }, keyOf(request));
     this.unused.push(name);
-    return reply;
+    return answer;
   }
 
-  private async execute(command: ClientCommand, url: string): Promise<Reply> {
-    const answer = await this.ask({ type: 'ClientRequest', ...command }, keyOf(command));
+  /** Older folders have the unsafe key as it is. This copies its value to the safe spelling, unless that has one. */
+  private async moveUnsafeKey(): Promise<Answer | undefined> {
+    const old = await this.execute(`${unsafeKey}?`);
+    if (typeof old?.result !== 'string') return old;
+    const safe = storedKey(unsafeKey);
+    return this.execute(`${safe}=${old.result} if ${safe}`);
+  }
+
+  private replyTo(command: string, answer: Answer | undefined, path: string): Reply {
     if (!answer) {
       return {
         status: 504,
@@ -116,13 +153,14 @@ export class Front {
       };
     }
     const { applied, result = null } = answer;
-    if (!applied) return this.elsewhere(answer.leaderId, url);
-    if (command.read && result === null) return { status: 404, text: 'There is no such key.' };
-    if (command.command.includes(' if ')) {
-      if (result === 'no') return { status: 412, text: 'The key does not have that value.' };
-      return { status: 200, text: 'OK' };
+    if (!applied) return this.elsewhere(answer.leaderId, path);
+    const hasValue = result !== null && result !== deleted;
+    if (isRead(command) && !hasValue) return { status: 404, text: 'There is no such key.' };
+    const isConditional = command.includes(' if ');
+    if (isConditional && result === 'no') {
+      return { status: 412, text: 'The key does not have that value.' };
     }
-    return { status: 200, text: decoded(result ?? '') };
+    return { status: 200, text: hasValue && !isConditional ? decodeURIComponent(result) : 'OK' };
   }
 
   /** Tells a client which node to ask instead. Nothing was executed. */
@@ -141,7 +179,7 @@ export class Front {
   private ask(event: LocalEvent, key: string): Promise<Answer | undefined> {
     return new Promise((resolve) => {
       const giveUp = () => {
-        const others = (this.waiting.get(key) ?? []).filter((each) => each !== tell);
+        const others = (this.waiting.get(key) ?? []).filter((each) => each.tell !== tell);
         if (others.length > 0) this.waiting.set(key, others);
         else this.waiting.delete(key);
         resolve(undefined);
@@ -151,7 +189,8 @@ export class Front {
         clearTimeout(timer);
         resolve(answer);
       };
-      this.waiting.set(key, [...(this.waiting.get(key) ?? []), tell]);
+      const command = 'command' in event ? event.command : undefined;
+      this.waiting.set(key, [...(this.waiting.get(key) ?? []), { command, tell }]);
       this.host.handle(event);
     });
   }
@@ -170,14 +209,11 @@ export class Front {
     if (!isHere || headers.origin !== undefined) {
       throw new Refusal(403, 'Expected an administrator on the same computer.');
     }
-    const { voters, leader, cut, isFull } = orderIn(body);
+    const { voters, leader, cut, isFull } = orderIn(body, this.cluster);
     if (cut) this.peers.cut = cut;
     if (isFull) this.disk.isFull = true;
     if (leader !== undefined) this.host.handle({ type: 'TransferLeadership', target: leader });
     if (!voters) return { status: 200, text: 'OK' };
-    if (voters.length === 0 || !voters.every((id) => Object.hasOwn(this.cluster.nodes, id))) {
-      throw new Refusal(400, 'Expected nodes that are in the file of the cluster.');
-    }
     const sorted = [...voters].sort();
     const command = `voters ${sorted.join(' ')}`;
     const answer = await this.ask({ type: 'ChangeConfiguration', voters: sorted }, command);
@@ -189,61 +225,15 @@ export class Front {
 const keyOf = ({ client, sequence, command }: ClientCommand): string =>
   client === undefined ? command : `${client} ${sequence}`;
 
-/** Names and values may contain anything, but commands have characters with a meaning, such as `=`. */
-const escaped = (text: string): string => encodeURIComponent(text);
+const reused = () =>
+  new Refusal(409, 'This client has used this number for another command. Nothing was changed.');
 
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    throw new Refusal(400, 'Expected a URL in UTF-8.');
-  }
-}
-
-function commandOf(method: string, key: string, value: string, expected: string | null): string {
-  if (method === 'GET') return `${key}?`;
-  if (method !== 'PUT') throw new Refusal(405, 'Expected GET or PUT.');
-  return expected === null ? `${key}=${value}` : `${key}=${value} if ${key}=${expected}`;
-}
-
-function bodyOf(request: IncomingMessage): Promise<string> {
-  const parts: Buffer[] = [];
-  let length = 0;
-  return new Promise((resolve, reject) => {
-    request.on('error', reject);
-    request.on('data', (part: Buffer) => {
-      length += part.length;
-      if (length <= maxLength) parts.push(part);
-      else reject(new Refusal(413, `Expected at most ${maxLength} bytes.`));
-    });
-    request.on('end', () => {
-      const body = Buffer.concat(parts);
-      if (isUtf8(body)) resolve(body.toString());
-      else reject(new Refusal(400, 'Expected text in UTF-8.'));
-    });
-  });
-}
-
-interface Order {
-  readonly voters?: readonly NodeId[];
-  readonly leader?: NodeId;
-  readonly cut?: readonly NodeId[];
-  readonly isFull?: true;
-}
-
-function orderIn(body: string): Order {
-  try {
-    return JSON.parse(body) as Order;
-  } catch {
-    throw new Refusal(400, 'Expected JSON with voters, leader, cut, or isFull.');
-  }
-}
-
-function send(response: ServerResponse, { status, text, location }: Reply): void {
+function send(response: ServerResponse, { status, text, location, isExact }: Reply): void {
+  const body = isExact ? text : `${text}\n`;
   response.writeHead(status, {
-    'Content-Type': 'text/plain; charset=utf-8',
-    'Content-Length': Buffer.byteLength(text) + 1,
+    ...plainText,
+    'Content-Length': Buffer.byteLength(body),
     ...(location !== undefined && { Location: location }),
   });
-  response.end(`${text}\n`);
+  response.end(body);
 }

@@ -10,6 +10,9 @@ import type { Sent } from './record.ts';
 /** A longer line is rejected, and a message is lost if more than this waits for a slow receiver. */
 const maxBytes = 64_000_000;
 
+/** Until it has said the secret, a connection gets this much time, and this much room besides the secret. */
+const stranger = { ms: 2000, bytes: 1000 };
+
 /** The first line of a connection. */
 interface Hello {
   readonly secret: string;
@@ -49,11 +52,16 @@ export class Peers {
     return createServer((socket) => {
       let hello: Hello | undefined;
       socket.on('error', () => socket.destroy());
-      readLines(socket, (line) => {
+      const timer = setTimeout(() => socket.destroy(), stranger.ms);
+      socket.on('close', () => clearTimeout(timer));
+      const helloBytes = stranger.bytes + Buffer.byteLength(JSON.stringify(this.cluster.secret));
+      const limit = () => (hello ? maxBytes : helloBytes);
+      readLines(socket, limit, (line) => {
         const value: unknown = JSON.parse(line);
         if (!hello) {
           if (!this.isHello(value)) throw new Error('expected a node of this cluster');
           hello = value;
+          clearTimeout(timer);
           return;
         }
         if (!isEnvelope(value)) throw new Error('expected a message and its number');
@@ -102,7 +110,7 @@ function isEnvelope(value: unknown): value is readonly [number, Message] {
 }
 
 /** Calls back with each line. If that throws, or a line is too long, the connection ends. */
-function readLines(socket: Socket, each: (line: string) => void): void {
+function readLines(socket: Socket, limit: () => number, each: (line: string) => void): void {
   let parts: Buffer[] = [];
   let length = 0;
   socket.on('data', (data) => {
@@ -116,7 +124,7 @@ function readLines(socket: Socket, each: (line: string) => void): void {
       }
       parts.push(data.subarray(start));
       length += data.length - start;
-      if (length > maxBytes) throw new Error('expected a shorter line');
+      if (length > limit()) throw new Error('expected a shorter line');
     } catch {
       socket.destroy();
     }

@@ -13,6 +13,7 @@ interface Status {
   readonly role: string;
   readonly currentTerm: number;
   readonly voters: readonly NodeId[];
+  readonly pid: number;
 }
 
 export class Processes {
@@ -21,6 +22,7 @@ export class Processes {
   private readonly say: (text: string) => void;
   private readonly running = new Map<NodeId, ChildProcess>();
   private readonly started = new Set<NodeId>();
+  private changing: Promise<unknown> = Promise.resolve();
 
   /** The program is a file and its arguments. It gets the name of the node as one more. `say` takes what there is to tell. */
   constructor(cluster: ClusterFile, program: readonly string[], say: (text: string) => void) {
@@ -84,12 +86,24 @@ export class Processes {
   /** Makes a node a voter, and starts it if it is not running. */
   async add(id: NodeId): Promise<void> {
     if (!this.running.has(id)) this.start(id);
-    while (this.running.has(id) && !(await this.statusOf(id))) await setTimeout(50);
-    await this.change((voters) => [...voters.filter((voter) => voter !== id), id]);
+    await this.inTurn(async () => {
+      const end = performance.now() + 30_000;
+      while (!(await this.statusOf(id))) {
+        this.processOf(id);
+        if (performance.now() > end) throw new Error(`${id} does not answer.`);
+        await setTimeout(50);
+      }
+      await this.change((voters) => [...voters.filter((voter) => voter !== id), id]);
+    });
   }
 
   async remove(id: NodeId): Promise<void> {
-    await this.change((voters) => voters.filter((voter) => voter !== id));
+    await this.inTurn(() => this.change((voters) => voters.filter((voter) => voter !== id)));
+  }
+
+  /** The addresses of the nodes that are running. */
+  urls(): readonly string[] {
+    return [...this.running.keys()].map((id) => this.urlOf(id));
   }
 
   /** Ends all nodes, also those that are paused. */
@@ -117,17 +131,37 @@ export class Processes {
     return Object.fromEntries(await Promise.all(states));
   }
 
+  /** Each change of the voters starts from the result of the one before. */
+  private inTurn(change: () => Promise<void>): Promise<void> {
+    const done = this.changing.then(change);
+    this.changing = done.catch(() => undefined);
+    return done;
+  }
+
   private async change(next: (voters: readonly NodeId[]) => readonly NodeId[]): Promise<void> {
     const { id, voters } = await this.leader();
     await this.administer(id, { voters: next(voters) });
   }
 
   private async administer(id: NodeId, order: object): Promise<void> {
-    const response = await fetch(this.urlOf(id), { method: 'POST', body: JSON.stringify(order) });
+    // If the node is not running, its port may belong to another program.
+    this.processOf(id);
+    const request = {
+      method: 'POST',
+      body: JSON.stringify(order),
+      signal: AbortSignal.timeout(10_000),
+    };
+    const response = await fetch(this.urlOf(id), request).catch(() => {
+      throw new Error(`${id} does not answer.`);
+    });
     if (!response.ok) throw new Error((await response.text()).trim());
   }
 
-  private readonly statusOf = (id: NodeId) => this.readFrom<Status>(id);
+  /** Undefined if the node does not answer, or if a node of another cluster has its port. */
+  private async statusOf(id: NodeId): Promise<Status | undefined> {
+    const status = await this.readFrom<Status>(id);
+    return status?.pid === this.running.get(id)?.pid ? status : undefined;
+  }
 
   /** What a node says about itself; undefined if it does not answer. */
   private async readFrom<T>(id: NodeId, query = ''): Promise<T | undefined> {

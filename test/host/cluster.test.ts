@@ -66,7 +66,7 @@ test('a real cluster keeps what it has acknowledged', { timeout: 120_000 }, asyn
 
     t.equal((await ask('constructor'))[0], 404, 'a key without a value');
     t.equal((await put('x?if=c', 'd'))[0], 412, 'not the expected value');
-    t.equal((await ask('x', { method: 'DELETE' }))[0], 405, 'an unknown method');
+    t.equal((await ask('x', { method: 'PATCH' }))[0], 405, 'an unknown method');
     t.equal((await put('x', 'a'.repeat(100_000)))[0], 413, 'a value that is too long');
     const again = 'x?if=a%20%3D%20b%3F&client=ann&sequence=1';
     t.deepEqual(

@@ -1,0 +1,23 @@
+// How keys and values become commands of the key-value store, in which characters such as `=` have a meaning.
+
+/** Stored data depends on this, so it must not change. */
+export const escaped = (text: string): string => encodeURIComponent(text);
+
+/** JavaScript takes this key for the prototype of an object, so it would vanish when a snapshot is put together. */
+export const unsafeKey = '__proto__';
+
+export const storedKey = (key: string): string =>
+  key === unsafeKey ? '%5F_proto__' : escaped(key);
+
+/** The value of a deleted key. No escaped text looks like it. */
+export const deleted = '<deleted>';
+
+/** A stored text for people to read. Only what would change the meaning of a command stays escaped. */
+export const readable = (stored: string): string =>
+  stored.replace(/(?:%(?!25|2B|3C|3D|3F|5F|20if(?:%20| |$))[0-9A-F]{2})+/g, (part) => {
+    try {
+      return decodeURIComponent(part);
+    } catch {
+      return part;
+    }
+  });
