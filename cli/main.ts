@@ -23,7 +23,7 @@ const commands: Readonly<Record<string, readonly [does: string, load: () => Load
   cluster: ['run a real database on this computer', () => import('./cluster.ts')],
   node: ['run one node of that database', () => import('./node.ts')],
   replay: ['replay what that database did', () => import('./replay.ts')],
-  'check-log': ["check a log of etcd's Raft library", () => import('./check-log.ts')],
+  'check-log': ["check etcd's logs, or traces of its Raft library", () => import('./check-log.ts')],
 };
 
 const help = `The Raft notebook: learn Raft by stepping through it, and check an implementation.
