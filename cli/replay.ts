@@ -8,9 +8,11 @@ import { readRecords } from '../host/read-records.ts';
 import { recordedTiming, Replay } from '../host/replay.ts';
 import { describeViolation } from '../lib/checks/property.ts';
 import { Run } from '../lib/cluster/run.ts';
+import type { RaftNode } from '../lib/node/contract.ts';
+import { nodeIn } from '../lib/node/exports.ts';
 import { mustHold, recordRun } from '../lib/scenario/scenario.ts';
 import { inProject } from './project.ts';
-import { subcommand } from '../lib/terminal/flags.ts';
+import { subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { openChapter } from '../lib/stepper/open.ts';
 import { writeTrace } from '../lib/trace/files.ts';
 
@@ -18,28 +20,41 @@ import { writeTrace } from '../lib/trace/files.ts';
 const maxShown = 1000;
 
 /**
- * Replays what the nodes in a folder have written down. Returns what is wrong, how many steps there were, and a trace that begins
- * at a step or shortly before it. Without a step, it begins at the start, or before what is wrong.
+ * Replays what the nodes in a folder have written down. Returns what is wrong, why the records end early, how many steps there
+ * were, and a trace that begins at a step or shortly before it. Without a step, it begins at the start, or before what is wrong.
  */
-export function replayRecords(data: string, from?: number) {
+export function replayRecords(data: string, from?: number, rules: RaftNode = chapter.node) {
   const { voters, nodes: known } = readCluster(join(data, 'cluster.json'));
   const records = readRecords(data, Object.keys(known));
-  const ran = records.flatMap(([first]) => first?.node ?? []);
-  const nodes = [...new Set([...voters, ...ran])].sort();
-  const options = { nodes, start: foundedBy(voters, nodes), timing: recordedTiming };
-  const run = new Run(chapter.node, { ...options, properties: mustHold(chapter) });
+  const nodes = [...new Set([...voters, ...records.nodes])].sort();
+  // Like a real node, it is told only of the first voters.
+  const node: RaftNode = {
+    init: (id, _, saved) =>
+      rules.init(
+        id,
+        voters.filter((voter) => voter !== id),
+        saved,
+      ),
+    step: (state, event) => rules.step(state, event),
+  };
+  const added = nodes.filter((id) => !voters.includes(id));
+  const options = { nodes, start: foundedBy(voters, added), timing: recordedTiming };
+  const isOwn = rules !== chapter.node;
+  // An own node may be from an earlier chapter, so it owes us only the guarantees.
+  const properties = isOwn ? chapter.properties : mustHold(chapter);
+  const run = new Run(node, { ...options, properties });
   // A trace can only begin when no message is in flight.
   const begins = [0];
   run.listen(() => {
     if (run.cluster.inFlight.length === 0) begins.push(run.steps);
   });
-  const difference = new Replay(run, chapter.node, records).play();
+  const { problem: difference, gap } = new Replay(run, node, records, isOwn).play();
   const problem = difference ?? (run.violation && describeViolation(run.violation));
   const wanted = from ?? (problem === undefined ? 0 : run.steps - maxShown / 2);
   const begin = begins.findLast((step) => step <= wanted) ?? 0;
 
-  const before = new Run(chapter.node, options);
-  const replay = new Replay(before, chapter.node, records);
+  const before = new Run(node, options);
+  const replay = new Replay(before, node, records, isOwn);
   replay.play(begin);
   const start = Object.fromEntries(nodes.map((id) => [id, before.stateOf(id)]));
   const about = {
@@ -50,31 +65,47 @@ export function replayRecords(data: string, from?: number) {
     about: 'The nodes were processes on real computers. They wrote down what happened to them.',
     outcome: { says: problem ?? 'The rules do the same.', nodes: {} },
   };
-  const { trace } = recordRun(about, chapter.node, { ...options, start }, (shown) => {
+  const { trace } = recordRun(about, node, { ...options, start }, (shown) => {
     for (const id of nodes) if (!before.cluster.isUp(id)) shown.crash(id);
     replay.continueIn(shown).play(maxShown);
   });
-  return { problem, steps: run.steps, trace };
+  return { problem, gap, steps: run.steps, trace };
 }
 
 interface Flags {
   readonly data: string;
   readonly from?: number;
+  readonly node?: string;
   readonly print?: true;
 }
 
 export const command = subcommand('replay', "Replays a real cluster's run on the pure rules.")
   .option('--data <folder>', 'the folder of the cluster', inProject('data'))
   .option('--from <step>', `the step from which to open it; ${maxShown} steps fit`, Number)
+  .option('--node <file>', 'your own node, if the cluster ran with it')
   .option('--print', 'only say whether the rules do the same')
-  .action(async ({ data, from, print }: Flags) => {
-    const { problem, steps, trace } = replayRecords(data, from);
+  .action(async ({ data, from, node: own, print }: Flags) => {
+    const node = own === undefined ? chapter.node : await ownNode(own);
+    const { problem, gap, steps, trace } = replayRecords(data, from, node);
+    if (gap !== undefined && steps === 0) throw new UsageError(`Nothing can be replayed: ${gap}.`);
+    const which = gap === undefined ? 'all' : 'the first';
     console.log(
-      problem ?? `The rules do the same in all ${steps} steps, and every property holds.`,
+      problem ?? `The rules do the same in ${which} ${steps} steps, and every property holds.`,
     );
+    if (gap !== undefined) console.log(`The replay ends there, because ${gap}.`);
     if (problem !== undefined) process.exitCode = 1;
     const file = join(data, 'run.trace.jsonl');
     writeTrace(trace, file);
     console.log(`To see it in the notebook, open ${file} there.`);
-    if (!print) await openChapter(chapter, ['--trace', file]);
+    // The stepper explains each step by our rules, which an own node does not have.
+    if (!print && node === chapter.node) await openChapter(chapter, ['--trace', file]);
   });
+
+async function ownNode(file: string): Promise<RaftNode> {
+  const { loadTrusted } = await import('../lib/sandbox/trusted.ts');
+  try {
+    return nodeIn(await loadTrusted(file), 'database');
+  } catch (error) {
+    throw new UsageError(`${file}: ${error instanceof Error ? error.message : String(error)}`);
+  }
+}

@@ -1,17 +1,27 @@
 // Writes down what happens to a node, so that the run can be replayed later.
 
-import { mkdirSync, openSync, writeSync } from 'node:fs';
+import { fstatSync, openSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { dirname } from 'node:path';
 import type { NodeEvent, NodeState } from '../lib/node/contract.ts';
 import { logOf } from '../lib/node/log.ts';
+import type { Owner } from './disk-format.ts';
+import { version } from './disk-format.ts';
+import { writeAll } from './files.ts';
+
+/** A record ends at this size, and the node goes on without it. It keeps the beginning, because a replay has to start there. */
+export const maxRecordBytes = 100_000_000;
 
 /** Names a message: the time when its sender started, and its number since then. */
 export type Sent = readonly [life: number, number: number];
 
-/** The first line after a start. */
-export interface StartRecord {
+/** The first line after a start. Records from before version 1 name neither their version nor their owner. */
+export interface StartRecord extends Partial<Owner> {
   readonly life: number;
+  readonly version?: number;
+  /** True if the node had no disk yet. */
+  readonly isNew?: boolean;
+  /** True if it runs other rules than those of chapter 13. */
+  readonly isOwn?: boolean;
   /** The computer, and by how much its clock differs from `timeMs`. */
   readonly machine: string;
   readonly clockMs: number;
@@ -50,22 +60,35 @@ export const foundBy = (state: NodeState): Found => {
 const now = () => Number(process.hrtime.bigint()) / 1e6;
 
 export class Recorder {
-  readonly life = Date.now();
   private readonly file: number;
+  /** How many more bytes fit. */
+  private room: number;
   private lines = '';
 
-  constructor(path: string) {
-    mkdirSync(dirname(path), { recursive: true });
+  constructor(path: string, limit = maxRecordBytes) {
     this.file = openSync(path, 'a');
+    this.room = limit - fstatSync(this.file).size;
   }
 
-  start(state: NodeState, line: number): void {
+  start(
+    state: NodeState,
+    start: Omit<StartRecord, 'machine' | 'clockMs' | 'timeMs' | 'found'>,
+  ): void {
     const timeMs = now();
     const clockMs = Date.now() - timeMs;
-    const { life } = this;
+    // The reader recognizes a start by its first field.
+    const { life, ...others } = start;
     // A crash may have left an unfinished line.
     this.lines = '\n';
-    this.add({ life, machine: hostname(), clockMs, timeMs, line, found: foundBy(state) });
+    this.add({
+      life,
+      version,
+      ...others,
+      machine: hostname(),
+      clockMs,
+      timeMs,
+      found: foundBy(state),
+    });
     this.write();
   }
 
@@ -75,11 +98,13 @@ export class Recorder {
 
   /** Hands over the lines to the operating system, which keeps them even if this process is killed. */
   write(): void {
-    writeSync(this.file, this.lines);
+    const bytes = Buffer.from(this.lines).subarray(0, Math.max(0, this.room));
+    writeAll(this.file, bytes);
+    this.room -= bytes.length;
     this.lines = '';
   }
 
   private add(record: StartRecord | StepRecord): void {
-    this.lines += `${JSON.stringify(record)}\n`;
+    if (this.room > 0) this.lines += `${JSON.stringify(record)}\n`;
   }
 }

@@ -7,8 +7,9 @@ import type { Envelope, NodeAct, Step } from '../lib/cluster/step.ts';
 import { canonical, sameContent } from '../lib/node/canonical.ts';
 import type { NodeId, RaftNode, TimerName } from '../lib/node/contract.ts';
 import { isMessage, timeoutEvent } from '../lib/node/contract.ts';
-import type { Happening } from './read-records.ts';
-import type { Sent, StepRecord } from './record.ts';
+import type { Happening, Records } from './read-records.ts';
+import { keyOf, receivedIn } from './read-records.ts';
+import type { StepRecord } from './record.ts';
 import { foundBy } from './record.ts';
 
 /** The records say when everything happened, so nothing takes any time by itself. */
@@ -22,34 +23,45 @@ export const recordedTiming = (): Timing => ({
 /** Something that the rules would not have done. */
 class Difference extends Error {}
 
+/** A disk has broken its promise. That is a fault under any rules. */
+class LostWrite extends Error {}
+
+/** The records do not say how the run went on. That is nobody's fault. */
+class Gap extends Error {}
+
+/** Why a replay ended before the records did. */
+export interface Ending {
+  readonly problem?: string;
+  readonly gap?: string;
+}
+
 const timers: readonly TimerName[] = ['election', 'heartbeat', 'contact'];
-
-const keyOf = (from: NodeId, [life, number]: Sent): string => `${from} ${life} ${number}`;
-
-/** The name of the message that a step handled. */
-const receivedIn = ({ event, sent }: StepRecord): string | undefined =>
-  sent && isMessage(event) ? keyOf(event.from, sent) : undefined;
 
 export class Replay {
   private run: Run;
   private readonly node: RaftNode;
   /** What is still to come, for each node. */
-  private readonly coming: readonly { readonly all: readonly Happening[]; next: number }[];
-  /** The messages that arrived somewhere. All others were lost. */
-  private readonly received: ReadonlySet<string | undefined>;
+  private readonly coming: readonly {
+    readonly rest: Iterator<Happening, void>;
+    next: Happening | void;
+  }[];
+  private readonly records: Records;
+  private readonly isOwn: boolean;
+  /** True once a node has started whose record has no version. Its rules may have been corrected since. */
+  private isOld = false;
   private readonly inFlight = new Map<string, Envelope>();
   /** For each node, the life in which it is, and how many messages it has sent since. */
   private readonly senders = new Map<NodeId, { readonly life: number; sent: number }>();
   private readonly begin: number;
 
-  /** The cluster of the run consists of these nodes, and has done nothing yet. */
-  constructor(run: Run, node: RaftNode, records: readonly (readonly Happening[])[]) {
+  /** The cluster of the run consists of these nodes, and has done nothing yet. An own node is not that of chapter 13. */
+  constructor(run: Run, node: RaftNode, records: Records, isOwn: boolean) {
     this.run = run;
     this.node = node;
-    this.coming = records.map((all) => ({ all, next: 0 }));
-    const steps = records.flat().flatMap((each) => ('step' in each ? [each.step] : []));
-    this.received = new Set(steps.map(receivedIn));
-    this.begin = Math.min(...records.map(([first]) => first?.at ?? Infinity));
+    this.records = records;
+    this.isOwn = isOwn;
+    this.coming = records.read().map((rest) => ({ rest, next: rest.next().value }));
+    this.begin = Math.min(...this.coming.map(({ next }) => next?.at ?? Infinity));
   }
 
   /** Continues in another run, whose nodes start in the states of this moment. Nothing may be in flight. */
@@ -58,40 +70,54 @@ export class Replay {
     return this;
   }
 
-  /** Replays everything, or up to a number of steps. Returns the first difference. */
-  play(maxSteps = Infinity): string | undefined {
+  /** Replays everything, or up to a number of steps. */
+  play(maxSteps = Infinity): Ending {
     const { run } = this;
     try {
       while (run.steps < maxSteps && !run.violation) {
         const happening = this.takeNext();
-        if (!happening) return undefined;
+        if (!happening) break;
         run.cluster.advanceTo(Math.round(happening.at - this.begin));
         this.happen(happening);
       }
-      return undefined;
+      return {};
     } catch (error) {
-      if (!(error instanceof Difference || error instanceof ImpossibleAct)) throw error;
-      return `After step ${run.steps}: ${error.message}`;
+      if (error instanceof Gap) return { gap: error.message };
+      const differs = error instanceof Difference || error instanceof ImpossibleAct;
+      if (!differs && !(error instanceof LostWrite)) throw error;
+      if (!differs || !this.isOld) return { problem: `After step ${run.steps}: ${error.message}` };
+      return {
+        gap: `an earlier version wrote the record, and its rules, or those given with --node, acted differently (${error.message})`,
+      };
     }
   }
 
   /** The earliest thing that can happen now. The clocks of computers differ, but no message arrives before it is sent. */
   private takeNext(): Happening | undefined {
-    const heads = this.coming.flatMap((queue) => {
-      const happening = queue.all[queue.next];
-      return happening ? [{ queue, happening }] : [];
-    });
+    const heads = this.coming.flatMap((queue) =>
+      queue.next ? [{ queue, happening: queue.next }] : [],
+    );
     heads.sort((one, other) => one.happening.at - other.happening.at);
     const next = heads.find(({ happening }) => {
       const message = 'step' in happening ? receivedIn(happening.step) : undefined;
       return message === undefined || this.inFlight.has(message);
     });
-    if (next) next.queue.next += 1;
-    else if (heads[0] && 'step' in heads[0].happening) {
-      const { node, step } = heads[0].happening;
-      throw new Difference(`${node} received what nobody has sent: ${canonical(step.event)}`);
-    }
+    if (next) next.queue.next = next.queue.rest.next().value;
+    else this.explainWaiting(heads.map(({ happening }) => happening));
     return next?.happening;
+  }
+
+  /** Throws if nodes wait for messages that will never be sent. */
+  private explainWaiting(heads: readonly Happening[]): void {
+    const waiting = heads.filter((head) => 'step' in head);
+    for (const { event, sent } of waiting.map(({ step }) => step)) {
+      if (sent && isMessage(event) && !this.records.lives.get(event.from)?.includes(sent[0])) {
+        throw new Gap(`the record of what ${event.from} did then is missing`);
+      }
+    }
+    if (!waiting[0]) return;
+    const { node, step } = waiting[0];
+    throw new Difference(`${node} received what nobody has sent: ${canonical(step.event)}`);
   }
 
   private happen(happening: Happening): void {
@@ -99,14 +125,19 @@ export class Replay {
     const { node } = happening;
     if ('step' in happening) return this.handle(node, happening.step, happening.isUnfinished);
     if ('crash' in happening) return void run.crash(node);
+    if ('end' in happening) throw new Gap(happening.end);
     const { start, lost } = happening;
-    const { life, found, line } = start;
+    const { life, found, line, version, isOwn = this.isOwn } = start;
     if (lost > 0) {
       const writes = lost === 1 ? 'write' : `${lost} writes`;
-      throw new Difference(
+      throw new LostWrite(
         `${node} restarted without the last ${writes} that its disk had called safe`,
       );
     }
+    if (isOwn && !this.isOwn)
+      throw new Gap(`${node} ran your own node, so replay needs --node with the same file`);
+    if (!isOwn && this.isOwn) throw new Gap(`${node} ran without --node`);
+    this.isOld ||= version === undefined;
     const isFirst = !this.senders.has(node);
     this.senders.set(node, { life, sent: 0 });
     if (isFirst) return;
@@ -167,7 +198,7 @@ export class Replay {
     for (const envelope of sent) {
       sender.sent += 1;
       const key = keyOf(node, [sender.life, sender.sent]);
-      if (this.received.has(key)) this.inFlight.set(key, envelope);
+      if (this.records.received.has(key)) this.inFlight.set(key, envelope);
       else this.run.act({ type: 'drop', message: this.run.cluster.addressOf(envelope) });
     }
   }

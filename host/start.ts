@@ -3,10 +3,13 @@
 import { createServer } from 'node:http';
 import type { Server } from 'node:net';
 import { join } from 'node:path';
+import { database } from '../chapters/13-database/database.ts';
 import type { NodeId, NodeState, RaftNode } from '../lib/node/contract.ts';
 import { diskOf } from '../lib/node/disk.ts';
 import type { Address, ClusterFile } from './cluster-file.ts';
-import { DiskFile, wholeOf } from './disk.ts';
+import { wholeOf } from './disk-format.ts';
+import type { DiskFile } from './disk.ts';
+import { openFolder, ownerOf } from './folder.ts';
 import { Host } from './host.ts';
 import { Front } from './http.ts';
 import { Peers } from './peers.ts';
@@ -24,25 +27,32 @@ export interface Settings {
   readonly losesUnsynced?: boolean;
 }
 
+/** Throws UsageError if the node must not start with its folder. */
 export async function startNode(node: RaftNode, id: NodeId, settings: Settings): Promise<void> {
   const { cluster, data, start, changed, losesUnsynced } = settings;
   const addresses = cluster.nodes[id];
   if (!addresses) throw new Error(`There is no node ${id} in the file of the cluster`);
-  const folder = join(data, id);
-  const recorder = new Recorder(join(folder, 'record.jsonl'));
-  const peers = new Peers(id, cluster, recorder.life);
+  const life = Date.now();
+  const peers = new Peers(id, cluster, life);
   let host: Host | undefined;
+  const server = peers.listen((message, sent) => host?.handle(message, sent));
   // Nobody else uses the disk of a node whose address is free.
-  await listen(
-    peers.listen((message, sent) => host?.handle(message, sent)),
-    addresses.peers,
-  );
-  const disk = new DiskFile(join(folder, 'disk.log'), losesUnsynced);
+  await listen(server, addresses.peers);
+  const owner = ownerOf(id, cluster);
+  let disk: DiskFile;
+  try {
+    disk = openFolder(data, owner, losesUnsynced);
+  } catch (error) {
+    server.close();
+    throw error;
+  }
+  const recorder = new Recorder(join(data, id, 'record.jsonl'));
   const others = cluster.voters.filter((other) => other !== id);
   const state = disk.saved
     ? node.init(id, others, disk.saved)
     : { ...node.init(id, others), ...start };
-  recorder.start(state, disk.lines);
+  const { lines: line, isNew } = disk;
+  recorder.start(state, { life, ...owner, line, isNew, isOwn: node !== database });
   if (!disk.saved) disk.write([wholeOf(diskOf(state).synced)]);
   host = new Host(node, state, {
     disk,

@@ -4,10 +4,13 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import { DiskFile, readDisk } from '../../host/disk.ts';
+import { readDisk } from '../../host/disk-format.ts';
+import { DiskFile } from '../../host/disk.ts';
 import { randomFrom } from '../../lib/cluster/random.ts';
 import { canonical } from '../../lib/node/canonical.ts';
 import type { Saved, Write } from '../../lib/node/contract.ts';
+
+const owner = { node: 'A', cluster: 'ours' };
 
 const entry = (index: number): Write => ({
   log: { from: index, entries: [{ term: 1, command: `x=${index} if x=${index - 1}` }] },
@@ -17,7 +20,7 @@ const entry = (index: number): Write => ({
 function withDisk(use: (path: string) => void): void {
   const folder = mkdtempSync(join(tmpdir(), 'disk-'));
   const path = join(folder, 'A', 'disk.log');
-  const disk = new DiskFile(path);
+  const disk = new DiskFile(path, owner);
   disk.write([{ currentTerm: 1, votedFor: 'A' }, entry(1)]);
   disk.write([entry(2)]);
   disk.write([entry(3), { currentTerm: 2, votedFor: null }]);
@@ -38,11 +41,11 @@ const lastIndexOf = (saved: Saved | undefined) => saved?.log?.lastIndex;
 
 test('a disk returns what was written, and continues after it', (t) => {
   withDisk((path) => {
-    const disk = new DiskFile(path);
+    const disk = new DiskFile(path, owner);
     t.deepEqual([disk.saved?.currentTerm, disk.saved?.votedFor], [2, null]);
     t.equal(lastIndexOf(disk.saved), 3);
     disk.write([entry(4)]);
-    t.equal(lastIndexOf(new DiskFile(path).saved), 4);
+    t.equal(lastIndexOf(new DiskFile(path, owner).saved), 4);
   });
   t.end();
 });
@@ -58,8 +61,8 @@ test('a last write that is cut off anywhere is as if it had never begun', (t) =>
       if (lastIndexOf(saved) !== expected) t.fail(`cut at ${size}`);
     }
     truncateSync(path, begin + 20);
-    new DiskFile(path).write([entry(3)]);
-    t.equal(lastIndexOf(new DiskFile(path).saved), 3, 'the next write takes its place');
+    new DiskFile(path, owner).write([entry(3)]);
+    t.equal(lastIndexOf(new DiskFile(path, owner).saved), 3, 'the next write takes its place');
   });
   t.end();
 });

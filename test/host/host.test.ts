@@ -35,7 +35,7 @@ test('a leader sends a command while it writes it, and sends all that wait in on
       super.write(writes);
       happened.push(`${writes.length} written`);
     }
-  })(join(folder, 'disk.log'));
+  })(join(folder, 'disk.log'), { node: 'A', cluster: 'ours' });
   disk.write([{ currentTerm: 1 }, { log: { from: 1, entries: [{ term: 1, command: 'no-op' }] } }]);
   const host = new Host(timeless, run.stateOf('A'), {
     disk,

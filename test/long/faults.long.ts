@@ -1,10 +1,12 @@
 // A real cluster under faults: what clients are told must be linearizable, and the rules must do the same when they are replayed.
 // It takes a minute, or as many as FAULT_MINUTES says.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { execFile } from 'node:child_process';
+import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import test from 'tape';
 import { Processes } from '../../host/processes.ts';
 import type { Operation } from '../../lib/checks/linearizability/operation.ts';
@@ -22,20 +24,19 @@ const random = randomFrom(seed);
 const data = mkdtempSync(join(tmpdir(), 'faults-'));
 const cluster = newCluster(3, 15_000);
 writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
-const processes = new Processes(
-  cluster,
-  [join(root, 'bin/raft-notebook.js'), 'node', '--data', data],
-  () => undefined,
-);
+const program = [join(root, 'bin/raft-notebook.js'), 'node', '--data', data];
+const processes = new Processes(cluster, program, () => undefined);
 const nodes = ['A', 'B', 'C', 'D'];
 
 /** What clients did, by key. Each key is used only for a while, so that each history stays short. */
 const histories = new Map<string, Operation[]>();
 
+let isOver = false;
+
 /** Writes and reads until the time is over. */
-async function useCluster(name: string, end: number): Promise<void> {
+async function useCluster(name: string): Promise<void> {
   const client = new Client(nodes.map((id) => processes.urlOf(id)));
-  for (let sequence = 1; performance.now() < end; sequence++) {
+  for (let sequence = 1; !isOver; sequence++) {
     const key = `${random.pick(['x', 'y'])}${Math.floor(performance.now() / 3000)}`;
     const value = `${name}n${sequence}`;
     const invoked = performance.now();
@@ -93,15 +94,71 @@ async function breakSomething(): Promise<void> {
     .catch(() => undefined);
 }
 
+/** What a node says when it refuses to start. */
+const refusalOf = (node: string): Promise<string> =>
+  promisify(execFile)(process.execPath, [...program, node], { timeout: 30_000 }).then(
+    () => '',
+    ({ stderr }) => stderr,
+  );
+
+/** Right after a fault, an order may find no leader, or one that is busy with another change. */
+async function insist(order: () => Promise<void>): Promise<void> {
+  for (let tries = 1; tries < 20; tries++) {
+    try {
+      return await order();
+    } catch {
+      await setTimeout(200);
+    }
+  }
+  await order();
+}
+
+function swap(one: string, other: string): void {
+  renameSync(join(data, one), join(data, 'aside'));
+  renameSync(join(data, other), join(data, one));
+  renameSync(join(data, 'aside'), join(data, other));
+}
+
+async function swapFolders(t: test.Test): Promise<void> {
+  const one = random.pick(nodes);
+  const other = random.pick(nodes.filter((each) => each !== one));
+  for (const node of [one, other]) await processes.crash(node).catch(() => undefined);
+  swap(one, other);
+  t.match(await refusalOf(one), new RegExp(`belongs to node ${other}`), 'a swap is refused');
+  swap(one, other);
+  for (const node of [one, other]) processes.start(node);
+}
+
+/** Wipes a folder, and then does what the refusal says. */
+async function wipeFolder(t: test.Test): Promise<void> {
+  const node = random.pick(nodes);
+  await processes.crash(node).catch(() => undefined);
+  // Only the disk is lost for good, so that everything up to here can be replayed.
+  renameSync(join(data, node), join(data, 'aside'));
+  t.match(await refusalOf(node), /has run before/, 'a wiped folder is refused');
+  rmSync(join(data, 'aside', 'disk.log'));
+  renameSync(join(data, 'aside'), join(data, node));
+  await insist(() => processes.remove(node));
+  rmSync(join(data, `${node}.receipt`));
+  await insist(() => processes.add(node));
+}
+
 test(`clients do not notice faults (seed ${seed})`, async (t) => {
   for (const id of cluster.voters) processes.start(id);
   try {
     await processes.leader(60_000);
     await processes.add('D');
     const end = performance.now() + durationMs;
-    const clients = Array.from({ length: 16 }, (_, number) => useCluster(`k${number}`, end));
+    const clients = Array.from({ length: 16 }, (_, number) => useCluster(`k${number}`));
     let faults = 0;
     for (; performance.now() < end; faults++) await breakSomething();
+    await processes.heal();
+    // These come last, because a replay ends where a node gets a new disk.
+    await swapFolders(t);
+    for (const node of nodes) await insist(() => processes.add(node));
+    await wipeFolder(t);
+    await breakSomething();
+    isOver = true;
     await processes.heal();
     const healed = performance.now();
     await processes.leader();
@@ -115,9 +172,11 @@ test(`clients do not notice faults (seed ${seed})`, async (t) => {
       `${count} operations during ${faults} faults are linearizable`,
     );
     await processes.stop();
-    const { problem, steps } = replayRecords(data);
-    t.equal(problem, undefined, `the rules do the same in all ${steps} steps`);
+    const { problem, gap, steps } = replayRecords(data);
+    t.equal(problem, undefined, `the rules do the same in ${steps} steps`);
+    t.match(gap ?? '', /new disk|is full/, `until ${gap}`);
   } finally {
+    isOver = true;
     await processes.stop();
     if (process.env.FAULT_KEEP) t.comment(data);
     else rmSync(data, { recursive: true });

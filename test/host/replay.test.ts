@@ -1,0 +1,134 @@
+// A replay reports no fault in a correct run, and says where the records do not tell enough.
+
+import fs from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { clients } from '../../chapters/09-clients/clients.ts';
+import { newCluster } from '../../cli/cluster.ts';
+import { replayRecords } from '../../cli/replay.ts';
+import { Client } from '../../host/client.ts';
+import { readCluster } from '../../host/cluster-file.ts';
+import { Processes } from '../../host/processes.ts';
+import { maxRecordBytes, Recorder } from '../../host/record.ts';
+import { root } from '../../lib/root.ts';
+import { emptyFolder, releasedFolder } from './folders.ts';
+
+const recordOf = (data: string, node: string) => join(data, node, 'record.jsonl');
+const slow = { timeout: 120_000 };
+
+/** Runs a cluster in the folder. One that is there already gets other addresses. */
+async function withCluster(
+  data: string,
+  flags: readonly string[],
+  use: (processes: Processes, client: Client) => Promise<void>,
+): Promise<void> {
+  const file = join(data, 'cluster.json');
+  const fresh = newCluster(3, 22_000 + (process.pid % 800));
+  const cluster = fs.existsSync(file) ? { ...readCluster(file), nodes: fresh.nodes } : fresh;
+  fs.writeFileSync(file, JSON.stringify(cluster));
+  const program = [join(root, 'bin/raft-notebook.js'), 'node', '--data', data, ...flags];
+  const processes = new Processes(cluster, program, () => undefined);
+  for (const id of cluster.voters) processes.start(id);
+  try {
+    await processes.leader(60_000);
+    await use(processes, new Client(cluster.voters.map((id) => processes.urlOf(id))));
+  } finally {
+    await processes.stop();
+  }
+}
+
+test('a released cluster goes on, also after a node has got a new disk', slow, async (t) => {
+  const data = releasedFolder(t);
+  await withCluster(data, [], async (processes, client) => {
+    const values = [await client.get('x'), await client.get('y'), await client.get('z')];
+    t.deepEqual(values, ['2', 'two words', '3']);
+    const { id } = await processes.leader();
+    const node = id === 'A' ? 'B' : 'A';
+    // Then all three have opened their folders.
+    while (!['A', 'B', 'C'].every((each) => fs.existsSync(join(data, `${each}.receipt`)))) {
+      await client.get('x');
+    }
+    await processes.crash(node);
+    await client.set('x', '4');
+    await processes.remove(node);
+    for (const file of [`${node}/disk.log`, `${node}.receipt`]) fs.rmSync(join(data, file));
+    await processes.add(node);
+    t.equal(await client.get('x'), '4');
+  });
+  const { problem, gap, steps } = replayRecords(data);
+  t.equal(problem, undefined, `no fault in ${steps} steps`);
+  t.match(gap ?? '', /new disk|earlier version/);
+});
+
+test('the run of an own node is replayed with that node', slow, async (t) => {
+  const data = emptyFolder(t);
+  const flags = ['--node', join(root, 'chapters/09-clients/clients.ts')];
+  await withCluster(data, flags, async (processes, client) => {
+    await client.set('x', '1');
+    await processes.crash((await processes.leader()).id);
+    t.equal(await client.get('x'), '1');
+  });
+  const { problem, gap, steps } = replayRecords(data, undefined, clients);
+  t.deepEqual([problem, gap], [undefined, undefined], `the same in ${steps} steps`);
+  const without = replayRecords(data);
+  t.equal(without.problem, undefined);
+  t.match(without.gap ?? '', /needs --node/);
+
+  for (const node of ['A', 'B', 'C']) {
+    const text = fs.readFileSync(recordOf(data, node), 'utf8');
+    fs.writeFileSync(recordOf(data, node), text.replaceAll('"isOwn":true', '"isOwn":false'));
+  }
+  t.match(replayRecords(data).problem ?? '', /After step/, 'other rules are noticed');
+});
+
+test('a released record has no fault, even where the rules now act differently', (t) => {
+  const data = releasedFolder(t);
+  t.equal(replayRecords(data).problem, undefined);
+  const text = fs.readFileSync(recordOf(data, 'A'), 'utf8');
+  fs.writeFileSync(recordOf(data, 'A'), text.replace('"effects":', '"effects":9'));
+  const { problem, gap } = replayRecords(data);
+  t.equal(problem, undefined);
+  t.match(gap ?? '', /an earlier version wrote the record/);
+  t.end();
+});
+
+test('a replay ends without a fault where the folder of a node is missing', (t) => {
+  const data = releasedFolder(t);
+  fs.rmSync(join(data, 'B'), { recursive: true });
+  const { problem, gap } = replayRecords(data);
+  t.equal(problem, undefined);
+  t.match(gap ?? '', /the record of what B did then is missing/);
+  t.end();
+});
+
+test('a record from a later version is refused', (t) => {
+  const data = releasedFolder(t);
+  fs.appendFileSync(recordOf(data, 'A'), '\n{"life":1,"version":2}\n');
+  t.throws(() => replayRecords(data), /format version 2/);
+  t.end();
+});
+
+test('a record that is too large for a string is replayed up to the limit', (t) => {
+  const data = releasedFolder(t);
+  // The zeros in between take no room on the disk.
+  const file = fs.openSync(recordOf(data, 'A'), 'r+');
+  for (let place = 1e6; place < 6 * maxRecordBytes; place += 1e6) fs.writeSync(file, '\n', place);
+  fs.closeSync(file);
+  const { problem, gap } = replayRecords(data);
+  t.equal(problem, undefined);
+  t.match(gap ?? '', /the record of A is full|earlier version/);
+  t.end();
+});
+
+test('a record does not grow beyond its limit, also after a restart', (t) => {
+  const path = join(emptyFolder(t), 'record.jsonl');
+  for (const _life of [1, 2]) {
+    const recorder = new Recorder(path, 1000);
+    for (let line = 0; line < 100; line++) {
+      recorder.note({ event: { type: 'ElectionTimeout' }, line, safe: line, effects: 0 });
+      recorder.write();
+    }
+  }
+  t.equal(fs.statSync(path).size, 1000);
+  t.end();
+});
