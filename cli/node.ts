@@ -30,9 +30,9 @@ export const command = subcommand('node', 'Runs a single node of a cluster.')
     const cluster = readCluster(join(flags.data, 'cluster.json'));
     const rules = flags.node === undefined ? database : await ownNode(flags.node);
     // A node that cannot write, for example because its disk is full, must not go on. This is a crash like any other.
-    const stop = ({ message }: Error) => {
-      console.error(`${name} stops: ${message}`);
-      process.exit(1);
+    const stop = (error: Error) => {
+      console.error(`${name} stops: ${error.message}`);
+      process.exit(error instanceof UsageError ? 2 : 1);
     };
     // It comes before the command's own listener, which would print a stack trace.
     process.prependListener('uncaughtException', stop);

@@ -9,8 +9,8 @@ import { recordedTiming, Replay } from '../host/replay.ts';
 import { describeViolation } from '../lib/checks/property.ts';
 import { Run } from '../lib/cluster/run.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
-import { nodeIn } from '../lib/node/exports.ts';
 import { mustHold, recordRun } from '../lib/scenario/scenario.ts';
+import { ownNode } from './node.ts';
 import { inProject } from './project.ts';
 import { subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { openChapter } from '../lib/stepper/open.ts';
@@ -100,12 +100,3 @@ export const command = subcommand('replay', "Replays a real cluster's run on the
     // The stepper explains each step by our rules, which an own node does not have.
     if (!print && node === chapter.node) await openChapter(chapter, ['--trace', file]);
   });
-
-async function ownNode(file: string): Promise<RaftNode> {
-  const { loadTrusted } = await import('../lib/sandbox/trusted.ts');
-  try {
-    return nodeIn(await loadTrusted(file), 'database');
-  } catch (error) {
-    throw new UsageError(`${file}: ${error instanceof Error ? error.message : String(error)}`);
-  }
-}

@@ -3,12 +3,6 @@
 /** Stored data depends on this, so it must not change. */
 export const escaped = (text: string): string => encodeURIComponent(text);
 
-/** JavaScript takes this key for the prototype of an object, so it would vanish when a snapshot is put together. */
-export const unsafeKey = '__proto__';
-
-export const storedKey = (key: string): string =>
-  key === unsafeKey ? '%5F_proto__' : escaped(key);
-
 /** The value of a deleted key. No escaped text looks like it. */
 export const deleted = '<deleted>';
 

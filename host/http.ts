@@ -4,7 +4,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import type { ClientCommand, LocalEvent, NodeId } from '../lib/node/contract.ts';
 import { isRead } from '../lib/node/key-value.ts';
 import type { ClusterFile } from './cluster-file.ts';
-import { deleted, storedKey, unsafeKey } from './commands.ts';
+import { deleted } from './commands.ts';
 import type { DiskFile } from './disk.ts';
 import type { Answer, Host } from './host.ts';
 import type { Peers } from './peers.ts';
@@ -92,10 +92,6 @@ export class Front {
     const command = commandOf(method, key, body, parameters);
     const number = numberIn(parameters);
     const path = pathOf(key, parameters);
-    if (key === unsafeKey) {
-      const answer = await this.moveUnsafeKey();
-      if (!answer?.applied) return this.replyTo(command, answer, path);
-    }
     if (number) this.checkNumber({ command, ...number });
     // A read changes nothing, so it needs no session.
     const answer = await (number && method !== 'GET'
@@ -135,14 +131,6 @@ export class Front {
     const answer = await this.ask({ type: 'ClientRequest', ...request }, keyOf(request));
     this.unused.push(name);
     return answer;
-  }
-
-  /** Older folders have the unsafe key as it is. This copies its value to the safe spelling, unless that has one. */
-  private async moveUnsafeKey(): Promise<Answer | undefined> {
-    const old = await this.execute(`${unsafeKey}?`);
-    if (typeof old?.result !== 'string') return old;
-    const safe = storedKey(unsafeKey);
-    return this.execute(`${safe}=${old.result} if ${safe}`);
   }
 
   private replyTo(command: string, answer: Answer | undefined, path: string): Reply {

@@ -5,7 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import type { NodeId } from '../lib/node/contract.ts';
 import { isObject } from '../lib/terminal/json-file.ts';
 import type { ClusterFile } from './cluster-file.ts';
-import { deleted, escaped, storedKey } from './commands.ts';
+import { deleted, escaped } from './commands.ts';
 
 /** The longest value. Node.js itself limits the URL, and with it the key. */
 const maxBytes = 64_000;
@@ -72,7 +72,7 @@ export function commandOf(method: string, key: string, value: string, parameters
     throw new Refusal(405, 'Expected GET, PUT, or DELETE.');
   }
   allowOnly(parameters, ['client', 'sequence', 'exact', ...(method === 'GET' ? [] : ['if'])]);
-  const name = storedKey(key);
+  const name = escaped(key);
   if (method === 'GET') return `${name}?`;
   const write = `${name}=${method === 'PUT' ? escaped(value) : deleted}`;
   const expected = parameters.get('if');

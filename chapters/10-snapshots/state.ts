@@ -83,12 +83,15 @@ export function snapshotOf({
   data,
   configuration,
 }: Received): Snapshot {
-  const machine: Record<string, string> = {};
-  const sessions: Record<string, Session> = {};
-  for (const piece of data) {
-    if ('key' in piece) machine[piece.key] = piece.value;
-    else sessions[piece.client] = { sequence: piece.sequence, result: piece.result };
-  }
+  // An assignment would lose a key or a client that is called __proto__.
+  const machine = Object.fromEntries(
+    data.filter((piece) => 'key' in piece).map(({ key, value }) => [key, value]),
+  );
+  const sessions: Record<string, Session> = Object.fromEntries(
+    data
+      .filter((piece) => 'client' in piece)
+      .map(({ client, sequence, result }) => [client, { sequence, result }]),
+  );
   const content = { machine, sessions, ...(configuration && { configuration }) };
   return { lastIncludedIndex, lastIncludedTerm, ...content };
 }
