@@ -26,8 +26,7 @@ interface Judged {
   readonly node: JsonNode;
   readonly verdict: Verdict;
   readonly explanation: ReturnType<typeof explain>;
-  readonly mutates: boolean;
-  /** Its script, if the runs have used up some of the node's limits. */
+  /** The script, if it is one. */
   readonly program?: string;
 }
 
@@ -75,12 +74,8 @@ async function gradeRuns(assignment: Assignment, job: Job): Promise<readonly Uns
 function judged(assignment: Assignment, node: JsonNode, { seed, shared }: Job): Judged {
   const verdict = judge(assignment, node, seed, { screening: shared && new Screening(shared) });
   const explanation = explain(assignment, node, verdict, () => node.byRule());
-  return { node, verdict, explanation, mutates: node.mutates };
+  return { node, verdict, explanation };
 }
-
-/** Exercises that differ only in comments and layout are the same script, and the same script always gets the same verdict. */
-const earlier = new Map<string, Omit<Judged, 'node'>>();
-const maxEarlier = 50;
 
 /** Its author's own program runs without the sandbox, unless only the sandbox can tell. */
 async function judgedScript(
@@ -90,16 +85,10 @@ async function judgedScript(
 ): Promise<Judged> {
   const program = await programOf(submitted);
   const direct = job.isOwn ? DirectNode.load(program) : undefined;
-  const outcome = direct?.outcomeOf(() => judged(assignment, direct, job));
-  if (outcome) return { ...outcome, program };
-  const node = await Sandbox.load(program);
-  const key = `${job.chapter} ${job.seed} ${program}`;
-  const known = earlier.get(key);
-  if (known) return { ...known, node };
-  const { verdict, explanation, mutates } = judged(assignment, node, job);
-  if (earlier.size === maxEarlier) earlier.clear();
-  earlier.set(key, { verdict, explanation, mutates });
-  return { node, verdict, explanation, mutates, program };
+  const outcome =
+    direct?.outcomeOf(() => judged(assignment, direct, job)) ??
+    judged(assignment, await Sandbox.load(program), job);
+  return { ...outcome, program };
 }
 
 /** If a node is refused for using something such as `Date`: the first line that does. */
@@ -121,14 +110,14 @@ const mutation =
 async function resultsFor(
   assignment: Assignment,
   job: Job,
-  { node, verdict, explanation, mutates, program }: Judged,
+  { node, verdict, explanation, program }: Judged,
   source?: Source,
 ): Promise<readonly Unscored[]> {
   const { seed, runs, waived, suite } = job;
   const trace = explanation && traceOf(assignment, node, explanation.shortest);
   const { writeRun } = runs && (trace || suite) ? await import('./write-run.ts') : {};
   const shown = runs && trace && writeRun?.(trace, runs, explanation?.cause?.step);
-  const notes = mutates ? [mutation] : [];
+  const notes = node.mutates ? [mutation] : [];
   const place = placeOfUse(verdict.contract, job);
   const ours = resultsOf(assignment, verdict, { explanation, shown, source, waived, notes });
   const results = ours.map((result) => ({ ...result, ...place }));

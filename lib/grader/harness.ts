@@ -1,5 +1,6 @@
 // Runs tape tests inside the grader. They mean what they mean in tape, but a test that throws or never ends only fails itself.
 
+import { EventEmitter } from 'node:events';
 import type { Test, TestCase, TestOptions } from 'tape';
 import { createHarness } from 'tape';
 
@@ -68,7 +69,7 @@ export async function runTests(
           listeners.onStart();
         }
         open.add(t);
-        (t as unknown as NodeJS.EventEmitter).once('end', () => open.delete(t));
+        if (t instanceof EventEmitter) t.once('end', () => open.delete(t));
         t.test = guarded(t.test as Define, false) as Test['test'];
         try {
           return play(t) as unknown;

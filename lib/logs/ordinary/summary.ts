@@ -25,8 +25,10 @@ export function ordinarySummaryOf(facts: readonly Fact[]): Section[] {
   const told = reigns.map((reign, index): Told => {
     const [before, next] = [reigns[index - 1], reigns.find(({ term }) => term > reign.term)];
     const ending = endingOf(reign, next);
-    const isBrief = between(reign.start?.time, ending?.at?.time) < 1000;
-    const isOvertaken = isBrief && ending?.trigger === 'newer term' && !!before && !!next;
+    const wasAhead = ({ node, term = 0, time }: Fact) =>
+      node === ending?.at?.other && term > reign.term && between(time, reign.start?.time) > 0;
+    const isOvertaken =
+      ending?.trigger === 'newer term' && facts.some(wasAhead) && !!before && !!next;
     return { reign, ending, isOvertaken };
   });
   const writers = new Set(facts.map(({ node }) => node));
@@ -106,7 +108,7 @@ function linesOf(
     return [
       [
         label,
-        `${leader} won at ${sayWhen(start)}, but gave way at once: ${ending?.at?.other} was already in term ${ending?.at?.term}.`,
+        `${leader} won at ${sayWhen(start)}, but gave way: ${ending?.at?.other} was already in term ${ending?.at?.term}.`,
       ],
     ];
   const since = !start

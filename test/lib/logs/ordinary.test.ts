@@ -98,14 +98,20 @@ test('a transfer is told from a transfer at shutdown, and from one that came to 
 });
 
 test('a win that a newer term has overtaken is listed, but is no further loss', async (t) => {
-  const text = await told(
+  const logs: Said[][] = [
     [leads, [9, 'a1 became leader at term 5']],
     [
       ...elected(5, 3),
       [7, 'b2 [term: 3] received a MsgAppResp message with higher term from c3 [term: 4]'],
     ],
+  ];
+  t.match(
+    await told(...logs),
+    /2 losses of leadership/,
+    'unless a log shows that it was overtaken',
   );
-  t.match(text, /about 4 s.*\nterm 3 b2 won at .* but gave way at once/);
+  const text = await told(...logs, [[4, 'c3 became candidate at term 4']]);
+  t.match(text, /about 4 s.*\nterm 3 b2 won at .* but gave way/);
   t.match(text, /1 loss of leadership/);
 });
 
