@@ -25,7 +25,7 @@ export function ordinarySummaryOf(facts: readonly Fact[]): Section[] {
   const told = reigns.map((reign, index): Told => {
     const [before, next] = [reigns[index - 1], reigns.find(({ term }) => term > reign.term)];
     const ending = endingOf(reign, next);
-    const wasAhead = ({ node, term = 0, time }: Fact) =>
+    const wasAhead = ({ node, term, time }: Fact) =>
       node === ending?.at?.other && term > reign.term && between(time, reign.start?.time) > 0;
     const isOvertaken =
       ending?.trigger === 'newer term' && facts.some(wasAhead) && !!before && !!next;
