@@ -67,7 +67,7 @@ test("Paper: A newer term is adopted", async (t) => {
 });
 
 // A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
-// Its code is in lib/checks/probes/replies.ts.
+// Its code is in lib/checks/reply-properties.ts.
 test("Paper: A leader survives a late rejection", async (t) => {
   t.equal(broken('A leader survives a late rejection'), undefined);
 });

@@ -73,7 +73,7 @@ test("Paper: A newer term is adopted", async (t) => {
 });
 
 // A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
-// Its code is in lib/checks/probes/replies.ts.
+// Its code is in lib/checks/reply-properties.ts.
 test("Paper: A leader survives a late rejection", async (t) => {
   t.equal(broken('A leader survives a late rejection'), undefined);
 });
@@ -103,7 +103,7 @@ test("Safety: A leader has a majority", async (t) => {
 });
 
 // In each term, at most one candidate can count the vote of a node. (§5.2, Fig. 2 RequestVote 2)
-// Its code is in lib/checks/probes/votes.ts.
+// Its code is in lib/checks/vote-properties.ts.
 test("Safety: A vote counts for one candidate", async (t) => {
   t.equal(broken('A vote counts for one candidate'), undefined);
 });

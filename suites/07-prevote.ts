@@ -85,7 +85,7 @@ test("Paper: A newer term is adopted", async (t) => {
 });
 
 // A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
-// Its code is in lib/checks/probes/replies.ts.
+// Its code is in lib/checks/reply-properties.ts.
 test("Paper: A leader survives a late rejection", async (t) => {
   t.equal(broken('A leader survives a late rejection'), undefined);
 });
@@ -115,7 +115,7 @@ test("Safety: A leader has a majority", async (t) => {
 });
 
 // In each term, at most one candidate can count the vote of a node. (§5.2, Fig. 2 RequestVote 2)
-// Its code is in lib/checks/probes/votes.ts.
+// Its code is in lib/checks/vote-properties.ts.
 test("Safety: A vote counts for one candidate", async (t) => {
   t.equal(broken('A vote counts for one candidate'), undefined);
 });
@@ -270,8 +270,8 @@ test("Safety: A committed entry is in the log", async (t) => {
   t.equal(broken('A committed entry is in the log'), undefined);
 });
 
-// After any heartbeat of its leader, a follower commits and acknowledges only entries that the leader has, too. (§5.3, Fig. 2 AppendEntries 2 and 5)
-// Its code is in lib/checks/probes/heartbeats.ts.
+// After a message of its leader, a follower commits only entries that the leader has, too. (§5.3, Fig. 2 AppendEntries 2 and 5)
+// Its code is in lib/checks/heartbeat-properties.ts.
 test("Safety: Only entries that match the leader count", async (t) => {
   t.equal(broken('Only entries that match the leader count'), undefined);
 });
@@ -300,8 +300,8 @@ test("Safety: A client hears only of committed commands", async (t) => {
   t.equal(broken('A client hears only of committed commands'), undefined);
 });
 
-// A follower accepts a heartbeat only if its log matches at prevLogIndex. That says nothing about later entries. (§5.3, Fig. 2 AppendEntries 2 and 5)
-// Its code is in lib/checks/probes/heartbeats.ts.
+// A follower accepts a heartbeat only if its log matches at prevLogIndex. (§5.3, Fig. 2 AppendEntries 2)
+// Its code is in lib/checks/heartbeat-properties.ts.
 test("Paper: A heartbeat is checked like entries", async (t) => {
   t.equal(broken('A heartbeat is checked like entries'), undefined);
 });
@@ -331,13 +331,13 @@ test("Paper: An acknowledgment moves nextIndex on", async (t) => {
 });
 
 // A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever. (§5.2, §5.3, Fig. 2 Leaders 1 and 3)
-// Its code is in lib/checks/probes/replies.ts.
+// Its code is in lib/checks/reply-properties.ts.
 test("Paper: A leader does not repeat itself forever", async (t) => {
   t.equal(broken('A leader does not repeat itself forever'), undefined);
 });
 
 // nextIndex is at least 1, and at most one more than the last index of the leader. (§5.3, Fig. 2 nextIndex)
-// Its code is in lib/checks/probes/replies.ts.
+// Its code is in lib/checks/reply-properties.ts.
 test("Paper: nextIndex is an index to send from", async (t) => {
   t.equal(broken('nextIndex is an index to send from'), undefined);
 });

@@ -11,11 +11,12 @@ import {
   staleLeadersChangeNothing,
 } from '../../lib/checks/message-properties.ts';
 import { newerTermIsTold } from '../../lib/checks/pre-vote-properties.ts';
-import { oldRepliesDoNoHarm } from '../../lib/checks/probes/replies.ts';
+import { oldRepliesDoNoHarm } from '../../lib/checks/reply-properties.ts';
 import { departure, unsafe } from '../../lib/checks/stakes.ts';
 import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';
 import { leaderCrashes, oldLeader, scatteredTerms } from '../../lib/trials/elections.ts';
+import { lateHeartbeats } from '../../lib/trials/late-rejections.ts';
 import { rubric as before } from '../01-roles/rubric.ts';
 
 const terms: Feature = {
@@ -29,6 +30,7 @@ const terms: Feature = {
     departure(staleLeadersChangeNothing, 'A leader whose term is over is still obeyed.'),
   ],
   goals: [scatteredTerms],
+  shortRuns: [lateHeartbeats],
 };
 
 export const rubric = rubricOf([...before.features, terms], {

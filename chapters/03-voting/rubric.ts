@@ -15,12 +15,12 @@ import {
   votesAreNotRefused,
   votesGoToCurrentTerms,
 } from '../../lib/checks/message-properties.ts';
-import { voteCountsOnce } from '../../lib/checks/probes/votes.ts';
 import { departure, guarantee, unsafe } from '../../lib/checks/stakes.ts';
-import { leadersAreElected } from '../../lib/checks/vote-properties.ts';
+import { leadersAreElected, voteCountsOnce } from '../../lib/checks/vote-properties.ts';
 import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';
 import { evenSplit, majorityElects } from '../../lib/trials/elections.ts';
+import { rivals } from '../../lib/trials/rivals.ts';
 import { steadyLeader } from '../../lib/trials/steady.ts';
 import { rubric as before } from '../02-terms/rubric.ts';
 
@@ -43,6 +43,7 @@ const voting: Feature = {
     departure(votesGoToCurrentTerms, 'A vote goes to a candidate that cannot use it.'),
   ],
   goals: [steadyLeader, evenSplit],
+  shortRuns: [rivals],
 };
 
 export const rubric = rubricOf([...before.features, voting], { idea: [majorityElects] });

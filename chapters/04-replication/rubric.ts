@@ -47,11 +47,12 @@ import { staleEntriesAreRejected, votesGoToGoodLogs } from '../../lib/checks/mes
 import {
   heartbeatsAreChecked,
   onlyMatchingEntriesCount,
-} from '../../lib/checks/probes/heartbeats.ts';
-import { exchangesEnd, nextIndexIsAnIndex } from '../../lib/checks/probes/replies.ts';
+} from '../../lib/checks/heartbeat-properties.ts';
+import { exchangesEnd, nextIndexIsAnIndex } from '../../lib/checks/reply-properties.ts';
 import { departure, difference, guarantee, unsafe } from '../../lib/checks/stakes.ts';
 import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';
+import { lateRejections, sentTooFarBack } from '../../lib/trials/late-rejections.ts';
 import { longerButOlder, replicates, successor } from '../../lib/trials/logs.ts';
 import { oldTail } from '../../lib/trials/old-tail.ts';
 import { rubric as before } from '../03-voting/rubric.ts';
@@ -82,7 +83,10 @@ const replication: Feature = {
     unsafe(machineFollowsLog, wrongState),
     unsafe(machinesAgree, wrongState),
     unsafe(answersAreTrue, wrongAnswer),
-    departure(heartbeatsAreChecked, 'A follower relies on how its own leaders send heartbeats.'),
+    departure(
+      heartbeatsAreChecked,
+      'A follower tells its leader that their logs match, and they do not.',
+    ),
     departure(onlyLeadersReplicate, 'A node that does not lead acts as if it did.'),
     departure(newLeaderKnowsNothing, 'A new leader assumes what it cannot know.'),
     departure(matchIndexOnlyGrows, wastedMessages),
@@ -97,7 +101,7 @@ const replication: Feature = {
     difference(onlyOwnClientsAreAnswered, 'A node answers a client that has not asked it.'),
   ],
   goals: [longerButOlder],
-  shortRuns: [oldTail],
+  shortRuns: [oldTail, lateRejections, sentTooFarBack],
 };
 
 export const rubric = rubricOf([...before.features, replication], {

@@ -1,9 +1,9 @@
 // How chapter 10 is graded.
 
 import { differentLogs, lostEntry, wrongAnswer } from '../../lib/checks/harms.ts';
-import { oldSnapshotsChangeNothing } from '../../lib/checks/probes/snapshots.ts';
 import {
   chunkIsSignOfLife,
+  oldSnapshotsChangeNothing,
   oneStreamOfChunks,
   snapshotCoversLog,
   snapshotIsApplied,
@@ -15,7 +15,7 @@ import { departure, difference, unsafe } from '../../lib/checks/stakes.ts';
 import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';
 import { interrupted, leftBehind, shortLogs, unheard } from '../../lib/trials/falling-behind.ts';
-import { lateSnapshots } from '../../lib/trials/late-snapshots.ts';
+import { lateSnapshots, snapshotAgain } from '../../lib/trials/late-snapshots.ts';
 import { stormsWithClients } from '../../lib/trials/storms.ts';
 import { rubric as before } from '../09-clients/rubric.ts';
 
@@ -31,7 +31,7 @@ export const snapshots: Feature = {
     difference(oneStreamOfChunks, 'Each heartbeat starts one more stream of chunks.'),
   ],
   goals: [leftBehind, unheard, interrupted],
-  shortRuns: [lateSnapshots],
+  shortRuns: [lateSnapshots, snapshotAgain],
 };
 
 export const rubric = rubricOf([...before.features, snapshots], {

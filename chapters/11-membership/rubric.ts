@@ -35,6 +35,7 @@ import {
 } from '../../lib/trials/members.ts';
 import { constantChanges, stormsWithChanges } from '../../lib/trials/storms.ts';
 import { underLoad } from '../../lib/trials/transfers.ts';
+import { rivalOfSuccessor } from '../../lib/trials/rivals.ts';
 import { rubric as before } from '../10-snapshots/rubric.ts';
 
 export const membership: Feature = {
@@ -67,6 +68,7 @@ const failedTransfer = 'Leadership goes to a node that cannot take it.';
 
 const transfer: Feature = {
   abilities: { transfers: true },
+  shortRuns: [rivalOfSuccessor],
   checks: [
     unsafe(noLeaseAfterTransfer, staleRead),
     unsafe(obeysCurrentLeader, staleRead, usesLeases),

@@ -79,9 +79,9 @@ export interface Started {
 /** Our rules take over the states of the other node, and would apply entries without end. */
 const mostToApply = 10_000;
 
-/** What the nodes do in a run. The last step may be one that a check has only asked a node about. */
-export function stepsIn(submitted: RaftNode, run: Schedule & Pick<Evidence, 'violation'>) {
-  const { nodes, start, acts, violation } = run;
+/** What the nodes do in a run. */
+export function stepsIn(submitted: RaftNode, run: Schedule) {
+  const { nodes, start, acts } = run;
   const [starts, steps]: [Started[], HandledStep[]] = [[], []];
   const node: RaftNode = {
     init(id, peers, saved) {
@@ -116,11 +116,5 @@ export function stepsIn(submitted: RaftNode, run: Schedule & Pick<Evidence, 'vio
   ) {
     throw new Error('commitIndex is far beyond any log');
   }
-  const { asked } = violation ?? {};
-  const last = steps.findLast(({ before }) => before.id === asked?.event.to);
-  if (!last || !asked) return { starts, steps };
-  const { event, when } = asked;
-  const before = when === 'next' ? last.state : last.before;
-  const imagined = { ...last, number: replay.steps, before, event, ...node.step(before, event) };
-  return { starts, steps: [...steps.slice(0, when === 'next' ? undefined : -1), imagined] };
+  return { starts, steps };
 }

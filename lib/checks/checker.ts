@@ -27,10 +27,10 @@ export function checkerOf(
       const contradiction = watch(now, before);
       if (!contradiction) continue;
       const { name, paper } = property;
-      const [earlier, says, asked] = contradiction;
+      const [earlier, says] = contradiction;
       const fact = typeof earlier === 'string' ? { step: now.step, says: earlier } : earlier;
       const later = { step: now.step, says };
-      const found = { property: name, paper, earlier: fact, later, ...(asked && { asked }) };
+      const found = { property: name, paper, earlier: fact, later };
       tell?.(found, property);
       violation ??= found;
     }

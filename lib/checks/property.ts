@@ -6,17 +6,10 @@
 // - `agreement` lists what each step claims, and no two claims may contradict each other. An exhaustive search remembers claims,
 //   so this is the way for a property that it must check across nodes or across a whole run.
 //
-// The properties that also ask a node what it would do (`NodeStep.ask`) are in probes/.
+// A property sees only steps that happened, and has no way to ask a node what it would do. If a mistake shows only in a rare
+// situation, a short run in lib/trials brings that about.
 
-import type {
-  Effect,
-  Message,
-  NodeEvent,
-  NodeId,
-  NodeState,
-  StepResult,
-  TimerName,
-} from '../node/contract.ts';
+import type { Effect, NodeEvent, NodeId, NodeState, TimerName } from '../node/contract.ts';
 import type { Disk } from '../node/disk.ts';
 
 /** What one node did in one step, as properties see it. */
@@ -45,10 +38,6 @@ export interface NodeStep {
   readonly restarted?: boolean | undefined;
   /** Whether one of its timers is running after the step. */
   readonly isRunning?: ((timer: TimerName) => boolean) | undefined;
-  /** What a node would do in any state; undefined if it would throw. */
-  readonly ask?:
-    | ((state: NodeState, event: NodeEvent) => StepResult<NodeState> | undefined)
-    | undefined;
 }
 
 /** What the sender of a message knew, right after the step in which it sent the message. */
@@ -71,22 +60,14 @@ export interface Fact {
   readonly says: string;
 }
 
-/** An event that a node was only asked about: what would it do if this arrived instead of the last event, or after it? */
-export interface Asked {
-  readonly event: Message;
-  readonly when: 'instead' | 'next';
-}
-
-/** Two sentences that cannot both be true. The first may be about an earlier step, and the second about what the node would do. */
-export type Contradiction = readonly [earlier: string | Fact, later: string, asked?: Asked];
+/** Two sentences that cannot both be true. The first may be about an earlier step. */
+export type Contradiction = readonly [earlier: string | Fact, later: string];
 
 export interface Violation {
   readonly property: string;
   readonly paper: string;
   readonly earlier: Fact;
   readonly later: Fact;
-  /** What the node would have handled wrongly. */
-  readonly asked?: Asked;
 }
 
 /** Judges one step after another. `before` is the previous step of the same node. */

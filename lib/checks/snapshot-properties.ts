@@ -1,6 +1,6 @@
 // Properties about snapshots: a snapshot is the state after the entries that it replaces, and a node loses no other entry.
 
-import { canonical } from '../node/canonical.ts';
+import { canonical, sameContent } from '../node/canonical.ts';
 import type { NodeId, NodeState, Saved, Snapshot } from '../node/contract.ts';
 import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
@@ -146,5 +146,34 @@ export const oneStreamOfChunks = everyStep({
       }
       return undefined;
     };
+  },
+});
+
+export const oldSnapshotsChangeNothing = everyStep({
+  name: 'An old snapshot changes nothing',
+  paper: '§7, Fig. 13 InstallSnapshot 6',
+  says: 'A node that has applied more than a snapshot holds keeps the state of its state machine if the snapshot arrives again.',
+  watch() {
+    /** What the nodes call the state of their state machine. */
+    let names: readonly string[] = [];
+    return ifCompleted(({ node, event, state }, before) => {
+      const { snapshot } = state;
+      if (!snapshot) return undefined;
+      const { machine, lastIncludedIndex: end } = snapshot;
+      const isNew = before.snapshot !== snapshot && state.lastApplied === end;
+      if (isNew && Object.keys(machine).length > 0) {
+        const fields = Object.entries(state).filter(([, value]) => sameContent(value, machine));
+        names = fields.map(([name]) => name);
+      }
+      const { lastApplied = 0 } = before;
+      if (event?.type !== 'InstallSnapshot' || lastApplied <= end) return undefined;
+      if ((state.lastApplied ?? 0) > lastApplied) return undefined;
+      const holdsIt = (of: NodeState, name: string) => sameContent(Reflect.get(of, name), machine);
+      if (!names.some((name) => holdsIt(state, name) && !holdsIt(before, name))) return undefined;
+      return [
+        `${node} has applied ${lastApplied}`,
+        `${node} goes back to the state of a snapshot up to ${end}`,
+      ];
+    });
   },
 });

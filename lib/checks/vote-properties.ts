@@ -1,10 +1,12 @@
-// What keeps a second leader out of a term, judged by the votes that a candidate receives, and not by what it notes.
+// What keeps a second leader out of a term, judged by the votes that are sent, and not by what the nodes note.
 
-import type { NodeId } from '../node/contract.ts';
+import type { NodeId, NodeState } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
+import { messagesIn } from './effects.ts';
+import type { Fact } from './property.ts';
 import { everyStep } from './property.ts';
 import { groupsOf, isEnough, sayShare } from './quorums.ts';
-import { isVote, ledBefore, termIn, termOf } from './steps.ts';
+import { isPreVote, isVote, ledBefore, termIn, termOf } from './steps.ts';
 
 export const leadersAreElected = everyStep({
   name: 'A leader has a majority',
@@ -32,6 +34,46 @@ export const leadersAreElected = everyStep({
       if (isEnough(voters, now, before)) return undefined;
       const share = sayShare(groupsOf(state), 'nodes', voters);
       return [`${share} voted for ${node} in term ${term}`, `${node} leads term ${term}`];
+    };
+  },
+});
+
+interface Vote {
+  readonly candidate: NodeId;
+  readonly fact: Fact;
+}
+
+/** Unlike `oneVotePerTerm`, this lets a candidate take back its own vote if it gives up without having led. That does no harm. */
+export const voteCountsOnce = everyStep({
+  name: 'A vote counts for one candidate',
+  paper: '§5.2, Fig. 2 RequestVote 2',
+  says: 'In each term, at most one candidate can count the vote of a node.',
+  watch() {
+    /** By voter and term. */
+    const votes = new Map<string, Vote>();
+    const leaders = new Set<string>();
+    /** The vote of a node that somebody can still count. */
+    const counted = (state: NodeState, term: number): Vote | undefined => {
+      const vote = votes.get(`${state.id} ${term}`);
+      const stands = state.role === 'candidate' && termOf(state) === term;
+      const isTakenBack = vote?.candidate === state.id && !leaders.has(`${state.id} ${term}`);
+      return isTakenBack && !stands ? undefined : vote;
+    };
+    return ({ step, node, state: after, lost, effects }) => {
+      const state = lost ?? after;
+      if (state.role === 'leader' && !lost) leaders.add(`${node} ${termOf(state)}`);
+      for (const message of messagesIn(effects)) {
+        const asks = message.type === 'RequestVote' && !isPreVote(message);
+        if (!asks && !isVote(message)) continue;
+        const [candidate, term] = [asks ? node : message.to, termIn(message, state)];
+        const says = `${node} votes for ${candidate} in term ${term}`;
+        const earlier = counted(state, term);
+        // A vote for a node that has won already changes nothing.
+        if (earlier?.candidate === candidate || leaders.has(`${candidate} ${term}`)) continue;
+        if (earlier) return [earlier.fact, says];
+        votes.set(`${node} ${term}`, { candidate, fact: { step, says } });
+      }
+      return undefined;
     };
   },
 });

@@ -285,7 +285,6 @@ export function nodeStepOf(number: number, step: Step, cluster?: Cluster): NodeS
     diskAfter,
     restarted: act.type === 'restart',
     isRunning: cluster?.timersOf(node),
-    ask: cluster && ((state, other) => cluster.ask(state, other)),
     received: undefined,
     contact: undefined,
   };

@@ -2,7 +2,6 @@
 
 import { causeOf } from '../blame/cause.ts';
 import type { Cause } from '../blame/evidence.ts';
-import type { Watch } from '../checks/property.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { ByRule } from '../rules/by-rule.ts';
 import { byRule } from '../rules/by-rule.ts';
@@ -12,8 +11,6 @@ import { runActs, shorten } from '../search/shorten.ts';
 import { actsUntilRepeat, shortenMiss } from '../search/shorten-miss.ts';
 import { expect, Missed, missedIn, startOf } from '../trials/trial.ts';
 import type { Failure, Verdict } from './judge.ts';
-import { judge } from './judge.ts';
-import { plansOf } from './plans.ts';
 import { play } from './play.ts';
 
 export interface Explanation {
@@ -42,12 +39,11 @@ export function explain(
   let shortest = of;
   if (of.acts.length === 0) return { of, shortest };
   try {
-    const found = withoutImagining(assignment, node, of) ?? of;
-    shortest = shortened(assignment, node, found);
+    shortest = shortened(assignment, node, of);
     const failure = shortest;
     const replays = [
       (other: RaftNode) => failsAgain(other, failure),
-      (other: RaftNode) => failsInPlan(assignment, other, found),
+      (other: RaftNode) => failsInPlan(assignment, other, of),
     ];
     const cause = causeOf(assignment, node, rules(), {
       ...failure,
@@ -62,30 +58,6 @@ export function explain(
   } catch (error) {
     return { of, shortest, error: error instanceof Error ? error.message : String(error) };
   }
-}
-
-const runsWithoutImagining = 30;
-
-/** If a check has only asked what a node would do: a run in which the node really does it. That is easier to believe. */
-function withoutImagining(
-  assignment: Assignment,
-  node: RaftNode,
-  { check, violation }: Failure,
-): Failure | undefined {
-  if (!check || !violation?.asked) return undefined;
-  const watch = (): Watch => {
-    const asking = check.property.watch();
-    return (now, before) => asking({ ...now, ask: undefined }, before);
-  };
-  const { rubric } = assignment;
-  const checks = [{ ...check, property: { ...check.property, watch } }];
-  const plans = plansOf(assignment, 0)
-    .filter(({ goal }) => !goal)
-    .slice(0, runsWithoutImagining);
-  const { unsafe, departures } = judge({ ...assignment, rubric: { ...rubric, checks } }, node, 0, {
-    plans,
-  });
-  return unsafe ?? departures.find((each) => each.check);
 }
 
 const startFor =

@@ -56,9 +56,7 @@ export function sayExplained({ shortest, cause, error }: Explanation, source?: S
   ];
   const lines = [...sayFacts(shortest), ...(cause ? ['', sayRule(cause, source)] : [])];
   // The most telling lines come first, so the last ones can be left out.
-  for (const line of (cause ? sayStep(cause, shortest) : []).map((each) =>
-    shortened(`  ${each}`),
-  )) {
+  for (const line of (cause ? sayStep(cause) : []).map((each) => shortened(`  ${each}`))) {
     if (rowsOf([...lines, line, ...end]) <= screen.rows) lines.push(line);
   }
   return [...lines, ...end].join('\n');
@@ -75,11 +73,7 @@ function sayRule(cause: Cause, source: Source | undefined): string {
 }
 
 /** What the node handles in the step of the cause, what its conditions say, and what it does differently. */
-function sayStep(
-  { step, node, event, conditions = [], fields, missing, extra }: Cause,
-  { violation }: Failure,
-): string[] {
-  const isImagined = violation?.asked !== undefined && violation.later.step === step;
+function sayStep({ step, node, event, conditions = [], fields, missing, extra }: Cause): string[] {
   const what = !event
     ? 'starts'
     : isMessage(event)
@@ -94,7 +88,7 @@ function sayStep(
       `afterward, ${name} is ${sayValue(theirs, true)}; with ours, ${sayValue(ours, true)}`,
   );
   return [
-    `step ${step}: ${isImagined ? 'suppose that ' : ''}${node} ${what}`,
+    `step ${step}: ${node} ${what}`,
     ...conditions.map((each) => {
       const [held, values] = [
         each.held === undefined ? 'throws' : `is ${each.held}`,

@@ -66,6 +66,42 @@ export function exchange(
   }
 }
 
+/** The heartbeat timer of a node runs out, if it is running. */
+export const beat = (run: Run, node: NodeId) =>
+  run.attempt({ type: 'timeout', node, timer: 'heartbeat' });
+
+interface Conversation {
+  /** Messages that do not arrive yet. */
+  readonly late?: Set<number>;
+  /** The messages of which the network keeps a copy. It is late. */
+  readonly copied?: ((message: Message) => boolean) | undefined;
+  /** Ends it early. */
+  readonly until?: () => boolean;
+}
+
+/** Enough for two nodes that go on forever to show it. */
+const maxDeliveries = 200;
+
+/** Messages within a group arrive in the order in which they were sent, and so do those that they cause. */
+export function converse(
+  run: Run,
+  group: readonly NodeId[],
+  { late, copied, until }: Conversation = {},
+): void {
+  const { cluster } = run;
+  for (let count = 0; count < maxDeliveries && !run.violation && !until?.(); count++) {
+    const next = cluster.inFlight.find(
+      ({ id, message: { from, to } }) =>
+        !late?.has(id) && group.includes(from) && group.includes(to),
+    );
+    if (!next) return;
+    const message = cluster.addressOf(next);
+    const copy = copied?.(next.message) && run.act({ type: 'duplicate', message }).copy;
+    if (copy) late?.add(copy.id);
+    run.act({ type: 'deliver', message });
+  }
+}
+
 /** A number of effects after which the receiver of a message has begun to write, but is not done. */
 function betweenWrites({ cluster }: Run, random: Random, message: Message): number | undefined {
   const { effects = [] } = cluster.ask(cluster.stateOf(message.to), message) ?? {};

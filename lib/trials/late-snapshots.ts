@@ -1,8 +1,10 @@
-// A run in which snapshots are late, arrive twice, and are replaced by newer ones (Fig. 13), while nodes restart.
+// Runs in which snapshots are late, arrive twice, and are replaced by newer ones (Fig. 13), while nodes restart.
 
 import type { Random } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
-import { exchange, startElection } from './exchange.ts';
+import type { Message } from '../node/contract.ts';
+import { logOf } from '../node/log.ts';
+import { beat, converse, exchange, startElection } from './exchange.ts';
 import type { Abilities, ShortRun } from './trial.ts';
 import { nodesNamed } from './trial.ts';
 
@@ -66,4 +68,39 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
     }
     if (random.chance(0.5)) late.clear();
   }
+}
+
+export const snapshotAgain: ShortRun = {
+  name: 'snapshot-again',
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play: repeatSnapshot,
+};
+
+/** C gets a snapshot, and applies one more command. Then a copy of each chunk arrives. */
+function repeatSnapshot(run: Run): void {
+  const { nodes } = run.cluster;
+  startElection(run, nodes, 'A');
+  converse(run, nodes);
+  const append = () => run.attempt({ type: 'request', node: 'A', command: `x=${run.steps}` });
+  const isCompacted = () =>
+    logOf(run.stateOf('A')).lastIncludedIndex > logOf(run.stateOf('C')).lastIndex;
+  // Nobody is asked to compact its log, so it may never happen.
+  for (let count = 0; count < 40 && !isCompacted() && !run.violation; count++) {
+    append();
+    beat(run, 'A');
+    converse(run, ['A', 'B']);
+    run.dropAll();
+  }
+  const late = new Set<number>();
+  const rounds = (count: number, copied?: (message: Message) => boolean) => {
+    for (let left = count; left > 0; left--) {
+      beat(run, 'A');
+      converse(run, nodes, { late, copied });
+    }
+  };
+  rounds(3, ({ type }) => type === 'InstallSnapshot');
+  append();
+  rounds(2);
+  converse(run, nodes);
 }

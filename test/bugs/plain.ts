@@ -9,13 +9,22 @@ import type { Bug } from './bug.ts';
 
 const text = readFileSync(join(__dirname, '../plain/figure-2.ts'), 'utf8');
 
-/** Figure 2 with one piece of its text replaced. */
-export function figure2With(old: string, instead: string): RaftNode {
-  if (text.split(old).length !== 2) throw new Error(`expected figure-2.ts to say once: ${old}`);
+/** Figure 2 with pieces of its text replaced. */
+export function figure2With(...edits: (readonly [old: string, instead: string])[]): RaftNode {
+  const edited = edits.reduce((sofar, [old, instead]) => {
+    if (sofar.split(old).length !== 2) throw new Error(`expected figure-2.ts to say once: ${old}`);
+    return sofar.replace(old, instead);
+  }, text);
   const options = { loader: 'ts', format: 'iife', globalName: 'edited' } as const;
-  const { code } = transformSync(text.replace(old, instead), options);
+  const { code } = transformSync(edited, options);
   return runInThisContext(`(() => { ${code}; return edited.default })()`) as RaftNode;
 }
+
+/** A follower takes leaderCommit up to the end of its log. */
+export const upToOwnLog = [
+  'Math.min(leaderCommit, prevLogIndex + entryCount)',
+  'Math.min(leaderCommit, node.log.length)',
+] as const;
 
 const mistakes: readonly (readonly [
   name: string,
@@ -23,6 +32,7 @@ const mistakes: readonly (readonly [
   wrong: string,
   old: string,
   instead: string,
+  ...more: (readonly [old: string, instead: string])[],
 ])[] = [
   ['votes-twice', 'grant-vote', 'It votes for every candidate of a term.', '&& isFree &&', '&&'],
   ['votes-for-any-log', 'grant-vote', 'It votes without comparing logs.', ' && isUpToDate;', ';'],
@@ -125,11 +135,16 @@ const mistakes: readonly (readonly [
     "{ log: { upTo: 0 } } }, { type: 'persist', fields: { log: { from: 1, entries: node.log } } });",
   ],
   [
-    'commits-its-own-tail',
+    'commits-its-tail-after-a-heartbeat',
     'learn-commit-index',
-    'It commits entries beyond those that the leader sent.',
-    'Math.min(leaderCommit, prevLogIndex + entryCount)',
-    'Math.min(leaderCommit, node.log.length)',
+    'It commits entries beyond those that the leader sent, and its leaders begin with heartbeats that carry no entries.',
+    ...upToOwnLog,
+    [
+      "sendEntries(node, out, peer);\n  out.push({ type: 'restartTimer', timer: 'heartbeat' });",
+      "sendEntries(node, out, peer, node.matchIndex[peer] === 0 ? 0 : Infinity);\n  out.push({ type: 'restartTimer', timer: 'heartbeat' });",
+    ],
+    ['out: Effect[], peer: NodeId): void', 'out: Effect[], peer: NodeId, count = Infinity): void'],
+    ['node.log.slice(prevLogIndex)', 'node.log.slice(prevLogIndex, prevLogIndex + count)'],
   ],
   [
     'old-acknowledgment-counts',
@@ -169,11 +184,13 @@ const mistakes: readonly (readonly [
   ['forgets-its-vote', 'init', 'It restarts without its vote.', 'saved?.votedFor ?? null', 'null'],
 ];
 
-export const plain: readonly Bug[] = mistakes.map(([name, rules, wrong, old, instead]) => ({
-  name: `plain-${name}`,
-  chapter: 'figure-2',
-  wrong,
-  origin: 'Fig. 2',
-  damages: rules.split(' '),
-  node: figure2With(old, instead),
-}));
+export const plain: readonly Bug[] = mistakes.map(
+  ([name, rules, wrong, old, instead, ...more]) => ({
+    name: `plain-${name}`,
+    chapter: 'figure-2',
+    wrong,
+    origin: 'Fig. 2',
+    damages: rules.split(' '),
+    node: figure2With([old, instead], ...more),
+  }),
+);

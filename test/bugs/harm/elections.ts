@@ -7,7 +7,7 @@ import { acceptedIsOnDisk } from '../../../chapters/12-paxos/properties.ts';
 import type { Paxos } from '../../../chapters/12-paxos/state.ts';
 import { termIsKept } from '../../../lib/checks/election-properties.ts';
 import { votesGoToGoodLogs } from '../../../lib/checks/message-properties.ts';
-import { voteCountsOnce } from '../../../lib/checks/probes/votes.ts';
+import { voteCountsOnce } from '../../../lib/checks/vote-properties.ts';
 import { leadersAreElected } from '../../../lib/checks/vote-properties.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { replacing } from '../../../lib/rules/node.ts';

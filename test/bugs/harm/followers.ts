@@ -13,7 +13,7 @@ import {
 } from '../../../lib/checks/follower-properties.ts';
 import { matchIndexIsTrue } from '../../../lib/checks/leader-properties.ts';
 import { staleEntriesAreRejected } from '../../../lib/checks/message-properties.ts';
-import { onlyMatchingEntriesCount } from '../../../lib/checks/probes/heartbeats.ts';
+import { onlyMatchingEntriesCount } from '../../../lib/checks/heartbeat-properties.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';

@@ -1,7 +1,7 @@
 // What comes of mistakes in taking a snapshot, and in installing one.
 
 import { readByAnn, setByAnn } from '../../../chapters/09-clients/scenarios/requests.ts';
-import { oldSnapshotsChangeNothing } from '../../../lib/checks/probes/snapshots.ts';
+import { oldSnapshotsChangeNothing } from '../../../lib/checks/snapshot-properties.ts';
 import {
   snapshotCoversLog,
   snapshotIsTrue,

@@ -8,6 +8,7 @@ import { isMessage } from '../../../lib/node/contract.ts';
 import figure2 from '../../plain/figure-2.ts';
 import { raft } from '../../plain/raft.ts';
 import type { Variant } from '../bug.ts';
+import { figure2With, upToOwnLog } from '../plain.ts';
 
 /** An AppendEntries without entries travels as a Heartbeat. */
 function withHeartbeats(node: RaftNode): RaftNode {
@@ -63,6 +64,14 @@ export const others: readonly Variant[] = [
     origin: 'Fig. 2',
     node: figure2,
   })),
+  {
+    name: 'plain-commits-its-own-tail',
+    chapter: 'figure-2',
+    allowed:
+      'It caps leaderCommit by its own log. That is safe only because each message of its leaders reaches to the end of their log.',
+    origin: 'Fig. 2 AppendEntries 5',
+    node: figure2With(upToOwnLog),
+  },
   ...choices.map(([chapter, options]) => ({
     name: 'plain-with-features',
     chapter,

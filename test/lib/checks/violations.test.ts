@@ -38,7 +38,6 @@ function found(name: string, mistake: string): string {
 
 /** Property, mistake, and a part of what the property says about it. */
 const notices = `
-  A vote counts for one candidate | votes-again-in-a-transfer | vote for
   Nothing is promised before it is written | vote-said-before-written | sends RequestVoteReply
   A term is written before it is sent | candidacy-not-written | A sends RequestVote
   Nothing is promised before it is written | entries-not-written | sends AppendEntriesReply

@@ -1,0 +1,129 @@
+// What a leader makes of the replies of a follower, above all of late rejections.
+
+import { sameContent } from '../node/canonical.ts';
+import type { Message, NodeId, NodeState } from '../node/contract.ts';
+import { isMessage } from '../node/contract.ts';
+import { logOf } from '../node/log.ts';
+import { messagesIn } from './effects.ts';
+import { everyStep, ifCompleted } from './property.ts';
+import { field, ledBefore, termOf } from './steps.ts';
+
+/** A node that counts its messages is never in the same state twice. This many round trips in vain stand for "forever". */
+const endlessRoundTrips = 30;
+
+/** An AppendEntries that a leader sent in answer to a reply. */
+interface Answer {
+  readonly step: number;
+  readonly message: Message;
+  /** The follower when it sent that reply. */
+  readonly follower: NodeState;
+  /** How many round trips in a row have achieved nothing, and the step before the first of them. */
+  readonly inVain: number;
+  readonly since: number;
+}
+
+const progressOf = (leader: NodeState, follower: NodeState) => [
+  [leader.nextIndex?.[follower.id], leader.matchIndex?.[follower.id]],
+  [leader, follower].map((node) => [logOf(node).lastIndex, node.commitIndex, node.lastApplied]),
+];
+
+export const exchangesEnd = everyStep({
+  name: 'A leader does not repeat itself forever',
+  paper: '§5.2, §5.3, Fig. 2 Leaders 1 and 3',
+  says: 'A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever.',
+  needsHistory: true,
+  watch() {
+    /** By the state in which the leader sent them. */
+    const answers = new WeakMap<NodeState, Map<NodeId, Answer>>();
+    return ifCompleted(({ step, node, state, event, received, effects }, before) => {
+      if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received) return undefined;
+      // A leader that is only ever rejected misses a goal, once the nodes have to repair their logs.
+      if (field(event, 'success') === false) return undefined;
+      const { sender: follower, asked } = received;
+      const message = messagesIn(effects).find(
+        ({ type, to }) => type === 'AppendEntries' && to === follower.id,
+      );
+      if (!message) return undefined;
+      const last = asked && answers.get(asked)?.get(follower.id);
+      const isInVain =
+        last && sameContent(progressOf(asked, last.follower), progressOf(state, follower));
+      const { inVain, since } = isInVain
+        ? { inVain: last.inVain + 1, since: last.since }
+        : { inVain: 0, since: step };
+      const sent = answers.get(state) ?? new Map<NodeId, Answer>();
+      answers.set(state, sent.set(follower.id, { step, message, follower, inVain, since }));
+      if (!isInVain) return undefined;
+      const answered = `${node} answers a reply of ${follower.id} with another AppendEntries`;
+      // Steps are pure, so a round trip that ends as it began can be repeated forever.
+      const isCycle = sameContent(
+        [message, before, state, follower],
+        [last.message, asked, asked, last.follower],
+      );
+      if (isCycle) {
+        return [
+          { step: last.step, says: answered },
+          `one round trip later, neither node has changed, and ${node} sends the same again`,
+        ];
+      }
+      if (inVain < endlessRoundTrips) return undefined;
+      return [
+        { step: since, says: answered },
+        `${inVain} round trips later, nothing more is stored or committed, and ${node} sends yet another`,
+      ];
+    });
+  },
+});
+
+/** Some leaders find their way back from an index that no log has. They get this many round trips for it. */
+export const roundTripsToRecover = 10;
+
+export const nextIndexIsAnIndex = everyStep({
+  name: 'nextIndex is an index to send from',
+  paper: '§5.3, Fig. 2 nextIndex',
+  says: 'nextIndex is at least 1, and at most one more than the last index of the leader.',
+  needsHistory: true,
+  watch() {
+    /** By leader and follower, while nextIndex is wrong: how many round trips it has been wrong for in each state. */
+    const wrong = new Map<string, WeakMap<NodeState, number>>();
+    return ifCompleted(({ node, state, event, received }, before) => {
+      if (state.role !== 'leader') return undefined;
+      const end = logOf(state).lastIndex + 1;
+      for (const [peer, index] of Object.entries(state.nextIndex ?? {})) {
+        if (!(index < 1 || index > end)) continue;
+        const range = `the next entry of ${node} has index ${end}, and the first has index 1`;
+        const has = `${node} has nextIndex ${index} for ${peer}`;
+        const isReply = event?.type === 'AppendEntriesReply' && received?.sender.id === peer;
+        if (!isReply && before.nextIndex?.[peer] !== index) return [range, has];
+        const key = `${node} ${peer}`;
+        const known = wrong.get(key);
+        const trips = known?.has(before) ? known : new WeakMap<NodeState, number>();
+        const whenAsked = isReply && received.asked ? trips.get(received.asked) : undefined;
+        const count = Math.max(trips.get(before) ?? 0, (whenAsked ?? -1) + 1);
+        wrong.set(key, trips.set(state, count));
+        if (count >= roundTripsToRecover)
+          return [range, `${has}, and has had no valid one for ${count} round trips`];
+      }
+      return undefined;
+    });
+  },
+});
+
+export const oldRepliesDoNoHarm = everyStep({
+  name: 'A leader survives a late rejection',
+  paper: '§5.1, Fig. 2 All Servers 2, nextIndex',
+  says: 'A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term.',
+  needsHistory: true,
+  breaks: ifCompleted(({ node, state, event, received }, before) => {
+    if (before.role !== 'leader' || ledBefore(state, before)) return undefined;
+    if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received?.asked)
+      return undefined;
+    const { sender, asked } = received;
+    const term = termOf(before);
+    if (field(event, 'success') === true || termOf(asked) >= term || termOf(sender) > term)
+      return undefined;
+    return [
+      `${node} leads term ${term}, and ${sender.id} knows no newer one`,
+      `${node} steps down when ${sender.id} rejects its AppendEntries of term ${termOf(asked)}`,
+    ];
+  }),
+});
