@@ -25,6 +25,7 @@ import { chapter as chapter10 } from './10-snapshots/chapter.ts';
 import { snapshots } from './10-snapshots/rubric.ts';
 import { chapter as chapter11 } from './11-membership/chapter.ts';
 import { membership } from './11-membership/rubric.ts';
+import { milestonesWithoutDisk } from './capstone/without-disk.ts';
 
 interface Choice {
   readonly features: readonly Feature[];
@@ -73,6 +74,8 @@ export function withFeatures(wanted: readonly FeatureName[]): Assignment {
     ...gradedBy(rubricOf(features, { idea: [replicates, powerFailure] })),
     hints: {},
     standsIn: chapter,
+    // A node that passes Figure 2 must pass every milestone on the way there.
+    includes: names.length === 1 ? milestonesWithoutDisk : [],
     // The recorded runs of a chapter mean something only to a node that sends its messages.
     scenariosFrom: [
       ...(has('prevote') ? [chapter8] : [chapter6]),

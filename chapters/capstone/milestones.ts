@@ -1,57 +1,16 @@
 // The five milestones on the way from a blank file to Figure 2. Each asks for all that the one before it does, and no more than the last.
 
 import type { Assignment } from '../../lib/scenario/assignment.ts';
-import { gradedBy, rubricOf } from '../../lib/scenario/rubric.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { majorityElects } from '../../lib/trials/elections.ts';
-import { repairsLogs, replicates, successor } from '../../lib/trials/logs.ts';
-import { chapter as voting } from '../03-voting/chapter.ts';
-import { chapter as replication } from '../04-replication/chapter.ts';
-import { chapter as backoff } from '../05-conflict-backoff/chapter.ts';
-import { chapter as partitions } from '../06-partitions/chapter.ts';
-import { commitRule } from '../06-partitions/rubric.ts';
 import { withFeatures } from '../features.ts';
+import { milestonesWithoutDisk } from './without-disk.ts';
 
-/** Judged like a chapter, but without its exercise. */
-const like = (chapter: Chapter): Assignment => ({ ...chapter, hints: {}, standsIn: chapter });
-
-/** In order. `adds` says what the student has to write for each. */
+/** In order. */
 export const milestones: readonly Assignment[] = [
-  {
-    ...like(voting),
-    name: 'capstone-elect',
-    title: 'Elect',
-    adds: 'Terms, votes, and heartbeats: a majority elects one leader, and replaces it if it crashes (§5.1, §5.2).',
-  },
-  {
-    ...like(replication),
-    name: 'capstone-replicate',
-    title: 'Replicate',
-    adds: 'The log: append, check, commit, apply, and answer. Only an up-to-date candidate gets a vote (§5.3, §5.4.1).',
-  },
-  {
-    ...like(backoff),
-    name: 'capstone-repair',
-    title: 'Repair',
-    adds: 'A leader goes back to where the logs match, and a follower deletes entries that conflict (§5.3).',
-  },
-  {
-    ...like(partitions),
-    name: 'capstone-commit-safely',
-    title: 'Commit safely',
-    adds: 'A leader counts replicas only for an entry of its own term (§5.4.2, Figure 8).',
-    // Figure 2 has no leader that steps down by itself.
-    node: partitions.node.without('step-down'),
-    ...gradedBy(
-      rubricOf([...backoff.rubric.features, commitRule], {
-        idea: [replicates],
-        goals: [majorityElects, successor, repairsLogs],
-      }),
-    ),
-    scenariosFrom: [partitions],
-  },
+  ...milestonesWithoutDisk,
   {
     ...withFeatures([]),
+    // Whoever gets here has been through their runs.
+    includes: [],
     name: 'capstone-restart',
     title: 'Restart',
     adds: 'The disk: write currentTerm, votedFor, and the log before you rely on them, and start from them after a crash.',

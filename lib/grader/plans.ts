@@ -5,18 +5,21 @@ import type { Start } from '../cluster/cluster.ts';
 import { randomFrom } from '../cluster/random.ts';
 import { Run } from '../cluster/run.ts';
 import type { Act } from '../cluster/step.ts';
+import { sameContent } from '../node/canonical.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Assignment } from '../scenario/assignment.ts';
 import type { Chapter, Scenario } from '../scenario/scenario.ts';
 import { allScenarios, record } from '../scenario/scenario.ts';
 import { isOnDisk, startingFrom } from '../scenario/start.ts';
 import type { Schedule } from '../search/shorten.ts';
-import type { ShortRun, Trial } from '../trials/trial.ts';
+import type { Abilities, ShortRun, Trial } from '../trials/trial.ts';
 
 /** One run, for any node. */
 export interface Plan {
   readonly trial: ShortRun;
   readonly seed: number;
+  /** What the trial may ask of the nodes, if less than the rubric says. */
+  readonly abilities?: Abilities;
   /** What is on the disks at the start. */
   readonly start?: Start;
   /** The goal that is missed if something does not happen in time. */
@@ -28,22 +31,47 @@ export interface Plan {
 const seedsOf = ({ runs }: ShortRun) => Array.from({ length: runs }, (_, seed) => seed);
 
 export function plansOf(assignment: Assignment, seed: number): Plan[] {
+  const { rubric, includes = [] } = assignment;
+  const plans = ownPlans(assignment, seed);
+  for (const included of includes) {
+    for (const each of plansOf(included, seed)) {
+      const plan = { abilities: included.rubric.abilities, ...each };
+      const isKnown = plans.some((other) => isSameRun(plan, other, rubric.abilities));
+      if (!isKnown) plans.push(plan);
+    }
+  }
+  return plans;
+}
+
+/** Whether two plans give the same run. `usual` are the abilities of a plan that names none. */
+function isSameRun(one: Plan, other: Plan, usual: Abilities): boolean {
+  const { trial, seed, goal } = one;
+  if (trial !== other.trial || seed !== other.seed || goal !== other.goal) return false;
+  // Most trials do not even take the abilities.
+  if (trial.play.length < 3) return true;
+  // That nodes catch up is a demand, and a run without a goal makes none.
+  const relevant = ({ abilities = usual }: Plan) => ({
+    ...abilities,
+    ...(!goal && { repairs: true }),
+  });
+  return sameContent(relevant(one), relevant(other));
+}
+
+function ownPlans(assignment: Assignment, seed: number): Plan[] {
   const { goals, shortRuns } = assignment.rubric;
-  const random = randomFrom(seed);
+  // The same for each trial, so that it does not depend on which others the rubric has.
+  const drawn = randomFrom(seed).between(1000, 1_000_000);
   return [
     ...goals.flatMap((goal) => seedsOf(goal).map((seed) => ({ trial: goal, seed, goal }))),
     ...recordedPlans(assignment),
     ...(assignment.schedules ?? []).map((schedule) => replaying('found-by-search', schedule)),
     ...shortRuns.flatMap((trial) => seedsOf(trial).map((seed) => ({ trial, seed }))),
-    ...shortRuns.map((trial): Plan => ({
-      trial,
-      seed: random.between(1000, 1_000_000),
-      isDrawn: true,
-    })),
+    ...shortRuns.map((trial): Plan => ({ trial, seed: drawn, isDrawn: true })),
   ];
 }
 
-const recorded = new WeakMap<Assignment, readonly Plan[]>();
+/** Recording takes time, and a run that two assignments share has to be the same trial in both. */
+const recorded = new WeakMap<Chapter, Map<Scenario, Plan>>();
 
 /** The schedules of the recorded runs, as far as they begin with fresh nodes, or with nodes that restart. */
 function recordedPlans(assignment: Assignment): readonly Plan[] {
@@ -52,15 +80,17 @@ function recordedPlans(assignment: Assignment): readonly Plan[] {
     variant === undefined &&
     !outcome.violates &&
     (!start || (rubric.abilities.restarts === true && isOnDisk(start)));
-  const plans =
-    recorded.get(assignment) ??
-    scenariosFrom.flatMap((chapter) =>
-      allScenarios(chapter)
-        .filter(isUsable)
-        .map((scenario) => planOf(chapter, scenario)),
-    );
-  recorded.set(assignment, plans);
-  return plans;
+  return scenariosFrom.flatMap((chapter) => {
+    const plans = recorded.get(chapter) ?? new Map<Scenario, Plan>();
+    recorded.set(chapter, plans);
+    return allScenarios(chapter)
+      .filter(isUsable)
+      .map((scenario) => {
+        const plan = plans.get(scenario) ?? planOf(chapter, scenario);
+        plans.set(scenario, plan);
+        return plan;
+      });
+  });
 }
 
 function planOf(chapter: Chapter, scenario: Scenario): Plan {

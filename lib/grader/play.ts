@@ -35,7 +35,7 @@ export interface Watching {
 }
 
 export function play(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watching): Played {
-  const { trial, seed, start, goal } = plan;
+  const { trial, seed, start, goal, abilities = rubric.abilities } = plan;
   const watch = new Watch(watching.checks, rubric);
   let acts: readonly Act[] = [];
   const throws: Violation[] = [];
@@ -51,7 +51,7 @@ export function play(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watch
       if (error !== undefined && throws.length >= watching.maxThrows) throw new Abandoned(error);
       if (run.steps > maxSteps) throw new Abandoned(endless);
     });
-    trial.play(run, seed, rubric.abilities);
+    trial.play(run, seed, abilities);
   } catch (error) {
     // After a loss that the protocol itself allows, nothing can be expected any more.
     const isExcused = error instanceof Missed && (watch.isExcused || !goal);

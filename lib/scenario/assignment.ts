@@ -9,6 +9,8 @@ export interface Assignment extends Chapter {
   readonly standsIn?: Chapter;
   /** The chapters whose recorded runs are replayed, if not its own. */
   readonly scenariosFrom?: readonly Chapter[];
+  /** Assignments whose goals and checks are among its own. Their runs are played, too, so whoever passes this one passes them. */
+  readonly includes?: readonly Assignment[];
   /** By rule, a condition that the student has to discover, so that no verdict names it. */
   readonly withheld?: Readonly<Record<string, string>>;
   /** More runs to replay, each from fresh nodes. */

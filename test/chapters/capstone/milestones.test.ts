@@ -7,9 +7,13 @@ import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { milestones } from '../../../chapters/capstone/milestones.ts';
 import { withFeatures } from '../../../chapters/features.ts';
 import { judge } from '../../../lib/grader/judge.ts';
+import { plansOf } from '../../../lib/grader/plans.ts';
+import { play } from '../../../lib/grader/play.ts';
 import { resultsOf } from '../../../lib/grader/results.ts';
+import { sameContent } from '../../../lib/node/canonical.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { counts } from '../../../lib/report/report.ts';
+import figure2 from '../../plain/figure-2.ts';
 import { nodeAfter } from './partial.ts';
 
 function loaded(text: string): RaftNode {
@@ -37,7 +41,42 @@ test('the last milestone is figure-2, and no other asks for more', (t) => {
     const { goals, checks } = milestone.rubric;
     t.ok(goals.every((goal) => rubric.goals.includes(goal)));
     t.ok(checks.every((check) => rubric.checks.includes(check)));
+    for (const [type, fields] of Object.entries(milestone.rubric.messages)) {
+      t.ok(fields.every((field) => rubric.messages[type]?.includes(field)));
+    }
     t.equal(assignmentNamed(milestone.name), milestone);
+  }
+  t.end();
+});
+
+test('every run of a milestone is a run of figure-2', (t) => {
+  const whole = withFeatures([]);
+  const plans = plansOf(whole, 7);
+  const watching = { checks: [], maxThrows: 1 };
+  for (const milestone of milestones) {
+    const { rubric } = milestone;
+    const lacking = plansOf(milestone, 7).filter((plan) => {
+      const { abilities: _, ...rest } = plan;
+      const alike = plans.filter((other) =>
+        Object.entries(rest).every(([name, value]) => Reflect.get(other, name) === value),
+      );
+      if (
+        alike.some(({ abilities = whole.rubric.abilities }) =>
+          sameContent(abilities, rubric.abilities),
+        )
+      )
+        return false;
+      // It was left out because the other abilities should make no difference to it.
+      const { acts } = play(plan, figure2, rubric, watching);
+      return !alike.some((other) =>
+        sameContent(play(other, figure2, whole.rubric, watching).acts, acts),
+      );
+    });
+    t.deepEqual(
+      lacking.map(({ trial, seed }) => `${trial.name} ${seed}`),
+      [],
+      milestone.name,
+    );
   }
   t.end();
 });
