@@ -24,6 +24,11 @@ export interface Job {
   readonly shared?: SharedArrayBuffer | undefined;
 }
 
+/** What a thread tells once the points are known, and before it explains a failure. It stands if the thread is stopped. */
+export interface Interim {
+  readonly interim: readonly Unscored[];
+}
+
 export type JobResult =
   | { readonly mistakes: readonly TypeMistake[] }
   | { readonly results: readonly Unscored[] }

@@ -2,9 +2,10 @@
 
 import { assignmentNamed } from '../chapters/assignments.ts';
 import { gapsOf } from '../lib/exercise/gaps.ts';
-import { explain } from '../lib/grader/explain.ts';
+import { explain, worstOf } from '../lib/grader/explain.ts';
 import type { Verdict } from '../lib/grader/judge.ts';
 import { judge } from '../lib/grader/judge.ts';
+import type { Context } from '../lib/grader/results.ts';
 import { asUnfinished, failAll, resultsOf } from '../lib/grader/results.ts';
 import { Screening } from '../lib/grader/screening.ts';
 import { traceOf } from '../lib/grader/trace.ts';
@@ -19,22 +20,22 @@ import { unavailable } from '../lib/sandbox/script.ts';
 import type { Submitted } from '../lib/sandbox/submitted.ts';
 import { fileAt, withText } from '../lib/sandbox/submitted.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
-import type { Job, JobResult } from './job.ts';
+import type { Interim, Job, JobResult } from './job.ts';
 import { nodeOf } from './load.ts';
 
 interface Judged {
   readonly node: JsonNode;
   readonly verdict: Verdict;
-  readonly explanation: ReturnType<typeof explain>;
   /** The script, if it is one. */
   readonly program?: string;
 }
 
-export async function judgeJob(job: Job): Promise<JobResult> {
+export async function judgeJob(job: Job, tell?: (interim: Interim) => void): Promise<JobResult> {
   const assignment = assignmentNamed(job.chapter);
   if (!assignment) throw new Error(`there is no chapter ${job.chapter}`);
   try {
-    if (job.kind === 'runs') return { results: await gradeRuns(assignment, job) };
+    if (job.kind === 'runs')
+      return { results: await gradeRuns(assignment, job, (interim) => tell?.({ interim })) };
     new Screening(job.shared).screen(assignment, await nodeOf(job.submitted), job.seed);
     return { results: [] };
   } catch (error) {
@@ -44,12 +45,19 @@ export async function judgeJob(job: Job): Promise<JobResult> {
   }
 }
 
-async function gradeRuns(assignment: Assignment, job: Job): Promise<readonly Unscored[]> {
+/** Hears the results as soon as their points are known. */
+type OnPoints = (results: readonly Unscored[]) => void;
+
+async function gradeRuns(
+  assignment: Assignment,
+  job: Job,
+  onPoints: OnPoints,
+): Promise<readonly Unscored[]> {
   const { submitted } = job;
   if ('command' in submitted) {
     const node = await nodeOf(submitted);
     try {
-      return await resultsFor(assignment, job, judged(assignment, node, job));
+      return await resultsFor(assignment, job, judged(assignment, node, job), onPoints);
     } finally {
       node.stop();
     }
@@ -59,22 +67,24 @@ async function gradeRuns(assignment: Assignment, job: Job): Promise<readonly Uns
   const first = await judgedScript(assignment, submitted, job);
   const gaps = gapsOf(assignment).length;
   if (first.verdict.gap === undefined || gaps === 0)
-    return resultsFor(assignment, job, first, source);
+    return resultsFor(assignment, job, first, onPoints, source);
   const { filledInExercise } = await import('./exercises.ts');
   const { text, unwritten } = filledInExercise(assignment, written);
   if (unwritten.length === 0 || unwritten.length === gaps)
-    return resultsFor(assignment, job, first, source);
+    return resultsFor(assignment, job, first, onPoints, source);
   const filledIn = await judgedScript(assignment, withText(submitted, text), {
     ...job,
     shared: undefined,
   });
-  return asUnfinished(await resultsFor(assignment, job, filledIn, source), unwritten, gaps);
+  const unfinished = (results: readonly Unscored[]) => asUnfinished(results, unwritten, gaps);
+  return unfinished(
+    await resultsFor(assignment, job, filledIn, (results) => onPoints(unfinished(results)), source),
+  );
 }
 
 function judged(assignment: Assignment, node: JsonNode, { seed, shared }: Job): Judged {
   const verdict = judge(assignment, node, seed, { screening: shared && new Screening(shared) });
-  const explanation = explain(assignment, node, verdict, () => node.byRule());
-  return { node, verdict, explanation };
+  return { node, verdict };
 }
 
 /** Its author's own program runs without the sandbox, unless only the sandbox can tell. */
@@ -107,26 +117,52 @@ function placeOfUse(refusal: string | undefined, { submitted }: Job) {
 const mutation =
   'A step changes the state or the event that it is given. The grader gives it copies, but the stepper does not.';
 
+/** All that is worth points comes first, so that explaining a failure cannot use up the node's limits for it. */
 async function resultsFor(
   assignment: Assignment,
   job: Job,
-  { node, verdict, explanation, program }: Judged,
+  outcome: Judged,
+  onPoints: OnPoints,
   source?: Source,
 ): Promise<readonly Unscored[]> {
-  const { seed, runs, waived, suite } = job;
-  const trace = explanation && traceOf(assignment, node, explanation.shortest);
-  const { writeRun } = runs && (trace || suite) ? await import('./write-run.ts') : {};
-  const shown = runs && trace && writeRun?.(trace, runs, explanation?.cause?.step);
-  const notes = node.mutates ? [mutation] : [];
+  const { node, verdict } = outcome;
+  const { runs, waived } = job;
+  const ofCourse = await courseResults(assignment, job, outcome);
   const place = placeOfUse(verdict.contract, job);
-  const ours = resultsOf(assignment, verdict, { explanation, shown, source, waived, notes });
-  const results = ours.map((result) => ({ ...result, ...place }));
+  const resultsWith = (context: Context) => {
+    const notes = node.mutates ? [mutation] : [];
+    const ours = resultsOf(assignment, verdict, { ...context, source, waived, notes });
+    return [...ours.map((result) => ({ ...result, ...place })), ...ofCourse];
+  };
+  const unexplained = resultsWith({});
+  if (!worstOf(verdict)) return unexplained;
+  onPoints(unexplained);
+  const { explanation, trace } = await explained(assignment, outcome);
+  if (!runs || !trace) return resultsWith({ explanation });
+  const { writeRun } = await import('./write-run.ts');
+  return resultsWith({ explanation, shown: writeRun(trace, runs, explanation?.cause?.step) });
+}
+
+async function explained(assignment: Assignment, { node, verdict, program }: Judged) {
+  const explainedBy = (each: JsonNode) => {
+    const explanation = explain(assignment, each, verdict, () => each.byRule());
+    return { explanation, trace: explanation && traceOf(assignment, each, explanation.shortest) };
+  };
+  if (!(node instanceof DirectNode) || program === undefined) return explainedBy(node);
+  return node.outcomeOf(() => explainedBy(node)) ?? explainedBy(await Sandbox.load(program));
+}
+
+async function courseResults(
+  assignment: Assignment,
+  { seed, runs, suite }: Job,
+  { node, verdict, program }: Judged,
+): Promise<readonly Unscored[]> {
   // Then the course's tests never ran: all that they could say has been said.
-  if (suite === undefined || verdict.gap !== undefined || verdict.contract !== undefined)
-    return results;
-  const [{ runSuite }, { suiteFileAt }] = await Promise.all([
+  if (suite === undefined || verdict.gap !== undefined || verdict.contract !== undefined) return [];
+  const [{ runSuite }, { suiteFileAt }, { writeRun }] = await Promise.all([
     import('../lib/grader/suite.ts'),
     import('./suite-file.ts'),
+    import('./write-run.ts'),
   ]);
   // What our runs have used up of its limits must not count against it here.
   const fresh = program === undefined ? node : await Sandbox.load(program);
@@ -134,8 +170,7 @@ async function resultsFor(
   const file = await suiteFileAt(suite).catch((cause: unknown) => {
     throw new Error(`${suite} can no longer be loaded`, { cause });
   });
-  const own = await runSuite(assignment, file, fresh, seed, {
-    write: runs && writeRun && ((run) => writeRun(run, runs, run.header.steps)),
+  return runSuite(assignment, file, fresh, seed, {
+    write: runs && ((run) => writeRun(run, runs, run.header.steps)),
   });
-  return [...results, ...own];
 }

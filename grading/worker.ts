@@ -2,13 +2,13 @@
 
 import { parentPort } from 'node:worker_threads';
 import { ProgramError } from '../lib/sandbox/errors.ts';
-import type { Job, JobResult } from './job.ts';
+import type { Interim, Job, JobResult } from './job.ts';
 
-export async function work(job: Job): Promise<JobResult> {
+export async function work(job: Job, tell?: (interim: Interim) => void): Promise<JobResult> {
   try {
     // A program in another language has no types to check here.
     if (job.kind !== 'types' || 'command' in job.submitted)
-      return await (await import('./judge-job.ts')).judgeJob(job);
+      return await (await import('./judge-job.ts')).judgeJob(job, tell);
     const { typeCheck } = await import('../lib/sandbox/type-check.ts');
     return { mistakes: typeCheck(job.submitted) };
   } catch (error) {
@@ -19,5 +19,6 @@ export async function work(job: Job): Promise<JobResult> {
 }
 
 parentPort?.on('message', (job: Job) => {
-  void work(job).then((result) => parentPort?.postMessage(result));
+  const tell = (message: Interim | JobResult) => parentPort?.postMessage(message);
+  void work(job, tell).then(tell);
 });

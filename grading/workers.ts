@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { Job, JobResult } from './job.ts';
+import type { Interim, Job, JobResult } from './job.ts';
 import { root } from '../lib/root.ts';
 
 /** While a job runs, the process may use this much CPU time for each thread. Honest jobs need at most half of it. */
@@ -67,6 +67,7 @@ export class Workers {
 
   private give(worker: Worker, { job, resolve }: Waiting): void {
     const end = cpuMs() + maxCpuMs * this.size;
+    let judged: JobResult | undefined;
     const done = (result: JobResult, isBroken: boolean) => {
       clearInterval(watch);
       worker.off('message', succeed).off('error', fail);
@@ -74,13 +75,16 @@ export class Workers {
         this.all.delete(worker);
         void worker.terminate();
       } else this.idle.push(worker);
-      resolve(result);
+      resolve(isBroken ? (judged ?? result) : result);
       this.next();
     };
     const watch = setInterval(() => {
       if (cpuMs() > end) done({ stopped: 'it takes too long' }, true);
     }, 200);
-    const succeed = (result: JobResult) => done(result, false);
+    const succeed = (message: Interim | JobResult) => {
+      if ('interim' in message) judged = { results: message.interim };
+      else done(message, false);
+    };
     const fail = ({ message, code }: NodeJS.ErrnoException) =>
       done(
         code === 'ERR_WORKER_OUT_OF_MEMORY'

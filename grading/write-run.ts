@@ -21,27 +21,42 @@ export interface Runs {
   readonly shownAs?: string;
 }
 
-/** Writes `03-voting/safety.trace.jsonl` into a folder. Returns the command that opens it at a step, a picture as SVG, and its text. */
+/**
+ * Writes `03-voting/safety.trace.jsonl` into a folder. Returns the command that opens it at a step, a picture as SVG, and its text.
+ * A node may do what the format of a trace or a picture has no place for. Then its result goes without them.
+ */
 export function writeRun(
   trace: Trace,
   { folder, shownAs = folder }: Runs,
   step?: number,
-): Pick<TestResult, 'command' | 'picture' | 'trace'> {
+): Pick<TestResult, 'command' | 'picture' | 'trace' | 'notes'> {
   const { chapter, scenario, steps } = trace.header;
   const name = join(chapter, `${scenario}.trace.jsonl`);
-  const text = formatTrace(trace, name);
+  let text: string;
+  try {
+    text = formatTrace(trace, name);
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    return { notes: [`The stepper cannot show this run: ${reason}`] };
+  }
   mkdirSync(join(folder, chapter), { recursive: true });
   writeWhole(join(folder, name), text);
   const at = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
+  return {
+    command: `${typed('run')} ${quoted(join(shownAs, name))}${at}`,
+    ...(text.length <= maxCharactersInPage && { ...pictureOf(trace), trace: text }),
+  };
+}
+
+function pictureOf(trace: Trace): Pick<TestResult, 'picture'> {
+  const { steps } = trace.header;
   const folded = steps > stepsInPicture.whole ? steps - stepsInPicture.end : 0;
   const shown = trace.steps.map((each) =>
     each.step <= folded ? { ...each, prologue: true as const } : each,
   );
-  return {
-    command: `${typed('run')} ${quoted(join(shownAs, name))}${at}`,
-    ...(text.length <= maxCharactersInPage && {
-      picture: diagramOf({ ...trace, steps: shown }),
-      trace: text,
-    }),
-  };
+  try {
+    return { picture: diagramOf({ ...trace, steps: shown }) };
+  } catch {
+    return {};
+  }
 }

@@ -54,12 +54,12 @@ class Executed {
   begin({
     lastIncludedIndex,
     machine,
-    sessions = {},
+    sessions,
   }: Omit<Snapshot, 'sessions'> & Partial<Snapshot>): void {
     this.index = lastIncludedIndex;
     this.store = machine;
     this.latest.clear();
-    for (const [client, { sequence }] of Object.entries(sessions))
+    for (const [client, { sequence }] of Object.entries(sessions ?? {}))
       this.latest.set(client, sequence);
   }
 

@@ -7,6 +7,8 @@ import { GapError } from '../exercise/todo.ts';
 import type { Effect, Message, NodeId, NodeState, RaftNode } from '../node/contract.ts';
 import { ContractError, LimitError } from '../sandbox/errors.ts';
 import type { Chapter } from '../scenario/scenario.ts';
+import { FirstIndex } from './first-index.ts';
+import { isTexts, say, Shapes } from './shapes.ts';
 
 /** Without these, nothing can be judged. */
 const neededFields: readonly string[] = [
@@ -39,6 +41,8 @@ export class ContractKeeper implements RaftNode {
   private readonly node: RaftNode;
   private readonly chapter: Chapter;
   private readonly expected: object;
+  private readonly shapes: Shapes;
+  private readonly firstIndex = new FirstIndex();
   private readonly known = new Set<NodeId>();
   /** The types of the messages that the nodes have sent. */
   private readonly sent = new Set<string>();
@@ -47,22 +51,35 @@ export class ContractKeeper implements RaftNode {
     this.node = node;
     this.chapter = chapter;
     this.expected = chapter.node.init('A', ['B', 'C']);
+    this.shapes = new Shapes(this.expected);
   }
 
   init(...args: Parameters<RaftNode['init']>): NodeState {
-    const [id, peers] = args;
+    const [id, peers, saved] = args;
     for (const name of [id, ...peers]) this.known.add(name);
     const state = this.asked(() => this.node.init(...args));
     this.checkState(state, id);
+    const misshapen = this.shapes.ofState(state);
+    const miscounted = saved ? undefined : this.firstIndex.adviceOnStart(state);
+    // Before nodes have a log, it does not matter how they count.
+    if (misshapen || 'log' in this.expected) this.follow(miscounted ?? misshapen);
     return state;
   }
 
   step(...[before, event]: Parameters<RaftNode['step']>): ReturnType<RaftNode['step']> {
     const result = this.asked(() => this.node.step(before, event));
-    if (result.state !== before) this.checkState(result.state, before.id);
-    const { effects } = result;
+    if (!isRecord(result)) this.fail('step must return { state, effects }');
+    const { state, effects } = result;
+    if (state !== before) {
+      this.checkState(state, before.id);
+      this.follow(this.shapes.ofState(state, before));
+    }
     if (!isList(effects)) this.fail('step must return { state, effects }');
-    for (const effect of effects) this.checkEffect(effect, before.id);
+    for (const effect of effects) {
+      this.checkEffect(effect, before.id);
+      if (effect.type === 'persist' || 'log' in this.expected)
+        this.follow(this.firstIndex.adviceOn(effect, state));
+    }
     return result;
   }
 
@@ -101,6 +118,10 @@ export class ContractKeeper implements RaftNode {
     throw new Error(message);
   }
 
+  private follow(advice: string | undefined): void {
+    if (advice !== undefined) this.fail(advice);
+  }
+
   private checkState(state: NodeState, id: NodeId): void {
     if (!isRecord(state)) this.fail(`a state must be an object, not ${say(state)}`);
     for (const field of contractFields) {
@@ -134,7 +155,7 @@ export class ContractKeeper implements RaftNode {
         return;
       case 'persist':
         if (!isRecord(effect.fields)) this.fail('persist needs the fields to write');
-        return;
+        return this.follow(this.shapes.ofWrite(effect.fields));
       case 'apply':
         if (!Number.isSafeInteger(effect.index) || typeof effect.command !== 'string') {
           this.fail('apply needs an index and a command');
@@ -192,12 +213,7 @@ function similarTo(name: string, others: readonly string[]): string | undefined 
   return isSimilar ? nearest : undefined;
 }
 
-const say = (value: unknown): string => (JSON.stringify(value) ?? 'undefined').slice(0, 60);
-
 const isRecord = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const isList = (value: unknown): boolean => Array.isArray(value);
-
-const isTexts = (value: unknown): boolean =>
-  Array.isArray(value) && value.every((each) => typeof each === 'string');

@@ -10,6 +10,7 @@ import { startingFrom } from '../scenario/start.ts';
 import { runActs, shorten } from '../search/shorten.ts';
 import { actsUntilRepeat, shortenMiss } from '../search/shorten-miss.ts';
 import { expect, Missed, missedIn, startOf } from '../trials/trial.ts';
+import { Budget } from './budget.ts';
 import type { Failure, Verdict } from './judge.ts';
 import { play } from './play.ts';
 
@@ -27,7 +28,7 @@ export interface Explanation {
 export const worstOf = ({ unsafe, missed, departures }: Verdict): Failure | undefined =>
   unsafe ?? [...missed.values(), ...departures][0];
 
-/** `rules` gives the rules of a node that runs somewhere else. */
+/** `rules` gives the rules of a node that runs somewhere else. If the budget runs out, the run is longer, or no cause is named. */
 export function explain(
   assignment: Assignment,
   node: RaftNode,
@@ -38,27 +39,51 @@ export function explain(
   if (!of || verdict.contract !== undefined || verdict.gap !== undefined) return undefined;
   let shortest = of;
   if (of.acts.length === 0) return { of, shortest };
+  const budget = new Budget();
+  const counted = budget.submitted(node);
+  const steps = stepsToExplain(assignment);
   try {
-    shortest = shortened(assignment, node, of);
+    budget.grant(shares.shortening * steps);
+    try {
+      shortest = shortened(assignment, counted, of, budget);
+    } catch (error) {
+      if (!budget.isSpent()) throw error;
+    }
     const failure = shortest;
-    const replays = [
-      (other: RaftNode) => failsAgain(other, failure),
-      (other: RaftNode) => failsInPlan(assignment, other, of),
-    ];
-    const cause = causeOf(assignment, node, rules(), {
-      ...failure,
-      replays,
-      samples: verdict.samples,
-    });
+    const causeBy = (...replays: ((other: RaftNode) => boolean)[]) =>
+      budget.outcomeOf(() => {
+        const theirs = rules();
+        const cause = causeOf(assignment, counted, theirs && budget.submittedRules(theirs), {
+          ...failure,
+          replays: replays.map((fails) => (other) => fails(budget.ours(other))),
+          samples: verdict.samples,
+        });
+        return { cause };
+      });
+    const again = (other: RaftNode) => failsAgain(other, failure);
+    budget.grant(shares.cause * steps);
+    const thorough = causeBy(again, (other) => failsInPlan(assignment, other, of));
+    // The run in which the failure was found may be too long to play it again and again.
+    budget.grant(shares.causeInShortRun * steps);
+    const { cause } = thorough ?? causeBy(again) ?? {};
+    // One more replay, whatever is left.
+    budget.grant(Infinity);
     return {
       of,
-      shortest: withoutRepeats(node, failure, cause),
+      shortest: budget.outcomeOf(() => withoutRepeats(counted, failure, cause)) ?? failure,
       ...(cause && { cause: withoutSpoiler(cause, assignment) }),
     };
   } catch (error) {
+    if (budget.isSpent()) return { of, shortest };
     return { of, shortest, error: error instanceof Error ? error.message : String(error) };
   }
 }
+
+/** Explaining may take about as long as judging a correct node, which takes the longer the more goals there are. */
+const stepsToExplain = ({ rubric }: Assignment): number => 4000 + 1000 * rubric.goals.length;
+
+/** How these steps are divided. What one part leaves goes to the next. */
+const shares = { shortening: 0.6, cause: 0.3, causeInShortRun: 0.1 };
 
 const startFor =
   ({ plan: { trial, seed }, start }: Failure) =>
@@ -71,11 +96,18 @@ const settingFor = ({ nodes, start, check }: Failure, node: RaftNode) => ({
   properties: check ? [check.property] : [],
 });
 
-function shortened(assignment: Assignment, node: RaftNode, failure: Failure): Failure {
+function shortened(
+  assignment: Assignment,
+  node: RaftNode,
+  failure: Failure,
+  budget: Budget,
+): Failure {
+  const { isSpent } = budget;
+  const correct = budget.ours(assignment.node);
   const { acts, violation, expectation } = failure;
   if (expectation) {
     const found = shortenMiss(
-      { start: startFor(failure), node, correct: assignment.node },
+      { start: startFor(failure), node, correct, isSpent },
       acts,
       expectation,
     );
@@ -93,11 +125,15 @@ function shortened(assignment: Assignment, node: RaftNode, failure: Failure): Fa
   if (!violation || runActs(setting, acts).violation?.property !== violation.property)
     return failure;
   // Reads by lease rely on clocks, and an arbitrary part of a run does not keep to them.
-  const ours = settingFor(failure, assignment.node);
+  const ours = settingFor(failure, correct);
   const isFair = !runActs(ours, acts).violation;
   return {
     ...failure,
-    ...shorten({ ...setting, ...(isFair && { correct: ours.node }) }, acts, violation.property),
+    ...shorten(
+      { ...setting, isSpent, ...(isFair && { correct: ours.node }) },
+      acts,
+      violation.property,
+    ),
   };
 }
 

@@ -8,6 +8,8 @@ import type { Assignment } from '../scenario/assignment.ts';
 import type { Schedule } from '../search/shorten.ts';
 import type { Expectation, Trial } from '../trials/trial.ts';
 import { Missed } from '../trials/trial.ts';
+import type { Stall } from './at-work.ts';
+import { stallOf } from './at-work.ts';
 import { ContractKeeper } from './contract.ts';
 import type { Plan } from './plans.ts';
 import { plansOf } from './plans.ts';
@@ -26,6 +28,8 @@ export interface Failure extends Schedule {
   /** Otherwise: what did not happen in time. */
   readonly problem?: string;
   readonly expectation?: Expectation;
+  /** What ended the run, if it was not a deadline. */
+  readonly error?: Error;
   /** Whether the acts end before the deadline. */
   readonly isCut?: boolean;
 }
@@ -39,6 +43,10 @@ export interface Verdict {
   readonly exhausted?: string;
   readonly missed: ReadonlyMap<Trial, Failure>;
   readonly unsafe?: Failure;
+  /** The first time that it threw, in the runs that are the same for everybody. */
+  readonly threw?: Failure;
+  /** How it stops working in runs that it cannot know. */
+  readonly stall?: Stall;
   /** Where it departs from the paper, or throws. */
   readonly departures: readonly Failure[];
   readonly differences: readonly Failure[];
@@ -64,9 +72,10 @@ export function judge(
   assignment: Assignment,
   submitted: RaftNode,
   seed: number,
-  { plans = plansOf(assignment, seed), screening }: Options = {},
+  { plans: chosen, screening }: Options = {},
 ): Verdict {
   const { rubric } = assignment;
+  const plans = chosen ?? plansOf(assignment, seed);
   const node = new ContractKeeper(submitted, assignment);
   const missed = new Map<Trial, Failure>();
   const broken = new Map<Check, Failure>();
@@ -74,6 +83,7 @@ export function judge(
   const samples: Schedule[] = [];
   let checks = checksFor(node, rubric);
   let [throwing, throws]: [Failure | undefined, number] = [undefined, 0];
+  let threw: Failure | undefined;
   for (const [place, plan] of plans.entries()) {
     if (node.broken !== undefined || node.gap !== undefined) break;
     const { goal, isDrawn } = plan;
@@ -95,11 +105,16 @@ export function judge(
     checks = isUnsafe ? [] : checks.filter((check) => !broken.has(check));
     throws += played.throws;
     const failure = failureIn(plan, played, node.limit);
+    if (played.threw && !isDrawn) threw ??= failure;
     if (failure && goal && played.stopped && !missed.has(goal)) missed.set(goal, failure);
     else if (failure && !isDrawn && (played.threw || !goal)) throwing ??= failure;
   }
   screening?.end();
   node.checkNames();
+  const canBeJudged = node.broken === undefined && node.gap === undefined && !node.limit?.isFinal;
+  // A step that runs into a limit takes long.
+  const maxThrows = node.limit ? 1 : patience.throwsPerRun;
+  const stall = canBeJudged && !chosen && stallOf(node, assignment, plans, seed, maxThrows);
   const at = (...stakes: Stake[]) =>
     [...broken].flatMap(([{ stake }, failure]) => (stakes.includes(stake) ? failure : []));
   const [unsafe] = at('guarantee', 'unsafe');
@@ -110,6 +125,8 @@ export function judge(
     ...(node.limit?.isFinal && { exhausted: node.limit.message }),
     missed,
     ...(unsafe && { unsafe }),
+    ...(threw && { threw }),
+    ...(stall && !node.limit?.isFinal && { stall }),
     departures: [...(throwing ? [throwing] : []), ...at('departure')],
     differences: at('difference'),
     milliseconds,
@@ -143,7 +160,8 @@ function failureIn(plan: Plan, played: Played, limit: Error | undefined): Failur
   }
   if (!stopped) return undefined;
   const failure = { ...scheduleOf(plan, played), plan, problem: stopped.message };
-  if (!(stopped instanceof Missed)) return { ...failure, harm: 'The cluster cannot go on.' };
+  if (!(stopped instanceof Missed))
+    return { ...failure, harm: 'The cluster cannot go on.', error: stopped };
   const { expectation } = stopped;
   return { ...failure, harm: stopped.harm, ...(expectation && { expectation }) };
 }

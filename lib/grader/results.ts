@@ -5,6 +5,7 @@ import type { Assignment } from '../scenario/assignment.ts';
 import type { Trial } from '../trials/trial.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
 import { codeOfCheck, codeOfGoal } from './checks-code.ts';
+import type { Stall } from './at-work.ts';
 import type { Explanation } from './explain.ts';
 import type { Failure, Verdict } from './judge.ts';
 import type { Source } from './words.ts';
@@ -49,7 +50,7 @@ export const failAll = (
 export interface Context {
   readonly explanation?: Explanation | undefined;
   /** What else the result of the explained failure has. */
-  readonly shown?: Pick<Unscored, 'picture' | 'command' | 'trace'> | undefined;
+  readonly shown?: Pick<Unscored, 'picture' | 'command' | 'trace' | 'notes'> | undefined;
   readonly source?: Source | undefined;
   /** The goals for which a course gives no points. A node can earn the points for safety without them. */
   readonly waived?: readonly string[] | undefined;
@@ -61,7 +62,7 @@ export function resultsOf(
   verdict: Verdict,
   context: Context = {},
 ): Unscored[] {
-  const { contract, gap, missed, departures, differences, milliseconds } = verdict;
+  const { contract, gap, stall, missed, departures, differences, milliseconds } = verdict;
   if (gap !== undefined) return failAll(assignment, `The rule ${gap} is still to be written.`);
   if (contract !== undefined)
     return failAll(assignment, `it does not keep the contract: ${contract}`);
@@ -72,15 +73,19 @@ export function resultsOf(
     ...(failure !== undefined && { status: 'failed', ...said(failure, context) }),
   });
   const { goals } = assignment.rubric;
+  const unearned = stall?.isTotal ? onlyInKnownRuns(stall) : undefined;
   const paper = againstPaper(goals, verdict);
   const free = [...departures, ...differences].filter((each) => each !== paper);
   const notes = [...(context.notes ?? []), ...free.map(sayNote)];
   return [
-    ...goals.map((goal) => resultOf(goal, missed.get(goal), milliseconds.get(goal))),
-    { ...resultOf(paperTest, paper), ...(notes.length > 0 && { notes }) },
+    ...goals.map((goal) => resultOf(goal, missed.get(goal) ?? unearned, milliseconds.get(goal))),
+    withNotes(resultOf(paperTest, paper), notes),
     resultOf(safetyTest, againstSafety(assignment, verdict, context), milliseconds.get(undefined)),
   ];
 }
+
+const withNotes = (result: Unscored, notes: readonly string[]): Unscored =>
+  notes.length > 0 ? { ...result, notes: [...(result.notes ?? []), ...notes] } : result;
 
 function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
   if (test === safetyTest) return checks.filter(isAboutSafety).map(codeOfCheck).join('\n');
@@ -93,23 +98,31 @@ function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
 
 const nothingReached = 'It reaches no goal, and a node that does nothing breaks nothing.';
 
-/** A departure that has already cost a goal must not cost more, and nobody can tell which one has. */
-function againstPaper(goals: readonly Trial[], { unsafe, missed, departures }: Verdict) {
+const onlyInKnownRuns = ({ says }: Stall) =>
+  `The runs that are the same for everybody count only if it also elects a leader in others. ${says}`;
+
+/** A departure that has already cost a goal must not cost more, and nobody can tell which one has. Throwing always costs. */
+function againstPaper(goals: readonly Trial[], verdict: Verdict) {
+  const { unsafe, threw, stall, missed, departures } = verdict;
   if (unsafe) return 'An unsafe node does not keep to the paper.';
   if (missed.size === goals.length) return nothingReached;
+  if (stall?.isTotal) return onlyInKnownRuns(stall);
+  // If a goal has shown that run already, its sentence is enough.
+  if (threw && missed.size > 0) return [...missed.values()].includes(threw) ? threw.harm : threw;
   return missed.size > 0 ? undefined : departures[0];
 }
 
 function againstSafety(
   { rubric }: Assignment,
-  { unsafe, exhausted, missed }: Verdict,
+  { unsafe, exhausted, stall, missed }: Verdict,
   { waived = [] }: Context,
 ) {
   if (unsafe) return unsafe;
   if (exhausted !== undefined) return `Its safety is unknown, because ${exhausted}.`;
   if (missed.size === rubric.goals.length) return nothingReached;
   const lacking = rubric.idea.find((goal) => missed.has(goal) && !waived.includes(goal.name));
-  return lacking && `These points have to be earned with the goal "${lacking.title}".`;
+  if (lacking) return `These points have to be earned with the goal "${lacking.title}".`;
+  return stall && `These points have to be earned by a node that keeps working. ${stall.says}`;
 }
 
 function said(

@@ -6,18 +6,24 @@ import type { Assignment } from '../scenario/assignment.ts';
 import { chapterOf } from '../scenario/assignment.ts';
 import { recordRun } from '../scenario/scenario.ts';
 import { startingFrom } from '../scenario/start.ts';
+import type { EffectRecord } from '../trace/trace.gen.ts';
 import type { Trace } from '../trace/trace.ts';
+import { ContractKeeper } from './contract.ts';
 import type { Failure } from './judge.ts';
 import { paperTest, safetyTest } from './results.ts';
 import { sayFacts } from './words.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
 
-/** Undefined if there is no run, because the node cannot even start. */
-export function traceOf(
-  assignment: Assignment,
-  node: RaftNode,
-  failure: Failure,
-): Trace | undefined {
+/** Undefined if there is no run, because the node cannot even start, no longer answers, or returns what JSON cannot hold. */
+export function traceOf(...given: Parameters<typeof recorded>): Trace | undefined {
+  try {
+    return recorded(...given);
+  } catch {
+    return undefined;
+  }
+}
+
+function recorded(assignment: Assignment, node: RaftNode, failure: Failure): Trace | undefined {
   const { nodes, start, acts, harm, violation, check, plan, expectation, isCut } = failure;
   if (acts.length === 0) return undefined;
   const chapter = chapterOf(assignment);
@@ -31,9 +37,10 @@ export function traceOf(
       ? `${harm} ${violation.property} (${violation.paper}): ${violation.later.says}.`
       : `${harm} ${sayFacts(failure).join(' ')}`;
   const { trial, seed } = plan;
-  return recordRun(
+  const keeper = new ContractKeeper(node, assignment);
+  const { trace } = recordRun(
     { chapter: chapter.name, scenario: name, title, about: harm, outcome: { says, nodes: {} } },
-    startingFrom(start, explainedOnlyIfSame(node, chapter.node)),
+    startingFrom(start, explainedOnlyIfSame(keeper, chapter.node)),
     {
       nodes,
       // Then the trace says that the nodes do not start fresh.
@@ -49,7 +56,29 @@ export function traceOf(
         run.attempt(act);
       }
     },
-  ).trace;
+  );
+  if (keeper.broken !== undefined || keeper.limit?.isFinal) return undefined;
+  const steps = trace.steps.map((step) =>
+    step.effects ? { ...step, effects: step.effects.map(recordable) } : step,
+  );
+  return { ...trace, steps };
+}
+
+/** A node may leave out `leaderId`, and give its entries more fields, such as their index. A trace has no place for either. */
+function recordable(effect: EffectRecord): EffectRecord {
+  if (effect.type === 'answer') return { ...effect, leaderId: effect.leaderId || null };
+  if (effect.type !== 'persist' || !effect.fields.log?.entries) return effect;
+  const { fields } = effect;
+  const entries = effect.fields.log.entries.map(
+    ({ term, command, client, sequence, configuration }) => ({
+      term,
+      command,
+      ...(client && { client }),
+      ...(sequence && { sequence }),
+      ...(configuration && { configuration }),
+    }),
+  );
+  return { ...effect, fields: { ...fields, log: { ...fields.log, entries } } };
 }
 
 /** The stepper explains a step that names its rules by our conditions. That is true only if our node does the same. */

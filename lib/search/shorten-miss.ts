@@ -24,11 +24,13 @@ interface Setting {
   readonly node: RaftNode;
   /** A node that must not miss it after the same acts. */
   readonly correct: RaftNode;
+  /** Ends the shortening with what it has reached. An attempt during which this becomes true does not count. */
+  readonly isSpent?: () => boolean;
 }
 
 /** Fewer acts after which the node misses the same expectation; undefined if none are found. */
 export function shortenMiss(
-  { start, node, correct }: Setting,
+  { start, node, correct, isSpent = () => false }: Setting,
   acts: readonly Act[],
   { harm, after, check }: Expectation,
 ): MissedRun | undefined {
@@ -42,13 +44,14 @@ export function shortenMiss(
   const faults = faultsIn(played(node, kept).cluster);
   let [best, steps]: [MissedRun | undefined, number] = [undefined, 0];
   const accept = (some: readonly Act[]): boolean => {
+    if (isSpent()) return false;
     const run = played(node, some);
     const before = [...run.acts];
     const isFair = faultsIn(run.cluster) === faults;
     const missed = isFair ? missedIn(() => expect(run, harm, check)) : undefined;
     steps += run.steps;
     if (missed?.harm !== harm || run.violation) return false;
-    if (missedIn(() => check(played(correct, before)))) return false;
+    if (missedIn(() => check(played(correct, before))) || isSpent()) return false;
     [kept, best] = [before, { acts: run.acts, after: before.length, missed }];
     return true;
   };

@@ -13,6 +13,8 @@ export interface Setting extends Pick<RunOptions, 'nodes' | 'start' | 'propertie
   readonly node: RaftNode;
   /** A correct node, which must not go wrong in the shortened run. */
   readonly correct?: RaftNode;
+  /** Ends the shortening with what it has reached. An attempt during which this becomes true does not count. */
+  readonly isSpent?: () => boolean;
 }
 
 export interface Schedule {
@@ -121,9 +123,13 @@ class Shortening {
     return { nodes, acts: this.moves.map(({ act }) => act), violation: this.violation };
   }
 
+  private get isOver(): boolean {
+    return this.acts > mostActs || this.setting.isSpent?.() === true;
+  }
+
   /** Keeps the moves if they still violate the property. Returns whether they do. */
   private accept(setting: Setting, moves: readonly Move[]): boolean {
-    if (this.acts > mostActs) return false;
+    if (this.isOver) return false;
     this.acts += moves.length;
     // Most attempts fail, and that one property is checked in a third of the time that all of them take.
     const properties = setting.properties?.filter(({ name }) => name === this.property) ?? [];
@@ -134,6 +140,7 @@ class Shortening {
     if (node && follow({ ...setting, node }, literally(done.map(({ act }) => act))).violation) {
       return false;
     }
+    if (setting.isSpent?.()) return false;
     this.setting = setting;
     this.moves = done;
     this.violation = violation;
@@ -150,7 +157,7 @@ class Shortening {
   }
 
   private dropPieces(): void {
-    for (let size = this.moves.length >> 1; size > 1; size >>= 1) {
+    for (let size = this.moves.length >> 1; size > 1 && !this.isOver; size >>= 1) {
       for (let end = this.moves.length; end > 0; end = Math.min(end - size, this.moves.length)) {
         const start = end - size;
         this.accept(
@@ -167,7 +174,7 @@ class Shortening {
     let before: number;
     do {
       before = this.moves.length;
-      for (let at = before - 1; at >= 0; at = Math.min(at, this.moves.length) - 1) {
+      for (let at = before - 1; at >= 0 && !this.isOver; at = Math.min(at, this.moves.length) - 1) {
         this.dropped((_, place) => place !== at);
       }
     } while (this.moves.length < before);

@@ -1,0 +1,41 @@
+// Nobody earns points by stopping. test/long/stopping.long.ts tries the other chapters.
+
+import test from 'tape';
+import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { startElection, voting } from '../../../chapters/03-voting/voting.ts';
+import { stallOf } from '../../../lib/grader/at-work.ts';
+import { plansOf } from '../../../lib/grader/plans.ts';
+import { replacing } from '../../../lib/rules/node.ts';
+import { rulesFor } from '../../../lib/rules/rule.ts';
+import { graded } from '../../../tools/zoo.ts';
+import { bugs } from '../../bugs/bugs.ts';
+import { rewardedIn } from './stopping.ts';
+
+test('a node that stops after its first election, or knows runs by heart, gets at most a third', (t) => {
+  t.deepEqual(['01-roles', '03-voting'].map(assignmentNamed).flatMap(rewardedIn), []);
+  t.end();
+});
+
+test('a node that throws in every election after the first fails paper and safety', (t) => {
+  const throwing = rulesFor().refine(startElection, {
+    also(me) {
+      if (me.currentTerm > 1) throw new Error('oops');
+    },
+  });
+  const { failed, points, maxPoints } = graded({
+    chapter: '03-voting',
+    node: replacing(voting, throwing),
+  });
+  t.deepEqual(failed.slice(-2), ['paper', 'safety']);
+  t.ok(points <= maxPoints / 3);
+  t.end();
+});
+
+test('an ordinary mistake that slows a cluster down is not taken for stopping', (t) => {
+  for (const name of ['client-never-answered', 'heartbeats-too-rare']) {
+    const { chapter, node } = bugs.find((each) => each.name === name);
+    const assignment = assignmentNamed(chapter);
+    t.equal(stallOf(node, assignment, plansOf(assignment, 1), 1, 1), undefined, name);
+  }
+  t.end();
+});

@@ -1,0 +1,51 @@
+// Explaining a failure has a budget, and what it says is true however early that runs out.
+
+import test from 'tape';
+import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { compactLog, snapshots } from '../../../chapters/10-snapshots/snapshots.ts';
+import { explain } from '../../../lib/grader/explain.ts';
+import { judge } from '../../../lib/grader/judge.ts';
+import { plansOf } from '../../../lib/grader/plans.ts';
+import { byRule } from '../../../lib/rules/by-rule.ts';
+import { replacing } from '../../../lib/rules/node.ts';
+import { rulesFor } from '../../../lib/rules/rule.ts';
+import { LimitError } from '../../../lib/sandbox/errors.ts';
+import { runActs } from '../../../lib/search/shorten.ts';
+
+test('a wait of thousands of steps is not replayed rule by rule', (t) => {
+  const assignment = assignmentNamed('10-snapshots');
+  const restartsTransfers = rulesFor().refine(compactLog, {
+    also(me) {
+      me.sending = {};
+    },
+  });
+  const faulty = replacing(snapshots, restartsTransfers);
+  const rules = byRule(faulty);
+  let steps = 0;
+  const node = { init: faulty.init, step: (...given) => (steps++, faulty.step(...given)) };
+  const stepBy = (...given) => (steps++, rules.stepBy(...given));
+  const plans = plansOf(assignment, 1).filter(({ goal }) => goal);
+  const verdict = judge(assignment, faulty, 1, { plans });
+  const { error } = explain(assignment, node, verdict, () => ({ ...rules, stepBy }));
+  t.equal(error, undefined);
+  t.ok(steps < 150_000, `${steps} steps`);
+  t.end();
+});
+
+test('a node that reaches its limit while its failure is explained is shown a run that really fails', (t) => {
+  const assignment = assignmentNamed('03-voting');
+  const faulty = assignment.node.without('count-vote', 'the vote was granted');
+  const verdict = judge(assignment, faulty, 1);
+  for (const limit of [0, 30, 100, 300]) {
+    let steps = 0;
+    const step = (state, event) => {
+      if (steps++ >= limit) throw new LimitError('its steps take too long', { isFinal: true });
+      return faulty.step(state, event);
+    };
+    const { shortest, cause, error } = explain(assignment, { init: faulty.init, step }, verdict);
+    const { nodes, acts, check, violation } = shortest;
+    const again = runActs({ node: faulty, nodes, properties: [check.property] }, acts);
+    t.deepEqual([again.violation, cause, error], [violation, undefined, undefined], `${limit}`);
+  }
+  t.end();
+});

@@ -1,0 +1,15 @@
+// In no chapter, milestone, or choice of features does a node earn points by stopping.
+
+import test from 'tape';
+import { assignmentNamed } from '../../chapters/assignments.ts';
+import { milestones } from '../../chapters/capstone/milestones.ts';
+import { chapters } from '../../chapters/chapters.ts';
+import { featureNames } from '../../chapters/features.ts';
+import { rewardedIn } from '../lib/grader/stopping.ts';
+
+test('a node that stops after its first election, or knows runs by heart, never gets more than a third', (t) => {
+  const names = [...chapters, ...milestones].map(({ name }) => name);
+  for (const name of [...names, ...featureNames, featureNames.join('+')])
+    t.deepEqual(rewardedIn(assignmentNamed(name)), [], name);
+  t.end();
+});
