@@ -45,7 +45,12 @@ function historyAdder(): (step: NodeStep, before: NodeStep | undefined) => NodeS
   return (step, before) => {
     const { event, interrupted = event, lost, state, effects = [] } = step;
     const received = interrupted && messages.get(interrupted);
-    const sent = { sender: lost ?? state, ...(received && { asked: received.sender }) };
+    const sent = {
+      sender: lost ?? state,
+      handled: interrupted,
+      senderBefore: before?.state,
+      ...(received && { asked: received.sender }),
+    };
     for (const effect of effects) if (effect.type === 'send') messages.set(effect.message, sent);
     const contact = before && contactOf(step, before.state, received);
     return { ...step, received, contact };

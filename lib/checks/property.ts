@@ -45,6 +45,9 @@ export interface Sent {
   readonly sender: NodeState;
   /** If the message is a reply, what the sender of the request knew when it asked. */
   readonly asked?: NodeState;
+  /** What the sender handled in that step, and its state before it. */
+  readonly handled?: NodeEvent | undefined;
+  readonly senderBefore?: NodeState | undefined;
 }
 
 export interface Contact {

@@ -1,7 +1,7 @@
 // What a leader makes of the replies of a follower, above all of late rejections.
 
 import { sameContent } from '../node/canonical.ts';
-import type { Message, NodeId, NodeState } from '../node/contract.ts';
+import type { NodeEvent, NodeState } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { messagesIn } from './effects.ts';
@@ -14,7 +14,6 @@ const endlessRoundTrips = 30;
 /** An AppendEntries that a leader sent in answer to a reply. */
 interface Answer {
   readonly step: number;
-  readonly message: Message;
   /** The follower when it sent that reply. */
   readonly follower: NodeState;
   /** How many round trips in a row have achieved nothing, and the step before the first of them. */
@@ -33,31 +32,29 @@ export const exchangesEnd = everyStep({
   says: 'A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever.',
   needsHistory: true,
   watch() {
-    /** By the state in which the leader sent them. */
-    const answers = new WeakMap<NodeState, Map<NodeId, Answer>>();
+    const answers = new WeakMap<NodeEvent, Answer>();
     return ifCompleted(({ step, node, state, event, received, effects }, before) => {
       if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received) return undefined;
       // A leader that is only ever rejected misses a goal, once the nodes have to repair their logs.
       if (field(event, 'success') === false) return undefined;
-      const { sender: follower, asked } = received;
+      const { sender: follower, senderBefore, asked, handled } = received;
       const message = messagesIn(effects).find(
         ({ type, to }) => type === 'AppendEntries' && to === follower.id,
       );
       if (!message) return undefined;
-      const last = asked && answers.get(asked)?.get(follower.id);
+      const last = handled && answers.get(handled);
       const isInVain =
-        last && sameContent(progressOf(asked, last.follower), progressOf(state, follower));
+        last && asked && sameContent(progressOf(asked, last.follower), progressOf(state, follower));
       const { inVain, since } = isInVain
         ? { inVain: last.inVain + 1, since: last.since }
         : { inVain: 0, since: step };
-      const sent = answers.get(state) ?? new Map<NodeId, Answer>();
-      answers.set(state, sent.set(follower.id, { step, message, follower, inVain, since }));
+      answers.set(message, { step, follower, inVain, since });
       if (!isInVain) return undefined;
       const answered = `${node} answers a reply of ${follower.id} with another AppendEntries`;
       // Steps are pure, so a round trip that ends as it began can be repeated forever.
       const isCycle = sameContent(
         [message, before, state, follower],
-        [last.message, asked, asked, last.follower],
+        [handled, asked, asked, senderBefore],
       );
       if (isCycle) {
         return [
@@ -83,25 +80,31 @@ export const nextIndexIsAnIndex = everyStep({
   says: 'nextIndex is at least 1, and at most one more than the last index of the leader.',
   needsHistory: true,
   watch() {
-    /** By leader and follower, while nextIndex is wrong: how many round trips it has been wrong for in each state. */
-    const wrong = new Map<string, WeakMap<NodeState, number>>();
-    return ifCompleted(({ node, state, event, received }, before) => {
+    /** By leader and follower, while nextIndex is wrong: the round trips so far, and how many there were before each message. */
+    const wrong = new Map<
+      string,
+      { trips: number; readonly sentAfter: WeakMap<NodeEvent, number> }
+    >();
+    return ifCompleted(({ node, state, event, received, effects }, before) => {
       if (state.role !== 'leader') return undefined;
       const end = logOf(state).lastIndex + 1;
       for (const [peer, index] of Object.entries(state.nextIndex ?? {})) {
-        if (!(index < 1 || index > end)) continue;
+        if (!(index < 1 || index > end)) {
+          if (wrong.size > 0) wrong.delete(`${node} ${peer}`);
+          continue;
+        }
         const range = `the next entry of ${node} has index ${end}, and the first has index 1`;
         const has = `${node} has nextIndex ${index} for ${peer}`;
         const isReply = event?.type === 'AppendEntriesReply' && received?.sender.id === peer;
         if (!isReply && before.nextIndex?.[peer] !== index) return [range, has];
         const key = `${node} ${peer}`;
-        const known = wrong.get(key);
-        const trips = known?.has(before) ? known : new WeakMap<NodeState, number>();
-        const whenAsked = isReply && received.asked ? trips.get(received.asked) : undefined;
-        const count = Math.max(trips.get(before) ?? 0, (whenAsked ?? -1) + 1);
-        wrong.set(key, trips.set(state, count));
-        if (count >= roundTripsToRecover)
-          return [range, `${has}, and has had no valid one for ${count} round trips`];
+        const known = wrong.get(key) ?? { trips: 0, sentAfter: new WeakMap<NodeEvent, number>() };
+        wrong.set(key, known);
+        const request = isReply ? received.handled : undefined;
+        if (request && known.sentAfter.get(request) === known.trips) known.trips++;
+        for (const message of messagesIn(effects)) known.sentAfter.set(message, known.trips);
+        if (known.trips >= roundTripsToRecover)
+          return [range, `${has}, and has had no valid one for ${known.trips} round trips`];
       }
       return undefined;
     });

@@ -8,6 +8,7 @@ import type { RaftNode } from '../../../lib/node/contract.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { figure2With } from '../../bugs/plain.ts';
+import { variants } from '../../bugs/variants/variants.ts';
 
 interface Subject {
   readonly chapter: string;
@@ -80,6 +81,12 @@ test('forever is a round trip that changes nothing, or many that achieve nothing
   t.match(forever(after(send)), /neither node has changed/);
   t.match(forever(after(`${count} ${send}`)), /^30 round trips later/);
   t.equal(forever(after(`${count} if (node.sent % 8 > 0) ${send}`)), 'nothing', 'this one stops');
+  t.end();
+});
+
+test('two replies to the same heartbeat are not a round trip', (t) => {
+  const variant = variants.find(({ name }) => name === 'empty-heartbeats')!;
+  t.equal(said(variant, 'rounds-of-three', 'A leader does not repeat itself forever'), 'nothing');
   t.end();
 });
 
