@@ -25,6 +25,7 @@ import { chapter as chapter10 } from './10-snapshots/chapter.ts';
 import { snapshots } from './10-snapshots/rubric.ts';
 import { chapter as chapter11 } from './11-membership/chapter.ts';
 import { membership } from './11-membership/rubric.ts';
+import { plainRules } from './capstone/plain-rules.ts';
 import { milestonesWithoutDisk } from './capstone/without-disk.ts';
 
 interface Choice {
@@ -73,6 +74,7 @@ export function withFeatures(wanted: readonly FeatureName[]): Assignment {
     node: has('prevote') ? node : withoutPreVote(node),
     ...gradedBy(rubricOf(features, { idea: [replicates, powerFailure] })),
     hints: {},
+    ...(names.length === 1 && { comparedWith: [...plainRules.restart, chapter.node] }),
     standsIn: chapter,
     // A node that passes Figure 2 must pass every milestone on the way there.
     includes: names.length === 1 ? milestonesWithoutDisk : [],

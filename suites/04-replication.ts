@@ -150,7 +150,7 @@ test("Paper: A voter resets its election timer", async (t) => {
   t.equal(broken('A voter resets its election timer'), undefined);
 });
 
-// A node that refuses a vote or a pre-vote keeps waiting as before. (§5.2, Fig. 2 Followers 2, thesis §9.6)
+// A node that refuses a vote or a pre-vote keeps waiting as before. (§5.2, Fig. 2 Followers 2)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: A refusal does not reset the election timer", async (t) => {
   t.equal(broken('A refusal does not reset the election timer'), undefined);

@@ -68,6 +68,7 @@ export function resultOf(bug: Bug) {
     isCaught: points < maxPoints,
     isNamed: bug.damages.includes(rule),
     isNamedHidden: bug.damages.includes(hidden),
+    isLeftOutHidden: hidden === '',
     row: row([
       bug.chapter,
       bug.name,
@@ -107,11 +108,12 @@ async function each<T, R>(
 async function gradeZoo(): Promise<void> {
   const wrong = await each(bugs, resultOf, ({ row }) => row);
   const right = await each(variants, resultOfVariant, ({ row }) => row);
-  const count = (field: 'isCaught' | 'isNamed' | 'isNamedHidden') =>
+  const count = (field: 'isCaught' | 'isNamed' | 'isNamedHidden' | 'isLeftOutHidden') =>
     wrong.filter((result) => result[field]).length;
   const summary =
     `${count('isCaught')} of ${bugs.length} mistakes cost points. The right rule is named for ${count('isNamed')}, and for ` +
     `${count('isNamedHidden')} if the grader cannot see their rules. ` +
+    `Then a wrong rule is named for ${bugs.length - count('isNamedHidden') - count('isLeftOutHidden')}, and the cause is left out for ${count('isLeftOutHidden')}. ` +
     `${right.filter(({ isAccepted }) => isAccepted).length} of ${variants.length} correct variants get full marks.`;
   const table = (head: readonly string[], results: readonly { readonly row: string }[]) =>
     [

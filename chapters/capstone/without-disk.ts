@@ -10,6 +10,7 @@ import { chapter as replication } from '../04-replication/chapter.ts';
 import { chapter as backoff } from '../05-conflict-backoff/chapter.ts';
 import { chapter as partitions } from '../06-partitions/chapter.ts';
 import { commitRule } from '../06-partitions/rubric.ts';
+import { plainRules } from './plain-rules.ts';
 
 /** Judged like a chapter, but without its exercise. */
 const like = (chapter: Chapter): Assignment => ({
@@ -25,24 +26,28 @@ export const milestonesWithoutDisk: readonly Assignment[] = [
     ...like(voting),
     name: 'capstone-elect',
     title: 'Elect',
+    comparedWith: plainRules.elect,
     adds: 'Terms, votes, and heartbeats: a majority elects one leader, and replaces it if it crashes (§5.1, §5.2).',
   },
   {
     ...like(replication),
     name: 'capstone-replicate',
     title: 'Replicate',
+    comparedWith: plainRules.replicate,
     adds: 'The log: append, check, commit, apply, and answer. Only an up-to-date candidate gets a vote (§5.3, §5.4.1).',
   },
   {
     ...like(backoff),
     name: 'capstone-repair',
     title: 'Repair',
+    comparedWith: plainRules.repair,
     adds: 'A leader goes back to where the logs match, and a follower deletes entries that conflict (§5.3).',
   },
   {
     ...like(partitions),
     name: 'capstone-commit-safely',
     title: 'Commit safely',
+    comparedWith: plainRules.commitSafely,
     adds: 'A leader counts replicas only for an entry of its own term (§5.4.2, Figure 8).',
     // Figure 2 has no leader that steps down by itself.
     node: partitions.node.without('step-down'),

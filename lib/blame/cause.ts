@@ -3,15 +3,16 @@
 
 import type { RaftNode } from '../node/contract.ts';
 import type { ByRule } from '../rules/by-rule.ts';
-import type { Chapter } from '../scenario/scenario.ts';
+import type { Assignment } from '../scenario/assignment.ts';
 import { byEditing } from './edit.ts';
 import type { Cause, Evidence } from './evidence.ts';
 import { bySwapping } from './swap.ts';
 
 export const causeOf = (
-  chapter: Chapter,
+  assignment: Assignment,
   node: RaftNode,
   rules: ByRule | undefined,
   evidence: Evidence,
 ): Cause | undefined =>
-  (rules && bySwapping(chapter.node, node, rules, evidence)) ?? byEditing(chapter, node, evidence);
+  (rules && bySwapping(assignment.node, node, rules, evidence)) ??
+  byEditing(assignment, node, evidence);

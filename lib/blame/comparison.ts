@@ -32,10 +32,12 @@ const idle: NodeEvent = { type: 'Idle', from: '', to: '' };
 export class Comparison {
   private readonly reference: RuleNode;
   readonly fields = new PrivateFields();
-  private readonly translator = new Translator();
+  readonly translator = new Translator();
   /** What our node would be in a state of the other one, and how it would say a message. */
   private states = new WeakMap<NodeState, NodeState>();
   private messages = new WeakMap<NodeEvent, Message>();
+  /** For each translated message: its place among the messages of its step. */
+  readonly places = new WeakMap<Effect, number>();
   /** For each index: what the latest snapshot up to there holds, according to the node that took it. */
   private readonly contents = new Map<number, ReturnType<typeof contentOf>>();
   private acknowledges = false;
@@ -167,7 +169,9 @@ export class Comparison {
       const counterpart = counterpartOf(effect.message, ours);
       const own = this.translator.inOurWords(effect.message, counterpart);
       const message = withAllEntries(own, counterpart, mayBeEmpty);
-      return { ...effect, message: withSameChunk(message, counterpart, isFree) };
+      const translated = { ...effect, message: withSameChunk(message, counterpart, isFree) };
+      this.places.set(translated, messagesIn(effects).indexOf(effect.message));
+      return translated;
     });
   }
 
@@ -224,6 +228,12 @@ export class Comparison {
     return this.fields
       .differenceOf(ours.state, theirs.state)
       .filter((field) => !known.includes(field));
+  }
+
+  /** In how many things our node differs from the other one in a step. */
+  distanceIn(step: ComparedStep): number {
+    const privately = this.fields.differenceOf(step.ours.state, step.theirs.state);
+    return harmIn(step).length + sizeOf(step) + privately.length;
   }
 
   /** The fields and kinds of effects that differ in a step, the worst first. */

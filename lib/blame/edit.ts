@@ -1,66 +1,100 @@
 // Blame for any node: our node takes the same steps, and we look for a small edit of our rules that makes it do the same and
-// fail, too. If there is none, the rule that sets what is wrong is named.
+// fail, too. If there is none, a rule is named only if no other one explains the wrong step as well (only-rule.ts).
 
 import { sameContent } from '../node/canonical.ts';
 import type { NodeState, RaftNode } from '../node/contract.ts';
 import type { RuleNode } from '../rules/node.ts';
-import type { RuleExplanation } from '../rules/step.ts';
-import type { Chapter } from '../scenario/scenario.ts';
+import type { Assignment } from '../scenario/assignment.ts';
+import { ruleNamed } from '../scenario/assignment.ts';
 import { Comparison } from './comparison.ts';
 import type { ComparedStep } from './difference.ts';
 import { sizeOf } from './difference.ts';
-import type { Cause, Evidence } from './evidence.ts';
-import { stepsIn, valuesIn } from './evidence.ts';
+import type { Cause, Evidence, HandledStep } from './evidence.ts';
+import { stepsIn } from './evidence.ts';
 import { contractFields, pick } from './fields.ts';
-import { usualOutputs } from './usual-outputs.ts';
-import { harmIn, outputsOfRule, outputOfField } from './harm.ts';
+import { harmIn } from './harm.ts';
 import { withOurNoOps } from './no-ops.ts';
+import { onlyRuleFor } from './only-rule.ts';
 import type { Edit } from './small-edits.ts';
-import { editsOf, withValue } from './small-edits.ts';
+import { editsOf } from './small-edits.ts';
+import { inTheirWords, sayEdit } from './their-words.ts';
 import { wrongStart } from './wrong-start.ts';
-import type { WrongStep } from './wrong-step.ts';
 import { wrongStep } from './wrong-step.ts';
 
 const limits = { actsPerSample: 150, stepsOfFailure: 400, editsToConfirm: 12 };
 
-export function byEditing(chapter: Chapter, node: RaftNode, evidence: Evidence): Cause | undefined {
-  const { node: reference } = chapter;
+export function byEditing(
+  assignment: Assignment,
+  node: RaftNode,
+  evidence: Evidence,
+): Cause | undefined {
+  const [own = assignment.node, ...ahead] = assignment.comparedWith ?? [];
   const { starts, steps: failing } = stepsIn(node, evidence);
   // Of a step in which a node throws, nothing is known that could point to a rule.
   if (failing.at(-1)?.error !== undefined) return undefined;
-  const start = wrongStart(reference, evidence.nodes, starts);
+  const start = wrongStart(own, evidence.nodes, starts);
   if (start) return start;
   const samples = evidence.samples.flatMap(
     (each) => stepsIn(node, { ...each, acts: each.acts.slice(0, limits.actsPerSample) }).steps,
   );
-  const [known, seen] = [withOurNoOps(samples), withOurNoOps(failing)];
-  const comparison = new Comparison(reference, [...known, ...seen]);
-  const usual = known.map((each) => comparison.follow(each));
-  const steps = seen.map((each) => comparison.follow(each));
-  const exact = sameMistake(
-    reference,
-    comparison,
-    steps.slice(0, limits.stepsOfFailure),
-    usual,
-    evidence,
-  );
-  if (exact) return causeAt(reference, comparison, exact.step, exact.edit, true);
+  const comparable = (steps: readonly HandledStep[]) =>
+    withOurNoOps(writesToDisk(own) ? steps : steps.map(withoutWrites));
+  const compared = closestOf(own, ahead, comparable(samples), comparable(failing));
+  const { reference, comparison, usual, steps } = compared;
+  const causeIn = (step: ComparedStep, blamed: string | Edit): Cause | undefined => {
+    const name = typeof blamed === 'string' ? blamed : blamed.rule;
+    const rule = ruleNamed(assignment, name);
+    const original = failing[steps.findIndex(({ theirs }) => theirs === step.theirs)];
+    // Otherwise, the rule belongs to a later milestone.
+    if (!rule || !original) return undefined;
+    return {
+      rule: name,
+      paper: rule.paper,
+      isOwn: false,
+      ...(typeof blamed !== 'string' && sayEdit(blamed, comparison, original)),
+      ...inTheirWords(comparison, step, original),
+    };
+  };
+  const first = steps.slice(0, limits.stepsOfFailure);
+  const exact = sameMistake(reference, comparison, first, usual, evidence);
+  // If the best edit leaves another step harmful, the evidence points to two places.
+  if (exact) return exact.leavesHarm ? undefined : causeIn(exact.step, exact.edit);
   const wrong = wrongStep(comparison, steps, evidence.violation !== undefined);
   if (!wrong) {
     return wrongStart(reference, evidence.nodes, starts, (ours, theirs) =>
       comparison.fields.differenceOf(ours, theirs),
     );
   }
-  const blamed = ruleFor(chapter, comparison, wrong);
-  if (blamed === undefined) return undefined;
-  return causeAt(reference, comparison, wrong.step, { rule: blamed }, false);
+  const blamed = onlyRuleFor(assignment, reference, comparison, wrong);
+  return blamed === undefined ? undefined : causeIn(wrong.step, blamed);
 }
 
-/** In how many things our node differs from the other one in a step. */
-const distanceIn = (comparison: Comparison, step: ComparedStep): number =>
-  harmIn(step).length +
-  sizeOf(step) +
-  comparison.fields.differenceOf(step.ours.state, step.theirs.state).length;
+const writesToDisk = (node: RuleNode): boolean =>
+  node.init('A', ['B', 'C'], { currentTerm: 1 }).currentTerm === 1;
+
+const withoutWrites = (step: HandledStep): HandledStep => ({
+  ...step,
+  effects: step.effects.filter(({ type }) => type !== 'persist'),
+});
+
+/** Compares a node with those of our rules that it is most like, so that what it does ahead of its milestone is no difference. */
+function closestOf(
+  own: RuleNode,
+  ahead: readonly RuleNode[],
+  samples: readonly HandledStep[],
+  failing: readonly HandledStep[],
+) {
+  const comparedWith = (reference: RuleNode) => {
+    const comparison = new Comparison(reference, [...samples, ...failing]);
+    const usual = samples.map((each) => comparison.follow(each));
+    const steps = failing.map((each) => comparison.follow(each));
+    const distance = sum([...usual, ...steps].map((step) => harmIn(step).length + sizeOf(step)));
+    return { reference, comparison, usual, steps, distance };
+  };
+  return ahead
+    .map(comparedWith)
+    .reduce((best, each) => (each.distance < best.distance ? each : best), comparedWith(own));
+}
 
 /** By how much an edited node is farther from the other one in each step than ours. It keeps its own private fields. */
 function changesBy(
@@ -82,7 +116,7 @@ function changesBy(
     const edited = comparison.stepOf(node, { ...step, before });
     if (!edited) return 1;
     own.set(step.theirs.state, edited.ours.state);
-    return distanceIn(comparison, edited) - distanceIn(comparison, step);
+    return comparison.distanceIn(edited) - comparison.distanceIn(step);
   });
 }
 
@@ -99,7 +133,7 @@ function sameMistake(
   const all = steps
     .flatMap((step) => comparison.explain(step))
     .flatMap((each) => editsOf(reference, each));
-  const edits = new Map(all.map((edit) => [`${edit.rule} ${edit.lacks}`, edit]));
+  const edits = new Map(all.map((edit) => [`${edit.rule} ${edit.lacks} ${edit.field}`, edit]));
   const closer = [...edits.values()]
     .map((edit) => ({ edit, changes: changesBy(edit.node, comparison, steps) }))
     .filter(({ changes }) => sum(changes) < 0)
@@ -113,81 +147,6 @@ function sameMistake(
     );
   const found = closer.find(({ edit }) => replays.some((fails) => fails(edit.node)));
   const step = found && steps[found.changes.findIndex((change) => change < 0)];
-  return found && step && { edit: found.edit, step };
-}
-
-/**
- * The rule whose edit leaves the least of a difference in one step. If several do, or none: the rule that does what is wrong,
- * here or usually, and otherwise the only one that handles this type of event.
- */
-function ruleFor(
-  chapter: Chapter,
-  comparison: Comparison,
-  { step, what }: WrongStep,
-): string | undefined {
-  const { node: reference } = chapter;
-  const { ours, theirs, event } = step;
-  const explanations = comparison.explain(step);
-  const usually = ({ rule }: RuleExplanation, output: string) =>
-    usualOutputs(chapter, rule.name, event.type).has(outputOfField(output));
-  const handlers = explanations.filter(({ rule }) => rule.on === event.type);
-  const likely = [
-    ...explanations.filter((each) => outputsOfRule(each).includes(outputOfField(what))).reverse(),
-    ...handlers.filter((each) => usually(each, what)),
-    ...ifAlone(handlers.filter((each) => outputsOfRule(each).length > 0)),
-    ...ifAlone(handlers),
-    ...explanations.filter((each) => usually(each, what)),
-  ].map(({ rule }) => rule.name);
-  const rankOf = (rule: string) => (likely.includes(rule) ? likely.indexOf(rule) : likely.length);
-  const values = Object.entries({
-    ...pick(theirs.state, step.fields),
-    ...comparison.fields.valuesOf(ours.state, theirs.state),
-  });
-  const edits = explanations.flatMap((each) => [
-    ...editsOf(reference, each),
-    ...values
-      .filter(
-        ([field]) =>
-          field in each.changed || (each.rule.on !== 'any message' && usually(each, field)),
-      )
-      .map(([field, value]) => withValue(reference, each, field, value)),
-  ]);
-  const distance = distanceIn(comparison, comparison.stepOf(reference, step) ?? step);
-  const [best] = edits
-    .flatMap(({ rule, node }) => {
-      const rest = comparison.stepOf(node, step);
-      const isCured = rest && !comparison.differencesIn(rest).includes(what);
-      return isCured ? { rule, left: distanceIn(comparison, rest) } : [];
-    })
-    .filter(({ left }) => left < distance)
-    .sort((one, other) => one.left - other.left || rankOf(one.rule) - rankOf(other.rule));
-  return best?.rule ?? likely[0];
-}
-
-const ifAlone = <T>(items: readonly T[]) => (items.length === 1 ? items : []);
-
-function causeAt(
-  { rules }: RuleNode,
-  comparison: Comparison,
-  { theirs, ours, fields, missing, extra }: ComparedStep,
-  { rule, condition, lacks }: Pick<Edit, 'rule'> & Partial<Edit>,
-  isExact: boolean,
-): Cause {
-  const without = lacks === 'everything' ? 'that rule' : lacks;
-  return {
-    rule,
-    paper: rules.find(({ name }) => name === rule)?.paper ?? '',
-    isOwn: false,
-    ...(isExact && { says: `Without ${without}, our node does the same, and fails, too.` }),
-    ...(isExact && condition !== undefined && { condition }),
-    step: theirs.number,
-    node: theirs.before.id,
-    event: theirs.event,
-    fields: [
-      ...valuesIn(fields, theirs.state, ours.state),
-      ...comparison.fields.valuesIn(ours.state, theirs.state),
-    ],
-    missing,
-    extra,
-  };
+  const leavesHarm = steps.some((each, at) => found?.changes[at] === 0 && harmIn(each).length > 0);
+  return found && step && { edit: found.edit, step, leavesHarm };
 }

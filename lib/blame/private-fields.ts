@@ -59,6 +59,12 @@ export class PrivateFields {
     this.progress = [...names].filter(isOfLeaders);
   }
 
+  /** What the other node calls a field of ours. Undefined if it has no such field. */
+  nameOf(field: string, theirs: NodeState): string | undefined {
+    const name = new Map([...this.names, ...this.progress]).get(field) ?? field;
+    return name in theirs || name in withColumns(theirs) ? name : undefined;
+  }
+
   /** The same step, but nextIndex and matchIndex have their names. */
   inOurNames<S extends Step>(step: S): S {
     return {
@@ -95,9 +101,9 @@ export class PrivateFields {
     );
   }
 
-  /** The same fields as the other node names them, with both values. */
-  valuesIn(ours: NodeState, theirs: NodeState): Cause['fields'] {
-    return this.differenceOf(ours, theirs).flatMap((field) => {
+  /** Some of these fields as the other node names them, with both values. */
+  valuesIn(fields: readonly string[], ours: NodeState, theirs: NodeState): Cause['fields'] {
+    return fields.flatMap((field) => {
       const name = this.names.get(field) ?? field;
       return name in theirs
         ? {

@@ -12,6 +12,8 @@ export interface Edit {
   readonly condition?: string;
   /** What our rule lacks then: `its condition 'is the leader'`. */
   readonly lacks: string;
+  /** The field that completes `lacks`: `its change to` votedFor. Another node may have another name for it, or none. */
+  readonly field?: string;
   readonly node: RuleNode;
 }
 
@@ -33,7 +35,7 @@ export function editsOf(reference: RuleNode, explanation: RuleExplanation): Edit
     node: reference.edited(name, (rule) => ({ ...rule, ...change(rule) })),
   });
   const keeping = (field: string) =>
-    edit(`its change to ${field}`, ({ then }) => ({
+    edit('its change to', ({ then }) => ({
       then(me, event, act) {
         // Only the first assignment is lost, because a loop may wait for the others.
         let assignments = 0;
@@ -52,7 +54,7 @@ export function editsOf(reference: RuleNode, explanation: RuleExplanation): Edit
       },
     }));
   const uncounted = (field: string) =>
-    edit(`the node itself in ${field}`, ({ then }) => ({
+    edit('the node itself in', ({ then }) => ({
       then(me, event, act) {
         then(me, event, act);
         const list: unknown = Reflect.get(me, field);
@@ -74,11 +76,11 @@ export function editsOf(reference: RuleNode, explanation: RuleExplanation): Edit
     return [{ ...unchecked, condition: refused }, ...(isIdle ? [] : [whole])];
   }
   return [
-    ...Object.keys(changed).map(keeping),
+    ...Object.keys(changed).map((field) => ({ ...keeping(field), field })),
     ...[...new Set(effects.map(kindOf))].map(dropping),
     ...Object.keys(changed)
       .filter((field) => isOneName(changed[field]))
-      .map(uncounted),
+      .map((field) => ({ ...uncounted(field), field })),
     ...(last ? [edit('its end to the step', () => ({ last: false }))] : []),
     // Then it refuses, if it has an action for that.
     edit('its action', () => ({ conditions: [{ name: 'never', holds: () => false }] })),

@@ -4,7 +4,7 @@ import type { Message } from '../node/contract.ts';
 import { piecesOfText } from './chunks.ts';
 import { FieldNames } from './field-names.ts';
 import type { Fields } from './fields.ts';
-import { flat } from './fields.ts';
+import { flat, pick } from './fields.ts';
 import { isNothing } from './harmless.ts';
 
 /** Replies that accept something and those that reject it say different things. */
@@ -14,6 +14,8 @@ const kindOfMessage = (message: Message): string =>
 export class Translator {
   /** For each kind of message, what the other node calls our fields. */
   private readonly fields = new Map<string, FieldNames>();
+  /** Each field that the other node has sent, after the type of its message. */
+  private readonly used = new Set<string>();
   /** Whether the offset of a snapshot says how many messages came before, and not how many characters. */
   private countsMessages = false;
 
@@ -21,6 +23,7 @@ export class Translator {
   learn(message: Message, counterpart: Message | undefined): void {
     const fields = this.fields.get(kindOfMessage(message)) ?? new FieldNames({ isOfMessage: true });
     this.fields.set(kindOfMessage(message), fields);
+    for (const field of Object.keys(message)) this.used.add(`${message.type} ${field}`);
     if (counterpart) fields.learn(counterpart, flat(message));
   }
 
@@ -45,6 +48,20 @@ export class Translator {
     const isOther = type === 'InstallSnapshot' && Array.isArray(expected.data);
     const pieces = isOther && !Array.isArray(data) ? this.piecesOf(data, fields.offset) : {};
     return { ...counterpart, type, from, to, ...fields, ...pieces };
+  }
+
+  /** A message of ours with only the fields that the other node's messages of this type have, under their names. */
+  inTheirWords(message: Message): Message {
+    const { type, from, to } = message;
+    const said: Fields = { ...message };
+    const fields = [...(this.fields.get(kindOfMessage(message))?.names ?? [])]
+      .filter(([field]) => field in said)
+      .map(([field, name]): [string, unknown] => [name, said[field]]);
+    // These have the same name in every node that has them.
+    const common = ['term', 'success', 'voteGranted'].filter((field) =>
+      this.used.has(`${type} ${field}`),
+    );
+    return { type, from, to, ...pick(said, common), ...Object.fromEntries(fields) };
   }
 
   /**

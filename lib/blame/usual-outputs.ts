@@ -5,11 +5,15 @@ import type { Assignment } from '../scenario/assignment.ts';
 import { chapterOf } from '../scenario/assignment.ts';
 import type { Chapter } from '../scenario/scenario.ts';
 import { allScenarios, record } from '../scenario/scenario.ts';
-import { outputsOfRule } from './harm.ts';
+import { outputOfField, outputsOfRule } from './harm.ts';
 
 const known = new WeakMap<Chapter, ReadonlyMap<string, ReadonlySet<string>>>();
 
-/** The fields that a rule sets after a type of event, and the kinds of its effects. */
+/** A rule may get a number wrong, but one that makes a leader does not make a follower instead. */
+export const outputOfValue = (field: string, value: unknown): string =>
+  field === 'role' ? `role ${String(value)}` : outputOfField(field);
+
+/** The fields that a rule sets after a type of event, or after 'any event', and the kinds of its effects. */
 export function usualOutputs(chapter: Chapter, rule: string, event: string): ReadonlySet<string> {
   const outputs = known.get(chapter) ?? outputsByRule(chapter);
   known.set(chapter, outputs);
@@ -24,8 +28,12 @@ function outputsByRule(assignment: Assignment): Map<string, Set<string>> {
     run.listen(({ event, before }) => {
       if (!event || !before) return;
       for (const explanation of chapter.node.explain(before, event)) {
-        const key = `${explanation.rule.name} ${event.type}`;
-        outputs.set(key, new Set([...(outputs.get(key) ?? []), ...outputsOfRule(explanation)]));
+        const values = Object.entries(explanation.changed).map((each) => outputOfValue(...each));
+        const own = [...outputsOfRule(explanation), ...values];
+        for (const type of [event.type, 'any event']) {
+          const key = `${explanation.rule.name} ${type}`;
+          outputs.set(key, new Set([...(outputs.get(key) ?? []), ...own]));
+        }
       }
     });
     for (const act of record(chapter, scenario).run.acts) run.attempt(act);

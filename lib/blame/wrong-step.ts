@@ -36,6 +36,9 @@ export function wrongStep(
     pick(steps.filter((step) => harmIn(step).length > 0)) ??
     pick(steps.filter((step) => sizeOf(step) > 0)) ??
     pick(steps.filter((step) => comparison.newPrivateDifferences(step).length > 0));
+  // Correct nodes differ in nextIndex all the time, so it explains only a check that fails in the same step.
+  const isFree = found?.what === 'nextIndex' && harmIn(found.step).length === 0;
+  if (isFree && isViolation && found.step !== steps.at(-1)) return undefined;
   return found && (originOf(comparison, steps, found.step) ?? found);
 }
 

@@ -160,7 +160,7 @@ export const voterResetsTimer = everyStep({
 
 export const refusalKeepsTimer = everyStep({
   name: 'A refusal does not reset the election timer',
-  paper: '§5.2, Fig. 2 Followers 2, thesis §9.6',
+  paper: '§5.2, Fig. 2 Followers 2',
   says: 'A node that refuses a vote or a pre-vote keeps waiting as before.',
   breaks({ node, state: { votedFor, currentTerm }, event, effects }, before) {
     const isAsked = event !== undefined && (event.type === 'RequestVote' || isPreVote(event));

@@ -114,3 +114,10 @@ test('a mistake is found in a table of followers with names of its own', (t) => 
   t.equal(causeIn('05-conflict-backoff', withFollowers(guessing))?.rule, 'count-acknowledgment');
   t.end();
 });
+
+test('if two rules explain a step equally well, neither is named', (t) => {
+  const { chapter, node } = bugs.find(({ name }) => name === 'entries-appended-blindly');
+  const { cause, error, shortest } = explained(chapter, hidden(node));
+  t.deepEqual([cause, error, shortest.check.stake], [undefined, undefined, 'guarantee']);
+  t.end();
+});

@@ -1,0 +1,84 @@
+// Names the rule behind a wrong step, unless another rule could be behind it just as well. A student who is sent to the wrong
+// place is worse off than one who has only the facts.
+
+import type { RuleNode } from '../rules/node.ts';
+import type { RuleExplanation } from '../rules/step.ts';
+import type { Chapter } from '../scenario/scenario.ts';
+import type { Comparison } from './comparison.ts';
+import { pick } from './fields.ts';
+import { outputOfField, outputsOfRule } from './harm.ts';
+import { editsOf, withValue } from './small-edits.ts';
+import { outputOfValue, usualOutputs } from './usual-outputs.ts';
+import type { WrongStep } from './wrong-step.ts';
+
+export function onlyRuleFor(
+  chapter: Chapter,
+  reference: RuleNode,
+  comparison: Comparison,
+  wrong: WrongStep,
+): string | undefined {
+  const { step, what } = wrong;
+  const explanations = comparison.explain(step);
+  const writers = namesOf(
+    explanations.filter((each) => outputsOfRule(each).includes(outputOfField(what))),
+  );
+  const { rules, isComplete } = bestEdits(chapter, reference, comparison, wrong);
+  // What the edit leaves unexplained may come from the other writer.
+  if (rules.length > 0 && !isComplete && writers.length > 1) return undefined;
+  if (rules.length > 0) return only(rules) ?? only(rules.filter((rule) => writers.includes(rule)));
+  if (writers.length > 0) return only(writers);
+  // The node does what ours does not do here at all. That is in its code for this event, unless a general rule does just that.
+  const differences = comparison.differencesIn(step);
+  const looksTheSame = ({ rule }: RuleExplanation) => {
+    const outputs = [...usualOutputs(chapter, rule.name, 'any event')];
+    return outputs.includes(what) && outputs.every((each) => differences.includes(each));
+  };
+  if (explanations.some((each) => each.rule.on === 'any event' && looksTheSame(each)))
+    return undefined;
+  const handlers = explanations.filter(({ rule }) => rule.on === step.event.type);
+  const active = handlers.filter((each) => outputsOfRule(each).length > 0);
+  return only(namesOf(active)) ?? only(namesOf(handlers));
+}
+
+/** The rules whose edits remove what is wrong and leave the least of a difference, and whether they leave none. */
+function bestEdits(
+  chapter: Chapter,
+  reference: RuleNode,
+  comparison: Comparison,
+  { step, what }: WrongStep,
+) {
+  const { ours, theirs, event } = step;
+  const values = Object.entries({
+    ...pick(theirs.state, step.fields),
+    ...comparison.fields.valuesOf(ours.state, theirs.state),
+  });
+  const maySet = ({ rule, changed }: RuleExplanation, field: string, value: unknown) =>
+    field in changed ||
+    (rule.on !== 'any message' &&
+      usualOutputs(chapter, rule.name, event.type).has(outputOfValue(field, value)));
+  const edits = comparison
+    .explain(step)
+    .flatMap((each) => [
+      ...editsOf(reference, each),
+      ...values
+        .filter(([field, value]) => maySet(each, field, value))
+        .map(([field, value]) => withValue(reference, each, field, value)),
+    ]);
+  const distance = comparison.distanceIn(comparison.stepOf(reference, step) ?? step);
+  const cures = edits
+    .flatMap(({ rule, node }) => {
+      const rest = comparison.stepOf(node, step);
+      const isCured = rest && !comparison.differencesIn(rest).includes(what);
+      return isCured ? { rule, left: comparison.distanceIn(rest) } : [];
+    })
+    .filter(({ left }) => left < distance);
+  const least = Math.min(...cures.map(({ left }) => left));
+  const best = cures.filter(({ left }) => left === least);
+  return { rules: [...new Set(best.map(({ rule }) => rule))], isComplete: least === 0 };
+}
+
+const namesOf = (explanations: readonly RuleExplanation[]) => [
+  ...new Set(explanations.map(({ rule }) => rule.name)),
+];
+
+const only = (rules: readonly string[]) => (rules.length === 1 ? rules[0] : undefined);
