@@ -14,6 +14,7 @@ import type { Report, Score } from '../lib/report/report.ts';
 import { counts, scoreOf } from '../lib/report/report.ts';
 import { writeText } from '../lib/report/text.ts';
 import type { RuleNode } from '../lib/rules/node.ts';
+import { withPlaces } from '../lib/sandbox/own-frames.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
 import { chapterNumber } from '../lib/scenario/files.ts';
 import { safetyOf } from '../lib/scenario/rubric.ts';
@@ -63,6 +64,7 @@ export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grad
   const verdict = judge(assignment, node, seed);
   const results = resultsOf(assignment, verdict, {
     explanation: explain(assignment, node, verdict),
+    traced: withPlaces(node),
   });
   return gradeOf({
     submission: 'the node',

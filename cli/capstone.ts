@@ -13,6 +13,7 @@ import { forStudent, mainFailureOf } from '../lib/report/report.ts';
 import { writeText } from '../lib/report/text.ts';
 import { root } from '../lib/root.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
+import { ruleNamed } from '../lib/scenario/assignment.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { wrap } from '../lib/terminal/text.ts';
 import { quoted, typed } from '../lib/terminal/typed.ts';
@@ -44,15 +45,17 @@ function sayVerdict({ passed, next, report }: Reached, color: boolean): string {
     .filter(({ chapter }) => chapter === next.name)
     .map((test, place) => ({ ...test, notes: place === 0 ? notes : [] }));
   // The verdict names one of our rules, which the student's program does not have.
-  const rule = next.node.rules.find(({ name }) => name === mainFailureOf(own)?.finding?.rule);
+  const rule = ruleNamed(next, mainFailureOf(own)?.finding?.rule);
   const place = passed.length < milestones.length ? `Milestone ${passed.length + 1}, ` : '';
   return [
     ...(passed.length > 0 ? ['', `What follows is about the next step, ${next.title}.`, ''] : []),
-    writeText({ ...report, tests: own }, { color }),
-    ...(rule ? [...wrap(`What we call ${rule.name} is this rule: ${rule.says}`, 80), ''] : []),
+    // The failure fills a small screen, so it comes last.
     ...wrap(`${place}${next.title}: ${next.adds}`, 80),
     `The names to use are in ${relative('', join(root, 'docs/figure-2.md'))}`,
     lesson,
+    '',
+    writeText({ ...report, tests: own }, { color }).trimEnd(),
+    ...(rule ? wrap(`What we call ${rule.name} is this rule: ${rule.says}`, 80) : []),
     '',
   ].join('\n');
 }

@@ -86,7 +86,7 @@ async function watchExercise(
     const { isTTY } = process.stdout;
     if (isTTY && !once) process.stdout.write('\x1b[2J\x1b[3J\x1b[H');
     process.stdout.write(
-      `${writeText(report, { color: isTTY })}\n${bug ? aboutBug(report) : nextStep(chapter, text, report)}\n`,
+      `${writeText(report, { color: isTTY })}${bug ? aboutBug(report) : nextStep(chapter, text, report)}\n`,
     );
     return todosIn(text).size === 0 && report.tests.every(counts);
   };

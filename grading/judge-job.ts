@@ -8,13 +8,14 @@ import { judge } from '../lib/grader/judge.ts';
 import type { Context } from '../lib/grader/results.ts';
 import { asUnfinished, failAll, resultsOf } from '../lib/grader/results.ts';
 import { Screening } from '../lib/grader/screening.ts';
+import { hasThrown } from '../lib/grader/thrown.ts';
 import { traceOf } from '../lib/grader/trace.ts';
 import type { Source } from '../lib/grader/words.ts';
 import type { Unscored } from '../lib/report/manifest.ts';
 import { DirectNode } from '../lib/sandbox/direct-node.ts';
 import { LimitError, ProgramError } from '../lib/sandbox/errors.ts';
 import type { JsonNode } from '../lib/sandbox/json-node.ts';
-import { programOf } from '../lib/sandbox/program.ts';
+import { mappedProgramOf, programOf } from '../lib/sandbox/program.ts';
 import { Sandbox } from '../lib/sandbox/sandbox.ts';
 import { unavailable } from '../lib/sandbox/script.ts';
 import type { Submitted } from '../lib/sandbox/submitted.ts';
@@ -28,6 +29,8 @@ interface Judged {
   readonly verdict: Verdict;
   /** The script, if it is one. */
   readonly program?: string;
+  /** The same node, with errors that say where they were thrown, if `node` is not like that. */
+  readonly traced?: JsonNode | undefined;
 }
 
 export async function judgeJob(job: Job, tell?: (interim: Interim) => void): Promise<JobResult> {
@@ -72,10 +75,8 @@ async function gradeRuns(
   const { text, unwritten } = filledInExercise(assignment, written);
   if (unwritten.length === 0 || unwritten.length === gaps)
     return resultsFor(assignment, job, first, onPoints, source);
-  const filledIn = await judgedScript(assignment, withText(submitted, text), {
-    ...job,
-    shared: undefined,
-  });
+  const alone = { ...job, shared: undefined };
+  const filledIn = await judgedScript(assignment, withText(submitted, text), alone, written);
   const unfinished = (results: readonly Unscored[]) => asUnfinished(results, unwritten, gaps);
   return unfinished(
     await resultsFor(assignment, job, filledIn, (results) => onPoints(unfinished(results)), source),
@@ -92,13 +93,21 @@ async function judgedScript(
   assignment: Assignment,
   submitted: Submitted,
   job: Job,
+  written?: string,
 ): Promise<Judged> {
   const program = await programOf(submitted);
+  const loadTraced = async () => {
+    const mapped = await mappedProgramOf(submitted, written);
+    return Sandbox.loadTraced(mapped.program, mapped.map);
+  };
+  // If the program cannot be loaded, the second attempt also says where it fails.
+  const load = () => Sandbox.load(program).catch(loadTraced);
   const direct = job.isOwn ? DirectNode.load(program) : undefined;
   const outcome =
     direct?.outcomeOf(() => judged(assignment, direct, job)) ??
-    judged(assignment, await Sandbox.load(program), job);
-  return { ...outcome, program };
+    judged(assignment, await load(), job);
+  const traced = hasThrown(outcome.verdict) ? await loadTraced().catch(() => undefined) : undefined;
+  return { ...outcome, program, traced };
 }
 
 /** If a node is refused for using something such as `Date`: the first line that does. */
@@ -125,10 +134,10 @@ async function resultsFor(
   onPoints: OnPoints,
   source?: Source,
 ): Promise<readonly Unscored[]> {
-  const { node, verdict } = outcome;
+  const { node, verdict, traced = node } = outcome;
   const { runs, waived } = job;
   const ofCourse = await courseResults(assignment, job, outcome);
-  const place = placeOfUse(verdict.contract, job);
+  const place = node.brokenAt ?? placeOfUse(verdict.contract, job);
   const resultsWith = (context: Context) => {
     const notes = node.mutates ? [mutation] : [];
     const ours = resultsOf(assignment, verdict, { ...context, source, waived, notes });
@@ -138,9 +147,10 @@ async function resultsFor(
   if (!worstOf(verdict)) return unexplained;
   onPoints(unexplained);
   const { explanation, trace } = await explained(assignment, outcome);
-  if (!runs || !trace) return resultsWith({ explanation });
+  if (!runs || !trace) return resultsWith({ explanation, traced });
   const { writeRun } = await import('./write-run.ts');
-  return resultsWith({ explanation, shown: writeRun(trace, runs, explanation?.cause?.step) });
+  const shown = writeRun(trace, runs, explanation?.cause?.step);
+  return resultsWith({ explanation, traced, shown });
 }
 
 async function explained(assignment: Assignment, { node, verdict, program }: Judged) {

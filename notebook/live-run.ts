@@ -40,6 +40,8 @@ export interface LiveRun {
   readonly without: readonly Part[];
   /** A reader's own node, which runs instead of the chapter's. */
   readonly own?: RaftNode;
+  /** What the grader says about this run. Until the reader moves, no lesser violation is shown: it would tell another story. */
+  readonly verdict?: { readonly violation: Violation | undefined };
 }
 
 /** What is true after a step, besides what a trace tells. */
@@ -79,7 +81,7 @@ export function play(live: LiveRun): Played {
   return played;
 }
 
-function replay({ chapter, scenario, upTo, moves, without, own }: LiveRun): Played {
+function replay({ chapter, scenario, upTo, moves, without, own, verdict }: LiveRun): Played {
   const { outcome } = scenario;
   const node = lackingAll(nodeOf(chapter, scenario), without);
   const surroundings: Surroundings[] = [];
@@ -87,8 +89,13 @@ function replay({ chapter, scenario, upTo, moves, without, own }: LiveRun): Play
   const choices = new Map<number, readonly string[]>();
   // A scenario may violate a property that holds only from a later chapter on.
   const violated = chapters.flatMap(mustHold).filter(({ name }) => name === outcome.violates);
+  const judged = moves.length === 0 ? verdict : undefined;
+  if (judged?.violation) violations.set(judged.violation.property, judged.violation);
   // What a student wrote may also be wrong before it does harm.
-  const properties = new Set([...(own ? faultsOf(chapter) : chapter.properties), ...violated]);
+  const properties = new Set([
+    ...(own && !judged ? faultsOf(chapter) : chapter.properties),
+    ...violated,
+  ]);
   const checkers = [...properties].map((property) => checkerOf([property]));
   const watch = (run: Run) => {
     surroundings.push(worldOf(run.cluster));

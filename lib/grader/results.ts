@@ -1,5 +1,6 @@
 // Turns a verdict into one result for each test: the goals, `paper`, and `safety`. docs/grading.md explains the rules.
 
+import type { RaftNode } from '../node/contract.ts';
 import type { Unscored } from '../report/manifest.ts';
 import type { Assignment } from '../scenario/assignment.ts';
 import type { Trial } from '../trials/trial.ts';
@@ -8,8 +9,9 @@ import { codeOfCheck, codeOfGoal } from './checks-code.ts';
 import type { Stall } from './at-work.ts';
 import type { Explanation } from './explain.ts';
 import type { Failure, Verdict } from './judge.ts';
+import { placesOfThrow } from './thrown.ts';
 import type { Source } from './words.ts';
-import { placeOf, sayExplained, sayFacts, sayNote } from './words.ts';
+import { placeOf, sayExplained, sayFacts, sayNote, sayThrown } from './words.ts';
 
 /** Something that is worth points. */
 export interface Test {
@@ -52,6 +54,8 @@ export interface Context {
   /** What else the result of the explained failure has. */
   readonly shown?: Pick<Unscored, 'picture' | 'command' | 'trace' | 'notes'> | undefined;
   readonly source?: Source | undefined;
+  /** The node, with errors that say where they were thrown. */
+  readonly traced?: RaftNode | undefined;
   /** The goals for which a course gives no points. A node can earn the points for safety without them. */
   readonly waived?: readonly string[] | undefined;
   readonly notes?: readonly string[];
@@ -70,7 +74,7 @@ export function resultsOf(
     ...passed(assignment, test),
     code: codeOf(assignment, test),
     milliseconds: Math.round(took),
-    ...(failure !== undefined && { status: 'failed', ...said(failure, context) }),
+    ...(failure !== undefined && { status: 'failed', ...said(assignment, failure, context) }),
   });
   const { goals } = assignment.rubric;
   const unearned = stall?.isTotal ? onlyInKnownRuns(stall) : undefined;
@@ -126,16 +130,21 @@ function againstSafety(
 }
 
 function said(
+  assignment: Assignment,
   failure: Failure | string,
-  { explanation, shown, source }: Context,
+  { explanation, shown, source, traced }: Context,
 ): Partial<Unscored> {
   if (typeof failure === 'string') return { verdict: failure };
-  if (explanation?.of !== failure)
-    return { verdict: failure.harm, details: sayFacts(failure).join('\n') };
+  const told = explanation?.of === failure ? explanation.shortest : failure;
+  const thrownAt = traced ? placesOfThrow(traced, told) : [];
+  if (explanation?.of !== failure) {
+    const details = [...sayFacts(failure), ...sayThrown(thrownAt)].join('\n');
+    return { verdict: failure.harm, details, ...thrownAt[0] };
+  }
   const { shortest, cause } = explanation;
   return {
     verdict: shortest.harm,
-    details: sayExplained(explanation, source),
+    details: sayExplained(assignment, explanation, source, thrownAt),
     isMain: true,
     ...shown,
     ...(cause && {
@@ -147,6 +156,7 @@ function said(
       },
       ...placeOf(cause, source),
     }),
+    ...thrownAt[0],
   };
 }
 

@@ -1,13 +1,19 @@
 // Puts a failure into words: what happened, the cause, and where to read on. Together with its harm, it fits on one screen.
 
 import type { Cause } from '../blame/evidence.ts';
+import { pick } from '../blame/fields.ts';
+import { messagesIn } from '../checks/effects.ts';
 import { factsOf } from '../checks/property.ts';
 import { harmRunOf } from '../checks/stakes.ts';
 import { declarationOf } from '../exercise/gaps.ts';
 import type { Effect } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
-import { sayEffect, sayMessage, sayValue, sayValues } from '../trace/words.ts';
+import { changedFields } from '../rules/step.ts';
+import type { Place } from '../sandbox/errors.ts';
+import type { Assignment } from '../scenario/assignment.ts';
+import { sayEffect, sayFields, sayMessage, sayValue, sayValues } from '../trace/words.ts';
 import type { Explanation } from './explain.ts';
+import { hasHarmRun } from './harm-runs.ts';
 import type { Failure } from './judge.ts';
 
 /** The file that was handed in. */
@@ -17,10 +23,15 @@ export interface Source {
 }
 
 /** What is left of 80×24 beside the name of the test, the harm, the command that shows the run, and the score. */
-const screen = { columns: 68, rows: 15 };
+const screen = { columns: 72, rows: 14 };
+
+/** Only a long log makes a fact longer than this. Its whole text is in the trace. */
+const maxCharactersOfFact = 5 * screen.columns;
 
 const shortened = (line: string) =>
-  line.length > 2 * screen.columns ? `${line.slice(0, 2 * screen.columns - 1)}…` : line;
+  line.length > maxCharactersOfFact
+    ? `${line.slice(0, maxCharactersOfFact).replace(/ \S*$/, '')} …`
+    : line;
 
 const rowsOf = (lines: readonly string[]) =>
   lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / screen.columns)), 0);
@@ -46,17 +57,35 @@ export function placeOf({ rule, isOwn, condition }: Cause, source: Source | unde
   return source && line !== undefined ? { file: source.file, line } : undefined;
 }
 
-export function sayExplained({ shortest, cause, error }: Explanation, source?: Source): string {
+/** Where a node throws, and from where that is called. */
+export function sayThrown([place, ...outer]: readonly Place[]): string[] {
+  if (!place) return [];
+  const caller = outer.find(({ file, line }) => file !== place.file || line !== place.line);
+  const file = caller?.file === place.file ? 'line ' : `${caller?.file}:`;
+  const from = caller ? `, called from ${file}${caller.line}` : '';
+  return [`It throws at ${place.file}:${place.line}${from}.`];
+}
+
+export function sayExplained(
+  assignment: Assignment,
+  { shortest, cause, error }: Explanation,
+  source: Source | undefined,
+  thrownAt: readonly Place[],
+): string {
   const { check } = shortest;
   const end = [
     ...(error === undefined ? [] : ['', shortened(`The search for the cause failed: ${error}`)]),
-    ...(check?.stake === 'unsafe'
-      ? ['', 'See how this does harm:', `  npx raft-notebook run ${harmRunOf(check.property)}`]
+    ...(check && hasHarmRun(assignment, check)
+      ? ['See how this does harm:', `  npx raft-notebook run ${harmRunOf(check.property)}`]
       : []),
   ];
-  const lines = [...sayFacts(shortest), ...(cause ? ['', sayRule(cause, source)] : [])];
-  // The most telling lines come first, so the last ones can be left out.
-  for (const line of (cause ? sayStep(cause) : []).map((each) => shortened(`  ${each}`))) {
+  const lines = [
+    ...sayFacts(shortest),
+    ...sayThrown(thrownAt),
+    ...(cause ? ['', sayRule(cause, source)] : []),
+  ];
+  // The most telling lines come first. One that does not fit is left out, because half a value misleads.
+  for (const line of (cause ? sayStep(cause) : []).map((each) => `  ${each}`)) {
     if (rowsOf([...lines, line, ...end]) <= screen.rows) lines.push(line);
   }
   return [...lines, ...end].join('\n');
@@ -74,11 +103,14 @@ function sayRule(cause: Cause, source: Source | undefined): string {
 
 /** What the node handles in the step of the cause, what its conditions say, and what it does differently. */
 function sayStep({ step, node, event, conditions = [], fields, missing, extra }: Cause): string[] {
+  const said = event && sayMessage(event);
+  // The lines after this one need room, too.
+  const brief = said && said.length > 2 * screen.columns ? event.type : said;
   const what = !event
     ? 'starts'
     : isMessage(event)
-      ? `receives ${sayMessage(event)} from ${event.from}`
-      : `handles ${sayMessage(event)}`;
+      ? `receives ${brief} from ${event.from}`
+      : `handles ${brief}`;
   const sayFirst = (who: string, [first, ...rest]: readonly Effect[]) =>
     first
       ? [`${who} ${sayEffect(first, node)}${rest.length > 0 ? `, and ${rest.length} more` : ''}`]
@@ -97,8 +129,22 @@ function sayStep({ step, node, event, conditions = [], fields, missing, extra }:
       return `your '${each.name}' ${held}${values === '' ? '' : `: ${values}`}`;
     }),
     ...changes.slice(0, 1),
-    ...sayFirst('only yours', extra),
-    ...sayFirst('only ours', missing),
+    ...(sayOtherValues(extra, missing) ?? [
+      ...sayFirst('only yours', extra),
+      ...sayFirst('only ours', missing),
+    ]),
     ...changes.slice(1, 3),
   ];
+}
+
+/** If both nodes send the same type of message, but say something else in it: only that. */
+function sayOtherValues(extra: readonly Effect[], missing: readonly Effect[]) {
+  const [[theirs], [ours]] = [messagesIn(extra), messagesIn(missing)];
+  if (!theirs || theirs.type !== ours?.type || theirs.to !== ours.to) return undefined;
+  const names = Object.keys(changedFields(theirs, ours)).filter(
+    (name) => name in theirs && name in ours,
+  );
+  if (names.length === 0) return undefined;
+  const [own, other] = [theirs, ours].map((message) => sayFields(pick(message, names)));
+  return [`yours sends ${theirs.type} to ${theirs.to} with ${own}; ours, with ${other}`];
 }

@@ -30,8 +30,9 @@ const withoutCommands = (text: string): string =>
 /** What a format without fields of its own says of a test. For a plain pass one line; at most about `limit` characters of details. */
 export function explanation(test: TestResult, limit?: number): string {
   const { verdict, finding, details } = test;
-  // The details of a finding say where it is.
-  const head = [oneLine(verdict), ...(finding ? [] : placeLines(test))].join('\n');
+  // The details of a finding say where it is, and so do those of an exception.
+  const isPlaced = finding !== undefined || details.includes(`${test.file}:${test.line}`);
+  const head = [oneLine(verdict), ...(isPlaced ? [] : placeLines(test))].join('\n');
   return [head, severalLines(details, limit), ...notesOf(test)]
     .filter((part) => part !== '')
     .join('\n\n');

@@ -12,7 +12,7 @@ const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
   missing: { mark: '?', style: 'bad' },
 };
 
-/** Without escape sequences unless color is asked for. What a submission says stands behind a bar. */
+/** Without escape sequences unless color is asked for, which means a terminal. What a submission says stands behind a bar. */
 export function writeText(report: Report, { color = false } = {}): string {
   const { error, tests, submission } = report;
   const main = error === undefined ? mainFailureOf(tests) : undefined;
@@ -25,8 +25,10 @@ export function writeText(report: Report, { color = false } = {}): string {
       ...those.flatMap(notesOf).flatMap((note) => wrapped(note, '  │ ')),
     ]),
     // Nothing else explains a course's own tests.
-    ...tests.filter((test) => test !== main && test.command !== undefined).map(inFull),
-    ...(main ? [inFull(main)] : []),
+    ...tests
+      .filter((test) => test !== main && test.command !== undefined)
+      .map((test) => inFull(test, color)),
+    ...(main ? [inFull(main, color)] : []),
     ...(error === undefined ? [] : [[styled('bad', 'It could not run:'), ...barred(error)]]),
     closing(report),
   ];
@@ -46,14 +48,30 @@ function testLines(test: TestResult, said: Set<string>): string[] {
   return [line, ...wrapped(oneLine(verdict), '    │ ')];
 }
 
-function inFull(test: TestResult): string[] {
+function inFull(test: TestResult, isTerminal: boolean): string[] {
   const { mark, style } = marks[test.status];
   return [
     styled(style, `${mark} ${oneLine(test.name)}`),
     ...barred(explanation({ ...test, notes: [] })),
-    // In one piece, so that it can be copied.
-    ...(test.command === undefined ? [] : [`See this run: ${oneLine(test.command, 1000)}`]),
+    ...(test.command === undefined ? [] : commandLines(oneLine(test.command, 1000), isTerminal)),
   ];
+}
+
+/** A terminal would wrap a long command inside a word. So it is broken between words, as a shell reads it. */
+function commandLines(command: string, isTerminal: boolean): string[] {
+  const label = 'See this run:';
+  const whole = `${label} ${command}`;
+  if (!isTerminal || whole.length <= columns) return [whole];
+  if (command.length <= columns) return [label, command];
+  const continued = ' \\';
+  const rows = [label];
+  // A space in quotes belongs to its word.
+  for (const word of command.match(/(?:'[^']*'|"[^"]*"|\\.|\S)+/g) ?? []) {
+    const row = rows.pop() ?? '';
+    const fits = `${row} ${word}${continued}`.length <= columns;
+    rows.push(...(fits ? [`${row} ${word}`] : [row + continued, `  ${word}`]));
+  }
+  return rows;
 }
 
 const barred = (text: string): string[] =>

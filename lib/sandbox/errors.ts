@@ -1,10 +1,27 @@
-// Why a submission has no answer, apart from what its own code throws.
+// Why a submission has no answer.
+
+/** A line in one of its own files, from 1. */
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+}
+
+/** Its own code has thrown or crashed. */
+export class ThrownError extends Error {
+  /** The frames in its own files, the innermost first. */
+  readonly places: readonly Place[];
+
+  constructor(message: string, places: readonly Place[]) {
+    super(message);
+    this.places = places;
+  }
+}
 
 /** The submission cannot be loaded. The message is for its author. */
 export class ProgramError extends Error {
-  readonly place: { readonly file: string; readonly line: number } | undefined;
+  readonly place: Place | undefined;
 
-  constructor(message: string, place?: ProgramError['place']) {
+  constructor(message: string, place?: Place) {
     super(message);
     this.place = place;
   }

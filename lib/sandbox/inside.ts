@@ -8,7 +8,7 @@ import { byRule } from '../rules/by-rule.ts';
 
 /** What the host wants, if not an ordinary step. A careful step also checks that the node keeps its contract. */
 export type Want =
-  | { readonly careful: true }
+  | { readonly careful: true; readonly stack?: true }
   | { readonly rules: true }
   | { readonly stepBy: string }
   | { readonly conditionsOf: string };
@@ -56,15 +56,18 @@ export function inside(submission: unknown): Ask {
     return isKept ? result : { ...result, mutates: true };
   };
   const ask = (question: string) => {
-    const [first = '', event = '', want] = question.split('\n');
+    const [first = '', event = '', wanted] = question.split('\n');
+    const want = wanted ? (JSON.parse(wanted) as Want) : undefined;
     try {
       if (event === '') return JSON.stringify(init(first));
-      return JSON.stringify(step(first, event, want ? (JSON.parse(want) as Want) : undefined));
+      return JSON.stringify(step(first, event, want));
     } catch (error) {
       if (error instanceof GapError) return JSON.stringify({ gap: error.gap });
       if (error instanceof Error && 'breaksContract' in error)
         return JSON.stringify({ broken: error.message });
-      return JSON.stringify({ threw: error instanceof Error ? error.message : String(error) });
+      if (!(error instanceof Error)) return JSON.stringify({ threw: String(error) });
+      const stack = want && 'stack' in want ? error.stack : undefined;
+      return JSON.stringify({ threw: error.message, stack });
     }
   };
   return Object.assign(ask, { node, stateIn });

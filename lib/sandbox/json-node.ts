@@ -13,7 +13,8 @@ import type {
 import type { PlainLog } from '../node/log.ts';
 import { Log } from '../node/log.ts';
 import type { ByRule } from '../rules/by-rule.ts';
-import { ContractError, LimitError } from './errors.ts';
+import type { Place } from './errors.ts';
+import { ContractError, LimitError, ThrownError } from './errors.ts';
 import type { Want } from './inside.ts';
 
 const limits = {
@@ -44,6 +45,7 @@ export type Answer = StepResult<NodeState>;
 /** What else inside.ts may say. */
 interface Said {
   readonly threw?: string;
+  readonly stack?: string;
   readonly gap?: string;
   readonly broken?: string;
   readonly mutates?: true;
@@ -54,6 +56,8 @@ interface Said {
 export abstract class JsonNode implements RaftNode {
   /** Whether a step has changed the state or the event that it was given. Here, these are copies. */
   mutates = false;
+  /** Where its program crashes when it starts, if it does. */
+  brokenAt: Place | undefined;
   private characters = 0;
   private asks = 0;
   /** Each log of the node in the form in which it wrote it. */
@@ -133,11 +137,18 @@ export abstract class JsonNode implements RaftNode {
   }
 
   /** What inside.ts answered. Throws what the node threw. */
-  protected answerIn(text: string): Answer {
-    const { threw, gap, broken, mutates, ...answer } = this.parse(text) as Answer & Said;
+  protected answerIn(text: string, placesIn?: (stack: string) => readonly Place[]): Answer {
+    const {
+      threw,
+      stack = '',
+      gap,
+      broken,
+      mutates,
+      ...answer
+    } = this.parse(text) as Answer & Said;
     if (gap !== undefined) throw new GapError(gap);
     if (broken !== undefined) throw new ContractError(broken);
-    if (threw !== undefined) throw new Error(threw);
+    if (threw !== undefined) throw new ThrownError(threw, placesIn?.(stack) ?? []);
     if (mutates) this.mutates = true;
     return answer;
   }

@@ -11,7 +11,7 @@ import { sayEffect, sayValue } from '../trace/words.ts';
 import { ContractError } from './errors.ts';
 import type { Answer, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
-import { Process, ProgramEnded, shortened, WrongAnswer } from './process.ts';
+import { Process, ProgramEnded, shortened, StrayOutput, WrongAnswer } from './process.ts';
 
 /** A program in any language. */
 export interface Program {
@@ -61,6 +61,7 @@ export class ProcessNode extends JsonNode {
       return { effects: [], ...answer };
     } catch (error) {
       if (error instanceof ProgramEnded && !isInit) throw error;
+      if (error instanceof ProgramEnded) [this.brokenAt] = error.places;
       const message = error instanceof Error ? error.message : String(error);
       throw (this.broken = new ContractError(message));
     }
@@ -84,14 +85,15 @@ export class ProcessNode extends JsonNode {
   }
 
   private read(line: string): NodeAnswer {
+    const problem = () =>
+      `expected {"state": …, "effects": […]}, but it printed: ${shortened(line)}`;
     try {
       const answer = this.parse(line);
       if (isAnswer(answer)) return answer;
     } catch (error) {
-      if (!(error instanceof SyntaxError)) throw error;
+      throw error instanceof SyntaxError ? new StrayOutput(problem()) : error;
     }
-    const found = shortened(line);
-    throw new WrongAnswer(`expected {"state": …, "effects": […]}, but it printed: ${found}`);
+    throw new WrongAnswer(problem());
   }
 
   /** Throws unless the process that answers again gives the same answer. */

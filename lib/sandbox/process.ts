@@ -13,6 +13,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ThrownError } from './errors.ts';
+import { framesWithin } from './own-frames.ts';
+import { crashIn } from './places.ts';
 
 /**
  * Goes before the command. When the other end of pipe 3 is closed, the program ends with everything that it has started. So
@@ -32,17 +35,26 @@ const nothing = new Int32Array(new SharedArrayBuffer(4));
 /** The program did something else than to answer with one line. */
 export class WrongAnswer extends Error {}
 
+/** The program printed something that is no answer, as a rule to debug. */
+export class StrayOutput extends WrongAnswer {
+  constructor(message: string) {
+    super(`standard output is only for answers, so debug on standard error; ${message}`);
+  }
+}
+
 /** The program ended, or closed its output, before it answered. */
-export class ProgramEnded extends Error {}
+export class ProgramEnded extends ThrownError {}
 
 export class Process {
   private readonly alive: number;
   private readonly input: number;
   private readonly output: number;
   private readonly errors: number;
+  private readonly folder: string;
 
   /** Runs a shell command in a folder. */
   constructor(command: string, folder: string) {
+    this.folder = folder;
     const home = mkdtempSync(join(tmpdir(), 'raft-node-'));
     const inHome = (name: string) => join(home, name);
     const [alive, input, output, errors] = ['alive', 'in', 'out', 'errors'].map(inHome) as [
@@ -77,12 +89,12 @@ export class Process {
   ask(line: string, seconds: number): string {
     const patience = new Patience(seconds);
     const early = this.readNow(0);
-    if (early) throw new WrongAnswer(`it printed this before it was asked: ${shown(early)}`);
+    if (early) throw new StrayOutput(`it printed this before it was asked: ${shown(early)}`);
     this.write(Buffer.from(`${line}\n`), patience);
     const length = this.read(patience);
     const lines = bytes.subarray(0, length).filter((byte) => byte === newline).length;
     if (lines > 1)
-      throw new WrongAnswer(`expected one line, but it printed ${lines}: ${shown(length)}`);
+      throw new StrayOutput(`expected one line, but it printed ${lines}: ${shown(length)}`);
     return bytes.toString('utf8', 0, length - 1);
   }
 
@@ -107,7 +119,7 @@ export class Process {
       if (length === maxBytes) throw new WrongAnswer(`it printed more than ${maxBytes} bytes`);
       const count = this.readNow(length);
       if (count) length += count;
-      else if (count === 0) throw new ProgramEnded(this.lastWords);
+      else if (count === 0) throw this.ended();
       else patience.pause();
     }
     return length;
@@ -118,12 +130,15 @@ export class Process {
     return unlessBusy(() => readSync(this.output, bytes, start, maxBytes - start, null));
   }
 
-  /** The last line that the program wrote to its standard error. */
-  private get lastWords(): string {
+  /** Why the program has ended, according to its standard error. */
+  private ended(): ProgramEnded {
     const start = Math.max(0, fstatSync(this.errors).size - maxBytes);
     const length = readSync(this.errors, bytes, 0, maxBytes, start);
-    const last = bytes.toString('utf8', 0, length).trimEnd().split('\n').at(-1) ?? '';
-    return last === '' ? 'it ended, or closed its output' : last.slice(0, shownCharacters);
+    const { says, frames } = crashIn(bytes.toString('utf8', 0, length));
+    return new ProgramEnded(
+      says === '' ? 'it ended, or closed its output' : says.slice(0, shownCharacters),
+      framesWithin(this.folder, frames),
+    );
   }
 }
 
@@ -158,8 +173,11 @@ class Patience {
   }
 }
 
-/** What a program printed, short enough for a message. */
-const shown = (length: number): string => shortened(bytes.toString('utf8', 0, length));
+/** What a program printed besides its answer, short enough for a message. */
+function shown(length: number): string {
+  const text = bytes.toString('utf8', 0, length);
+  return shortened(text.replace(/^\{".*\n/gm, '') || text);
+}
 
 export const shortened = (text: string): string =>
   text.trim().replaceAll('\n', ' ↵ ').slice(0, shownCharacters) || 'an empty line';

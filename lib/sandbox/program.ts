@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { BuildFailure, Plugin } from 'esbuild';
 import { build, stop } from 'esbuild';
 import { ProgramError } from './errors.ts';
+import type { MappedFile } from './places.ts';
 import type { Submitted } from './submitted.ts';
 import { fileAt, isJavaScript, resolveImport } from './submitted.ts';
 
@@ -11,7 +12,28 @@ import { fileAt, isJavaScript, resolveImport } from './submitted.ts';
 const maxBundlingMs = 20_000;
 
 /** The script. It returns the function that steps the node (inside.ts). Throws ProgramError. */
-export async function programOf(submitted: Submitted): Promise<string> {
+export const programOf = async (submitted: Submitted): Promise<string> =>
+  (await bundled(submitted, false)).program;
+
+/** The same with a source map. `written` is the exercise as its author wrote it, if our rules were filled in. */
+export async function mappedProgramOf(submitted: Submitted, written?: string) {
+  const { program, map } = await bundled(submitted, true);
+  const { mappings, sources } = JSON.parse(map) as { mappings: string; sources: string[] };
+  const files = sources.map((source): MappedFile | undefined => {
+    const file = ownFileAt(submitted, source);
+    const isFilledIn = written !== undefined && file === submitted.files.get(submitted.place);
+    return (
+      file && { name: file.name, ...(isFilledIn && { filledIn: { text: file.text, written } }) }
+    );
+  });
+  return { program, map: { mappings, files } };
+}
+
+/** The file of the submission that esbuild means by a path. */
+const ownFileAt = ({ files }: Submitted, path: string) =>
+  files.get(path.replace('submission:', ''));
+
+async function bundled(submitted: Submitted, withMap: boolean) {
   const entry =
     `import { inside } from ${JSON.stringify(join(submitted.root, 'lib/sandbox/inside.ts'))};\n` +
     `import * as submission from 'submission:';\nexport const ask = inside(submission);\n`;
@@ -34,17 +56,17 @@ export async function programOf(submitted: Submitted): Promise<string> {
       // The engine keeps the text of each function, and its memory is copied before each step.
       minifyWhitespace: true,
       minifySyntax: true,
+      ...(withMap && { sourcemap: 'external', sourcesContent: false, outfile: 'program.js' }),
       logLevel: 'silent',
       tsconfigRaw: {},
       plugins: [borders(submitted)],
     });
     const { outputFiles } = await Promise.race([building, isSlow]);
-    return outputFiles[0]?.text ?? '';
+    const textOf = (isMap: boolean) =>
+      outputFiles.find(({ path }) => path.endsWith('.map') === isMap)?.text ?? '';
+    return { program: textOf(false), map: textOf(true) };
   } catch (error) {
-    throw asProgramError(
-      error,
-      (place) => submitted.files.get(place.replace('submission:', ''))?.name,
-    );
+    throw asProgramError(error, (place) => ownFileAt(submitted, place)?.name);
   } finally {
     clearTimeout(timer);
   }

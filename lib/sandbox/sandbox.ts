@@ -7,11 +7,14 @@
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten';
 import { newQuickJSWASMModule, newVariant, RELEASE_SYNC } from 'quickjs-emscripten';
 import type { NodeId } from '../node/contract.ts';
+import type { Place } from './errors.ts';
 import { LimitError, ProgramError } from './errors.ts';
 import type { Answer, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
 import { Memory } from './memory.ts';
-import { printing, scriptOf } from './script.ts';
+import type { SourceMap } from './places.ts';
+import { placesInBundle } from './places.ts';
+import { positionsIn, printing, scriptOf } from './script.ts';
 
 /** An interrupt comes after 10,000 jumps and calls. So these limits count work, and a busy machine changes nothing. */
 const limits = {
@@ -30,10 +33,17 @@ type CallResult = ReturnType<QuickJSContext['callFunction']>;
 /** Gets a line that a node writes to the console. While the program loads, there is no node yet. */
 type Print = (line: string, node: NodeId | undefined) => void;
 
+function newEngine(): Promise<QuickJSWASMModule> {
+  // The engine does not count all that it allocates, so its own limit is not enough.
+  const wasmMemory = new WebAssembly.Memory({ initial: 256, maximum: limits.memoryPages });
+  return newQuickJSWASMModule(newVariant(RELEASE_SYNC, { wasmMemory }));
+}
+
 export class Sandbox extends JsonNode {
   private readonly context: QuickJSContext;
   private readonly memory: Memory;
   private readonly program: QuickJSHandle;
+  private readonly map: SourceMap | undefined;
   private interrupts = 0;
   private maxInterrupts = limits.interruptsToLoad;
   private fatal: LimitError | undefined;
@@ -41,14 +51,17 @@ export class Sandbox extends JsonNode {
 
   /** Loads a program (program.ts). Throws ProgramError or LimitError if that fails. Without `print`, the console does nothing. */
   static async load(program: string, print?: Print): Promise<Sandbox> {
-    // The engine does not count all that it allocates, so its own limit is not enough.
-    const wasmMemory = new WebAssembly.Memory({ initial: 256, maximum: limits.memoryPages });
-    const variant = newVariant(RELEASE_SYNC, { wasmMemory });
-    return new Sandbox(await newQuickJSWASMModule(variant), program, print);
+    return new Sandbox(await newEngine(), program, print);
   }
 
-  private constructor(engine: QuickJSWASMModule, program: string, print: Print | undefined) {
+  /** The same, but slower, and its errors say where they were thrown. */
+  static async loadTraced(program: string, map: SourceMap): Promise<Sandbox> {
+    return new Sandbox(await newEngine(), program, undefined, map);
+  }
+
+  private constructor(engine: QuickJSWASMModule, program: string, print?: Print, map?: SourceMap) {
     super();
+    this.map = map;
     const runtime = engine.newRuntime({
       memoryLimitBytes: limits.bytesToLoad,
       maxStackSizeBytes: limits.stackBytes,
@@ -66,10 +79,11 @@ export class Sandbox extends JsonNode {
     }
     const script = scriptOf(print ? printing + program : program);
     this.program = this.attempt(() =>
-      this.context.evalCode(script, 'submission.js', { type: 'global', strip: true }),
+      this.context.evalCode(script, 'submission.js', { type: 'global', strip: !map }),
     );
     if (this.context.typeof(this.program) === 'string') {
-      throw new ProgramError(this.context.getString(this.program));
+      const stack = this.context.getString(this.context.getProp(this.context.global, 'stack'));
+      throw new ProgramError(this.context.getString(this.program), this.placesIn(stack)[0]);
     }
     runtime.setMemoryLimit(limits.bytesPerStep);
     this.memory.save();
@@ -82,11 +96,17 @@ export class Sandbox extends JsonNode {
     this.maxInterrupts = this.interrupts + limits.interruptsPerStep;
     const { context } = this;
     // Nothing needs to be freed, because the next step begins with a reset.
-    const asked = context.newString(this.linesFor(question));
+    const asked = context.newString(
+      this.linesFor(this.map ? { ...question, want: { careful: true, stack: true } } : question),
+    );
     const text = context.getString(
       this.attempt(() => context.callFunction(this.program, context.undefined, asked)),
     );
-    return this.answerIn(text);
+    return this.answerIn(text, (stack) => this.placesIn(stack));
+  }
+
+  private placesIn(stack: string): Place[] {
+    return this.map ? placesInBundle(this.map, positionsIn(stack)) : [];
   }
 
   /** The result of a call into the engine. Throws LimitError if the program was stopped. */

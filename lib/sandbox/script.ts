@@ -55,6 +55,15 @@ export const printing = `{
 
 const saying = `typeof error === 'object' && error ? String(error.message) : String(error)`;
 
-/** The value of this script is the function, or a text that says why the program cannot be loaded. */
+const opening = `${prelude} (() => { try {\n`;
+
+/** The positions in the program that a stack trace of its script names, the innermost first. */
+export const positionsIn = (stack: string) =>
+  [...stack.matchAll(/\.js:(\d+):(\d+)/g)].map(([, line, column]) => ({
+    line: Number(line) - (opening.split('\n').length - 1),
+    column: Number(column),
+  }));
+
+/** The value of this script is the function, or a text that says why the program cannot be loaded. Then `stack` says where. */
 export const scriptOf = (program: string): string =>
-  `${prelude} (() => { try { ${program} return program.ask } catch (error) { return ${saying} } })()`;
+  `${opening}${program} return program.ask } catch (error) { globalThis.stack = String(error?.stack); return ${saying} } })()`;

@@ -63,7 +63,8 @@ export class Checker {
     return this.types.ask({ check: text });
   }
 
-  async judge(text: string, { mistakes, program }: Checked): Promise<Verdict> {
+  async judge(text: string, checked: Checked): Promise<Verdict> {
+    const { mistakes, program, map } = checked;
     const todos = todosIn(text).size;
     if (program === '') return { kind: 'unreadable', mistakes };
     const [assignment, next, ...later] = this.ahead;
@@ -71,12 +72,13 @@ export class Checker {
     const judged = await this.runs.ask<Judged>({
       chapter: assignment.name,
       program,
+      map,
       text,
       seed: 1,
     });
     if (next && !judged.failed) {
       this.ahead = [next, ...later];
-      return this.judge(text, { mistakes, program });
+      return this.judge(text, checked);
     }
     const tried = { ...judged, assignment, node: await Sandbox.load(program) };
     return { kind: 'judged', mistakes, tried, isSolved: todos === 0 && !judged.failed };

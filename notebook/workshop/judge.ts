@@ -1,13 +1,17 @@
 // A worker that judges an exercise as the grader does: in the same sandbox, with the same checks, in the same words.
 
 import { assignmentNamed } from '../../chapters/assignments.ts';
+import type { Violation } from '../../lib/checks/property.ts';
 import { harmPageOf } from '../../lib/checks/stakes.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import type { Explanation } from '../../lib/grader/explain.ts';
 import { explain } from '../../lib/grader/explain.ts';
+import { hasHarmRun } from '../../lib/grader/harm-runs.ts';
 import { judge } from '../../lib/grader/judge.ts';
 import { resultsOf } from '../../lib/grader/results.ts';
+import { hasThrown } from '../../lib/grader/thrown.ts';
 import { sayFacts } from '../../lib/grader/words.ts';
+import type { SourceMap } from '../../lib/sandbox/places.ts';
 import { Sandbox } from '../../lib/sandbox/sandbox.ts';
 import { startingFrom } from '../../lib/scenario/start.ts';
 import type { Schedule } from '../../lib/search/shorten.ts';
@@ -15,6 +19,7 @@ import type { Schedule } from '../../lib/search/shorten.ts';
 export interface Exercise {
   readonly chapter: string;
   readonly program: string;
+  readonly map: SourceMap;
   /** What the student wrote. */
   readonly text: string;
   readonly seed: number;
@@ -25,6 +30,8 @@ export interface FailingRun extends Schedule {
   readonly title: string;
   /** What has failed to happen by its end. Empty if it ends with a violation, which speaks for itself. */
   readonly outcome: string;
+  /** What the verdict says is broken. */
+  readonly violation: Violation | undefined;
   /** The step to show first. */
   readonly step: number;
   /** The step in which a rule makes the mistake. */
@@ -49,7 +56,7 @@ export interface Judged {
 
 const mostLines = 50;
 
-async function judged({ chapter: name, program, text, seed }: Exercise): Promise<Judged> {
+async function judged({ chapter: name, program, map, text, seed }: Exercise): Promise<Judged> {
   const chapter = assignmentNamed(name);
   if (!chapter) throw new Error(`there is no chapter ${name}`);
   const lines: string[] = [];
@@ -61,7 +68,8 @@ async function judged({ chapter: name, program, text, seed }: Exercise): Promise
   const inAnyRun = [...lines];
   const explanation = explain(chapter, node, verdict, () => node.byRule());
   const source = { file: 'exercise.ts', text };
-  const results = resultsOf(chapter, verdict, { explanation, source });
+  const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
+  const results = resultsOf(chapter, verdict, { explanation, source, traced });
   const failures = results.filter(({ status }) => status !== 'passed');
   const main = failures.find(({ isMain }) => isMain) ?? failures[0];
   const run = explanation && runOf(explanation);
@@ -82,7 +90,9 @@ async function judged({ chapter: name, program, text, seed }: Exercise): Promise
       // The page has a link in the place of this command.
       details: main.details.replace(/\s*See how this does harm:\n.*/, ''),
       harm:
-        check?.stake === 'unsafe' ? harmPageOf(check.property).replace(/md$/, 'html') : undefined,
+        check && hasHarmRun(chapter, check)
+          ? harmPageOf(check.property).replace(/md$/, 'html')
+          : undefined,
       run,
     },
     notes: results.flatMap(({ notes = [] }) => notes),
@@ -99,6 +109,7 @@ function runOf({ shortest, cause }: Explanation): FailingRun | undefined {
     ...(start && { start }),
     ...(cause && { cause: { step: cause.step, rule: cause.rule } }),
     title: harm,
+    violation,
     outcome: violation
       ? ''
       : isCut

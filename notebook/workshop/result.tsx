@@ -60,7 +60,7 @@ export function Result({ chapter, root, tried, isOld, asked }: Props) {
 }
 
 function liveRunOf(
-  { nodes, start, acts, title, outcome, cause }: FailingRun,
+  { nodes, start, acts, title, outcome, violation, cause }: FailingRun,
   chapter: Chapter,
   node: RaftNode,
 ): LiveRun {
@@ -77,5 +77,9 @@ function liveRunOf(
       }
     },
   };
-  return { ...asRecorded(chapter, scenario), own: startingFrom(start, node) };
+  return {
+    ...asRecorded(chapter, scenario),
+    own: startingFrom(start, node),
+    verdict: { violation },
+  };
 }

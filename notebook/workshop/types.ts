@@ -4,6 +4,7 @@ import ts from 'typescript';
 import { todosIn } from '../../lib/exercise/gaps.ts';
 import type { ExerciseTexts, SourceText, Texts } from '../../lib/exercise/rule-code.ts';
 import { filledIn } from '../../lib/exercise/rule-code.ts';
+import type { SourceMap } from '../../lib/sandbox/places.ts';
 import type { Completion } from './completions.ts';
 import { completionsAt, namesIn } from './completions.ts';
 import { inPlainWords } from './plain-words.ts';
@@ -24,6 +25,13 @@ export interface Checked {
   readonly mistakes: readonly TypeMistake[];
   /** The exercise as a script for the sandbox, with our rules in the place of those that are still to be written. Empty after a syntax error. */
   readonly program: string;
+  readonly map: SourceMap;
+}
+
+interface Module {
+  readonly code: string;
+  readonly imports: readonly string[];
+  readonly map: SourceMap;
 }
 
 const host = 'lib/sandbox/inside.ts';
@@ -43,7 +51,7 @@ let filling: SourceText = { file: '', text: '' };
 let known: ReadonlySet<string> = new Set();
 let version = 0;
 const texts = new Map<string, string>();
-const modules = new Map<string, { readonly code: string; readonly imports: readonly string[] }>();
+const modules = new Map<string, Module>();
 
 const service = ts.createLanguageService({
   getCompilationSettings: () => options,
@@ -82,7 +90,11 @@ function check(text: string): Checked {
       message: inPlainWords(diagnostic, () => complete(text, start).map(({ label }) => label)),
     };
   });
-  return { mistakes, program: unreadable.length > 0 ? '' : linked() };
+  if (unreadable.length > 0) return { mistakes, program: '', map: { mappings: '', files: [] } };
+  const { mappings, files } = moduleAt(filling.file).map;
+  // In a source map, a semicolon ends a line.
+  const map = { mappings: ';'.repeat(linesBeforeExercise) + mappings, files };
+  return { mistakes, program: linked(), map };
 }
 
 function complete(text: string, at: number): readonly Completion[] {
@@ -90,9 +102,11 @@ function complete(text: string, at: number): readonly Completion[] {
   return completionsAt(service, `/${filling.file}`, at, known);
 }
 
-/** The exercise and all that it imports, as one script. */
+const linesBeforeExercise = 2;
+
+/** The exercise and all that it imports, as one script. The exercise comes first. */
 function linked(): string {
-  const found = new Set([host, filling.file]);
+  const found = new Set([filling.file, host]);
   const parts: string[] = [];
   for (const file of found) {
     const { code, imports } = moduleAt(file);
@@ -112,22 +126,29 @@ return { ask: ${load(host)}.inside(${load(filling.file)}) };
 }
 
 /** A file as a script, with the places of its imports in the project. */
-function moduleAt(file: string) {
+function moduleAt(file: string): Module {
   const cached = modules.get(file);
   if (cached) return cached;
   const imports: string[] = [];
   const written = texts.get(`/${file}`) ?? '';
   const hasGaps = file === filling.file && todosIn(written).size > 0;
   const text = hasGaps ? filledIn({ file, text: written }, filling) : written;
-  const { outputText } = ts.transpileModule(text, {
-    compilerOptions: { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.CommonJS },
+  const { outputText, sourceMapText = '{}' } = ts.transpileModule(text, {
+    compilerOptions: {
+      target: ts.ScriptTarget.ES2022,
+      module: ts.ModuleKind.CommonJS,
+      sourceMap: file === filling.file,
+    },
   });
   const code = outputText.replace(/\brequire\("(\.[^"]+)"\)/g, (_, path: string) => {
     const place = new URL(path, `file:///${file}`).pathname.slice(1);
     imports.push(place);
     return `require(${JSON.stringify(place)})`;
   });
-  const made = { code, imports };
+  const { mappings = '' } = JSON.parse(sourceMapText) as Partial<SourceMap>;
+  const name = file.slice(file.lastIndexOf('/') + 1);
+  const files = [{ name, ...(hasGaps && { filledIn: { text, written } }) }];
+  const made = { code, imports, map: { mappings, files } };
   modules.set(file, made);
   return made;
 }

@@ -2,6 +2,7 @@
 
 import { chapters } from '../../chapters/chapters.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
+import { ruleNamed } from '../../lib/scenario/assignment.ts';
 import { chapterNumber } from '../../lib/scenario/files.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import type { Tried, Verdict } from './checker.ts';
@@ -52,11 +53,11 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
   const next = chapters.includes(chapter)
     ? chapters[chapters.indexOf(chapter) + 1]
     : chapters.at(-1);
-  const blamed = tried.assignment.node.rules.find(({ name }) => name === failed?.run?.cause?.rule);
+  const blamed = ruleNamed(tried.assignment, failed?.run?.cause?.rule);
   /** The steps and the lines that a text names are links. */
   const linked = (words: string, places: RegExp) =>
     words.split(places).map((part, place) => {
-      const [kind, number] = part.split(' ');
+      const [kind, number] = part.split(/[ :]/);
       if (place % 2 === 0 || (kind === 'step' && !failed?.run)) return part;
       const go = kind === 'step' ? toCluster : toLine;
       return (
@@ -76,7 +77,7 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
           {linked(printed.join('\n'), /^(step \d+)/m)}
         </pre>
       )}
-      {failed && <p class="details">{linked(failed.details, /\b((?:step|line) \d+)/)}</p>}
+      {failed && <p class="details">{linked(failed.details, /\b((?:step |line |\w+\.ts:)\d+)/)}</p>}
       {/* A capstone has no rules of its own. */}
       {blamed && !chapters.includes(chapter) && (
         <p class="quiet">

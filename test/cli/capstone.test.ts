@@ -47,8 +47,8 @@ for (const [file, program] of [
       appendFileSync(join(project, 'capstone', file), file === 'raft.py' ? '# A' : '// A');
     const { status, stdout } = typed('watch', 'capstone', '--once');
     t.equal(status, 1);
-    t.ok(stdout.startsWith(join('capstone', file)), stdout);
-    t.match(stdout, /the state needs the field currentTerm[^]*Milestone 1, Elect[^]*figure-2\.md/);
+    t.ok(stdout.split('\n').includes(join('capstone', file)), stdout);
+    t.match(stdout, /^Milestone 1, Elect[^]*figure-2\.md[^]*the state needs the field currentTerm/);
     t.doesNotMatch(stdout, /Type error|Replicate/);
     t.end();
   });

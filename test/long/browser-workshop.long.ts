@@ -55,6 +55,36 @@ visit(
   },
 );
 
+visit('the picture shows the violation that the verdict names', third, async (t, live, page) => {
+  await write(page, solutionText(voting).replace('me.votedFor = me.id;', ''));
+  await says(page, 'The cause is in start-election');
+  const details = await textOf(verdictOf(page).locator('.details'));
+  const facts = [...details.matchAll(/step (\d+): (.*)/g)].slice(0, 2);
+  await verdictOf(page)
+    .getByRole('button', { name: `step ${facts[1]?.[1]}`, exact: true })
+    .first()
+    .click();
+  const shown = live.locator('.note.wrong');
+  await shown.first().waitFor();
+  t.equal(await shown.count(), 1);
+  for (const [, , fact = ''] of facts) t.ok((await textOf(shown)).includes(fact), fact);
+});
+
+visit('an exception has its line, also while our rules stand in', third, async (t, _, page) => {
+  const solution = solutionText(voting);
+  const throwing = solution.replace('me.votedFor = me.id;', "throw new Error('no');");
+  const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
+  const unfinished = todo + throwing.replace('me.votedFor = request.from;', "todo('grant-vote');");
+  for (const text of [throwing, unfinished]) {
+    await write(page, text);
+    const line = 1 + text.split('\n').findIndex((each) => each.includes("Error('no')"));
+    await verdictOf(page)
+      .getByRole('button', { name: `exercise.ts:${line}` })
+      .waitFor({ timeout: 120_000 });
+    t.match(await textOf(verdictOf(page)), /It throws at/);
+  }
+});
+
 visit(
   'a student can import what our own rules import',
   'chapters/12-paxos/exercise.ts.html',

@@ -1,5 +1,6 @@
 // A verdict starts with the harm, tells the truth about the student's code, and fits on one screen.
 
+import { execFileSync } from 'node:child_process';
 import test from 'tape';
 import { explain } from '../../../lib/grader/explain.ts';
 import { resultsOf } from '../../../lib/grader/results.ts';
@@ -94,5 +95,19 @@ test("a step in which the student's node differs from ours is not explained by o
   const wrong = trace?.steps[(explanation?.cause?.step ?? 0) - 1];
   t.ok(trace?.steps[0]?.fired);
   t.deepEqual([wrong?.changed?.role, wrong?.fired], ['leader', undefined]);
+  t.end();
+});
+
+test('in a terminal, a long command is broken between words, and a shell reads it as one', (t) => {
+  const path = "'my own raft/graded/runs/capstone/04-replication/recovery.trace.jsonl'";
+  const { main } = bugNamed('half-elects');
+  const tests = [{ ...main, command: `echo raft-notebook run ${path} --step 13` }];
+  const text = writeText({ submission: 'raft.py', tests }, { color: true });
+  const [, command = ''] = /See this run: ([^]*?)\n\n/.exec(text) ?? [];
+  t.ok(`See this run: ${command}`.split('\n').every((row) => row.length <= 80));
+  t.equal(
+    execFileSync('sh', ['-c', command], { encoding: 'utf8' }),
+    `raft-notebook run ${path.slice(1, -1)} --step 13\n`,
+  );
   t.end();
 });

@@ -1,0 +1,40 @@
+// Finds where a node throws. Keeping track of lines would slow down every step, so the failing run is played again instead.
+
+import { nodeError, Run } from '../cluster/run.ts';
+import type { RaftNode } from '../node/contract.ts';
+import type { Place } from '../sandbox/errors.ts';
+import { ThrownError } from '../sandbox/errors.ts';
+import { startingFrom } from '../scenario/start.ts';
+import type { Failure, Verdict } from './judge.ts';
+
+/** A node that throws when it starts has no run. */
+const mayBeThrown = ({ violation, acts }: Failure): boolean =>
+  violation ? violation.property === nodeError : acts.length === 0;
+
+export const hasThrown = ({ missed, departures }: Verdict): boolean =>
+  [...missed.values(), ...departures].some(mayBeThrown);
+
+/** The frames in the submission's own files, the innermost first. `traced` is its node, which throws ThrownError. */
+export function placesOfThrow(traced: RaftNode, failure: Failure): readonly Place[] {
+  if (!mayBeThrown(failure)) return [];
+  let places: readonly Place[] = [];
+  const noting = <T>(call: () => T): T => {
+    try {
+      return call();
+    } catch (error) {
+      places = error instanceof ThrownError ? error.places : [];
+      throw error;
+    }
+  };
+  const node: RaftNode = {
+    init: (...given) => noting(() => traced.init(...given)),
+    step: (state, event) => noting(() => traced.step(state, event)),
+  };
+  try {
+    const run = new Run(startingFrom(failure.start, node), { nodes: failure.nodes });
+    for (const act of failure.acts) run.attempt(act);
+  } catch {
+    // The node cannot start, and `places` says where.
+  }
+  return places;
+}

@@ -1,0 +1,75 @@
+// Finds the lines of a submission in a stack trace: that of a bundled script, or what a program prints when it crashes.
+
+import { decode } from '@jridgewell/sourcemap-codec';
+import type { Place } from './errors.ts';
+
+/** Where each part of a bundled program comes from. */
+export interface SourceMap {
+  readonly mappings: string;
+  /** The sources that the mappings count. Undefined for our own files. */
+  readonly files: readonly (MappedFile | undefined)[];
+}
+
+export interface MappedFile {
+  readonly name: string;
+  /** What was bundled, and what its author wrote, if our rules were filled in. */
+  readonly filledIn?: { readonly text: string; readonly written: string };
+}
+
+/** The places in the submission's own files, for positions in its bundle. Lines and columns count from 1. */
+export function placesInBundle(
+  { mappings, files }: SourceMap,
+  positions: readonly { readonly line: number; readonly column: number }[],
+): Place[] {
+  const lines = decode(mappings);
+  return positions.flatMap(({ line, column }) => {
+    const [, source, from = 0] = lines[line - 1]?.findLast(([start]) => start < column) ?? [];
+    const file = source === undefined ? undefined : files[source];
+    const own = file?.filledIn ? lineAsWritten(from, file.filledIn) : from;
+    return file && own !== undefined ? { file: file.name, line: own + 1 } : [];
+  });
+}
+
+/**
+ * Filling in moves whole statements, so a line is the one with the same text and the most equal lines around it. A line without an
+ * equal neighbor is taken to be ours. Both count from 0.
+ */
+function lineAsWritten(
+  line: number,
+  { text, written }: NonNullable<MappedFile['filledIn']>,
+): number | undefined {
+  const linesOf = (source: string) => source.split('\n').map((each) => each.trim());
+  const [filled, own] = [linesOf(text), linesOf(written)];
+  const equalFrom = (at: number, direction: number) => {
+    let count = 0;
+    const next = () => own[at + count * direction];
+    while (next() !== undefined && next() === filled[line + count * direction]) count++;
+    return count;
+  };
+  const scores = own.map((_, at) => equalFrom(at, -1) + equalFrom(at, 1));
+  const best = Math.max(...scores);
+  // The line itself counts in both directions.
+  return best > 2 ? scores.indexOf(best) : undefined;
+}
+
+const framesIn = (text: string, frame: RegExp): Place[] =>
+  [...text.matchAll(frame)].map(([, file = '', line]) => ({ file, line: Number(line) }));
+
+/** The frames in a stack trace of Node.js, the innermost first. */
+export const framesOfJavaScript = (stack: string): Place[] =>
+  framesIn(stack, /^\s+at (?:.*? \()?(?:file:\/\/)?(.+?):(\d+):\d+\)?$/gm);
+
+/** Why a program has crashed, from its standard error, and the frames of its stack, the innermost first. */
+export function crashIn(errors: string): { readonly says: string; readonly frames: Place[] } {
+  const last = errors.trimEnd().split('\n').at(-1) ?? '';
+  const python = errors.lastIndexOf('Traceback (most recent call last):');
+  const go = [...errors.matchAll(/^(?:panic|fatal error): .*/gm)].at(-1);
+  if (go && python < go.index)
+    return { says: go[0], frames: framesIn(errors.slice(go.index), /^\t(.+\.go):(\d+)/gm) };
+  // A syntax error of Python has a frame, but no heading.
+  const frames = framesIn(errors.slice(Math.max(0, python)), /^ {2}File "(.+)", line (\d+)/gm);
+  if (frames.length > 0) return { says: last, frames: frames.reverse() };
+  const node = [...errors.matchAll(/^\w*Error\b.*(?=\n\s+at )/gm)].at(-1);
+  if (!node) return { says: last, frames: [] };
+  return { says: node[0], frames: framesOfJavaScript(errors.slice(node.index)) };
+}

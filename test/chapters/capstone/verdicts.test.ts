@@ -1,0 +1,96 @@
+// The verdict on a capstone speaks of the student's code: its lines, its fields, and the ideas of its milestone.
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import test from 'tape';
+import { milestones } from '../../../chapters/capstone/milestones.ts';
+import { plainRules } from '../../../chapters/capstone/plain-rules.ts';
+import { chapters } from '../../../chapters/chapters.ts';
+import { judgeJob } from '../../../grading/judge-job.ts';
+import { harmRunOf } from '../../../lib/checks/stakes.ts';
+import { hasHarmRun } from '../../../lib/grader/harm-runs.ts';
+import { textOf } from '../../../lib/root.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-verdicts-'));
+test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+
+const skip = spawnSync('python3', ['--version']).status !== 0;
+const correct = textOf('test/cases/capstone/correct.py');
+const lineOf = (part: string) => 1 + correct.split('\n').findIndex((line) => line.includes(part));
+
+/** The main failure of correct.py after some replacements. */
+async function failureOf(chapter: string, ...replacements: [string, string][]) {
+  const text = replacements.reduce((old, [from, to]) => old.replace(from, to), correct);
+  writeFileSync(join(folder, 'raft.py'), text);
+  const submitted = { command: 'python3 raft.py', folder };
+  const { results } = await judgeJob({ kind: 'runs', chapter, seed: 1, submitted });
+  return results.find(({ isMain }) => isMain) ?? results[0];
+}
+
+test('writes to disk ahead of the milestone are not the cause', { skip }, async (t) => {
+  const { finding, details } = await failureOf(
+    'capstone-replicate',
+    [
+      '(self.term_at(self.last_index()), self.last_index())',
+      '(self.last_index(), self.term_at(self.last_index()))',
+    ],
+    ['(msg["lastLogTerm"], msg["lastLogIndex"])', '(msg["lastLogIndex"], msg["lastLogTerm"])'],
+  );
+  t.equal(finding?.rule, 'grant-vote');
+  t.doesNotMatch(details, /disk/);
+});
+
+test('a reply is shown with the fields that the student gave it', { skip }, async (t) => {
+  const { details } = await failureOf('capstone-repair', [
+    ' or self.term_at(prev) != msg["prevLogTerm"]',
+    '',
+  ]);
+  t.match(details, /yours sends AppendEntriesReply/);
+  t.doesNotMatch(details, /conflictTerm|conflictIndex|lastIndex|votesGranted|…/);
+});
+
+test('an exception in Python has its line, and that of the call', { skip }, async (t) => {
+  const guard = 'prev > self.last_index() or ';
+  const { file, line, details } = await failureOf('capstone-replicate', [guard, '']);
+  t.deepEqual([file, line], ['raft.py', lineOf('return self.log[index - 1]')]);
+  t.ok(details.includes(`raft.py:${line}, called from line ${lineOf(guard)}.`), details);
+});
+
+test('a program that crashes when it starts has its line, too', { skip }, async (t) => {
+  const { file, line } = await failureOf('capstone-elect', ['saved or {}', 'unknown']);
+  t.deepEqual([file, line], ['raft.py', lineOf('saved or {}')]);
+});
+
+test('a program that prints is told to use standard error', { skip }, async (t) => {
+  const wins = 'self.role = "leader"\n';
+  const { verdict } = await failureOf('capstone-elect', [wins, `${wins}        print("won")\n`]);
+  t.match(verdict, /debug on standard error.*: won$/);
+});
+
+test('the rules that a verdict quotes have only the ideas of Figure 2', (t) => {
+  for (const [{ rules }] of Object.values(plainRules)) {
+    const words = JSON.stringify(rules, ['name', 'paper', 'says', 'conditions']);
+    t.doesNotMatch(words, /pre-|contact|no-op|round|thesis|chapter/i);
+  }
+  t.end();
+});
+
+test('a verdict offers only runs without features that come later', (t) => {
+  const features = ['note-contact', 'start-pre-vote', 'note-round'];
+  const rulesOf = (node) => features.filter((rule) => node.rules.some(({ name }) => name === rule));
+  for (const assignment of [...milestones, ...chapters]) {
+    const known = rulesOf(assignment.comparedWith?.[0] ?? assignment.node);
+    const offered = assignment.rubric.checks.filter((check) => hasHarmRun(assignment, check));
+    const tooEarly = offered
+      .map(({ property }) => harmRunOf(property))
+      .filter((run) => {
+        const [header] = textOf(`traces/harm/${run}.trace.jsonl`).split('\n');
+        const { node } = chapters.find(({ name }) => name === JSON.parse(header).chapter);
+        return rulesOf(node).some((rule) => !known.includes(rule));
+      });
+    t.deepEqual(tooEarly, [], assignment.name);
+  }
+  t.end();
+});
