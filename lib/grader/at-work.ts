@@ -3,6 +3,7 @@
 
 import { randomFrom } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
+import type { Step } from '../cluster/step.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import type { Assignment } from '../scenario/assignment.ts';
@@ -57,9 +58,10 @@ export function stallOf(
     }
     return problem;
   };
-  for (const task of [replaceLeaders, ...(rubric.abilities.commands ? [commitCommand] : [])]) {
+  const withCommands = rubric.abilities.commands ? [leadOnRequest, commitCommand] : [];
+  for (const task of [replaceLeaders, ...withCommands]) {
     const problem = problemOf(node, task);
-    // Not every protocol does both: Paxos has no leader until it gets a command.
+    // Not every protocol does all of it: Paxos has no log, and no leader until it gets a command.
     if (problem === undefined || problemOf(ours, task) !== undefined) continue;
     return {
       says: `It fails all ${attempts} runs of ${nodes.length} nodes that were drawn from the seed. In the last one, ${problem}.`,
@@ -94,18 +96,27 @@ function replaceLeaders(run: Run): void {
   }
 }
 
-function commitCommand(run: Run): void {
+/** A client sends a command again and again, until a step shows what it waits for. */
+function askUntil(run: Run, what: string, shows: (step: Step, command: string) => boolean): void {
   const command = `x=${run.random.between(1000, 1_000_000)}`;
-  let isCommitted = false;
-  run.listen(({ after, effects = [] }) => {
-    isCommitted ||=
-      effects.some((effect) => effect.type === 'apply' && effect.command === command) ||
-      (after !== undefined && logOf(after).entryAt(after.commitIndex ?? 0)?.command === command);
-  });
+  let isShown = false;
+  run.listen((step) => (isShown ||= shows(step, command)));
   const withinMs = 2 * leaderWithinMs;
   for (let waitedMs = 0; waitedMs < withinMs; waitedMs += pauseMs) {
     run.request(leadersIn(run)[0] ?? run.random.pick(run.cluster.nodes), command);
-    if (waitFor(run, pauseMs, () => isCommitted)) return;
+    if (waitFor(run, pauseMs, () => isShown)) return;
   }
-  miss(`no node commits a command within ${withinMs} ms without faults`);
+  miss(`no node ${what} in ${withinMs} ms without faults`);
 }
+
+const leadOnRequest = (run: Run): void =>
+  askUntil(run, 'becomes leader', ({ after }) => after?.role === 'leader');
+
+const commitCommand = (run: Run): void =>
+  askUntil(
+    run,
+    'commits a command',
+    ({ after, effects = [] }, command) =>
+      effects.some((effect) => effect.type === 'apply' && effect.command === command) ||
+      (after !== undefined && logOf(after).entryAt(after.commitIndex ?? 0)?.command === command),
+  );

@@ -10,6 +10,9 @@ const charactersPerStep = 4000;
 /** A step that needs no sandbox takes about this share of the time: one of our nodes, or one whose answer is remembered. */
 const cheapStep = 1 / 40;
 
+/** Nothing is learned about a run from fewer attempts. */
+const fewestReplays = 3;
+
 /**
  * Once a budget is spent, every node that it counts throws, which soon ends any run. Such a run shows nothing about the node, so
  * whoever plays one must ask `isSpent` afterward.
@@ -26,6 +29,11 @@ export class Budget {
   /** Adds to what is left. */
   grant(steps: number): void {
     this.stepsLeft = Math.max(0, this.stepsLeft) + steps;
+  }
+
+  /** Whether it is worth beginning work that plays this many new steps again and again. */
+  coversReplaysOf(steps: number): boolean {
+    return this.stepsLeft >= fewestReplays * steps;
   }
 
   /** What some work comes to. Undefined if the budget did not last until its end. */

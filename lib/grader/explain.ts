@@ -52,6 +52,7 @@ export function explain(
     const failure = shortest;
     const causeBy = (...replays: ((other: RaftNode) => boolean)[]) =>
       budget.outcomeOf(() => {
+        if (!budget.coversReplaysOf(failure.acts.length)) return undefined;
         const theirs = rules();
         const cause = causeOf(assignment, counted, theirs && budget.submittedRules(theirs), {
           ...failure,
@@ -106,6 +107,8 @@ function shortened(
   const correct = budget.ours(assignment.node);
   const { acts, violation, expectation } = failure;
   if (expectation) {
+    // Each attempt waits until the deadline.
+    if (!budget.coversReplaysOf(acts.length - expectation.after)) return failure;
     const found = shortenMiss(
       { start: startFor(failure), node, correct, isSpent },
       acts,
