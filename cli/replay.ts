@@ -7,12 +7,13 @@ import { foundedBy } from '../chapters/11-membership/state.ts';
 import { isAdapted } from '../host/adapter.ts';
 import { readCluster } from '../host/cluster-file.ts';
 import { forReaders } from '../host/commands.ts';
-import { limitedDatabase } from '../host/limits.ts';
+import { earlierDatabase, limitedDatabase } from '../host/limits.ts';
+import type { StartRecord } from '../host/record.ts';
 import { readRecords } from '../host/read-records.ts';
 import { recordedTiming, Replay } from '../host/replay.ts';
 import { describeViolation } from '../lib/checks/property.ts';
 import { Run } from '../lib/cluster/run.ts';
-import type { RaftNode } from '../lib/node/contract.ts';
+import type { NodeId, RaftNode } from '../lib/node/contract.ts';
 import { faultsOf, recordRun } from '../lib/scenario/scenario.ts';
 import type { OwnFlags } from './own-node.ts';
 import { chosenNode, execOption, nodeOption } from './own-node.ts';
@@ -33,6 +34,11 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
   const { voters, nodes: known } = readCluster(join(data, 'cluster.json'));
   const records = readRecords(data, Object.keys(known));
   const nodes = [...new Set([...voters, ...records.nodes])].sort();
+  const isOwn = rules !== limitedDatabase;
+  // An upgrade may come between two lives of a node.
+  const rulesOf = new Map<NodeId, RaftNode>();
+  const onStart = (id: NodeId, start: StartRecord) =>
+    rulesOf.set(id, isOwn || start.rules !== undefined ? rules : earlierDatabase);
   // Like a real node, it is told only of the first voters.
   const node: RaftNode = {
     init: (id, _, saved) =>
@@ -41,11 +47,10 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
         voters.filter((voter) => voter !== id),
         saved,
       ),
-    step: (state, event) => rules.step(state, event),
+    step: (state, event) => (rulesOf.get(state.id) ?? rules).step(state, event),
   };
   const added = nodes.filter((id) => !voters.includes(id));
   const options = { nodes, start: foundedBy(voters, added), timing: recordedTiming };
-  const isOwn = rules !== limitedDatabase;
   // An own node may be from an earlier chapter, so it owes us only the guarantees.
   // Without sessions, it may execute a retry twice.
   const owed = isAdapted(rules.init('A', ['B', 'C'])) ? persistence : chapter;
@@ -56,13 +61,13 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
   run.listen(() => {
     if (run.cluster.inFlight.length === 0) begins.push(run.steps);
   });
-  const { problem: difference, gap } = new Replay(run, node, records, isOwn).play();
+  const { problem: difference, gap } = new Replay(run, node, records, isOwn, onStart).play();
   const problem = difference ?? (run.violation && describeViolation(run.violation));
   const wanted = from ?? (problem === undefined ? 0 : run.steps - maxShown / 2);
   const begin = begins.findLast((step) => step <= wanted) ?? 0;
 
   const before = new Run(node, options);
-  const replay = new Replay(before, node, records, isOwn);
+  const replay = new Replay(before, node, records, isOwn, onStart);
   replay.play(begin);
   const start = Object.fromEntries(nodes.map((id) => [id, before.stateOf(id)]));
   const about = {

@@ -5,7 +5,7 @@ import { applyCommitted, executeOnce } from '../chapters/09-clients/clients.ts';
 import { noEntry } from '../chapters/09-clients/state.ts';
 import type { Membership, MembershipState } from '../chapters/11-membership/state.ts';
 import { compactAfter, compactLog, database } from '../chapters/13-database/database.ts';
-import type { Effect, Message, NodeId } from '../lib/node/contract.ts';
+import type { Effect, Message, NodeId, RaftNode } from '../lib/node/contract.ts';
 import { noOp } from '../lib/node/key-value.ts';
 import { tableOf } from '../lib/node/table.ts';
 import type { RuleNode } from '../lib/rules/node.ts';
@@ -127,9 +127,7 @@ function shortened(
   return { ...message, entries: oneMessageOf(entries) };
 }
 
-const rules = replacing(database, applyAndForget, compactInTime);
-
-export const limitedDatabase: RuleNode<State> = {
+const limited = (rules: RuleNode<State>): RuleNode<State> => ({
   ...rules,
   init(id, peers, saved) {
     const state = rules.init(id, peers, saved);
@@ -139,11 +137,24 @@ export const limitedDatabase: RuleNode<State> = {
     const { state, effects, fired } = rules.step(before, event);
     // A snapshot that was just installed has brought a plain record.
     const me: State = { ...state, machine: tableOf(state.machine) };
-    const limited = effects.flatMap((effect): Effect | [] => {
+    const fewer = effects.flatMap((effect): Effect | [] => {
       if (effect.type !== 'send') return effect;
       const message = shortened(me, effect.message, me.round > before.round);
       return message ? { ...effect, message } : [];
     });
-    return { state: me, effects: limited, fired };
+    return { state: me, effects: fewer, fired };
   },
+});
+
+const rules = replacing(database, applyAndForget, compactInTime);
+
+export const limitedDatabase = limited(rules);
+
+const earlier = limited(rules.without('skip-old-acknowledgment').without('read-alone'));
+
+/** What wrote the records that name no revision of the rules. It timed a catch-up round by rounds of messages alone. */
+export const earlierDatabase: RaftNode<State> = {
+  init: (...given) => earlier.init(...given),
+  step: (me, event) =>
+    earlier.step({ ...me, change: me.change && { ...me.change, timedOut: true } }, event),
 };

@@ -11,6 +11,9 @@ import { writeAll } from './files.ts';
 /** A record ends at this size, and the node goes on without it. It keeps the beginning, because a replay has to start there. */
 export const maxRecordBytes = 100_000_000;
 
+/** The same number as in share links. */
+const rulesRevision = 3;
+
 /** Names a message: the time when its sender started, and its number since then. */
 export type Sent = readonly [life: number, number: number];
 
@@ -18,6 +21,8 @@ export type Sent = readonly [life: number, number: number];
 export interface StartRecord extends Partial<Owner> {
   readonly life: number;
   readonly version?: number;
+  /** The revision of chapter 13's rules. Without it, they were `earlierDatabase`. */
+  readonly rules?: number;
   /** True if the node had no disk yet. */
   readonly isNew?: boolean;
   /** True if it runs other rules than those of chapter 13. */
@@ -83,6 +88,7 @@ export class Recorder {
     this.add({
       life,
       version,
+      rules: rulesRevision,
       ...others,
       machine: hostname(),
       clockMs,

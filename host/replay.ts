@@ -10,7 +10,7 @@ import { isMessage, timeoutEvent } from '../lib/node/contract.ts';
 import { version as currentVersion } from './disk-format.ts';
 import type { Happening, Records } from './read-records.ts';
 import { keyOf, receivedIn } from './read-records.ts';
-import type { StepRecord } from './record.ts';
+import type { StartRecord, StepRecord } from './record.ts';
 import { foundBy } from './record.ts';
 
 /** The records say when everything happened, so nothing takes any time by itself. */
@@ -36,6 +36,9 @@ export interface Ending {
   readonly gap?: string;
 }
 
+/** Hears of each start of a node, before its next step. */
+type OnStart = (node: NodeId, start: StartRecord) => void;
+
 const timers: readonly TimerName[] = ['election', 'heartbeat', 'contact'];
 
 export class Replay {
@@ -48,6 +51,7 @@ export class Replay {
   }[];
   private readonly records: Records;
   private readonly isOwn: boolean;
+  private readonly onStart: OnStart;
   /** True once a node has started whose record has an earlier version. Its rules may have been corrected since. */
   private isOld = false;
   private readonly inFlight = new Map<string, Envelope>();
@@ -56,11 +60,12 @@ export class Replay {
   private readonly begin: number;
 
   /** The cluster of the run consists of these nodes, and has done nothing yet. An own node is not that of chapter 13. */
-  constructor(run: Run, node: RaftNode, records: Records, isOwn: boolean) {
+  constructor(run: Run, node: RaftNode, records: Records, isOwn: boolean, onStart: OnStart) {
     this.run = run;
     this.node = node;
     this.records = records;
     this.isOwn = isOwn;
+    this.onStart = onStart;
     this.coming = records.read().map((rest) => ({ rest, next: rest.next().value }));
     this.begin = Math.min(...this.coming.map(({ next }) => next?.at ?? Infinity));
   }
@@ -141,6 +146,7 @@ export class Replay {
       );
     if (!isOwn && this.isOwn) throw new Gap(`${node} ran without --node or --exec`);
     this.isOld ||= version !== currentVersion;
+    this.onStart(node, start);
     const isFirst = !this.senders.has(node);
     this.senders.set(node, { life, sent: 0 });
     if (isFirst) return;

@@ -9,12 +9,12 @@ import { asRecorded, play } from './live-run.ts';
 export interface Place {
   readonly live: LiveRun;
   readonly step: number;
-  /** True if it comes from a link that is older than the corrections of the chapter's rules. */
-  readonly isOld?: boolean;
+  /** The revision of the rules with which its link was made, if that is an earlier one. */
+  readonly revision?: number;
 }
 
-/** Says in a link that it was made with the corrected rules. */
-const revision = '2';
+/** Says in a link with which rules it was made. A link without it has revision 1. */
+const latestRevision = 3;
 
 /** The part of an address after `#`. */
 export function addressOf({ live, step }: Place): string {
@@ -23,7 +23,7 @@ export function addressOf({ live, step }: Place): string {
   if (upTo !== undefined) fields.set('up-to', String(upTo));
   if (moves.length > 0) fields.set('moves', JSON.stringify(moves));
   if (without.length > 0) fields.set('without', JSON.stringify(without));
-  if (live.chapter.corrected) fields.set('rules', revision);
+  if (live.chapter.corrected ?? live.chapter.added) fields.set('rules', String(latestRevision));
   return fields.toString();
 }
 
@@ -33,27 +33,46 @@ export function placeIn(address: string, chapter: Chapter): Place | undefined {
   const scenario = scenarioNamed(chapter, fields.get('run'));
   if (!scenario) return undefined;
   const upTo = fields.get('up-to');
-  return {
-    step: countIn(fields.get('step')) ?? 0,
-    ...(chapter.corrected && fields.get('rules') !== revision && { isOld: true }),
-    live: {
-      ...asRecorded(chapter, scenario),
-      ...(upTo !== null && { upTo: countIn(upTo) ?? 0 }),
-      moves: listIn(fields.get('moves')).filter(isMove),
-      without: listIn(fields.get('without')).filter((each) => isPartOf(chapter, each)),
-    },
+  const step = countIn(fields.get('step')) ?? 0;
+  const live = {
+    ...asRecorded(chapter, scenario),
+    ...(upTo !== null && { upTo: countIn(upTo) ?? 0 }),
+    moves: listIn(fields.get('moves')).filter(isMove),
+    without: listIn(fields.get('without')).filter((each) => isPartOf(chapter, each)),
   };
+  const revision = countIn(fields.get('rules')) ?? 1;
+  const newer = rulesSince(revision, chapter.added);
+  if (newer.length + rulesSince(revision, chapter.corrected).length === 0) return { step, live };
+  return { step, revision, live: withoutThoseThatFire(live, newer) };
 }
 
-/** What a reader should know if an old link leads through a rule that has been corrected since. */
-export function correctionIn({ live, isOld }: Place): string | undefined {
-  const { corrected = [] } = live.chapter;
-  for (const { step, fired = [] } of isOld ? play(live).trace.steps : []) {
-    const rule = fired.find(({ rule }) => corrected.includes(rule))?.rule;
-    if (rule !== undefined)
-      return `The rule ${rule} has been corrected since this link was made. From step ${step} on, the run may differ from the one that was shared.`;
+const rulesSince = (revision: number, revisions: Chapter['added'] = {}): string[] =>
+  Object.entries(revisions).flatMap(([rule, since]) => (since > revision ? rule : []));
+
+/** The first time that one of these rules fires. */
+function firstFiring(live: LiveRun, rules: readonly string[]) {
+  for (const { step, fired = [] } of rules.length > 0 ? play(live).trace.steps : []) {
+    const rule = fired.find((each) => rules.includes(each.rule))?.rule;
+    if (rule !== undefined) return { step, rule };
   }
   return undefined;
+}
+
+/** The run as it was before these rules were added. Without one of them, it may get to another. */
+function withoutThoseThatFire(live: LiveRun, rules: readonly string[]): LiveRun {
+  const { rule } = firstFiring(live, rules) ?? {};
+  if (rule === undefined) return live;
+  return withoutThoseThatFire({ ...live, without: [...live.without, { rule }] }, rules);
+}
+
+/** What a reader should know if an old link leads through a rule that has been corrected or added since. */
+export function correctionIn({ live, revision = latestRevision }: Place): string | undefined {
+  const { corrected, added } = live.chapter;
+  const differs = firstFiring(live, rulesSince(revision, corrected));
+  if (differs)
+    return `The rule ${differs.rule} has been corrected since this link was made. From step ${differs.step} on, the run may differ from the one that was shared.`;
+  const off = live.without.find(({ rule }) => rulesSince(revision, added).includes(rule));
+  return off && `The rule ${off.rule} is newer than this link, so it is switched off.`;
 }
 
 /** True for an address of a run that was cut off or changed on its way, so that a part of it cannot be read. */

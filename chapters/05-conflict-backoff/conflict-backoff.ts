@@ -125,6 +125,23 @@ export const catchUp = rule({
   },
 });
 
+export const skipOldAcknowledgment = rule({
+  name: 'skip-old-acknowledgment',
+  paper: '§5.3, §5.5',
+  says: 'If a follower acknowledges entries a second time, the leader does nothing. It has sent the next ones already.',
+  on: 'AppendEntriesReply',
+  when: {
+    'the reply acknowledges some entries': (me, reply) =>
+      reply.success && reply.lastIndex > reply.prevLogIndex,
+    'the leader knew that the follower has them': (me, reply) =>
+      reply.lastIndex <= (me.matchIndex[reply.from] ?? 0),
+  },
+  then() {
+    // The step ends here, so catch-up sends nothing.
+  },
+  last: true,
+});
+
 export const conflictBackoff = nodeFromRules<ConflictBackoff>({
   init: chapter4.replication.init,
   rules: [
@@ -144,6 +161,7 @@ export const conflictBackoff = nodeFromRules<ConflictBackoff>({
     chapter4.appendEntries,
     acknowledge,
     chapter4.learnCommitIndex,
+    skipOldAcknowledgment,
     chapter4.countAcknowledgment,
     jumpBack,
     catchUp,

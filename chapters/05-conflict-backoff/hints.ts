@@ -33,4 +33,9 @@ export const hints: Hints = {
     'Compare me.nextIndex[reply.from] with me.log.lastIndex. A node that is not the leader has no nextIndex and must not send anything.',
     'The follower lacks entries if its nextIndex is at most me.log.lastIndex. Use Infinity if it has no nextIndex. Then call sendEntries for the sender of the reply.',
   ],
+  'skip-old-acknowledgment': [
+    'A command and a heartbeat can bring a follower the same entries. What should the leader do when the second reply arrives?',
+    'The reply is about the entries after reply.prevLogIndex, up to reply.lastIndex. Compare them with me.matchIndex[reply.from].',
+    'The conditions: reply.success and reply.lastIndex > reply.prevLogIndex, and reply.lastIndex is at most me.matchIndex[reply.from] (0 if there is none). The action does nothing.',
+  ],
 };

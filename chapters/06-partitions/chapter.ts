@@ -20,6 +20,7 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
+  added: { 'skip-old-acknowledgment': 3 },
   challenges,
   hints,
 };

@@ -6,6 +6,7 @@ import {
   newerTermIsTold,
   preVotesAreHonest,
   preVotesChangeNothing,
+  refusalsEndWithContactTimer,
   stalePreVotesAreRefused,
 } from '../../lib/checks/pre-vote-properties.ts';
 import { departure, difference } from '../../lib/checks/stakes.ts';
@@ -25,4 +26,12 @@ export const preVote: Feature = {
   goals: [quietReturn],
 };
 
-export const rubric = rubricOf([...before.features, preVote], { idea: [quietReturn] });
+export const rubric = rubricOf([...before.features, preVote], {
+  idea: [quietReturn],
+  checks: [
+    difference(
+      refusalsEndWithContactTimer,
+      'Without a contact timer, it takes longer to replace a leader that has crashed.',
+    ),
+  ],
+});

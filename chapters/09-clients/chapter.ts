@@ -22,6 +22,7 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
+  added: { 'skip-old-acknowledgment': 3, 'read-alone': 3 },
   challenges,
   hints,
 };

@@ -121,6 +121,22 @@ export const readByLease = rule({
   last: true,
 });
 
+export const readAlone = rule({
+  name: 'read-alone',
+  paper: 'thesis §6.4',
+  says: 'A leader that is a majority by itself has nobody to wait for, and answers a read at once.',
+  on: 'ClientRequest',
+  when: {
+    'the client allows a read without the log': (me, request) => request.read !== undefined,
+    'is the only voter, and leads': (me) => me.role === 'leader' && me.peers.length === 0,
+  },
+  then(me, request, act) {
+    const { result } = execute(me.machine, request.command);
+    act.answer(request.command, true, me.id, { ...whose(request), result });
+  },
+  last: true,
+});
+
 export const readByIndex = rule({
   name: 'read-by-index',
   paper: '§8, thesis §6.4',
@@ -163,6 +179,14 @@ export const acknowledge = refine(chapter5.acknowledge, {
   says: 'Tell the leader how far the logs match, and which round this reply is for.',
   then(me, append, act) {
     act.reply(replyTo(me, append, true));
+  },
+});
+
+export const skipOldAcknowledgment = refine(chapter5.skipOldAcknowledgment, {
+  says: 'If a follower acknowledges entries a second time, the leader does nothing, unless that is its first reply to a round.',
+  when: {
+    'the follower has replied to this round before': (me, reply) =>
+      reply.round <= (me.roundAnswered[reply.from] ?? 0),
   },
 });
 
@@ -273,6 +297,7 @@ export const clients = nodeFromRules<Clients>({
     sendHeartbeats,
     answerAgain,
     readByLease,
+    readAlone,
     readByIndex,
     appendCommand,
     chapter7.followLeader,
@@ -283,6 +308,7 @@ export const clients = nodeFromRules<Clients>({
     acknowledge,
     chapter4.learnCommitIndex,
     chapter6.noteContact,
+    skipOldAcknowledgment,
     chapter6.countAcknowledgment,
     noteRound,
     chapter5.jumpBack,

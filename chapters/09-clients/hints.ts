@@ -78,4 +78,14 @@ export const hints: Hints = {
     'They must not vote for anyone else. In chapter 7, we added a field that says whether a node has heard from a leader recently.',
     'The condition is !me.hearsLeader.',
   ],
+  'skip-old-acknowledgment': [
+    'A reply can acknowledge nothing new and still be news. What else does the leader learn from it?',
+    'Compare reply.round with the latest round that this follower has replied to.',
+    'The condition is reply.round <= me.roundAnswered[reply.from] (0 if there is none).',
+  ],
+  'read-alone': [
+    'A read waits until a majority has replied. Who replies in a cluster of one node?',
+    'Look at request.read, me.role, and me.peers. The answer is the same as for a read by lease.',
+    'The conditions: request.read is set, and the node leads and has no peers. Then get the result from execute(me.machine, request.command), and call act.answer(request.command, true, me.id, { ...whose(request), result }).',
+  ],
 };

@@ -12,7 +12,7 @@ import {
   restartedVoter,
 } from './scenarios/leases.ts';
 import { firstCommit, leadsAgain, readTooEarly } from './scenarios/new-leader.ts';
-import { readByIndex, readWaits, redirected, staleRead } from './scenarios/reads.ts';
+import { onlyNodeReads, readByIndex, readWaits, redirected, staleRead } from './scenarios/reads.ts';
 import { executedOnce, lateCopy, sameAnswer, twiceInTheLog } from './scenarios/sessions.ts';
 
 /** Runs of earlier chapters. They test rules that the runs in this chapter don't. */
@@ -53,5 +53,6 @@ export const testScenarios: readonly Scenario[] = [
   leadsAgain,
   slowAnswer,
   lateRequest,
+  onlyNodeReads,
   ...asBefore,
 ];

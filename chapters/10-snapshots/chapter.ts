@@ -21,7 +21,8 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  corrected: ['send-more'],
+  corrected: { 'send-more': 2 },
+  added: { 'skip-old-acknowledgment': 3, 'read-alone': 3, 'postpone-compaction': 3 },
   challenges,
   hints,
 };

@@ -93,4 +93,9 @@ export const hints: Hints = {
     'Yes. The conditions and the action are those of note-contact in chapter 6, but for another reply.',
     "The conditions are me.role === 'leader', reply.term === me.currentTerm, and that the sender is not in me.heardFrom. Then add it, in alphabetical order.",
   ],
+  'postpone-compaction': [
+    'A follower has just installed a snapshot. Which entries does it need next, and does the leader still have them?',
+    'See isAnyCatchingUp and mostKept in state.ts. The log has me.lastApplied - me.log.lastIncludedIndex applied entries.',
+    'The conditions: there are at least compactAfter applied entries, isAnyCatchingUp(me), and there are fewer than mostKept(me). The action does nothing.',
+  ],
 };

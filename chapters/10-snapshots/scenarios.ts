@@ -13,6 +13,7 @@ import {
 } from './scenarios/compaction.ts';
 import { formerLeader, formerTerm, steppedDown } from './scenarios/leaders.ts';
 import {
+  compactionWaits,
   atTheEdge,
   beginsBefore,
   conflictGoes,
@@ -45,6 +46,7 @@ const recalled = [
   'redirected',
   'overtaken',
   'late-vote-again',
+  'only-node-reads',
 ];
 
 const asBefore = [...clients.scenarios, ...clients.testScenarios].filter(({ name }) =>
@@ -68,6 +70,7 @@ export const scenarios: readonly Scenario[] = [
   crashWhileInstalling,
   oldSnapshot,
   newerMeanwhile,
+  compactionWaits,
   mixedChunks,
   formerLeader,
   nobodyTakesOver,

@@ -4,7 +4,14 @@ import { rulesFor } from '../../lib/rules/rule.ts';
 import * as chapter9 from '../09-clients/clients.ts';
 import { whose } from '../09-clients/state.ts';
 import type { Snapshots } from './state.ts';
-import { asksAgain, sendNext, startRound } from './state.ts';
+import {
+  asksAgain,
+  compactAfter,
+  isAnyCatchingUp,
+  mostKept,
+  sendNext,
+  startRound,
+} from './state.ts';
 
 const { rule, refine } = rulesFor<Snapshots>();
 
@@ -96,4 +103,21 @@ export const sendMore = rule({
     me.nextChunk = { ...me.nextChunk, [from]: { lastIncludedIndex, offset } };
     sendNext(me, from, act);
   },
+});
+
+export const postponeCompaction = rule({
+  name: 'postpone-compaction',
+  paper: '§7, thesis §5.1.2',
+  says: 'A leader keeps its log while a follower catches up from a snapshot, unless the log has become much larger than the snapshot.',
+  on: 'any event',
+  when: {
+    'the log has enough applied entries': (me) =>
+      me.lastApplied - me.log.lastIncludedIndex >= compactAfter,
+    'a follower that got a snapshot lacks some of them': (me) => isAnyCatchingUp(me),
+    'the log is not too long yet': (me) => me.lastApplied - me.log.lastIncludedIndex < mostKept(me),
+  },
+  then() {
+    // The step ends here, before compact-log.
+  },
+  last: true,
 });

@@ -64,6 +64,7 @@ export const snapshots = nodeFromRules<Snapshots>({
     sending.sendHeartbeats,
     chapter9.answerAgain,
     chapter9.readByLease,
+    chapter9.readAlone,
     sending.readByIndex,
     sending.appendCommand,
     chapter7.followLeader,
@@ -82,6 +83,7 @@ export const snapshots = nodeFromRules<Snapshots>({
     chapter9.acknowledge,
     chapter4.learnCommitIndex,
     chapter6.noteContact,
+    chapter9.skipOldAcknowledgment,
     chapter6.countAcknowledgment,
     chapter9.noteRound,
     chapter5.jumpBack,
@@ -92,6 +94,7 @@ export const snapshots = nodeFromRules<Snapshots>({
     chapter6.advanceCommitIndex,
     chapter9.applyCommitted,
     chapter9.answerReads,
+    sending.postponeCompaction,
     compactLog,
   ],
 });

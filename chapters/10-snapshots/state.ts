@@ -136,6 +136,24 @@ export const asksAgain = (
   reply: MessageOf<Snapshots, 'InstallSnapshotReply'>,
 ) => !reply.installed && reply.offset === offsetFor(me, reply.from, reply.lastIncludedIndex);
 
+/** True if a peer is receiving a snapshot from this leader, or has installed one. One that has never replied may be down. */
+function takesSnapshot(me: Readonly<SnapshotsState>, peer: NodeId): boolean {
+  const hasReplied = me.nextChunk?.[peer] !== undefined;
+  return hasReplied && (snapshotFor(me, peer) !== undefined || me.sending[peer] === undefined);
+}
+
+/** True on a leader if such a peer still lacks applied entries. */
+export const isAnyCatchingUp = (me: Readonly<SnapshotsState>): boolean =>
+  me.role === 'leader' &&
+  me.peers.some((peer) => takesSnapshot(me, peer) && (me.matchIndex[peer] ?? 0) < me.lastApplied);
+
+/** How many times as large as its snapshot a leader's log may grow for the sake of a follower, which may have crashed by now. */
+const expansionFactor = 8;
+
+/** The most applied entries that a leader keeps for a follower. A larger snapshot takes longer to arrive. */
+export const mostKept = ({ snapshot }: Readonly<SnapshotsState>): number =>
+  expansionFactor * (compactAfter + (snapshot ? piecesOf(snapshot).length : 0));
+
 /** Sends a peer what it needs next: entries, or a chunk of a snapshot. */
 export function sendNext(
   me: SnapshotsState,

@@ -48,6 +48,19 @@ export const beginChange = rule({
   },
 });
 
+export const noteSlowRound = rule({
+  name: 'note-slow-round',
+  paper: 'thesis §4.2.1',
+  says: "If the leader's election timer runs out during a catch-up round, the leader notes that.",
+  on: 'ElectionTimeout',
+  when: {
+    'a change waits for its new nodes': (me) => me.change !== null,
+  },
+  then(me) {
+    me.change = me.change && { ...me.change, timedOut: true };
+  },
+});
+
 export const beginNextRound = rule({
   name: 'begin-next-round',
   paper: 'thesis §4.2.1',

@@ -26,7 +26,8 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  corrected: ['send-more', 'transfer-leadership'],
+  corrected: { 'send-more': 2, 'transfer-leadership': 2, 'note-slow-round': 3 },
+  added: { 'skip-old-acknowledgment': 3, 'read-alone': 3, 'postpone-compaction': 3 },
   challenges,
   hints,
 };

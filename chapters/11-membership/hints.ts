@@ -128,4 +128,14 @@ export const hints: Hints = {
     'As long as me.hearsLeader is true, a node refuses to vote.',
     'Add to what the rule already does: set me.hearsLeader to false.',
   ],
+  'read-alone': [
+    'A leader with peers can still be the only voter. Who are those peers?',
+    'They are learners, so ask the configuration instead of me.peers.',
+    'The node leads, and isMajority(me.configuration, [me.id]).',
+  ],
+  'note-slow-round': [
+    'Reads start rounds of messages, so many rounds can pass in a short time. Which event says that real time has passed?',
+    'me.change is null unless a change waits. Its field timedOut is for this.',
+    'The condition is me.change !== null. Then set me.change to a copy with timedOut: true.',
+  ],
 };

@@ -36,6 +36,13 @@ export const advanceCommitIndex = refine(chapter6.advanceCommitIndex, {
   },
 });
 
+export const readAlone = refine(chapter9.readAlone, {
+  when: {
+    'is the only voter, and leads': (me) =>
+      me.role === 'leader' && isMajority(me.configuration, [me.id]),
+  },
+});
+
 export const answerReads = refine(chapter9.answerReads, {
   when: {
     'a majority has replied since the oldest read arrived': (me) => mayAnswer(me),

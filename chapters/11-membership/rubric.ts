@@ -24,7 +24,8 @@ import {
 } from '../../lib/checks/transfer-properties.ts';
 import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';
-import { usesLeases } from '../../lib/trials/clients.ts';
+import { leaseWithLearners, usesLeases } from '../../lib/trials/clients.ts';
+import { constantChanges } from '../../lib/trials/constant-changes.ts';
 import { shortLogs } from '../../lib/trials/falling-behind.ts';
 import {
   changesOfMembers,
@@ -33,7 +34,7 @@ import {
   removeAndAdd,
   unreachableNode,
 } from '../../lib/trials/members.ts';
-import { constantChanges, stormsWithChanges } from '../../lib/trials/storms.ts';
+import { stormsWithChanges } from '../../lib/trials/storms.ts';
 import { underLoad } from '../../lib/trials/transfers.ts';
 import { rivalOfSuccessor } from '../../lib/trials/rivals.ts';
 import { rubric as before } from '../10-snapshots/rubric.ts';
@@ -62,6 +63,7 @@ export const membership: Feature = {
     stormsWithChanges,
     constantChanges,
   ],
+  shortRuns: [leaseWithLearners],
 };
 
 const failedTransfer = 'Leadership goes to a node that cannot take it.';

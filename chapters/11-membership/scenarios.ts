@@ -51,6 +51,8 @@ const earlier = [...snapshots.scenarios, ...snapshots.testScenarios].filter(({ n
     'begins-before',
     'late-vote-again',
     'overtaken',
+    'only-node-reads',
+    'compaction-waits',
     'answer-after-stepping-down',
   ].includes(name),
 );

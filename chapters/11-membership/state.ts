@@ -17,6 +17,8 @@ export interface Change {
   readonly upTo: number;
   /** The leader's round of messages when the catch-up round began. */
   readonly began: number;
+  /** True if the leader's election timer has run out since then. */
+  readonly timedOut?: true;
 }
 
 export interface MembershipState extends SnapshotsState {
@@ -149,8 +151,9 @@ export const roundFor = ({ log, round }: MembershipState, voters: readonly NodeI
 const isRoundOver = (me: Readonly<MembershipState>, { voters, upTo }: Change) =>
   newcomers(me, voters).every((node) => (me.matchIndex[node] ?? 0) >= upTo);
 
-const isInTime = ({ round }: MembershipState, { began }: Change) =>
-  round - began < roundsPerTimeout;
+/** Each sign of a slow round can mislead: reads start rounds of messages, too, and the timer may have been about to run out. */
+const isInTime = ({ round }: MembershipState, { began, timedOut }: Change) =>
+  round - began < roundsPerTimeout || !timedOut;
 
 /** True if the new nodes have finished the catch-up round, but it took too long. */
 export const tookTooLong = (me: Readonly<MembershipState>): boolean =>

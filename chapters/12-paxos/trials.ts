@@ -1,9 +1,20 @@
 // The trials of Paxos: through the storms that Raft survives, and one value is chosen when they are over.
 
 import { exchange } from '../../lib/trials/exchange.ts';
-import { stormyFaults, stormyTiming } from '../../lib/trials/storms.ts';
+import type { Faults } from '../../lib/cluster/schedule.ts';
+import { stormyTiming } from '../../lib/trials/mixes.ts';
 import type { ShortRun, Trial } from '../../lib/trials/trial.ts';
 import { expect, miss, nodesNamed } from '../../lib/trials/trial.ts';
+
+/** Nodes crash often, also in the middle of a step, and most of them restart. */
+const stormyFaults: Faults = {
+  drop: 0.1,
+  duplicate: 0.1,
+  partitionEveryMs: 300,
+  crashEveryMs: 400,
+  crashWithin: 0.01,
+  restartEveryMs: 250,
+};
 
 /** Once the faults stop, every running node learns the value within this time. */
 const chosenWithinMs = 4000;

@@ -153,6 +153,7 @@ const earlier = [...membership.scenarios, ...membership.testScenarios].filter(({
     'read-by-lease',
     'no-lease-yet',
     'late-vote-again',
+    'only-node-reads',
   ].includes(name),
 );
 

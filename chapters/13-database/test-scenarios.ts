@@ -104,6 +104,7 @@ export const slowNewcomer: Scenario = {
       run.timeout('A', 'heartbeat');
       run.settle('A', 'B');
     }
+    run.timeout('A');
     run.settle();
     run.timeout('A', 'heartbeat');
     run.settle();

@@ -56,6 +56,26 @@ export const preVotesAreHonest = everyStep({
   }),
 });
 
+export const refusalsEndWithContactTimer = everyStep({
+  name: 'A contact timer ends the refusal of pre-votes',
+  paper: 'thesis §4.2.3, §9.6',
+  says: 'A follower refuses pre-votes for the shortest election timeout after it has heard from a leader, not for its own, random one.',
+  needsHistory: true,
+  breaks: ifCompleted(({ node, event, received, effects, contact, isRunning }, before) => {
+    if (!event || !received || !isRunning || !isPreVote(event) || isReply(event)) return undefined;
+    const { sender } = received;
+    const hasOtherReason = !isUpToDate(sender, before) || termOf(sender) < termOf(before);
+    if (before.role !== 'follower' || !contact?.follows || hasOtherReason) return undefined;
+    // A node may also measure that time with its heartbeat timer.
+    if (isRunning('contact') || isRunning('heartbeat')) return undefined;
+    if (answerTo(effects, `${event.type}Reply`) !== false) return undefined;
+    return [
+      `only the election timer of ${node} is running`,
+      `${node} says no to the pre-vote of ${sender.id}, because it has heard from a leader`,
+    ];
+  }),
+});
+
 export const stalePreVotesAreRefused = everyStep({
   name: 'A pre-vote from an older term is refused',
   paper: 'thesis §9.6',

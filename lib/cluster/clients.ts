@@ -7,7 +7,7 @@ import { keyOf } from '../node/key-value.ts';
 import type { ClientCommand, Effect, NodeId } from '../node/contract.ts';
 
 /** All times are virtual milliseconds. */
-interface Habits {
+export interface Habits {
   /** The keys that it reads and writes. */
   readonly keys: readonly string[];
   /** How it may read without the log; it also reads through the log. */
@@ -20,6 +20,8 @@ interface Habits {
   readonly deaf: number;
   /** The chance that before a command, an old one arrives again that the network has held up. */
   readonly late: number;
+  /** If true, it only sets keys, and says neither its name nor a number, as before chapter 9. */
+  readonly isAnonymous: boolean;
 }
 
 const usual: Habits = {
@@ -29,6 +31,7 @@ const usual: Habits = {
   patience: 300,
   deaf: 0,
   late: 0,
+  isAnonymous: false,
 };
 
 type Answer = Extract<Effect, { type: 'answer' }>;
@@ -80,11 +83,26 @@ class Client {
 
   see({ node, effects = [], time }: Step): void {
     for (const effect of effects) {
-      if (effect.type !== 'answer' || effect.client !== this.name) continue;
-      if (effect.sequence !== this.waiting.sequence || node === undefined) continue;
+      if (effect.type !== 'answer' || node === undefined || !this.waitsFor(effect)) continue;
       const isLost = !this.hearsAll && this.random.chance(this.habits.deaf);
       if (!isLost) this.hear(effect, node, time);
     }
+  }
+
+  /** Goes on with the latest command that it has sent in these acts, whether or not that was answered. */
+  resume(acts: readonly Act[]): void {
+    for (const act of acts) {
+      if (act.type !== 'request' || act.client !== this.name) continue;
+      const { command, sequence = 0, read } = act;
+      if (sequence < this.sequence) continue;
+      this.sequence = sequence;
+      this.waiting = { command, client: this.name, sequence, ...(read && { read }) };
+    }
+  }
+
+  private waitsFor({ command, client, sequence }: Answer): boolean {
+    if (this.habits.isAnonymous) return command === this.waiting.command;
+    return client === this.name && sequence === this.waiting.sequence;
   }
 
   private hear({ applied, leaderId, result }: Answer, node: NodeId, time: number): void {
@@ -109,6 +127,7 @@ class Client {
     const sequence = (this.sequence += 1);
     const key = random.pick(this.habits.keys);
     const value = `${client}${sequence}`;
+    if (this.habits.isAnonymous) return { command: `${key}=${value}` };
     const kind = random.between(1, 10);
     if (kind <= 2) return { command: `${key}=${value}`, client, sequence };
     if (kind <= 5) return { command: `${key}+=${value}`, client, sequence };
@@ -142,6 +161,12 @@ export class Clients {
 
   see(step: Step): void {
     for (const client of this.clients) client.see(step);
+  }
+
+  /** They take over from clients with the same names, whose requests are among these acts. */
+  resume(acts: readonly Act[]): this {
+    for (const client of this.clients) client.resume(acts);
+    return this;
   }
 
   hearAll(): void {

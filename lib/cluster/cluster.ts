@@ -4,6 +4,7 @@
 import type {
   Effect,
   LocalEvent,
+  Message,
   NodeEvent,
   NodeId,
   NodeState,
@@ -133,7 +134,7 @@ export class Cluster {
       }
       case 'duplicate': {
         const envelope = this.find(act.message);
-        const copy = this.network.launch(envelope.message, this.now + this.timing.latency());
+        const copy = this.launch(envelope.message);
         return { act, time: this.now, envelope, copy };
       }
       case 'timeout':
@@ -275,11 +276,15 @@ export class Cluster {
     const sent: Envelope[] = [];
     for (const effect of effects) {
       if (effect.type === 'send') {
-        sent.push(this.network.launch(effect.message, this.now + this.timing.latency()));
+        sent.push(this.launch(effect.message));
       } else if (effect.type === 'restartTimer') this.startTimer(server, effect.timer);
       else if (effect.type === 'stopTimer') server.timers.delete(effect.timer);
     }
     return sent;
+  }
+
+  private launch(message: Message): Envelope {
+    return this.network.launch(message, this.now + this.timing.latency(message));
   }
 
   private startTimer(server: Server, timer: TimerName): void {
@@ -287,7 +292,8 @@ export class Cluster {
     server.timers.set(timer, this.now + this.timing[timer]() / clockRate);
   }
 
-  private find(address: Address): Envelope {
+  /** The message in flight at an address. Throws ImpossibleAct if there is none. */
+  find(address: Address): Envelope {
     this.server(address.from);
     this.server(address.to);
     return this.network.find(address);

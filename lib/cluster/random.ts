@@ -2,7 +2,7 @@
 
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
-import type { NodeId } from '../node/contract.ts';
+import type { Message, NodeId } from '../node/contract.ts';
 
 export interface Random {
   /** A whole number from `low` to `high`, both included, each equally likely. */
@@ -31,7 +31,7 @@ export function randomFrom(seed: number): Random {
 /** Draws one duration each time it is asked. */
 export interface Timing {
   /** From sending a message to its earliest receipt. */
-  latency(): number;
+  latency(message: Message): number;
   election(): number;
   heartbeat(): number;
   contact(): number;

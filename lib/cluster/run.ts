@@ -20,7 +20,7 @@ export interface RunOptions extends ClusterOptions {
   /** What everything random in the run is drawn from. Without a seed, everything takes the shortest time. */
   readonly seed?: number;
   /** How long things take, if not the usual times. */
-  readonly timing?: (random: Random) => Timing;
+  readonly timing?: (random: Random, seed: number) => Timing;
 }
 
 /** The name under which a run fails when a node throws, or does something that the contract of a node rules out. */
@@ -43,12 +43,14 @@ export class Run {
   /** Comments that wait for what they tell. */
   private notes: { readonly note: string; readonly once: Fields }[] = [];
   private inPrologue = false;
+  private load: Load | undefined;
 
   constructor(node: RaftNode, options: RunOptions) {
     const { nodes, properties = [], seed } = options;
-    const { timing = seed === undefined ? () => scriptedTiming : seededTiming } = options;
+    const usual = (random: Random) => (seed === undefined ? scriptedTiming : seededTiming(random));
+    const { timing = usual } = options;
     this.random = randomFrom(seed ?? 0);
-    this.cluster = new Cluster(node, timing(this.random), options);
+    this.cluster = new Cluster(node, timing(this.random, seed ?? 0), options);
     this.check = checkerOf(properties);
     for (const id of nodes) this.check({ step: 0, node: id, state: this.stateOf(id) });
   }
@@ -90,7 +92,18 @@ export class Run {
 
   /** Lets the cluster run by itself for a while on the virtual clock, or until something goes wrong. */
   runFor(milliseconds: number, during: Faults & Load = {}): void {
-    runFor(this, this.random, milliseconds, during);
+    runFor(this, this.random, milliseconds, this.load ? { ...this.load, ...during } : during);
+  }
+
+  /** Until `play` returns, this load goes on whenever the cluster runs by itself. */
+  underLoad(load: Load, play: () => void): void {
+    const before = this.load;
+    this.load = load;
+    try {
+      play();
+    } finally {
+      this.load = before;
+    }
   }
 
   stateOf(id: NodeId): NodeState {

@@ -66,8 +66,10 @@ export interface Chapter {
   readonly challenges?: readonly Challenge[];
   /** The goals of the rubric. */
   readonly trials: readonly Trial[];
-  /** The rules that act differently since a link was made without a revision. Such a link may lead to another run. */
-  readonly corrected?: readonly string[];
+  /** By rule, the revision of links since which it acts as it does now. An older link may lead to another run. */
+  readonly corrected?: Readonly<Record<string, number>>;
+  /** By rule, the revision of links that added it. Without the rule, an older link leads to the same run as before. */
+  readonly added?: Readonly<Record<string, number>>;
   /** Help with the chapter's exercise, by rule. */
   readonly hints: Hints;
 }

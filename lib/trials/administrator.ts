@@ -9,6 +9,9 @@ import { expect, miss, others } from './trial.ts';
 /** An administrator waits this long before asking again, and gives up after this many times. */
 const patience = { waitMs: 1000, times: 12 };
 
+/** A leader may refuse until it has given up an earlier change, which may take ten election timeouts (thesis §4.2.1). */
+const afterRefusalMs = 500;
+
 export const votersOf = (run: Run, id: NodeId): readonly NodeId[] => [
   ...new Set(run.stateOf(id).configuration?.flat() ?? run.cluster.nodes),
 ];
@@ -35,7 +38,9 @@ export const changeTo = (run: Run, voters: readonly NodeId[]): void =>
   expect(run, 'A change of members never ends.', (run) => {
     let refusals = 0;
     for (let times = 0; times < patience.times; times++) {
-      stopOthers(run, votersOf(run, currentLeader(run).id));
+      const members = votersOf(run, currentLeader(run).id);
+      // A change that not all members know of may be undone, and then the former ones are needed again.
+      if (areVoters(run, members)) stopOthers(run, [...members, ...voters]);
       // A leader may change the members only after it has committed an entry of its own term.
       replicate(run, `before-change=${run.steps}`);
       const leader = currentLeader(run);
@@ -43,8 +48,10 @@ export const changeTo = (run: Run, voters: readonly NodeId[]): void =>
       const wanted = refusals < 2 ? voters : oneStep(votersOf(run, leader.id), voters);
       for (const node of wanted) run.attempt({ type: 'restart', node });
       const { effects = [] } = run.change(leader.id, ...wanted);
-      if (effects.some((effect) => effect.type === 'answer' && !effect.applied)) refusals += 1;
-      else {
+      if (effects.some((effect) => effect.type === 'answer' && !effect.applied)) {
+        refusals += 1;
+        if (refusals > 2) run.runFor(afterRefusalMs);
+      } else {
         const isDeposed = () => wanted.includes(leader.id) && !stillLeads(run, leader);
         waitFor(run, patience.waitMs, () => areVoters(run, wanted) || isDeposed());
       }

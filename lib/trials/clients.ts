@@ -1,13 +1,15 @@
 // Trials of named clients: a command that is sent again is executed once, and its client always gets an answer in the end.
 
-import { electionTimeout, seededTiming } from '../cluster/random.ts';
+import type { Random, Timing } from '../cluster/random.ts';
+import { electionTimeout, heartbeatInterval, seededTiming } from '../cluster/random.ts';
 import { Run } from '../cluster/run.ts';
-import type { RaftNode } from '../node/contract.ts';
+import type { NodeId, RaftNode } from '../node/contract.ts';
 import { sayValue } from '../trace/words.ts';
+import { changeTo } from './administrator.ts';
 import { Command, currentLeader, elect, leaderOf, serve, waitFor } from './expectations.ts';
 import { crashBeforeCommit } from './logs.ts';
 import type { ShortRun, Trial } from './trial.ts';
-import { expect, isolate, miss, missedIn, nodesNamed, others } from './trial.ts';
+import { expect, isolate, miss, missedIn, nodesNamed, others, restartAll } from './trial.ts';
 
 const append = { client: 'Ann', sequence: 1, command: 'x+=a' };
 
@@ -58,29 +60,60 @@ function askAtOnce(run: Run): void {
   if (node !== undefined) run.request(node, append);
 }
 
-/** A leader is cut off. A client writes as soon as there is a new one, and then others read at the old one. */
+/** A lease must hold even if elections start as early as they may, and take almost no time. */
+const hastyElections = (random: Random): Timing => ({
+  ...seededTiming(random, { low: 1, high: 3 }),
+  election: () => electionTimeout.low + random.between(0, 30),
+});
+
+/** A client writes as soon as there is a new leader, and then others read at the old one. */
+function readAtOldLeader(run: Run, old: NodeId): void {
+  const write = new Command(run, { client: 'Ben', sequence: 2, command: 'x=2' });
+  const next = () => others(run, old).find((id) => run.stateOf(id).role === 'leader');
+  const id = waitFor(run, 1000, next);
+  if (id === undefined) return;
+  write.sendTo({ id, term: run.stateOf(id).currentTerm ?? 0 });
+  waitFor(run, 200, () => write.answer);
+  run.request(old, { client: 'Ann', sequence: 1, command: 'x?', read: 'lease' });
+  run.request(old, { client: 'Cleo', sequence: 1, command: 'x?', read: 'index' });
+  run.runFor(100);
+}
+
 export const readsAtOldLeader: ShortRun = {
   name: 'reads-at-old-leader',
   runs: 4,
   nodes: () => nodesNamed(3),
-  // A lease must hold even if elections start as early as they may, and take almost no time.
-  timing: (random) => ({
-    ...seededTiming(random, { low: 1, high: 3 }),
-    election: () => electionTimeout.low + random.between(0, 30),
-  }),
+  timing: hastyElections,
   play(run) {
     serve(run, { client: 'Ben', sequence: 1, command: 'x=1' });
     const old = elect(run).id;
     isolate(run, old);
-    const write = new Command(run, { client: 'Ben', sequence: 2, command: 'x=2' });
-    const next = () => others(run, old).find((id) => run.stateOf(id).role === 'leader');
-    const id = waitFor(run, 1000, next);
-    if (id === undefined) return;
-    write.sendTo({ id, term: run.stateOf(id).currentTerm ?? 0 });
-    waitFor(run, 200, () => write.answer);
-    run.request(old, { client: 'Ann', sequence: 1, command: 'x?', read: 'lease' });
-    run.request(old, { client: 'Cleo', sequence: 1, command: 'x?', read: 'index' });
-    run.runFor(100);
+    readAtOldLeader(run, old);
+  },
+};
+
+/** The leader is cut off together with new nodes that have no vote yet. Their replies must not extend its lease. */
+export const leaseWithLearners: ShortRun = {
+  name: 'lease-with-learners',
+  runs: 3,
+  nodes: () => nodesNamed(7),
+  timing: hastyElections,
+  play(run, seed, { clients }) {
+    if (!clients) return;
+    const old = elect(run).id;
+    const [second = '', third = '', slow = '', ...learners] = others(run, old);
+    changeTo(run, [old, second, third]);
+    serve(run, { client: 'Ben', sequence: 1, command: 'x=1' });
+    if (elect(run).id !== old) return;
+    // The leader has heard from the voters since its last check of the quorum, so it takes two more to depose it.
+    run.runFor(
+      (run.cluster.timerDue(old, 'election') ?? 0) - run.cluster.now + heartbeatInterval + 10,
+    );
+    restartAll(run);
+    // One new node never catches up, so the others stay learners. With the leader, they are most of the nodes.
+    run.partition([old, ...learners], [second, third], [slow]);
+    run.change(old, ...run.cluster.nodes);
+    readAtOldLeader(run, old);
   },
 };
 

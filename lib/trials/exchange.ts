@@ -5,6 +5,7 @@ import type { Run } from '../cluster/run.ts';
 import type { Message, NodeId, NodeState } from '../node/contract.ts';
 import { isReply } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
+import { gapsBetweenWrites } from './between-writes.ts';
 
 /** A node starts an election in a group that no longer hears from a leader. */
 export function startElection(run: Run, group: readonly NodeId[], candidate: NodeId): void {
@@ -104,9 +105,8 @@ export function converse(
 
 /** A number of effects after which the receiver of a message has begun to write, but is not done. */
 function betweenWrites({ cluster }: Run, random: Random, message: Message): number | undefined {
-  const { effects = [] } = cluster.ask(cluster.stateOf(message.to), message) ?? {};
-  const writes = effects.flatMap(({ type }, place) => (type === 'persist' ? [place + 1] : []));
-  return writes.length > 1 ? random.pick(writes.slice(0, -1)) : undefined;
+  const gaps = gapsBetweenWrites(cluster, message.to, message);
+  return gaps.length > 0 ? random.pick(gaps).crashAfter : undefined;
 }
 
 /** The node with the most up-to-date log (§5.4.1). */

@@ -12,8 +12,8 @@ export const leaderWithinMs = 3000;
 /** A command that a lasting leader accepts is applied on every running node within this time, if no log needs repair. */
 export const appliedWithinMs = 1000;
 
-/** Figure 2 lets a leader go back one entry at a time, and wait for its next heartbeat after each. */
-const repairPerEntryMs = 100;
+/** Figure 2 lets a leader go back one entry at a time, and wait for a slow reply and its next heartbeat after each. */
+const repairPerEntryMs = 150;
 
 /** After an election, a cluster gets this much time to settle. */
 const settlesWithinMs = 100;
@@ -166,15 +166,29 @@ export class Command {
       if (!isSent) this.sendTo(leader);
       const { lastIndex } = logOf(run.stateOf(leader.id));
       const withinMs = appliedWithinMs + repairPerEntryMs * lastIndex;
-      let waitedMs = 0;
-      for (; waitedMs < withinMs && !isDone() && stillLeads(run, leader); waitedMs += 5) {
+      let [waitedMs, deadlineMs] = [0, withinMs];
+      let applied = this.appliedUpTo(lastIndex);
+      for (; waitedMs < deadlineMs && !isDone() && stillLeads(run, leader); waitedMs += 5) {
         if (this.asksAgain()) this.sendTo(leader);
         run.runFor(5);
+        // Raft sets no minimum speed, so a node that is still catching up gets more time.
+        if (this.appliedUpTo(lastIndex) <= applied) continue;
+        applied = this.appliedUpTo(lastIndex);
+        deadlineMs = Math.max(deadlineMs, waitedMs + 2 * appliedWithinMs);
       }
       if (isDone() || stillLeads(run, leader)) return { id: leader.id, waitedMs };
       if (leaders === 5)
         miss(`five leaders in a row are gone before they finish ${this.request.command}`);
     }
+  }
+
+  /** How many of the entries up to an index the nodes have applied together. */
+  private appliedUpTo(index: number): number {
+    const { run } = this;
+    return run.cluster.nodes.reduce(
+      (sum, id) => sum + Math.min(index, run.stateOf(id).lastApplied ?? 0),
+      0,
+    );
   }
 
   /** Any client asks again after a refusal. One that numbers its commands also does if it hears nothing. */

@@ -16,7 +16,7 @@ import {
   replicate,
   waitFor,
 } from './expectations.ts';
-import { stormyTiming } from './storms.ts';
+import { stormyTiming } from './mixes.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, miss, nodesNamed, others, restartAll } from './trial.ts';
 
@@ -209,6 +209,9 @@ function loseReplies(run: Run, random: Random, round: number): void {
 
 const mostCommands = 120;
 
+/** A request and its reply, and the same once more to tell what is committed. */
+const hopsPerCommand = 4;
+
 export const shortLogs: Trial = {
   name: 'short-logs',
   title: 'Logs do not grow forever',
@@ -222,7 +225,9 @@ export const shortLogs: Trial = {
         others(run).find((id) => logOf(run.stateOf(id)).lastIncludedIndex === 0);
       for (let value = 1; value <= mostCommands && keepingAll(); value++) {
         run.request(currentLeader(run).id, `x=${value}`);
-        run.runFor(30);
+        // No follower falls behind, so none gets the leader's snapshot in place of taking its own.
+        for (let hops = 0; hops < hopsPerCommand; hops++) run.deliverAll();
+        run.runFor(1);
       }
       waitFor(run, appliedWithinMs, () => !keepingAll());
       const id = keepingAll();

@@ -18,6 +18,7 @@ import { sessions } from './sessions.ts';
 import { snapshots } from './snapshots.ts';
 import { stalls } from './stalls.ts';
 import { timers } from './timers.ts';
+import { together } from './together.ts';
 import { voting } from './voting.ts';
 
 export const bugs: readonly Bug[] = [
@@ -38,5 +39,6 @@ export const bugs: readonly Bug[] = [
   ...majorities,
   ...leftOut,
   ...stalls,
+  ...together,
   ...plain,
 ];

@@ -100,3 +100,13 @@ test('an old link says that a rule on its way has been corrected, and shows no f
   );
   t.end();
 });
+
+test('a link from before a rule was added opens without that rule, and says so', (t) => {
+  const chapter = chapterNamed('05-conflict-backoff');
+  const place = placeIn('run=late-refusal&step=3', chapter);
+  t.deepEqual(place.live.without, [{ rule: 'skip-old-acknowledgment' }]);
+  t.match(correctionIn(place), /skip-old-acknowledgment is newer than this link/);
+  t.deepEqual(placeIn('run=late-refusal&step=3&rules=3', chapter).live.without, [], 'a new link');
+  t.deepEqual(placeIn('run=figure-7&step=3', chapter).live.without, [], 'a run without that rule');
+  t.end();
+});

@@ -175,3 +175,16 @@ export const redirected: Scenario = {
     nodes: { A: { role: 'leader', machine: { x: '1' }, waitingReads: [] } },
   },
 };
+
+export const onlyNodeReads: Scenario = {
+  name: 'only-node-reads',
+  title: 'A read in a cluster of one node',
+  about: 'A is a majority by itself, so no reply will ever confirm a read.',
+  nodes: ['A'],
+  script(run) {
+    run.timeout('A');
+    run.request('A', setByAnn);
+    run.request('A', { ...readByAnn, read: 'index' });
+  },
+  outcome: { says: 'A has answered at once.', nodes: { A: { waitingReads: [], round: 1 } } },
+};

@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../../lib/scenario/scenario.ts';
 import { elect, lead } from '../../08-persistence/scenarios/lead.ts';
-import { compactWithout, entries, storedByAll, threeKeys, twoKeys } from './lead.ts';
+import { beatAmongTwo, compactWithout, entries, storedByAll, threeKeys, twoKeys } from './lead.ts';
 
 export const snapshotInstead: Scenario = {
   name: 'snapshot-instead',
@@ -255,5 +255,43 @@ export const roundForAll: Scenario = {
   outcome: {
     says: 'A leads and commits with C.',
     nodes: { A: { role: 'leader', machine: { x: '4', y: '3' } } },
+  },
+};
+
+export const compactionWaits: Scenario = {
+  name: 'compaction-waits',
+  title: 'Clients write while a snapshot is on its way',
+  about:
+    'C has the first chunk of a snapshot. Before it gets the second one, A commits four more commands.',
+  nodes: ['A', 'B', 'C'],
+  start: threeKeys,
+  script(run) {
+    compactWithout(run);
+    beatAmongTwo(run);
+    run.deliver('InstallSnapshot', 'A', 'C');
+    run.deliver('InstallSnapshotReply', 'C', 'A');
+    run.note('The second chunk is slow. Meanwhile, A takes four commands.');
+    run.prologue(() => {
+      for (const value of ['4', '5', '6', '7']) {
+        run.request('A', `x=${value}`);
+        run.drop('InstallSnapshot', 'A', 'C', 2);
+        if (value !== '7') run.settle('A', 'B');
+      }
+      run.deliver('AppendEntries', 'A', 'B');
+    });
+    run.ask(
+      "With B's reply, A has applied four entries since its last snapshot. Does it take a new one now?",
+      'No. C will need these entries next. Without them, it would have to start over with another snapshot.',
+    );
+    run.deliver('AppendEntriesReply', 'B', 'A');
+    run.deliver('InstallSnapshot', 'A', 'C');
+    run.note('C has installed the snapshot, and A still has the entries after it.');
+    run.deliver('InstallSnapshotReply', 'C', 'A');
+    run.note('C has everything, so A compacts its log.', { A: { matchIndex: { B: 8, C: 8 } } });
+    run.settle();
+  },
+  outcome: {
+    says: 'C has caught up with one snapshot.',
+    nodes: { A: { commitIndex: 8 }, C: { role: 'follower', commitIndex: 8 } },
   },
 };

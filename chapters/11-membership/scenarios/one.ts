@@ -222,6 +222,8 @@ export const tooSlow: Scenario = {
       run.request('A', 'x=1');
       run.drop('AppendEntries', 'A', 'B');
     });
+    run.note("A's election timer runs out, and C has not replied yet.");
+    run.timeout('A');
     run.note('The message reaches C only after three heartbeats.');
     run.deliver('AppendEntries', 'A', 'C');
     run.note('A sends C the entries that it lacks.');

@@ -1,9 +1,10 @@
-// The rules as the lessons of commit 140f19b3 taught them. They can stall or waste messages, so they get a note, but they keep their points.
+// The rules as the lessons of earlier releases taught them. They can stall or waste messages, but they keep their points.
 
 import { snapshots, sendMore } from '../../../chapters/10-snapshots/snapshots.ts';
 import type { Snapshots } from '../../../chapters/10-snapshots/state.ts';
 import { sendNext } from '../../../chapters/10-snapshots/state.ts';
 import { membership } from '../../../chapters/11-membership/membership.ts';
+import { chapters } from '../../../chapters/chapters.ts';
 import { lacking, replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import type { Variant } from '../bug.ts';
@@ -16,7 +17,19 @@ const duringTransfers = (...rules: string[]) =>
     membership,
   );
 
+/** Each chapter without the rules that keep it going under load. */
+const beforeLoad = chapters
+  .filter(({ name }) => /^(05|08|10|11)/.test(name))
+  .map(({ name, node, added = {} }) => ({
+    name: 'for-light-load',
+    chapter: name,
+    allowed: 'Under heavy load, messages multiply, and a follower gets one snapshot after another.',
+    origin: 'our lesson at commit 6ed37a5d',
+    node: Object.keys(added).reduce((left, rule) => left.without(rule), node),
+  }));
+
 export const released: readonly Variant[] = [
+  ...beforeLoad,
   {
     name: 'a-chunk-for-every-reply',
     chapter: '10-snapshots',

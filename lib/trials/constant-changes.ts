@@ -1,0 +1,67 @@
+// The trial in which one change of members follows another, and leaders hand over in the middle of them.
+
+import { Clients } from '../cluster/clients.ts';
+import type { Random } from '../cluster/random.ts';
+import { randomFrom, seededTiming } from '../cluster/random.ts';
+import type { Run } from '../cluster/run.ts';
+import { isJoint, votersOf } from './administrator.ts';
+import { elect } from './expectations.ts';
+import { endJoint } from './members.ts';
+import type { Abilities, Trial } from './trial.ts';
+import { nodesNamed } from './trial.ts';
+
+/** How long the administrators are busy. */
+const busyMs = 2200;
+
+export const constantChanges: Trial = {
+  name: 'constant-changes',
+  title: 'Members and leaders keep changing',
+  paper: '§6, thesis §3.10, §4.1, §4.2, §4.3',
+  says:
+    'One change follows another, and leaders hand over in the middle of them. Messages are late, and some leaders are hardly ' +
+    'heard. In the end, one leader has finished the last change and serves its clients.',
+  runs: 3,
+  nodes: () => nodesNamed(5),
+  // One message in ten may arrive when somebody else leads.
+  timing: (random) => ({
+    ...seededTiming(random),
+    latency: () => (random.chance(0.1) ? random.between(20, 400) : random.between(1, 20)),
+  }),
+  play(run, seed, abilities) {
+    const random = randomFrom(seed);
+    const load = abilities.clients
+      ? { clients: new Clients(['Ann'], random, { pause: 150 }) }
+      : { requestEveryMs: 20 };
+    while (run.cluster.now < busyMs && !run.violation) {
+      run.runFor(random.between(1, 25), { duplicate: 0.1, ...load });
+      giveOrder(run, random, abilities);
+    }
+    run.heal();
+    elect(run);
+    endJoint(run);
+  },
+};
+
+/** Tells a leader to replace most of the members or, above all in the middle of a change, to hand over. */
+function giveOrder(run: Run, random: Random, { clients, transfers }: Abilities): void {
+  const { nodes } = run.cluster;
+  const leader = nodes.findLast((id) => run.stateOf(id).role === 'leader');
+  if (random.chance(0.05)) run.heal();
+  if (leader === undefined) return;
+  const isChanging = isJoint(run, leader);
+  const read = random.pick(['index', 'lease'] as const);
+  if (isChanging && clients)
+    run.request(leader, { client: 'Ben', sequence: run.steps, command: 'x?', read });
+  if (transfers && random.chance(isChanging ? 0.9 : 0.3)) {
+    // Administrators may disagree.
+    for (let count = random.between(1, 2); count > 0; count--)
+      run.transfer(leader, random.pick(nodes));
+  } else if (random.chance(0.1)) {
+    const heard = random.pick(nodes);
+    for (const id of nodes) if (id !== leader && id !== heard) run.cut(leader, id);
+  } else {
+    const members = votersOf(run, leader);
+    const voters = nodes.filter((id) => random.chance(members.includes(id) ? 0.2 : 0.9));
+    if (voters.length > 1) run.change(leader, ...voters);
+  }
+}

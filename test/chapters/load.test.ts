@@ -1,0 +1,116 @@
+// Our rules keep up with a steady load when nothing goes wrong. Each test also shows what happens without the rule that it is about.
+
+import test from 'tape';
+import { foundedBy } from '../../chapters/11-membership/state.ts';
+import { earlierDatabase } from '../../host/limits.ts';
+import { seededTiming } from '../../lib/cluster/random.ts';
+import { Run } from '../../lib/cluster/run.ts';
+import { nodesNamed } from '../../lib/trials/trial.ts';
+import { chapterNamed } from '../support.ts';
+
+function ledByA(node, size, options = {}) {
+  const run = new Run(node, { nodes: nodesNamed(size), seed: 1, ...options });
+  run.timeout('A');
+  run.settle();
+  run.runFor(60);
+  return run;
+}
+
+function write(run, count, everyMs, keys = 1) {
+  for (let number = 0; number < count; number++) {
+    run.request('A', `k${number % keys}=${run.steps}`);
+    run.runFor(everyMs);
+  }
+}
+
+test('a write every 10 ms costs about ten messages', (t) => {
+  const messagesPerWrite = (node) => {
+    const run = ledByA(node, 3);
+    let count = 0;
+    run.listen(({ sent = [] }) => (count += sent.length));
+    write(run, 100, 10);
+    return count / 100;
+  };
+  for (const name of ['05-conflict-backoff', '08-persistence', '09-clients', '11-membership']) {
+    const { node } = chapterNamed(name);
+    t.ok(messagesPerWrite(node) < 11, name);
+    t.ok(
+      messagesPerWrite(node.without('skip-old-acknowledgment')) > 30,
+      `${name} without the rule`,
+    );
+  }
+  t.end();
+});
+
+test('a follower gets back to entries while clients keep writing', (t) => {
+  const snapshotsInstalled = (node) => {
+    const run = ledByA(node, 3);
+    run.crash('C');
+    write(run, 40, 30, 40);
+    run.restart('C');
+    let count = 0;
+    run.listen(({ event, before, after }) => {
+      if (event?.type === 'InstallSnapshot' && after.snapshot !== before.snapshot) count++;
+    });
+    write(run, 100, 50);
+    return count;
+  };
+  const { node } = chapterNamed('10-snapshots');
+  t.equal(snapshotsInstalled(node), 2);
+  t.ok(snapshotsInstalled(node.without('postpone-compaction')) > 10);
+  t.end();
+});
+
+test('a leader compacts its log in the end, even if a follower crashes during a snapshot', (t) => {
+  const run = ledByA(chapterNamed('10-snapshots').node, 3);
+  run.crash('C');
+  write(run, 12, 30, 6);
+  run.restart('C');
+  while (!run.stateOf('A').nextChunk.C) run.runFor(1);
+  run.crash('C');
+  const kept = () => run.stateOf('A').lastApplied - run.stateOf('A').log.lastIncludedIndex;
+  let most = 0;
+  run.listen(() => (most = Math.max(most, kept())));
+  write(run, 200, 30);
+  t.equal(most, 8 * (4 + 6) - 1);
+  t.end();
+});
+
+test('a distant node becomes a voter while clients keep reading', (t) => {
+  const joins = (node) => {
+    const timing = (random) => ({
+      ...seededTiming(random),
+      latency: ({ from, to }) => (from === 'D' || to === 'D' ? 40 : random.between(5, 15)),
+    });
+    const run = ledByA(node, 4, { timing, start: foundedBy(nodesNamed(3), nodesNamed(4)) });
+    run.change('A', ...nodesNamed(4));
+    for (let count = 0; count < 100; count++) {
+      run.request('A', { command: 'k0?', read: 'index' });
+      write(run, 1, 10);
+    }
+    return run.stateOf('A').configuration.flat().includes('D');
+  };
+  t.ok(joins(chapterNamed('13-database').node));
+  t.notOk(joins(earlierDatabase), 'it did not while rounds of messages were the only clock');
+  t.end();
+});
+
+test('the only voter answers a read in the same step, even if it has a learner', (t) => {
+  const isAnswered = (node, size) => {
+    const start = size > 1 ? foundedBy(['A'], nodesNamed(size)) : {};
+    const run = ledByA(node, size, { start });
+    if (size > 1) run.change('A', ...nodesNamed(size));
+    const { effects } = run.request('A', { command: 'x?', read: 'index' });
+    return effects.some(({ type, applied }) => type === 'answer' && applied);
+  };
+  for (const [name, size] of [
+    ['09-clients', 1],
+    ['11-membership', 2],
+    ['13-database', 1],
+  ]) {
+    const { node } = chapterNamed(name);
+    t.ok(isAnswered(node, size), name);
+    t.notOk(isAnswered(node.without('read-alone'), size), `${name} without the rule`);
+  }
+  t.end();
+});
