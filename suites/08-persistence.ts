@@ -54,7 +54,7 @@ test("Goal: A node that comes back disturbs nobody", async (t) => {
   t.equal(missed('quiet-return'), undefined);
 });
 
-// Messages are lost, late, and duplicated, links are cut, and nodes crash and restart. When the faults stop, a leader serves its clients, and every node catches up. (§5.2, §5.4.3, §5.6, thesis §3.8)
+// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a healthy majority serves its clients, and every node catches up. (§5.2, §5.4.3, §5.6, thesis §3.8)
 // Its code is in lib/trials/storms.ts.
 test("Goal: Survives storms and restarts", async (t) => {
   t.equal(missed('storms-with-restarts'), undefined);

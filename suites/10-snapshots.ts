@@ -84,7 +84,7 @@ test("Goal: A snapshot arrives, whatever interrupts it", async (t) => {
   t.equal(missed('interrupted-snapshots'), undefined);
 });
 
-// Messages are lost, late, and duplicated, links are cut, nodes crash and restart, and answers are lost. When the faults stop, every client gets its answer. (§5.6, §8, thesis §6.3, §6.4)
+// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a healthy majority serves its clients, every node catches up, and every kind of request gets its answer. (§5.6, §8, thesis §6.3, §6.4)
 // Its code is in lib/trials/storms.ts.
 test("Goal: Serves its clients through storms and restarts", async (t) => {
   t.equal(missed('storms-with-clients'), undefined);

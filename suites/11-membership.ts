@@ -108,14 +108,14 @@ test("Goal: Two nodes, and a change that only one of them stores", async (t) => 
   t.equal(missed('last-of-two'), undefined);
 });
 
-// Messages are lost, late, and duplicated, links are cut, nodes crash and restart, and nodes are told to join, to leave, or to lead. When the faults stop, all members follow one leader and every client gets its answer. (§6, §8, thesis §3.10, §4.1, §4.2, §4.3)
+// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a healthy majority serves its clients, and members leave and join, even after a request to add a node that is down. (§6, §8, thesis §3.10, §4.1, §4.2, §4.3)
 // Its code is in lib/trials/storms.ts.
 test("Goal: Changes its members through storms and restarts", async (t) => {
   t.equal(missed('storms-with-changes'), undefined);
 });
 
 // One change follows another, and leaders hand over in the middle of them. Messages are late, and some leaders are hardly heard. In the end, one leader has finished the last change and serves its clients. (§6, thesis §3.10, §4.1, §4.2, §4.3)
-// Its code is in lib/trials/storms.ts.
+// Its code is in lib/trials/constant-changes.ts.
 test("Goal: Members and leaders keep changing", async (t) => {
   t.equal(missed('constant-changes'), undefined);
 });

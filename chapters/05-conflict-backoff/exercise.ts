@@ -137,6 +137,22 @@ export const catchUp = rule({
   },
 });
 
+// Hints: npm run hint -- 5 skip-old-acknowledgment
+export const skipOldAcknowledgment = rule({
+  name: 'skip-old-acknowledgment',
+  paper: '§5.3, §5.5',
+  says: 'If a follower acknowledges entries a second time, the leader does nothing. It has sent the next ones already.',
+  on: 'AppendEntriesReply',
+  when: {
+    'the reply acknowledges some entries': (me, reply) => todo('skip-old-acknowledgment'),
+    'the leader knew that the follower has them': (me, reply) => todo('skip-old-acknowledgment'),
+  },
+  then() {
+    todo('skip-old-acknowledgment');
+  },
+  last: true,
+});
+
 export const conflictBackoff = nodeFromRules<ConflictBackoff>({
   init: chapter4.replication.init,
   rules: [
@@ -156,6 +172,7 @@ export const conflictBackoff = nodeFromRules<ConflictBackoff>({
     chapter4.appendEntries,
     acknowledge,
     chapter4.learnCommitIndex,
+    skipOldAcknowledgment,
     chapter4.countAcknowledgment,
     jumpBack,
     catchUp,

@@ -156,6 +156,7 @@ export const partitions = nodeFromRules<Partitions>({
     chapter5.acknowledge,
     chapter4.learnCommitIndex,
     noteContact,
+    chapter5.skipOldAcknowledgment,
     countAcknowledgment,
     chapter5.jumpBack,
     chapter5.catchUp,

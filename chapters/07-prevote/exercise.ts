@@ -169,6 +169,7 @@ export const preVote = nodeFromRules<PreVote>({
     chapter5.acknowledge,
     chapter4.learnCommitIndex,
     chapter6.noteContact,
+    chapter5.skipOldAcknowledgment,
     chapter6.countAcknowledgment,
     chapter5.jumpBack,
     chapter5.catchUp,

@@ -160,6 +160,7 @@ export const persistence = nodeFromRules<Persistence>({
     chapter5.acknowledge,
     chapter4.learnCommitIndex,
     chapter6.noteContact,
+    chapter5.skipOldAcknowledgment,
     chapter6.countAcknowledgment,
     chapter5.jumpBack,
     chapter5.catchUp,

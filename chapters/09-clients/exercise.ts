@@ -152,6 +152,22 @@ export const readByLease = rule({
   last: true,
 });
 
+// Hints: npm run hint -- 9 read-alone
+export const readAlone = rule({
+  name: 'read-alone',
+  paper: 'thesis §6.4',
+  says: 'A leader that is a majority by itself has nobody to wait for, and answers a read at once.',
+  on: 'ClientRequest',
+  when: {
+    'the client allows a read without the log': (me, request) => todo('read-alone'),
+    'is the only voter, and leads': (me) => todo('read-alone'),
+  },
+  then(me, request, act) {
+    todo('read-alone');
+  },
+  last: true,
+});
+
 // Hints: npm run hint -- 9 read-by-index
 export const readByIndex = rule({
   name: 'read-by-index',
@@ -211,6 +227,16 @@ export const acknowledge = refine(chapter5.acknowledge, {
 
     // Above is the earlier action. Rewrite what is commented out, and delete the next line.
     todo('acknowledge');
+  },
+});
+
+// Keeps the earlier conditions: the reply acknowledges some entries; the leader knew that the
+// follower has them. The earlier action stays.
+// Hints: npm run hint -- 9 skip-old-acknowledgment
+export const skipOldAcknowledgment = refine(chapter5.skipOldAcknowledgment, {
+  says: 'If a follower acknowledges entries a second time, the leader does nothing, unless that is its first reply to a round.',
+  when: {
+    'the follower has replied to this round before': (me, reply) => todo('skip-old-acknowledgment'),
   },
 });
 
@@ -312,6 +338,7 @@ export const clients = nodeFromRules<Clients>({
     sendHeartbeats,
     answerAgain,
     readByLease,
+    readAlone,
     readByIndex,
     appendCommand,
     chapter7.followLeader,
@@ -322,6 +349,7 @@ export const clients = nodeFromRules<Clients>({
     acknowledge,
     chapter4.learnCommitIndex,
     chapter6.noteContact,
+    skipOldAcknowledgment,
     chapter6.countAcknowledgment,
     noteRound,
     chapter5.jumpBack,

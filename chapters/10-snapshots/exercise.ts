@@ -16,7 +16,7 @@
 //
 // Useful here:
 //   import { replyTo } from '../09-clients/state.ts';
-//   import { asksAgain, belongs, compactAfter, installed, isComplete, progress, sendNext, snapshotOf } from './state.ts';
+//   import { asksAgain, belongs, compactAfter, installed, isAnyCatchingUp, isComplete, mostKept, progress, sendNext, snapshotOf } from './state.ts';
 
 import { todo } from '../../lib/exercise/todo.ts';
 import { nodeFromRules } from '../../lib/rules/node.ts';
@@ -284,6 +284,23 @@ export const sendMore = rule({
   },
 });
 
+// Hints: npm run hint -- 10 postpone-compaction
+export const postponeCompaction = rule({
+  name: 'postpone-compaction',
+  paper: '§7, thesis §5.1.2',
+  says: 'A leader keeps its log while a follower catches up from a snapshot, unless the log has become much larger than the snapshot.',
+  on: 'any event',
+  when: {
+    'the log has enough applied entries': (me) => todo('postpone-compaction'),
+    'a follower that got a snapshot lacks some of them': (me) => todo('postpone-compaction'),
+    'the log is not too long yet': (me) => todo('postpone-compaction'),
+  },
+  then() {
+    todo('postpone-compaction');
+  },
+  last: true,
+});
+
 // Chapter 10: snapshots. Each node replaces entries that it has applied by a snapshot of its state machine. A follower that needs
 // such entries gets the snapshot instead.
 
@@ -326,6 +343,7 @@ export const snapshots = nodeFromRules<Snapshots>({
     sendHeartbeats,
     chapter9.answerAgain,
     chapter9.readByLease,
+    chapter9.readAlone,
     readByIndex,
     appendCommand,
     chapter7.followLeader,
@@ -344,6 +362,7 @@ export const snapshots = nodeFromRules<Snapshots>({
     chapter9.acknowledge,
     chapter4.learnCommitIndex,
     chapter6.noteContact,
+    chapter9.skipOldAcknowledgment,
     chapter6.countAcknowledgment,
     chapter9.noteRound,
     chapter5.jumpBack,
@@ -354,6 +373,7 @@ export const snapshots = nodeFromRules<Snapshots>({
     chapter6.advanceCommitIndex,
     chapter9.applyCommitted,
     chapter9.answerReads,
+    postponeCompaction,
     compactLog,
   ],
 });

@@ -58,6 +58,20 @@ export const beginChange = rule({
   },
 });
 
+// Hints: npm run hint -- 11 note-slow-round
+export const noteSlowRound = rule({
+  name: 'note-slow-round',
+  paper: 'thesis §4.2.1',
+  says: "If the leader's election timer runs out during a catch-up round, the leader notes that.",
+  on: 'ElectionTimeout',
+  when: {
+    'a change waits for its new nodes': (me) => todo('note-slow-round'),
+  },
+  then(me) {
+    todo('note-slow-round');
+  },
+});
+
 // Hints: npm run hint -- 11 begin-next-round
 export const beginNextRound = rule({
   name: 'begin-next-round',
@@ -272,6 +286,16 @@ export const advanceCommitIndex = refine(chapter6.advanceCommitIndex, {
   },
 });
 
+// A leader that is a majority by itself has nobody to wait for, and answers a read at once.
+// Keeps the earlier conditions: the client allows a read without the log; is the only voter, and
+// leads. The earlier action stays.
+// Hints: npm run hint -- 11 read-alone
+export const readAlone = refine(chapter9.readAlone, {
+  when: {
+    'is the only voter, and leads': (me) => todo('read-alone'),
+  },
+});
+
 // Answer a read once a majority has replied to a round that started after the read arrived.
 // Keeps the earlier conditions: a majority has replied since the oldest read arrived. `then`
 // replaces the earlier action.
@@ -463,6 +487,7 @@ export const membership = nodeFromRules<Membership>({
     obeyTimeoutNow,
     stepDown,
     abortTransfer,
+    noteSlowRound,
     restartElectionTimer,
     cancelReads,
     grantVote,
@@ -471,6 +496,7 @@ export const membership = nodeFromRules<Membership>({
     chapter10.sendHeartbeats,
     chapter9.answerAgain,
     readByLease,
+    readAlone,
     chapter10.readByIndex,
     appendCommand,
     beginChange,
@@ -491,6 +517,7 @@ export const membership = nodeFromRules<Membership>({
     chapter9.acknowledge,
     chapter4.learnCommitIndex,
     chapter6.noteContact,
+    chapter9.skipOldAcknowledgment,
     chapter6.countAcknowledgment,
     chapter9.noteRound,
     chapter5.jumpBack,
@@ -508,6 +535,7 @@ export const membership = nodeFromRules<Membership>({
     useConfiguration,
     resign,
     sendTimeoutNow,
+    chapter10.postponeCompaction,
     compactLog,
   ],
 });

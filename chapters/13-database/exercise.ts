@@ -131,9 +131,10 @@ export const compactLog = refine(chapter11.compactLog, {
   },
 });
 
+// A database compacts so rarely, and sends such large chunks, that it needs no postpone-compaction.
 export const database = inserting(
   replacing(
-    chapter11.membership,
+    chapter11.membership.without('postpone-compaction'),
     sendHeartbeats,
     appendCommand,
     catchUp,
