@@ -120,12 +120,12 @@ function replay({ chapter, scenario, upTo, moves, without, own, verdict }: LiveR
     // A script needs no random timeouts. Nodes that run by themselves do, or they would split every vote.
     const [scripted, seeded] = [scriptedTiming, seededTiming(random)];
     const isRandom = () => isTakenOver || scenario.seed !== undefined;
-    const now = (name: keyof Timing) => () => (isRandom() ? seeded : scripted)[name]();
+    const current = () => (isRandom() ? seeded : scripted);
     return {
-      latency: now('latency'),
-      election: now('election'),
-      heartbeat: now('heartbeat'),
-      contact: now('contact'),
+      latency: (message) => current().latency(message),
+      election: () => current().election(),
+      heartbeat: () => current().heartbeat(),
+      contact: () => current().contact(),
     };
   };
   const about = aboutOf(chapter, scenario);

@@ -1,6 +1,7 @@
 // A cluster that runs by itself in continuous time, with a client that keeps writing.
 
 import type { Property, Violation } from '../lib/checks/property.ts';
+import type { Random } from '../lib/cluster/random.ts';
 import { seededTiming } from '../lib/cluster/random.ts';
 import { Run } from '../lib/cluster/run.ts';
 import type { Step } from '../lib/cluster/step.ts';
@@ -33,7 +34,7 @@ export class LivingRun {
   ) {
     this.hasClient = hasClient;
     const nodes = [...'ABCDEFG'].slice(0, size);
-    const timing: typeof seededTiming = (random) => seededTiming(random, latency);
+    const timing = (random: Random) => seededTiming(random, latency);
     this.run = new Run(node, { nodes, seed: size, timing, properties });
     this.run.listen((step) => this.see(step));
   }
