@@ -66,15 +66,18 @@ export function withFeatures(wanted: readonly FeatureName[]): Assignment {
   const { chapter } = choices[names.at(-1) ?? 'figure-2'];
   const features = names.flatMap((name): readonly Feature[] => choices[name].features);
   const has = (...needed: FeatureName[]) => needed.every((name) => names.includes(name));
-  const node = has('check-quorum') ? chapter.node : chapter.node.without('step-down');
+  const rules = has('check-quorum') ? chapter.node : chapter.node.without('step-down');
+  const node = has('prevote') ? rules : withoutPreVote(rules);
+  const comparedWith =
+    names.length === 1 ? [...plainRules.restart, chapter.node] : [withoutContactTimer(node), node];
   return {
     ...chapter,
     name: names.join('+'),
     title: 'Raft',
-    node: has('prevote') ? node : withoutPreVote(node),
+    node,
     ...gradedBy(rubricOf(features, { idea: [replicates, powerFailure] })),
     hints: {},
-    ...(names.length === 1 && { comparedWith: [...plainRules.restart, chapter.node] }),
+    comparedWith,
     standsIn: chapter,
     // A node that passes Figure 2 must pass every milestone on the way there.
     includes: names.length === 1 ? milestonesWithoutDisk : [],
@@ -110,4 +113,23 @@ export function withoutPreVote(node: RuleNode): RuleNode {
         rule.then(me, event, act);
       },
     }));
+}
+
+/** No feature asks for a contact timer, so a verdict must not miss it in a node that has none. */
+function withoutContactTimer(node: RuleNode): RuleNode {
+  const starting = node.rules.filter(({ name }) => /^follow-(snapshot-)?leader$/.test(name));
+  return starting.reduce(
+    (left, { name }) =>
+      left.edited(name, (rule) => ({
+        ...rule,
+        then(me, event, act) {
+          const quiet = Object.assign(Object.create(act) as typeof act, {
+            restartContactTimer() {},
+          });
+          rule.then(me, event, quiet);
+          Object.assign(me, { hearsLeader: false });
+        },
+      })),
+    node,
+  );
 }

@@ -24,7 +24,7 @@ const replicate = chapter4.replication
   }));
 
 const repair = replacing(
-  chapter5.conflictBackoff,
+  chapter5.conflictBackoff.without('skip-old-acknowledgment'),
   refine(chapter5.checkConsistency, { says: chapter4.checkConsistency.says }),
   refine(chapter5.jumpBack, {
     paper: '§5.3, Fig. 2 Leaders 3',

@@ -7,7 +7,7 @@ import test from 'tape';
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { byRule } from '../../lib/rules/by-rule.ts';
 import { root } from '../../lib/root.ts';
-import { resultOf, resultOfVariant, resultsFile } from '../../tools/zoo.ts';
+import { graded, resultOf, resultOfVariant, resultsFile } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';
 import { stalls } from './stalls.ts';
 import { variants } from './variants/variants.ts';
@@ -62,5 +62,12 @@ test('correct variants get full marks', (t) => {
   for (const variant of [...early, ...others]) {
     t.ok(resultOfVariant(variant).isAccepted, `${variant.name}: ${variant.allowed}`);
   }
+  t.end();
+});
+
+test('a node without a contact timer keeps its points, and is told that it is slower', (t) => {
+  const { points, notes } = graded(variants.find(({ name }) => name === 'no-contact-timer'));
+  t.equal(points, 60);
+  t.match(notes.join(), /^Without a contact timer, it takes longer/);
   t.end();
 });

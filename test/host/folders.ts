@@ -1,4 +1,4 @@
-// Folders of a cluster for the tests: empty ones, and the one that commit 140f19b3 wrote.
+// Folders of a cluster for the tests: empty ones, and those that releases wrote.
 
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,10 +22,10 @@ export const filesIn = (folder: string): Map<string, Buffer> =>
       .map((path) => [relative(folder, path), readFileSync(path)]),
   );
 
-/** Clients set x to 1, y to "two words", x to 2, and z to 3. The leader B crashed in between, and came back. */
-export function releasedFolder(t: Test): string {
+/** In the usual one, from commit 140f19b3, clients set x to 1, y to "two words", x to 2, and z to 3. The leader B crashed in between, and came back. */
+export function releasedFolder(t: Test, folder = 'cluster'): string {
   const data = emptyFolder(t);
-  for (const [name, bytes] of filesIn(join(__dirname, '../released/cluster'))) {
+  for (const [name, bytes] of filesIn(join(__dirname, '../released', folder))) {
     const path = join(data, name.replace(/\.gz$/, ''));
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, gunzipSync(bytes));

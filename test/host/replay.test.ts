@@ -68,6 +68,20 @@ test('a released record has no fault, even where the rules now act differently',
   t.end();
 });
 
+test('a record from before a rule was added is replayed to its end without that rule', (t) => {
+  const data = releasedFolder(t, '6ed37a5d/single-node');
+  const { problem, gap } = replayRecords(data);
+  t.deepEqual([problem, gap], [undefined, undefined]);
+  const text = fs.readFileSync(recordOf(data, 'A'), 'utf8');
+  fs.writeFileSync(recordOf(data, 'A'), text.replace('"version":2', '"version":2,"rules":3'));
+  t.match(
+    replayRecords(data).problem ?? '',
+    /the rules have others/,
+    'its reads waited, and ours do not',
+  );
+  t.end();
+});
+
 test('a replay ends without a fault where the folder of a node is missing', (t) => {
   const data = releasedFolder(t);
   fs.rmSync(join(data, 'B'), { recursive: true });
