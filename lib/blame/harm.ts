@@ -52,12 +52,11 @@ export const outputOfField = (field: string): string =>
 export function harmIn(step: ComparedStep): string[] {
   const { theirs, event, fields, missing, extra } = step;
   if (commitsLess(step) || differsInNoOp(step)) return [];
-  const isDue = event.type === 'HeartbeatTimeout' || fields.includes('role');
   const only = (these: readonly Effect[], those: readonly Effect[]) =>
     these
-      .filter((each) => isDue || !['AppendEntries', 'InstallSnapshot'].includes(kindOf(each)))
+      .filter((each) => !isOptional(each, step))
       .filter((each) => !those.some((other) => sameContent(claimOf(each), claimOf(other))));
-  const { nextIndex = {}, matchIndex = {} } = theirs.state;
+  const [nextIndex, matchIndex] = [theirs.state.nextIndex ?? {}, theirs.state.matchIndex ?? {}];
   // A late rejection may lower it further (Fig. 2).
   const isRejected = 'success' in event && event.success === false;
   const isFree = theirs.state.peers.every(
@@ -75,6 +74,12 @@ export function harmIn(step: ComparedStep): string[] {
     ),
   ];
 }
+
+/** A leader has to send only when it is elected, and with each heartbeat. */
+export const isOptional = (effect: Effect, { event, fields }: ComparedStep): boolean =>
+  event.type !== 'HeartbeatTimeout' &&
+  !fields.includes('role') &&
+  ['AppendEntries', 'InstallSnapshot'].includes(kindOf(effect));
 
 /** What properties read of an effect. */
 function claimOf(effect: Effect) {

@@ -7,6 +7,7 @@ import type { Comparison } from './comparison.ts';
 import type { ComparedStep } from './difference.ts';
 import type { Cause, HandledStep } from './evidence.ts';
 import { valuesIn } from './evidence.ts';
+import { harmIn, isOptional } from './harm.ts';
 import type { Edit } from './small-edits.ts';
 
 /** How a step differs from ours. `original` is the step as the node took it, before any translation. */
@@ -15,7 +16,12 @@ export function inTheirWords(
   step: ComparedStep,
   original: HandledStep,
 ): Pick<Cause, 'step' | 'node' | 'event' | 'fields' | 'missing' | 'extra'> {
-  const { theirs, ours, fields, missing, extra } = step;
+  const { theirs, ours, fields } = step;
+  // Beside a difference that can do harm, one that is only a matter of design would be a false lead.
+  const isHarmful = harmIn(step).length > 0;
+  const harmful = (effects: readonly Effect[]) =>
+    effects.filter((each) => !isHarmful || !isOptional(each, step));
+  const [missing, extra] = [harmful(step.missing), harmful(step.extra)];
   const asSent = (effect: Effect): Effect => {
     const message = messagesIn(original.effects)[comparison.places.get(effect) ?? -1];
     return message ? { type: 'send', message } : effect;
@@ -37,7 +43,7 @@ export function inTheirWords(
         return name === undefined ? [] : { ...each, name };
       }),
       ...comparison.fields.valuesIn(
-        comparison.newPrivateDifferences(step),
+        isHarmful ? [] : comparison.newPrivateDifferences(step),
         ours.state,
         theirs.state,
       ),

@@ -7,10 +7,11 @@ import type { Contact, NodeStep, Property, Sent, Violation } from './property.ts
 /** Judges one step after another; returns the first violation of each. */
 export type Checker = (now: NodeStep) => Violation | undefined;
 
-/** `tell` hears of every violation, also if one step has several. */
+/** `tell` hears of every violation, also if one step has several. With `onError`, a property that throws does not stop the others. */
 export function checkerOf(
   properties: readonly Property[],
   tell?: (violation: Violation, property: Property) => void,
+  onError?: (error: unknown, property: Property) => void,
 ): Checker {
   const watches = properties.map((property) => ({ property, watch: property.watch() }));
   const latest = new Map<NodeId, NodeStep>();
@@ -24,7 +25,13 @@ export function checkerOf(
     let violation: Violation | undefined;
     // Each property must see every step, even if an earlier one is violated.
     for (const { property, watch } of watches) {
-      const contradiction = watch(now, before);
+      let contradiction;
+      try {
+        contradiction = watch(now, before);
+      } catch (error) {
+        if (!onError) throw error;
+        onError(error, property);
+      }
       if (!contradiction) continue;
       const { name, paper } = property;
       const [earlier, says] = contradiction;

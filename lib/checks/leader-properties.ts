@@ -16,7 +16,11 @@ export const matchIndexIsTrue = everyStep({
     const latest = new Map<NodeId, NodeStep>();
     /** What each leader assumed when it was elected. Other properties judge that. */
     const assumed = new Map<NodeId, NodeState['matchIndex']>();
-    const overclaim = (leader: NodeStep, follower: NodeId): Contradiction | undefined => {
+    const overclaim = (
+      leader: NodeStep,
+      follower: NodeId,
+      hasDeleted = false,
+    ): Contradiction | undefined => {
       const { state } = leader;
       const stored = state.matchIndex?.[follower] ?? 0;
       if (stored === assumed.get(state.id)?.[follower]) return undefined;
@@ -38,7 +42,9 @@ export const matchIndexIsTrue = everyStep({
         term === undefined
           ? `the log of ${follower} ends at ${theirs.lastIndex}`
           : `${follower} stores an entry of term ${term} at ${stored}`;
-      const stores = { step: other.step, says: holds };
+      // Then the mistake is the follower's, although the property is about the leader.
+      const deletes = hasDeleted ? `${follower} deletes entries, and now ` : '';
+      const stores = { step: other.step, says: deletes + holds };
       return leader.step <= other.step ? [counts, stores.says] : [stores, counts.says];
     };
     return (now, before) => {
@@ -55,7 +61,7 @@ export const matchIndexIsTrue = everyStep({
         .filter((other) => other.state.currentTerm === state.currentTerm)
         .map((leader) => [leader, node] as const);
       for (const [leader, follower] of [...claims, ...counted]) {
-        const found = overclaim(leader, follower);
+        const found = overclaim(leader, follower, follower === node && now.event !== undefined);
         if (found) return found;
       }
       return undefined;
@@ -203,7 +209,7 @@ export const matchIndexIsReset = everyStep({
   breaks({ node, state }, before) {
     const { role, currentTerm, matchIndex = {}, peers } = state;
     if (role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
-    const { matchIndex: old = {} } = before.state;
+    const old = before.state.matchIndex ?? {};
     const kept = peers.find((id) => (old[id] ?? 0) > 0 && matchIndex[id] === old[id]);
     if (kept === undefined) return undefined;
     const becomes = `${node} becomes leader of term ${currentTerm}`;

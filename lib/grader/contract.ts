@@ -157,9 +157,12 @@ export class ContractKeeper implements RaftNode {
         if (!isRecord(effect.fields)) this.fail('persist needs the fields to write');
         return this.follow(this.shapes.ofWrite(effect.fields));
       case 'apply':
-        if (!Number.isSafeInteger(effect.index) || typeof effect.command !== 'string') {
-          this.fail('apply needs an index and a command');
-        }
+        if (!Number.isSafeInteger(effect.index))
+          this.fail(`the index of apply must be a whole number, not ${say(effect.index)}`);
+        if (typeof effect.command !== 'string')
+          this.fail(
+            `the command of apply must be a string, such as "no-op", not ${say(effect.command)}`,
+          );
         return;
       case 'answer':
         if (typeof effect.command !== 'string' || typeof effect.applied !== 'boolean') {

@@ -39,7 +39,7 @@ export interface Verdict {
   readonly contract?: string;
   /** A gap of an exercise that the node got to. Then nothing else counts. */
   readonly gap?: string;
-  /** The limit at which the node stopped answering, so that its safety is unknown. */
+  /** Why its safety is unknown: it stopped answering at a limit, or a check could not read it. */
   readonly exhausted?: string;
   readonly missed: ReadonlyMap<Trial, Failure>;
   readonly unsafe?: Failure;
@@ -84,6 +84,7 @@ export function judge(
   let checks = checksFor(node, rubric);
   let [throwing, throws]: [Failure | undefined, number] = [undefined, 0];
   let threw: Failure | undefined;
+  let unread: Check | undefined;
   for (const [place, plan] of plans.entries()) {
     if (node.broken !== undefined || node.gap !== undefined) break;
     const { goal, isDrawn } = plan;
@@ -104,6 +105,7 @@ export function judge(
     // Once a node is known to be unsafe, no other check can cost it anything.
     checks = isUnsafe ? [] : checks.filter((check) => !broken.has(check));
     throws += played.throws;
+    unread ??= played.unread;
     const failure = failureIn(plan, played, node.limit);
     if (played.threw && !isDrawn) threw ??= failure;
     if (failure && goal && played.stopped && !missed.has(goal)) missed.set(goal, failure);
@@ -122,6 +124,7 @@ export function judge(
     ...(node.gap === undefined
       ? node.broken !== undefined && { contract: node.broken }
       : { gap: node.gap }),
+    ...(unread && { exhausted: `our check "${unread.property.name}" cannot read its state` }),
     ...(node.limit?.isFinal && { exhausted: node.limit.message }),
     missed,
     ...(unsafe && { unsafe }),

@@ -24,6 +24,8 @@ export interface Played {
   /** The first time that a node threw. */
   readonly threw?: Violation;
   readonly throws: number;
+  /** A check of safety that could not read a state. That shows neither a mistake nor that there is none. */
+  readonly unread?: Check;
   /** Why the run did not get to its end. */
   readonly stopped?: Error;
 }
@@ -62,6 +64,7 @@ export function play(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watch
     acts,
     broken: watch.broken,
     throws: throws.length,
+    ...(watch.unread && { unread: watch.unread }),
     ...(threw && { threw }),
     ...(stopped && { stopped }),
   };
@@ -73,6 +76,7 @@ class Watch {
   unsafe: Violation | undefined;
   /** Whether something unsafe has followed from what the rubric tolerates. */
   isExcused = false;
+  unread: Check | undefined;
   private toleratedAt = Infinity;
   private readonly checks: readonly Check[];
   private readonly rubric: Rubric;
@@ -88,10 +92,18 @@ class Watch {
       ...this.checks.map(({ property }) => property),
       ...(tolerates ? [tolerates] : []),
     ];
-    const check = checkerOf([...new Set(properties)], (violation, property) => {
-      if (property === tolerates) this.toleratedAt = Math.min(this.toleratedAt, run.steps);
-      for (const each of this.checks) if (each.property === property) this.note(each, violation);
-    });
+    const check = checkerOf(
+      [...new Set(properties)],
+      (violation, property) => {
+        if (property === tolerates) this.toleratedAt = Math.min(this.toleratedAt, run.steps);
+        for (const each of this.checks) if (each.property === property) this.note(each, violation);
+      },
+      (error, property) => {
+        this.unread ??= this.checks.find(
+          (each) => each.property === property && isAboutSafety(each),
+        );
+      },
+    );
     for (const node of run.cluster.nodes) check({ step: 0, node, state: run.stateOf(node) });
     run.listen((step) => {
       if (this.unsafe || this.isExcused || step.error !== undefined) return;

@@ -43,10 +43,11 @@ export class Screening {
     const checks = checksFor(node, rubric);
     for (const [place, plan] of [...plansOf(assignment, seed).entries()].reverse()) {
       if (this.isOver || place <= Atomics.load(this.cells, judged)) return;
-      const { broken, threw, stopped } = play(plan, node, rubric, { checks, maxThrows: 1 });
+      const { broken, threw, stopped, unread } = play(plan, node, rubric, { checks, maxThrows: 1 });
       // What a check only asks a node may fail without a trace in the run.
       if (node.broken !== undefined || node.gap !== undefined || node.limit) return;
-      if (broken.size === 0 && !threw && !stopped) Atomics.store(this.cells, firstClean + place, 1);
+      if (broken.size === 0 && !threw && !stopped && !unread)
+        Atomics.store(this.cells, firstClean + place, 1);
     }
   }
 }

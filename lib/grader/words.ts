@@ -113,7 +113,9 @@ function sayStep({ step, node, event, conditions = [], fields, missing, extra }:
       : `handles ${brief}`;
   const sayFirst = (who: string, [first, ...rest]: readonly Effect[]) =>
     first
-      ? [`${who} ${sayEffect(first, node)}${rest.length > 0 ? `, and ${rest.length} more` : ''}`]
+      ? [
+          `${who} ${sayEffect(first, node)}${rest.length > 0 ? `, and has ${rest.length} more ${rest.length === 1 ? 'effect' : 'effects'}` : ''}`,
+        ]
       : [];
   const changes = fields.map(
     ({ name, theirs, ours }) =>

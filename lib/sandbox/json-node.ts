@@ -186,7 +186,8 @@ export abstract class JsonNode implements RaftNode {
   /** The state, in which what has not changed is the same object as before. */
   private withSame(state: NodeState, { before }: Question): NodeState {
     if (!isObject(state)) return state;
-    const after = { ...state };
+    // Go writes an empty list as null, and a single node has no peers.
+    const after = { ...state, ...(Object.is(state.peers, null) && { peers: [] }) };
     let isSame = before !== undefined && Object.keys(before).length === Object.keys(after).length;
     for (const field of Object.keys(after)) {
       const value: unknown = Reflect.get(after, field);

@@ -1,8 +1,11 @@
 // What the judge accepts and finds, apart from the zoo.
 
 import test from 'tape';
+import { everyStep } from '../../../lib/checks/property.ts';
+import { unsafe } from '../../../lib/checks/stakes.ts';
 import { judge } from '../../../lib/grader/judge.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
+import { resultsOf } from '../../../lib/grader/results.ts';
 import { Screening } from '../../../lib/grader/screening.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { graded } from '../../../tools/zoo.ts';
@@ -79,5 +82,40 @@ test('runs that another thread has found clean are skipped, and the verdict stay
   t.ok(alone.found[0]);
   t.deepEqual(helped.found, alone.found);
   t.ok(helped.steps < alone.steps);
+  t.end();
+});
+
+test('a node may have null for nextIndex and matchIndex while it does not lead, as in Go', (t) => {
+  const { node } = chapterNamed('04-replication');
+  const withNil = (state) =>
+    state.role === 'leader' ? state : { ...state, nextIndex: null, matchIndex: null };
+  const withMaps = (state) =>
+    state.role === 'leader' ? state : { ...state, nextIndex: {}, matchIndex: {} };
+  const nil: RaftNode = {
+    init: (...given) => withNil(node.init(...given)),
+    step(before, event) {
+      const { state, effects } = node.step(withMaps(before), event);
+      return { state: withNil(state), effects };
+    },
+  };
+  t.deepEqual(graded({ chapter: '04-replication', node: nil }).failed, []);
+  t.end();
+});
+
+test('a check that cannot read a node neither accuses it nor clears it', (t) => {
+  const property = everyStep({
+    name: 'Odd',
+    paper: '',
+    says: '',
+    breaks: ({ state }) => (state.role === 'leader' ? state.nothing.here : undefined),
+  });
+  const chapter = { ...voting, rubric: { ...voting.rubric, checks: [unsafe(property, 'Harm.')] } };
+  const failed = resultsOf(chapter, judge(chapter, voting.node, 1)).filter(
+    ({ status }) => status === 'failed',
+  );
+  t.deepEqual(
+    failed.map(({ verdict }) => verdict),
+    ['Its safety is unknown, because our check "Odd" cannot read its state.'],
+  );
   t.end();
 });
