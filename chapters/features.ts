@@ -123,8 +123,9 @@ function withoutContactTimer(node: RuleNode): RuleNode {
       left.edited(name, (rule) => ({
         ...rule,
         then(me, event, act) {
-          const quiet = Object.assign(Object.create(act) as typeof act, {
-            restartContactTimer() {},
+          const quiet = new Proxy(act, {
+            get: (target, name): unknown =>
+              name === 'restartContactTimer' ? () => {} : Reflect.get(target, name),
           });
           rule.then(me, event, quiet);
           Object.assign(me, { hearsLeader: false });

@@ -64,6 +64,8 @@ export const noLeaseAfterTransfer = everyStep({
           event && 'read' in event && event.read === 'lease' && isRead(effect.command);
         const isOwn = byLease && effect.sequence === event.sequence;
         if (!isOwn || repeatable.has(nameOf(effect))) continue;
+        // The only voter needs no lease, because nobody can be elected without its vote.
+        if (isMajority(groupsOf(state), new Set([node]))) continue;
         const tells = `${node} tells ${before.to} to start an election`;
         return [{ step: before.step, says: tells }, `${node} answers ${effect.command} at once`];
       }

@@ -21,11 +21,15 @@ export const isJoint = (run: Run, id: NodeId): boolean =>
 
 /** Whether exactly these nodes are the voters, all of them know it, and one of them leads. */
 export function areVoters(run: Run, voters: readonly NodeId[]): boolean {
+  const leader = leaderOf(run);
+  return leader !== undefined && voters.includes(leader.id) && allKnow(run, voters);
+}
+
+/** Whether those of these nodes that are running take exactly these for the voters. */
+function allKnow(run: Run, voters: readonly NodeId[]): boolean {
   const knows = (id: NodeId) =>
     !isJoint(run, id) && votersOf(run, id).toSorted().join() === voters.toSorted().join();
-  const leader = leaderOf(run);
-  const up = voters.filter((id) => run.cluster.isUp(id));
-  return leader !== undefined && voters.includes(leader.id) && up.every(knows);
+  return voters.filter((id) => run.cluster.isUp(id)).every(knows);
 }
 
 /** Stops the machines that are not members. Without PreVote, their terms would grow without end (thesis §4.2.3). */
@@ -40,7 +44,7 @@ export const changeTo = (run: Run, voters: readonly NodeId[]): void =>
     for (let times = 0; times < patience.times; times++) {
       const members = votersOf(run, currentLeader(run).id);
       // A change that not all members know of may be undone, and then the former ones are needed again.
-      if (areVoters(run, members)) stopOthers(run, [...members, ...voters]);
+      if (allKnow(run, members)) stopOthers(run, [...members, ...voters]);
       // A leader may change the members only after it has committed an entry of its own term.
       replicate(run, `before-change=${run.steps}`);
       const leader = currentLeader(run);

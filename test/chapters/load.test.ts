@@ -5,6 +5,7 @@ import { foundedBy } from '../../chapters/11-membership/state.ts';
 import { earlierDatabase } from '../../host/limits.ts';
 import { seededTiming } from '../../lib/cluster/random.ts';
 import { Run } from '../../lib/cluster/run.ts';
+import { mustHold } from '../../lib/scenario/scenario.ts';
 import { nodesNamed } from '../../lib/trials/trial.ts';
 import { chapterNamed } from '../support.ts';
 
@@ -112,5 +113,25 @@ test('the only voter answers a read in the same step, even if it has a learner',
     t.ok(isAnswered(node, size), name);
     t.notOk(isAnswered(node.without('read-alone'), size), `${name} without the rule`);
   }
+  t.end();
+});
+
+test('the only voter may read at once, even after it has told a former member to take over', (t) => {
+  const chapter = chapterNamed('11-membership');
+  const run = ledByA(chapter.node, 2, { properties: mustHold(chapter) });
+  run.settle();
+  run.transfer('A', 'B');
+  run.drop('TimeoutNow', 'A', 'B');
+  run.runFor(400);
+  run.change('A', 'A');
+  run.runFor(100);
+  const { effects } = run.request('A', {
+    client: 'Ann',
+    sequence: 1,
+    command: 'x?',
+    read: 'lease',
+  });
+  t.ok(effects.some(({ applied }) => applied));
+  t.equal(run.violation, undefined);
   t.end();
 });
