@@ -33,6 +33,16 @@ export const hints: Hints = {
     'It can answer once a majority has replied to its round or a later one, and everything up to its readIndex is applied. See confirmedRound in state.ts.',
     'Remove the oldest read and answer it from me.machine, as in read-by-lease. Repeat this as long as the next read can be answered, too.',
   ],
+  'read-alone': [
+    'A read waits until a majority has replied. Who replies in a cluster of one node?',
+    'Look at request.read, me.role, and me.peers. The answer is the same as for a read by lease.',
+    'The conditions: request.read is set, and the node leads and has no peers. Then get the result from execute(me.machine, request.command), and call act.answer(request.command, true, me.id, { ...whose(request), result }).',
+  ],
+  'skip-old-acknowledgment': [
+    'A reply can acknowledge nothing new and still be news. What else does the leader learn from it?',
+    'Compare reply.round with the latest round that this follower has replied to.',
+    'The condition is reply.round <= me.roundAnswered[reply.from] (0 if there is none).',
+  ],
   'cancel-reads': [
     'A leader steps down while clients wait for their reads. Who tells them? And which of its fields are only for leaders?',
     'If me.round is above 0, this node was leader and has not cleaned up yet. Only a leader needs waitingReads, round, and roundAnswered.',
@@ -77,15 +87,5 @@ export const hints: Hints = {
     'A leader with a lease relies on its followers for 150 ms. What must they not do in that time?',
     'They must not vote for anyone else. In chapter 7, we added a field that says whether a node has heard from a leader recently.',
     'The condition is !me.hearsLeader.',
-  ],
-  'skip-old-acknowledgment': [
-    'A reply can acknowledge nothing new and still be news. What else does the leader learn from it?',
-    'Compare reply.round with the latest round that this follower has replied to.',
-    'The condition is reply.round <= me.roundAnswered[reply.from] (0 if there is none).',
-  ],
-  'read-alone': [
-    'A read waits until a majority has replied. Who replies in a cluster of one node?',
-    'Look at request.read, me.role, and me.peers. The answer is the same as for a read by lease.',
-    'The conditions: request.read is set, and the node leads and has no peers. Then get the result from execute(me.machine, request.command), and call act.answer(request.command, true, me.id, { ...whose(request), result }).',
   ],
 };

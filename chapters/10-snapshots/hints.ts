@@ -83,6 +83,11 @@ export const hints: Hints = {
     'It needs the chunk at reply.offset, or entries. sendNext finds that chunk in me.nextChunk. The first condition is the same as in catch-up. For the second one, see asksAgain.',
     "The follower's nextIndex is at most me.log.lastIndex, and asksAgain(me, reply) is false. Then set me.nextChunk[from] to the lastIncludedIndex and offset of the reply, and call sendNext(me, from, act).",
   ],
+  'postpone-compaction': [
+    'A follower has just installed a snapshot. Which entries does it need next, and does the leader still have them?',
+    'See isAnyCatchingUp and mostKept in state.ts. The log has me.lastApplied - me.log.lastIncludedIndex applied entries.',
+    'The conditions: there are at least compactAfter applied entries, isAnyCatchingUp(me), and there are fewer than mostKept(me). The action does nothing.',
+  ],
   'follow-snapshot-leader': [
     'A node that gets a snapshot hears from the leader of its term. What does it do if that leader sends entries?',
     'Do the same as follow-leader in chapter 7, including what earlier chapters do in it: role, leader, contact, pre-votes, and two timers.',
@@ -92,10 +97,5 @@ export const hints: Hints = {
     'A leader that does not hear from a majority steps down. Does a follower that is receiving a snapshot count?',
     'Yes. The conditions and the action are those of note-contact in chapter 6, but for another reply.',
     "The conditions are me.role === 'leader', reply.term === me.currentTerm, and that the sender is not in me.heardFrom. Then add it, in alphabetical order.",
-  ],
-  'postpone-compaction': [
-    'A follower has just installed a snapshot. Which entries does it need next, and does the leader still have them?',
-    'See isAnyCatchingUp and mostKept in state.ts. The log has me.lastApplied - me.log.lastIncludedIndex applied entries.',
-    'The conditions: there are at least compactAfter applied entries, isAnyCatchingUp(me), and there are fewer than mostKept(me). The action does nothing.',
   ],
 };

@@ -33,6 +33,11 @@ export const hints: Hints = {
     'me.heardFrom names the nodes that have replied. isMajority ignores nodes that are not voters.',
     'The condition holds if isMajority(me.configuration, …) is false for the leader and me.heardFrom together.',
   ],
+  'read-alone': [
+    'A leader with peers can still be the only voter. Who are those peers?',
+    'They are learners, so ask the configuration instead of me.peers.',
+    'The node leads, and isMajority(me.configuration, [me.id]).',
+  ],
   'answer-reads': [
     'Only the meaning of a majority has changed. When can the oldest read be answered?',
     'mayAnswer in state.ts checks that.',
@@ -42,6 +47,11 @@ export const hints: Hints = {
     'A follower may be the only voter in its configuration. What would it commit by itself?',
     'majorityIndex in state.ts counts by the configuration. Keep the two conditions from before, but use this function.',
     'majorityIndex(me) is greater than me.commitIndex, and the entry there has the term me.currentTerm. Also, me.role is leader. Then set me.commitIndex to majorityIndex(me).',
+  ],
+  'note-slow-round': [
+    'Reads start rounds of messages, so many rounds can pass in a short time. Which event says that real time has passed?',
+    'me.change is null unless a change waits. Its field timedOut is for this.',
+    'The condition is me.change !== null. Then set me.change to a copy with timedOut: true.',
   ],
   'begin-next-round': [
     'The new nodes have everything that they were supposed to get, but it took a long time. What have they missed since?',
@@ -127,15 +137,5 @@ export const hints: Hints = {
     'A node that is not a voter never starts an election. What would it keep believing after its leader is gone?',
     'As long as me.hearsLeader is true, a node refuses to vote.',
     'Add to what the rule already does: set me.hearsLeader to false.',
-  ],
-  'read-alone': [
-    'A leader with peers can still be the only voter. Who are those peers?',
-    'They are learners, so ask the configuration instead of me.peers.',
-    'The node leads, and isMajority(me.configuration, [me.id]).',
-  ],
-  'note-slow-round': [
-    'Reads start rounds of messages, so many rounds can pass in a short time. Which event says that real time has passed?',
-    'me.change is null unless a change waits. Its field timedOut is for this.',
-    'The condition is me.change !== null. Then set me.change to a copy with timedOut: true.',
   ],
 };

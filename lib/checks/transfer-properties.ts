@@ -7,7 +7,7 @@ import { loggedCommands, resetsElectionTimer } from './effects.ts';
 import { nameOf } from './linearizability/operation.ts';
 import type { Fact } from './property.ts';
 import { everyStep } from './property.ts';
-import { groupsOf, sayVoters } from './quorums.ts';
+import { groupsOf, isMajority, sayVoters } from './quorums.ts';
 import { answerTo, isUpToDate, termOf, transfers } from './steps.ts';
 
 export const successorIsComplete = everyStep({

@@ -52,6 +52,21 @@ export const together: readonly Bug[] = [
     ),
   },
   {
+    name: 'new-snapshot-restarts-the-transfer',
+    chapter: '10-snapshots',
+    wrong: 'A leader never waits with compacting, and starts each transfer over when it does.',
+    origin: '§7',
+    damages: ['compact-log', 'postpone-compaction'],
+    node: replacing(
+      chapter10.snapshots.without('postpone-compaction'),
+      rulesFor<Snapshots>().refine(chapter10.compactLog, {
+        also(me) {
+          me.sending = {};
+        },
+      }),
+    ),
+  },
+  {
     name: 'log-cut-after-the-snapshot',
     chapter: '10-snapshots',
     wrong:

@@ -275,8 +275,9 @@ export const compactionWaits: Scenario = {
       for (const value of ['4', '5', '6', '7']) {
         run.request('A', `x=${value}`);
         run.drop('InstallSnapshot', 'A', 'C', 2);
-        if (value !== '7') run.settle('A', 'B');
+        if (value !== '7') run.drop('AppendEntries', 'A', 'B');
       }
+      run.roundTrip('AppendEntries', 'A', 'B');
       run.deliver('AppendEntries', 'A', 'B');
     });
     run.ask(

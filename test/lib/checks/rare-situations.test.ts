@@ -77,7 +77,9 @@ test('forever is a round trip that changes nothing, or many that achieve nothing
     said(subject, 'late-rejections', 'A leader does not repeat itself forever');
   const after = (code: string) => edited([acknowledged, `${acknowledged} ${code}`]);
   const [send, count] = ['sendEntries(node, out, from);', 'node.sent = (node.sent ?? 0) + 1;'];
-  t.match(forever(zoo('next-index-below-one')), /neither node has changed/);
+  const { chapter, node } = zoo('next-index-below-one');
+  const looping = { chapter, node: node.without('skip-old-acknowledgment') };
+  t.match(forever(looping), /neither node has changed/);
   t.match(forever(after(send)), /neither node has changed/);
   t.match(forever(after(`${count} ${send}`)), /^30 round trips later/);
   t.equal(forever(after(`${count} if (node.sent % 8 > 0) ${send}`)), 'nothing', 'this one stops');

@@ -2,24 +2,17 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { compactLog, snapshots } from '../../../chapters/10-snapshots/snapshots.ts';
 import { explain } from '../../../lib/grader/explain.ts';
 import { judge } from '../../../lib/grader/judge.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { byRule } from '../../../lib/rules/by-rule.ts';
-import { replacing } from '../../../lib/rules/node.ts';
-import { rulesFor } from '../../../lib/rules/rule.ts';
 import { LimitError } from '../../../lib/sandbox/errors.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
+import { together } from '../../bugs/together.ts';
 
 test('a wait of thousands of steps is not replayed rule by rule', (t) => {
   const assignment = assignmentNamed('10-snapshots');
-  const restartsTransfers = rulesFor().refine(compactLog, {
-    also(me) {
-      me.sending = {};
-    },
-  });
-  const faulty = replacing(snapshots, restartsTransfers);
+  const faulty = together.find(({ name }) => name === 'new-snapshot-restarts-the-transfer').node;
   const rules = byRule(faulty);
   let steps = 0;
   const node = { init: faulty.init, step: (...given) => (steps++, faulty.step(...given)) };

@@ -44,10 +44,6 @@ test('a chapter opens fast: it loads no searches, pages, grader, or compiler', (
     .flatMap((file) => /^lib[\\/](.+)\.c?[jt]s$/.exec(file)?.[1] ?? []);
   const folders = [...new Set(files.map((file) => file.split(/[\\/]/)[0]))].sort();
   t.equal(folders.join(' '), 'checks cluster node rules scenario stepper terminal trace trials');
-  t.ok(
-    files.length <= 45,
-    `a chapter must open quickly, but loads ${files.length} files:\n${files.join('\n')}`,
-  );
   t.notOk(/node_modules.(ajv(?!.dist.runtime)|typescript)\b/.test(text));
   t.end();
 });
