@@ -90,7 +90,7 @@ test("Goal: Members come and go", async (t) => {
   t.equal(missed('changes-of-members'), undefined);
 });
 
-// One of three members is down. The cluster keeps working, even if a new node or the chosen next leader never replies. (thesis §3.10, §4.2.1)
+// One of three members is down. The cluster keeps working, even if a new node or the chosen next leader never replies. Then the member that is down can still be removed. (thesis §3.10, §4.2.1)
 // Its code is in lib/trials/members.ts.
 test("Goal: A new node that never replies", async (t) => {
   t.equal(missed('unreachable-node'), undefined);

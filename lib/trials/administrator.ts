@@ -40,7 +40,7 @@ export function stopOthers(run: Run, voters: readonly NodeId[]): void {
 /** Keeps asking the leader until these nodes are the voters. The removed ones go on running. */
 export const changeTo = (run: Run, voters: readonly NodeId[]): void =>
   expect(run, 'A change of members never ends.', (run) => {
-    let refusals = 0;
+    let [refusals, isRefused] = [0, false];
     for (let times = 0; times < patience.times; times++) {
       const members = votersOf(run, currentLeader(run).id);
       // A change that not all members know of may be undone, and then the former ones are needed again.
@@ -52,7 +52,8 @@ export const changeTo = (run: Run, voters: readonly NodeId[]): void =>
       const wanted = refusals < 2 ? voters : oneStep(votersOf(run, leader.id), voters);
       for (const node of wanted) run.attempt({ type: 'restart', node });
       const { effects = [] } = run.change(leader.id, ...wanted);
-      if (effects.some((effect) => effect.type === 'answer' && !effect.applied)) {
+      isRefused = effects.some((effect) => effect.type === 'answer' && !effect.applied);
+      if (isRefused) {
         refusals += 1;
         if (refusals > 2) run.runFor(afterRefusalMs);
       } else {
@@ -64,7 +65,7 @@ export const changeTo = (run: Run, voters: readonly NodeId[]): void =>
     const { id } = currentLeader(run);
     const groups = run.stateOf(id).configuration?.map((group) => group.join(' ')) ?? ['unknown'];
     miss(
-      `the voters should be ${list(voters)}, but ${id} leads with the voters ${groups.join(' and ')}`,
+      `the voters should be ${list(voters)}, but ${id} leads with the voters ${groups.join(' and ')}${isRefused ? ', and refuses the change' : ''}`,
     );
   });
 

@@ -115,7 +115,7 @@ export const unreachableNode: Trial = {
   name: 'unreachable-node',
   title: 'A new node that never replies',
   paper: 'thesis §3.10, §4.2.1',
-  says: 'One of three members is down. The cluster keeps working, even if a new node or the chosen next leader never replies.',
+  says: 'One of three members is down. The cluster keeps working, even if a new node or the chosen next leader never replies. Then the member that is down can still be removed.',
   runs: 1,
   nodes: () => nodesNamed(4),
   play(run, seed, { transfers }) {
@@ -128,9 +128,11 @@ export const unreachableNode: Trial = {
     run.change(leaderId(run), ...nodesNamed(4));
     run.runFor(200);
     serve(run, 'x=2');
-    if (!transfers) return;
-    run.transfer(leaderId(run), member);
-    serve(run, 'x=3');
+    if (transfers) {
+      run.transfer(leaderId(run), member);
+      serve(run, 'x=3');
+    }
+    changeTo(run, others(run, member, stranger));
   },
 };
 
