@@ -34,11 +34,11 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
   const { voters, nodes: known } = readCluster(join(data, 'cluster.json'));
   const records = readRecords(data, Object.keys(known));
   const nodes = [...new Set([...voters, ...records.nodes])].sort();
-  const isOwn = rules !== limitedDatabase;
+  const runsOwnNode = rules !== limitedDatabase;
   // An upgrade may come between two lives of a node.
   const rulesOf = new Map<NodeId, RaftNode>();
   const onStart = (id: NodeId, start: StartRecord) =>
-    rulesOf.set(id, isOwn || start.rules !== undefined ? rules : earlierDatabase);
+    rulesOf.set(id, runsOwnNode || start.rules !== undefined ? rules : earlierDatabase);
   // Like a real node, it is told only of the first voters.
   const node: RaftNode = {
     init: (id, _, saved) =>
@@ -54,20 +54,20 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
   // An own node may be from an earlier chapter, so it owes us only the guarantees.
   // Without sessions, it may execute a retry twice.
   const owed = isAdapted(rules.init('A', ['B', 'C'])) ? persistence : chapter;
-  const properties = isOwn ? owed.properties : faultsOf(chapter);
+  const properties = runsOwnNode ? owed.properties : faultsOf(chapter);
   const run = new Run(node, { ...options, properties });
   // A trace can only begin when no message is in flight.
   const begins = [0];
   run.listen(() => {
     if (run.cluster.inFlight.length === 0) begins.push(run.steps);
   });
-  const { problem: difference, gap } = new Replay(run, node, records, isOwn, onStart).play();
+  const { problem: difference, gap } = new Replay(run, node, records, runsOwnNode, onStart).play();
   const problem = difference ?? (run.violation && describeViolation(run.violation));
   const wanted = from ?? (problem === undefined ? 0 : run.steps - maxShown / 2);
   const begin = begins.findLast((step) => step <= wanted) ?? 0;
 
   const before = new Run(node, options);
-  const replay = new Replay(before, node, records, isOwn, onStart);
+  const replay = new Replay(before, node, records, runsOwnNode, onStart);
   replay.play(begin);
   const start = Object.fromEntries(nodes.map((id) => [id, before.stateOf(id)]));
   const about = {

@@ -50,7 +50,7 @@ export class Replay {
     next: Happening | void;
   }[];
   private readonly records: Records;
-  private readonly isOwn: boolean;
+  private readonly runsOwnNode: boolean;
   private readonly onStart: OnStart;
   /** True once a node has started whose record has an earlier version. Its rules may have been corrected since. */
   private isOld = false;
@@ -60,11 +60,11 @@ export class Replay {
   private readonly begin: number;
 
   /** The cluster of the run consists of these nodes, and has done nothing yet. An own node is not that of chapter 13. */
-  constructor(run: Run, node: RaftNode, records: Records, isOwn: boolean, onStart: OnStart) {
+  constructor(run: Run, node: RaftNode, records: Records, runsOwnNode: boolean, onStart: OnStart) {
     this.run = run;
     this.node = node;
     this.records = records;
-    this.isOwn = isOwn;
+    this.runsOwnNode = runsOwnNode;
     this.onStart = onStart;
     this.coming = records.read().map((rest) => ({ rest, next: rest.next().value }));
     this.begin = Math.min(...this.coming.map(({ next }) => next?.at ?? Infinity));
@@ -133,18 +133,18 @@ export class Replay {
     if ('crash' in happening) return void run.crash(node);
     if ('end' in happening) throw new Gap(happening.end);
     const { start, lost } = happening;
-    const { life, found, line, version, isOwn = this.isOwn } = start;
+    const { life, found, line, version, isOwn: ranOwnNode = this.runsOwnNode } = start;
     if (lost > 0) {
       const writes = lost === 1 ? 'write' : `${lost} writes`;
       throw new LostWrite(
         `${node} restarted without the last ${writes} that its disk had called safe`,
       );
     }
-    if (isOwn && !this.isOwn)
+    if (ranOwnNode && !this.runsOwnNode)
       throw new Gap(
         `${node} ran your own node, so replay needs --node or --exec with the same program`,
       );
-    if (!isOwn && this.isOwn) throw new Gap(`${node} ran without --node or --exec`);
+    if (!ranOwnNode && this.runsOwnNode) throw new Gap(`${node} ran without --node or --exec`);
     this.isOld ||= version !== currentVersion;
     this.onStart(node, start);
     const isFirst = !this.senders.has(node);

@@ -3,7 +3,7 @@
 import type { Part } from '../lib/rules/node.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { scenarioNamed } from './fresh.ts';
-import type { LiveRun, Move } from './live-run.ts';
+import type { LiveRun, ReaderMove } from './live-run.ts';
 import { asRecorded, play } from './live-run.ts';
 
 export interface Place {
@@ -102,7 +102,7 @@ function listIn(text: string | null): unknown[] {
 }
 
 /** Someone may have changed the address by hand; an act that is not possible does nothing. */
-const isMove = (value: unknown): value is Move =>
+const isMove = (value: unknown): value is ReaderMove =>
   (typeof value === 'number' && Number.isInteger(value) && value > 0 && value <= 1000) ||
   (typeof value === 'object' && value !== null && 'type' in value);
 

@@ -10,7 +10,7 @@ import { freshCluster } from './fresh.ts';
 import type { LiveRun, Played } from './live-run.ts';
 import { asRecorded, play } from './live-run.ts';
 import { Logs } from './logs.tsx';
-import type { Moment } from './moment.ts';
+import type { PlayedMoment } from './moment.ts';
 import { firstDifference } from './moves.ts';
 import { toggled } from './part-picker.tsx';
 import { Properties } from './properties.tsx';
@@ -25,7 +25,7 @@ import { WhatIf } from './what-if.tsx';
 interface Props {
   readonly live: LiveRun;
   readonly played: Played;
-  readonly moment: Moment;
+  readonly moment: PlayedMoment;
   readonly protocol: string;
   readonly script: string;
   readonly go: (step: number) => void;

@@ -5,7 +5,7 @@ import { leaderIn, prologueOf } from '../lib/trace/trace.ts';
 import type { States } from '../lib/trace/trace.ts';
 import { sayValue } from '../lib/trace/words.ts';
 import type { Played } from './live-run.ts';
-import type { Moment } from './moment.ts';
+import type { PlayedMoment } from './moment.ts';
 
 /** The pictures of the cluster and of the logs already show these. */
 const shownElsewhere = ['role', 'currentTerm', 'log', 'commitIndex', 'peers'];
@@ -20,7 +20,13 @@ const longestValue = 24;
 /** Values that a reader may skip. */
 const nothing = new Set(['–', 'none', '[]', '{}']);
 
-export function Fields({ played, moment }: { readonly played: Played; readonly moment: Moment }) {
+export function Fields({
+  played,
+  moment,
+}: {
+  readonly played: Played;
+  readonly moment: PlayedMoment;
+}) {
   const fields = fieldsOf(played);
   if (fields.length === 0) return null;
   const { nodes, states, before, down } = moment;

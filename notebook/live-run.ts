@@ -28,14 +28,14 @@ import type { InFlight, States, Trace } from '../lib/trace/trace.ts';
 import { downOf, inFlightOf, statesOf } from '../lib/trace/trace.ts';
 
 /** What a reader did: an act, or a number of steps in which the cluster ran by itself. */
-export type Move = Act | number;
+export type ReaderMove = Act | number;
 
 export interface LiveRun {
   readonly chapter: Chapter;
   readonly scenario: Scenario;
   /** How many steps of the scenario happen before the reader's moves; all of them if there are no moves. */
   readonly upTo?: number;
-  readonly moves: readonly Move[];
+  readonly moves: readonly ReaderMove[];
   /** The parts of the rules that the reader has switched off. */
   readonly without: readonly Part[];
   /** A reader's own node, which runs instead of the chapter's. */
@@ -148,19 +148,20 @@ function replay({ chapter, scenario, upTo, moves, without, own, verdict }: LiveR
   };
 }
 
-class Enough extends Error {}
+/** Ends a script at the step at which the reader takes over. */
+class TakenOver extends Error {}
 
 /** Follows a scenario up to the step at which the reader takes over. */
 function followUpTo(run: Run, scenario: Scenario, upTo?: number): void {
   if (upTo === 0) return;
   let isFollowing = true;
   run.listen(() => {
-    if (isFollowing && run.steps === upTo) throw new Enough();
+    if (isFollowing && run.steps === upTo) throw new TakenOver();
   });
   try {
     scenario.script(run);
   } catch (error) {
-    if (!(error instanceof Enough)) throw error;
+    if (!(error instanceof TakenOver)) throw error;
   }
   isFollowing = false;
 }
@@ -174,7 +175,7 @@ function followActs(run: Run, chapter: Chapter, scenario: Scenario, upTo?: numbe
 /** A run that goes on by itself stops after this many steps, so that the page stays fast. */
 export const mostSteps = 500;
 
-function make(run: Run, move: Move): void {
+function make(run: Run, move: ReaderMove): void {
   if (typeof move !== 'number') {
     run.attempt(move);
     return;

@@ -10,7 +10,7 @@ import { correctionIn } from './address.ts';
 import { Controls } from './controls.tsx';
 import { Details } from './details.tsx';
 import { sourceOf } from './file-source.ts';
-import type { Move } from './live-run.ts';
+import type { ReaderMove } from './live-run.ts';
 import { play } from './live-run.ts';
 import type { ShownLog } from './log.tsx';
 import { Log, logIn } from './log.tsx';
@@ -78,7 +78,7 @@ export function Live({ original, shared, protocol, script }: Props) {
     setEarlier([...earlier, place]);
     show(to);
   };
-  const move = (next: Move) => {
+  const move = (next: ReaderMove) => {
     const to = { live: withMove(live, played, step, next), step: step + 1 };
     // A move that is not possible now adds no step.
     if (play(to.live).trace.steps.length <= step) setPlaying(false);

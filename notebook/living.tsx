@@ -25,7 +25,8 @@ interface Props {
 const virtualMsPerSecond = 42;
 const warmUpMs = 720;
 
-export const wantsStillness = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
+export const prefersReducedMotion = (): boolean =>
+  matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 export function Living({ node, rules, size, properties, isSimple = false }: Props) {
   const hasClient = rules.some(({ on }) => on === 'ClientRequest');
@@ -38,7 +39,7 @@ export function Living({ node, rules, size, properties, isSimple = false }: Prop
     made.news = '';
     return made;
   }, [node, size, round]);
-  const [isPlaying, setPlaying] = useState(() => !wantsStillness());
+  const [isPlaying, setPlaying] = useState(() => !prefersReducedMotion());
   const [isInMenu, setInMenu] = useState(false);
   const [speed, setSpeed] = useState(1);
   const [, setFrame] = useState(0);

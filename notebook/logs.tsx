@@ -2,7 +2,7 @@
 
 import type { LogEntry } from '../lib/trace/trace.ts';
 import { logRows } from '../lib/trace/trace.ts';
-import type { Moment } from './moment.ts';
+import type { PlayedMoment } from './moment.ts';
 import { termClass } from './stage/words.ts';
 
 /** Of longer logs, only the latest entries are shown. Only the logs of a real database are that long. */
@@ -12,7 +12,7 @@ const mostCommands = 7;
 /** Does not end a line, so that a no-op is one word. */
 const hyphen = '\u2011';
 
-export function Logs({ moment }: { readonly moment: Moment }) {
+export function Logs({ moment }: { readonly moment: PlayedMoment }) {
   const rows = logRows(moment.states, moment.before, moment.down);
   if (rows.length === 0) return null;
   const last = Math.max(

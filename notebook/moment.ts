@@ -4,7 +4,7 @@ import type { World } from '../lib/cluster/world.ts';
 import type { States, TraceStep } from '../lib/trace/trace.ts';
 import type { Played } from './live-run.ts';
 
-export interface Moment extends World {
+export interface PlayedMoment extends World {
   /** The number of steps that have happened. */
   readonly step: number;
   /** The step that has just happened; undefined at the start. */
@@ -14,7 +14,7 @@ export interface Moment extends World {
   readonly before: States;
 }
 
-export function momentOf(played: Played, step: number): Moment {
+export function momentOf(played: Played, step: number): PlayedMoment {
   const { trace, states, down, inFlight, surroundings } = played;
   const now = states[step] ?? {};
   const { time = 0, due = {}, cut = new Set<string>() } = surroundings[step] ?? {};

@@ -1,9 +1,14 @@
 // Changes a live run: one more move after some step, or other rules.
 
-import type { LiveRun, Move, Played } from './live-run.ts';
+import type { LiveRun, ReaderMove, Played } from './live-run.ts';
 
 /** The run with one more move after a step. What came after that step is gone. */
-export function withMove(live: LiveRun, { trace }: Played, step: number, next: Move): LiveRun {
+export function withMove(
+  live: LiveRun,
+  { trace }: Played,
+  step: number,
+  next: ReaderMove,
+): LiveRun {
   const { upTo = trace.steps.length, moves } = live;
   if (step === trace.steps.length) return { ...live, upTo, moves: joined(moves, next) };
   if (live.without.length > 0) {
@@ -16,8 +21,8 @@ export function withMove(live: LiveRun, { trace }: Played, step: number, next: M
 }
 
 /** The moves that make up the first steps after the reader took over. */
-function firstSteps(moves: readonly Move[], count: number): readonly Move[] {
-  const kept: Move[] = [];
+function firstSteps(moves: readonly ReaderMove[], count: number): readonly ReaderMove[] {
+  const kept: ReaderMove[] = [];
   let left = count;
   for (const move of moves) {
     if (left <= 0) break;
@@ -28,7 +33,7 @@ function firstSteps(moves: readonly Move[], count: number): readonly Move[] {
   return kept;
 }
 
-function joined(moves: readonly Move[], next: Move): readonly Move[] {
+function joined(moves: readonly ReaderMove[], next: ReaderMove): readonly ReaderMove[] {
   const last = moves.at(-1);
   return typeof last === 'number' && typeof next === 'number'
     ? [...moves.slice(0, -1), last + next]

@@ -6,7 +6,7 @@ import type { RuleDescription } from '../lib/trace/describe.ts';
 import { describeStep, sayChange } from '../lib/trace/describe.ts';
 import { prologueOf } from '../lib/trace/trace.ts';
 import type { Played } from './live-run.ts';
-import type { Moment } from './moment.ts';
+import type { PlayedMoment } from './moment.ts';
 import { Paper } from './paper.tsx';
 import { samePart } from './part-picker.tsx';
 
@@ -14,7 +14,7 @@ interface Props {
   readonly played: Played;
   /** The rules of the chapter, with those that are switched off. */
   readonly rules: readonly RuleInfo[];
-  readonly moment: Moment;
+  readonly moment: PlayedMoment;
   readonly without: readonly Part[];
   /** Undefined if the rules did not run, and only explain what another node did. */
   readonly toggle: ((part: Part) => void) | undefined;

@@ -6,9 +6,9 @@ import ts from 'typescript';
 import { within } from '../book/files.ts';
 import { textOf } from '../lib/root.ts';
 
-/** The folders in the order in which CONTRIBUTING lists them. */
+/** The folders in the order in which docs/architecture.md lists them. */
 const order = [
-  ...textOf('CONTRIBUTING.md')
+  ...textOf('docs/architecture.md')
     .split('## The folders')[1]
     .split('\n## ')[0]
     .matchAll(/^\| `([\w/.]+?)\/?` \|/gm),
@@ -30,7 +30,7 @@ const imports = new Map(
     ]),
 );
 
-test('a folder imports only from those that CONTRIBUTING lists before it', (t) => {
+test('a folder imports only from those that the architecture lists before it', (t) => {
   t.ok(imports.size > 300, `${imports.size} files`);
   // The zoo and the runs that show harm are test data, which scripts for developers read.
   const isAllowed = (file: string, other: string) =>

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { root } from '../lib/root.ts';
 
-const text = ['README.md', 'docs/commands.md', 'CONTRIBUTING.md']
+const text = ['README.md', 'docs/commands.md', 'docs/architecture.md', 'CONTRIBUTING.md']
   .map((name) => readFileSync(join(root, name), 'utf8'))
   .join('\n');
 const { scripts, dependencies, devDependencies } = JSON.parse(

@@ -33,7 +33,7 @@ interface Breach {
   readonly violation: Violation;
 }
 
-interface Shown {
+interface HarmRun {
   readonly harm: Harm;
   readonly trace: Trace;
   readonly check: Breach;
@@ -43,7 +43,7 @@ interface Shown {
 const stepOf = ({ violation }: Breach): number => violation.later.step;
 
 /** What a step breaks, each with the facts that contradict each other. */
-const breachesAt = ({ check, guarantee }: Shown, step: number) =>
+const breachesAt = ({ check, guarantee }: HarmRun, step: number) =>
   [check, guarantee]
     .filter((each) => stepOf(each) === step)
     .map((each) => ({
@@ -54,7 +54,7 @@ const breachesAt = ({ check, guarantee }: Shown, step: number) =>
     }));
 
 /** Records a run up to the harm. Throws if it does not break both its check and a guarantee. */
-function show(harm: Harm): Shown {
+function show(harm: Harm): HarmRun {
   const { property, chapter, node, knownAs, mistake } = harm;
   let found: ReadonlyMap<Property, Violation> = new Map();
   const { header, steps } = recordRun(
@@ -90,7 +90,7 @@ function show(harm: Harm): Shown {
 }
 
 /** The trace for the stepper, which tells what breaks in its notes. */
-function annotated(shown: Shown): Trace {
+function annotated(shown: HarmRun): Trace {
   const steps = shown.trace.steps.map((step) => {
     const breaches = breachesAt(shown, step.step).flatMap(({ says, facts }) => [says, ...facts]);
     if (breaches.length === 0) return step;
@@ -100,7 +100,7 @@ function annotated(shown: Shown): Trace {
 }
 
 function sayWhen(
-  { check, guarantee }: Pick<Shown, 'check' | 'guarantee'>,
+  { check, guarantee }: Pick<HarmRun, 'check' | 'guarantee'>,
   sayStep: (step: number) => string,
 ): string {
   const [first, then] = [stepOf(check), stepOf(guarantee)];
@@ -118,7 +118,7 @@ const mainFields = new Set(
 );
 
 /** A step in one line, and what there is to say about it. */
-function stepLines(shown: Shown, step: TraceStep): string[] {
+function stepLines(shown: HarmRun, step: TraceStep): string[] {
   const { step: number, node = '', changed = {}, effects = [], note, question } = step;
   const main = Object.entries(changed).filter(([field]) => mainFields.has(field));
   const before = statesOf(shown.trace)[number - 1]?.[node];
@@ -140,7 +140,7 @@ function stepLines(shown: Shown, step: TraceStep): string[] {
 }
 
 /** Every step. Those that only lead up to something are folded. */
-function runLines(shown: Shown): string[] {
+function runLines(shown: HarmRun): string[] {
   const groups: TraceStep[][] = [];
   for (const step of shown.trace.steps) {
     const group = groups.at(-1);
@@ -156,7 +156,7 @@ function runLines(shown: Shown): string[] {
 
 const sayProperty = ({ paper, says }: Property): string => `${markdown(says)} (${markdown(paper)})`;
 
-function pageOf(shown: Shown): string[] {
+function pageOf(shown: HarmRun): string[] {
   const { property, chapter, mistake } = shown.harm;
   const page = harmPageOf(property);
   return blocks(
@@ -175,7 +175,7 @@ function pageOf(shown: Shown): string[] {
   );
 }
 
-function indexOf(all: readonly Shown[]): string[] {
+function indexOf(all: readonly HarmRun[]): string[] {
   const rows = all
     .toSorted((a, b) => chapterNumber(a.harm.chapter.name) - chapterNumber(b.harm.chapter.name))
     .map(({ harm: { property, chapter, mistake }, guarantee }) => [

@@ -44,7 +44,7 @@ export interface SuiteResult extends Unscored {
   readonly isBroken?: true;
 }
 
-type Shown = Parameters<NonNullable<Subject['show']>>[0];
+type ShownRun = Parameters<NonNullable<Subject['show']>>[0];
 
 /** A longer run would take too long to open. */
 const maxStepsInTrace = 20_000;
@@ -58,8 +58,8 @@ export async function runSuite(
   { write, onTap }: Options = {},
 ): Promise<SuiteResult[]> {
   const file = typeof suite === 'function' ? undefined : suite;
-  let latest: Shown | undefined;
-  const runs = new Map<Ran, Shown>();
+  let latest: ShownRun | undefined;
+  const runs = new Map<Ran, ShownRun>();
   const subject: Subject = { node, seed, show: (run) => void (latest = run) };
   const all = await runTests(
     (tape) => {

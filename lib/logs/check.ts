@@ -47,7 +47,7 @@ export const stepOf = ({
 });
 
 /** A property of the role, the term and the vote of one node while it runs. A restart is a new beginning. */
-export const ofEachLife = (property: Property): LogCheck => ({
+export const betweenRestarts = (property: Property): LogCheck => ({
   property,
   watch() {
     const lives = new Map<NodeId, Watch>();

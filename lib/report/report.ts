@@ -1,7 +1,7 @@
 // What a grader finds: one model, from which every format is written.
 
 /** The rule that governs what a node did wrong. */
-export interface Finding {
+export interface BlamedRule {
   readonly rule: string;
   readonly paper: string;
   readonly condition?: string | undefined;
@@ -33,7 +33,7 @@ export interface TestResult {
   readonly details: string;
   /** Whether this is the failure to look at first in its chapter. */
   readonly isMain?: true;
-  readonly finding?: Finding;
+  readonly finding?: BlamedRule;
   /** What is worth knowing, and costs no points. */
   readonly notes?: readonly string[];
   /** The part of its points that it earns if it passes; all of them if not given. */

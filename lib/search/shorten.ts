@@ -32,9 +32,9 @@ export interface FailingRun extends Schedule {
  * An act, and the move that sent its message. This way, a message stays the same if older ones are left out. Without a
  * source, its address counts.
  */
-interface Move {
+interface TracedAct {
   readonly act: Act;
-  readonly source?: Move;
+  readonly source?: TracedAct;
 }
 
 /** A smaller cluster would tell the reader less. */
@@ -64,15 +64,15 @@ export function shorten(setting: Setting, acts: readonly Act[], property: string
 /** Carries out the moves that are possible, up to the first violation. Each message of the result has its source. */
 function follow(
   setting: Setting,
-  moves: readonly Move[],
-): { moves: Move[]; violation?: Violation } {
+  moves: readonly TracedAct[],
+): { moves: TracedAct[]; violation?: Violation } {
   const run = new Run(setting.node, setting);
   const { cluster } = run;
-  const done: Move[] = [];
+  const done: TracedAct[] = [];
   /** What each of the given moves has become in this run. */
-  const renewed = new Map<Move, Move>();
-  const senders = new Map<number, Move>();
-  const attempt = ({ act, source }: Move): Step | undefined => {
+  const renewed = new Map<TracedAct, TracedAct>();
+  const senders = new Map<number, TracedAct>();
+  const attempt = ({ act, source }: TracedAct): Step | undefined => {
     if (!source || !('message' in act)) return run.attempt(act);
     const { type, from, to } = act.message;
     const envelope = cluster.inFlight.find(
@@ -88,7 +88,7 @@ function follow(
     const step = attempt(move);
     if (!step) continue;
     const source = step.envelope && senders.get(step.envelope.id);
-    const now: Move = { act: step.act, ...(source && { source }) };
+    const now: TracedAct = { act: step.act, ...(source && { source }) };
     done.push(now);
     renewed.set(move, now);
     for (const { id } of step.sent ?? []) senders.set(id, now);
@@ -100,7 +100,7 @@ function follow(
 
 class Shortening {
   private setting: Setting;
-  private moves: readonly Move[] = [];
+  private moves: readonly TracedAct[] = [];
   private violation: Violation | undefined;
   private acts = 0;
   private readonly property: string;
@@ -128,7 +128,7 @@ class Shortening {
   }
 
   /** Keeps the moves if they still violate the property. Returns whether they do. */
-  private accept(setting: Setting, moves: readonly Move[]): boolean {
+  private accept(setting: Setting, moves: readonly TracedAct[]): boolean {
     if (this.isOver) return false;
     this.acts += moves.length;
     // Most attempts fail, and that one property is checked in a third of the time that all of them take.
@@ -148,7 +148,7 @@ class Shortening {
   }
 
   /** Tries without some moves: with each message known by its sender, and then by its address. */
-  private dropped(isKept: (move: Move, place: number) => boolean): boolean {
+  private dropped(isKept: (move: TracedAct, place: number) => boolean): boolean {
     const kept = this.moves.filter(isKept);
     return (
       this.accept(this.setting, kept) ||
@@ -203,10 +203,10 @@ class Shortening {
   }
 }
 
-const literally = (acts: readonly Act[]): readonly Move[] => acts.map((act) => ({ act }));
+const literally = (acts: readonly Act[]): readonly TracedAct[] => acts.map((act) => ({ act }));
 
 /** The move without a node; none if it was about that node. */
-function withoutNode(move: Move, node: NodeId): Move[] {
+function withoutNode(move: TracedAct, node: NodeId): TracedAct[] {
   const { act } = move;
   if (act.type === 'partition') {
     const groups = act.groups.map((group) => group.filter((name) => name !== node));

@@ -7,7 +7,7 @@ import type { Challenge } from '../../lib/scenario/challenge.ts';
 import { flawOf } from '../../lib/scenario/challenge.ts';
 import { challengePage, chapterNumber } from '../../lib/scenario/files.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { wantsStillness } from '../living.tsx';
+import { prefersReducedMotion } from '../living.tsx';
 import { continueAt, setWon } from '../progress.ts';
 import { Share } from '../share.tsx';
 import { Stage } from '../stage/stage.tsx';
@@ -24,8 +24,10 @@ interface Props {
   readonly isFirst: boolean;
 }
 
-/** How long a step is shown while nodes talk, and while the real rules get the same moves. */
-const [talkMs, replayMs] = [320, 1100];
+/** How long a step is shown while nodes talk. */
+const talkMs = 320;
+/** The same while the real rules get the player's moves, when each caption is worth reading. */
+const replayMs = 1100;
 /** More moves than anybody plays. It keeps a link from freezing the page. */
 const mostMoves = 300;
 
@@ -72,7 +74,7 @@ export function Game({ chapter, challenge, next, isFirst }: Props) {
   };
   const make = (move: string) => {
     const to = [...names, move];
-    playTo(to, wantsStillness() ? Infinity : end + 1);
+    playTo(to, prefersReducedMotion() ? Infinity : end + 1);
     requestAnimationFrame(() => board.current?.scrollIntoView({ block: 'nearest' }));
     if (attempt(chapter, challenge, to).wonAt === undefined) return;
     setWon(name, to.length);
@@ -93,7 +95,7 @@ export function Game({ chapter, challenge, next, isFirst }: Props) {
   const moves = mine.wonAt === undefined && step === end ? movesIn(world, powers) : [];
   const hasClients = (powers.requests ?? powers.voters ?? powers.transfer) !== undefined;
   const place = (chapter.challenges ?? []).indexOf(challenge) + 1;
-  const beckons = isFirst
+  const highlighted = isFirst
     ? (moves.find(({ on }) => typeof on === 'number') ?? moves[0])?.on
     : undefined;
   const skipped = shown.moves.filter(({ isPossible }) => !isPossible).length;
@@ -119,7 +121,7 @@ export function Game({ chapter, challenge, next, isFirst }: Props) {
           exchanges={hasClients ? exchangesIn(trace.steps.slice(0, step)) : undefined}
           moves={moves}
           make={(move) => make(move.name)}
-          beckons={beckons}
+          highlighted={highlighted}
         />
         <footer>
           <p class="story" aria-live="polite">

@@ -33,7 +33,7 @@ interface Props {
   /** What a click on a node does at once, instead of opening its menu. */
   readonly quickMove?: ((node: NodeId) => Move | undefined) | undefined;
   /** The node or the message that asks to be clicked. */
-  readonly beckons?: Move['on'];
+  readonly highlighted?: Move['on'];
   readonly mostEntries?: number;
   /** A node in words, if less is known of it than its state says. */
   readonly describe?: (node: NodeId) => string;
@@ -44,7 +44,16 @@ interface Props {
 const clientsHeight = 36;
 
 export function Stage(props: Props) {
-  const { world, before, acting, exchanges, moves = [], wayOf, beckons, mostEntries = 12 } = props;
+  const {
+    world,
+    before,
+    acting,
+    exchanges,
+    moves = [],
+    wayOf,
+    highlighted,
+    mostEntries = 12,
+  } = props;
   const { describe = (id: NodeId) => sayNode(world, id) } = props;
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
@@ -137,7 +146,7 @@ export function Stage(props: Props) {
         const looks = [
           shown,
           id === acting && 'acting',
-          id === beckons && 'beckons',
+          id === highlighted && 'highlighted',
           !isVoter(world, id) && 'outsider',
         ];
         return (
@@ -165,7 +174,7 @@ export function Stage(props: Props) {
         <button
           type="button"
           key={messages[0]?.id}
-          class={`message ${termClass(fieldOf(first, 'term'))} ${first.type.endsWith('Reply') ? 'reply' : ''} ${label ? '' : 'routine'} ${messages.some(({ id }) => id === beckons) ? 'beckons' : ''}`}
+          class={`message ${termClass(fieldOf(first, 'term'))} ${first.type.endsWith('Reply') ? 'reply' : ''} ${label ? '' : 'routine'} ${messages.some(({ id }) => id === highlighted) ? 'highlighted' : ''}`}
           style={{ ...placed(at), '--from': `${from.x}px ${from.y}px`, '--angle': angle }}
           data-target={key}
           aria-label={`${first.from} to ${first.to}: ${label || gistOf(first)}`}

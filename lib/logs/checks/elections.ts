@@ -17,7 +17,7 @@ import {
 import { leadersAreElected } from '../../checks/vote-properties.ts';
 import type { NodeId } from '../../node/contract.ts';
 import type { LogCheck } from '../check.ts';
-import { ofEachLife, stepOf } from '../check.ts';
+import { betweenRestarts, stepOf } from '../check.ts';
 import { isFromLeader } from '../observation.ts';
 
 /** Who leads is in the state of a node, and in each message that only leaders send. */
@@ -46,7 +46,7 @@ const oneLeader: LogCheck = {
 const oneVote: LogCheck = {
   property: oneVotePerTerm,
   watch() {
-    const own = ofEachLife(oneVotePerTerm).watch();
+    const own = betweenRestarts(oneVotePerTerm).watch();
     const heard = oneVotePerTerm.watch();
     const given = new Map<
       NodeId,
@@ -156,9 +156,9 @@ export const electionChecks: readonly LogCheck[] = [
   inNewTerm,
   oneVote,
   noVoteForOldTerms,
-  ofEachLife(voteIsKept),
-  ofEachLife(candidateVotesForItself),
-  ofEachLife(termsNeverDecrease),
+  betweenRestarts(voteIsKept),
+  betweenRestarts(candidateVotesForItself),
+  betweenRestarts(termsNeverDecrease),
   adopted,
   oldLeadersIgnored,
 ];

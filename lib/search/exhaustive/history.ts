@@ -8,7 +8,7 @@ import { Interner, PairMemo, SetTable, TupleTable } from './tables.ts';
 type RememberedClaim = Claim & { readonly property: number };
 
 /** What a step shows. */
-interface Shown {
+interface StepClaims {
   /** The property that the step violates by itself. */
   readonly violates?: string;
   /** The claims to compare with earlier ones and to remember. */
@@ -23,7 +23,7 @@ export const counted = { request: 1, restart: 2, change: 4 };
 export class History {
   readonly claims = new Interner<RememberedClaim>();
   private readonly properties: readonly Property[];
-  private readonly shown = new Interner<Shown>();
+  private readonly shown = new Interner<StepClaims>();
   private readonly claimSets = new SetTable();
   /** For each history, the set of claims, and the numbers of requests, restarts and changes. */
   private readonly table = new TupleTable(4);
@@ -116,7 +116,11 @@ export class History {
     return found?.name;
   }
 
-  private extend(history: number, { violates, claims, passing }: Shown, counts: number): number {
+  private extend(
+    history: number,
+    { violates, claims, passing }: StepClaims,
+    counts: number,
+  ): number {
     if (violates !== undefined) return this.violation(violates);
     let known = this.claimsOf(history);
     for (const [place, claim] of [...claims, ...passing].entries()) {
