@@ -2,6 +2,8 @@
 
 const fs = require('node:fs');
 const { dirname, join } = require('node:path');
+const { threadId } = require('node:worker_threads');
+const { transform } = require('./transform.js');
 
 const root = join(__dirname, '..');
 const folders = ['api', 'book', 'chapters', 'cli', 'grading', 'host', 'lib', 'myths', 'stress'];
@@ -24,7 +26,10 @@ function compile() {
     ...folders.flatMap(within).filter(isCompiled),
     ...data.filter((file) => fs.existsSync(join(root, file))),
   ];
-  const changed = sources.filter((file) => changedAt(file) > changedAt(compiledOf(file)));
+  const compilerChangedAt = changedAt('tools/transform.js');
+  const changed = sources.filter(
+    (file) => Math.max(changedAt(file), compilerChangedAt) > changedAt(compiledOf(file)),
+  );
   try {
     for (const file of changed) write(compiledOf(file), compiled(file));
   } catch (error) {
@@ -39,17 +44,7 @@ function compiled(file) {
   if (!file.endsWith('.ts')) return text;
   let code;
   try {
-    const options = {
-      loader: 'ts',
-      format: 'cjs',
-      platform: 'node',
-      target: 'node20',
-      sourcefile: file,
-    };
-    ({ code } = require('esbuild').transformSync(text, {
-      ...options,
-      supported: { 'dynamic-import': false },
-    }));
+    code = transform(text, file);
   } catch (error) {
     if (!error.errors) throw error;
     // A file that somebody is still writing must not stop the commands that don't need it.
@@ -60,10 +55,10 @@ function compiled(file) {
 
 /** Another command may read the file at the same time. */
 function write(file, text) {
-  const [path, part] = [join(root, file), join(root, `${file}.${process.pid}`)];
+  const [path, part] = [join(root, file), join(root, `${file}.${process.pid}.${threadId}`)];
   fs.mkdirSync(dirname(path), { recursive: true });
   fs.writeFileSync(part, text);
   fs.renameSync(part, path);
 }
 
-module.exports = { compile };
+module.exports = { compile, write };

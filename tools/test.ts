@@ -54,7 +54,7 @@ const runProcess = (
   new Promise((resolve) => {
     const child = fork(`${root}/tools/run-tests.ts`, {
       cwd: root,
-      execArgv: ['--import', 'tsx'],
+      execArgv: ['--require', `${root}/tools/register.js`],
       env: { ...process.env, NODE_TAPE_NO_ONLY_TEST: 'true' },
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
     });

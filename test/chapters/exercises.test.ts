@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
 import { exercisePlans } from '../../chapters/exercise-plans.ts';
@@ -18,8 +17,7 @@ import { chapterNamed } from '../support.ts';
 const textOf = (chapter: Chapter) => readFileSync(join(root, exerciseFile(chapter)), 'utf8');
 
 async function exportsOf(chapter: Chapter): Promise<[string, unknown][]> {
-  const url = pathToFileURL(join(root, exerciseFile(chapter))).href;
-  const module: unknown = await import(url);
+  const module: unknown = await import(join(root, exerciseFile(chapter)));
   return Object.entries(module ?? {});
 }
 
