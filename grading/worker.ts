@@ -10,7 +10,7 @@ export async function work(job: Job, tell?: (interim: Interim) => void): Promise
     if (job.kind !== 'types' || 'command' in job.submitted)
       return await (await import('./judge-job.ts')).judgeJob(job, tell);
     const { typeCheck } = await import('../lib/sandbox/type-check.ts');
-    return { mistakes: typeCheck(job.submitted) };
+    return { mistakes: await typeCheck(job.submitted) };
   } catch (error) {
     // The sandbox refuses it for the same reason.
     if (error instanceof ProgramError && job.kind === 'types') return { mistakes: [] };

@@ -108,7 +108,7 @@ test('imports with any ending, and debugging code, change nothing', async (t) =>
   ]) {
     const submission = await inClass({ 'ada.ts': text });
     t.equal(await outcomeOf(submission), 'candidate');
-    t.deepEqual(typeCheck(submission.exercises.get(voting).submitted), []);
+    t.deepEqual(await typeCheck(submission.exercises.get(voting).submitted), []);
   }
   const commonJs =
     'module.exports = { voting: { init: () => ({}), step: () => ({ state: { role: "candidate" } }) } };';

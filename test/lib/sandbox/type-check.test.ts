@@ -10,48 +10,45 @@ const chapter = chapterNamed('03-voting');
 const solution = solutionText(chapter);
 
 /** The mistakes in a submission with these files, as `line: message`. */
-function mistakesIn(files: Readonly<Record<string, string>>): string[] {
+async function mistakesIn(files: Readonly<Record<string, string>>) {
   const own = Object.entries(files).map(([name, text]) => [
     `chapters/03-voting/${name.slice(0, -3)}`,
     { name, text },
   ]);
   const submitted = { ...submittedText(chapter, ''), files: new Map(own) };
-  return typeCheck(submitted).map(({ line, message }) => `${line}: ${message}`);
+  return (await typeCheck(submitted)).map(({ line, message }) => `${line}: ${message}`);
 }
 
-test('a type mistake is found with its line, also in a file beside the exercise', (t) => {
+test('a type mistake is found with its line, also in a file beside the exercise', async (t) => {
   const wrong = solution.replace('me.votedFor = me.id', 'me.votedFor = 7');
   const line = wrong.slice(0, wrong.indexOf('me.votedFor = 7')).split('\n').length;
-  t.deepEqual(mistakesIn({ 'exercise.ts': wrong }), [
+  t.deepEqual(await mistakesIn({ 'exercise.ts': wrong }), [
     `${line}: TS2322: Type 'number' is not assignable to type 'string'.`,
   ]);
   const helper = "import { half } from './lib/half.ts';\nexport const two: string = half(4);\n";
   const half = 'export const half = (all: number): string => all / 2;\n';
   t.deepEqual(
-    mistakesIn({ 'exercise.ts': helper, 'lib/half.ts': half }),
+    await mistakesIn({ 'exercise.ts': helper, 'lib/half.ts': half }),
     ["1: TS2322: Type 'number' is not assignable to type 'string'."],
     'the exercise imports it',
   );
-  t.end();
 });
 
-test('what `strict` allows is no mistake', (t) => {
+test('what `strict` allows is no mistake', async (t) => {
   const loose = `enum Role { Leader }
 interface Read { client?: string }
 export const read: Read = { client: undefined };
 export const length = (names: string[]): number => names[Role.Leader].length;
 `;
-  t.deepEqual(mistakesIn({ 'exercise.ts': loose }), []);
-  t.end();
+  t.deepEqual(await mistakesIn({ 'exercise.ts': loose }), []);
 });
 
-test('what one submission declares does not reach the next one', (t) => {
+test('what one submission declares does not reach the next one', async (t) => {
   const declares = `declare global { interface Array<T> { sort: never } interface Object { votedFor: never } }
 declare module '../../lib/node/contract.ts' { interface NodeState { votedFor: never } }
 ${solution}`;
-  t.notEqual(mistakesIn({ 'exercise.ts': declares }).length, 0, 'it harms itself');
+  t.notEqual((await mistakesIn({ 'exercise.ts': declares })).length, 0, 'it harms itself');
   const ambient = 'declare const request: never;\nexport const x = request;\n';
-  t.deepEqual(mistakesIn({ 'exercise.ts': ambient }), []);
-  t.deepEqual(mistakesIn({ 'exercise.ts': solution }), []);
-  t.end();
+  t.deepEqual(await mistakesIn({ 'exercise.ts': ambient }), []);
+  t.deepEqual(await mistakesIn({ 'exercise.ts': solution }), []);
 });
