@@ -12,6 +12,7 @@ export const test = command(
 )
   .argument('[paths...]', 'run only test files whose path contains one of these')
   .option('--long', 'also run the tests that take minutes')
+  .option('--times', 'print the CPU time of each file')
   .action(async (paths: readonly string[], { long }: { readonly long?: true }) => {
     // Threads and processes run the compiled files.
     require('../bin/refresh.js');
@@ -52,7 +53,7 @@ const runProcess = (
   counts: Counts,
 ): Promise<void> =>
   new Promise((resolve) => {
-    const child = fork(`${root}/tools/run-tests.ts`, {
+    const child = fork(`${root}/tools/run-tests.ts`, process.argv.includes('--times') ? ['--times'] : [], {
       cwd: root,
       execArgv: ['--require', `${root}/tools/register.js`],
       env: { ...process.env, NODE_TAPE_NO_ONLY_TEST: 'true' },
