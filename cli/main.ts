@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { textOf } from '../lib/root.ts';
 import { main, nearestTo } from '../lib/terminal/flags.ts';
+import { folderMeant } from '../lib/terminal/folder-meant.ts';
 import { isScript } from '../lib/terminal/typed.ts';
 
 type Loaded = Promise<{ readonly command: Command }>;
@@ -55,8 +56,8 @@ async function start([name = '--help', ...args]: readonly string[]): Promise<voi
     process.exitCode = 2;
     return;
   }
-  // npm runs a script in the root of the checkout, but a path is meant from where it was typed.
-  if (isScript() && process.env.INIT_CWD) process.chdir(process.env.INIT_CWD);
+  if (isScript() && process.env.INIT_CWD)
+    process.chdir(folderMeant(args, process.env.INIT_CWD, process.cwd()));
   await main((await load()).command, args);
 }
 

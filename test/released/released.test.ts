@@ -80,6 +80,15 @@ test('every npm script is there, with all of its flags', async (t) => {
   }
 });
 
+test('a script that is typed in a subfolder finds a path from the root, and one from there', async (t) => {
+  for (const file of ['docs/etcd-logs/two-leaders.ndjson.gz', 'etcd-logs/two-leaders.ndjson.gz']) {
+    const { code, stdout } = await promisify(execFile)('npm', ['run', 'check-log', '--', file], {
+      cwd: join(root, 'docs'),
+    }).catch((error) => error);
+    t.equal(code, 1, `${file} is judged: ${stdout}`);
+  }
+});
+
 test('scripts find the client where it was', async (t) => {
   t.equal(
     (await import('../../tools/client.ts')).Client,
