@@ -40,7 +40,7 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
   for (const chapter of present) {
     const submission = await submissionAt(fileOf(chapter), { chapters: [chapter] });
     const left = todosIn(textIn(submission, chapter)).size;
-    const rules = gapsOf(chapter).length;
+    const rules = gapsOf(chapter, textIn(submission, chapter)).length;
     const options = {
       course,
       workers,

@@ -6,7 +6,7 @@ import { chapters } from '../chapters/chapters.ts';
 import { exercisePlans } from '../chapters/exercise-plans.ts';
 import { solutions } from '../chapters/solutions.ts';
 import { actionIn } from '../lib/exercise/earlier-action.ts';
-import { todosIn } from '../lib/exercise/gaps.ts';
+import { gapsOf, todosIn } from '../lib/exercise/gaps.ts';
 import type { Import, SourceText } from '../lib/exercise/rule-code.ts';
 import { filledIn, importLines, join, withGaps } from '../lib/exercise/rule-code.ts';
 import { namesOf, parse } from '../lib/exercise/syntax.ts';
@@ -85,9 +85,11 @@ export function fillingOf(chapter: Chapter): SourceText {
 export function filledInExercise(chapter: Chapter, text: string) {
   const file = exerciseFile(chapter);
   const withTodos = filledIn({ file, text }, { file, text: unformattedExercise(chapter) });
+  const newer = new Set(Object.keys(chapter.hints));
+  for (const { rule } of gapsOf(chapter, text)) newer.delete(rule.name);
   return {
     text: filledIn({ file, text }, fillingOf(chapter)),
-    unwritten: [...todosIn(withTodos, chapter.hints).keys()],
+    unwritten: [...todosIn(withTodos, chapter.hints).keys()].filter((name) => !newer.has(name)),
   };
 }
 

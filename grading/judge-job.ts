@@ -68,7 +68,7 @@ async function gradeRuns(
   const { name, text: written } = fileAt(submitted, submitted.place);
   const source = { file: name, text: written };
   const first = await judgedScript(assignment, submitted, job);
-  const gaps = gapsOf(assignment).length;
+  const gaps = gapsOf(assignment, written).length;
   if (first.verdict.gap === undefined || gaps === 0)
     return resultsFor(assignment, job, first, onPoints, source);
   const { filledInExercise } = await import('./exercises.ts');

@@ -9,12 +9,20 @@ export interface Gap {
   readonly hint: Hint;
 }
 
-/** The gaps of a chapter's exercise, in the order of its hints. */
-export const gapsOf = ({ node, hints }: Chapter): Gap[] =>
-  Object.entries(hints).flatMap(([name, hint]) => {
+/**
+ * The gaps of a chapter's exercise, in the order of its hints. Given what someone has written, only those of that file: an exercise
+ * from an earlier release has its own list of rules, without the newer ones.
+ */
+export function gapsOf({ node, hints, added, corrected }: Chapter, written = ''): Gap[] {
+  const isNewerThanFile = (name: string) =>
+    name in { ...added, ...corrected } &&
+    /\brules: \[/.test(written) &&
+    declarationOf(name, written) === undefined;
+  return Object.entries(hints).flatMap(([name, hint]) => {
     const rule = node.rules.find((each) => each.name === name);
-    return rule ? [{ rule, hint }] : [];
+    return rule && !isNewerThanFile(name) ? [{ rule, hint }] : [];
   });
+}
 
 /**
  * The rules that still hold a todo in this text, in the order of these hints, each with the line of its first todo, from 1. A todo in

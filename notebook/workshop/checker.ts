@@ -68,7 +68,8 @@ export class Checker {
     const todos = todosIn(text).size;
     if (program === '') return { kind: 'unreadable', mistakes };
     const [assignment, next, ...later] = this.ahead;
-    if (todos > 0 && todos >= gapsOf(assignment).length) return { kind: 'untouched', mistakes };
+    if (todos > 0 && todos >= gapsOf(assignment, text).length)
+      return { kind: 'untouched', mistakes };
     const judged = await this.runs.ask<Judged>({
       chapter: assignment.name,
       program,

@@ -2,13 +2,13 @@
 
 import { useState } from 'preact/hooks';
 import type { Gap } from '../../lib/exercise/gaps.ts';
-import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { chapterNumber } from '../../lib/scenario/files.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import type { Lesson } from './exercise-data.ts';
 
 interface Props {
   readonly chapter: Chapter;
+  readonly gaps: readonly Gap[];
   readonly gap: Gap;
   readonly lesson: Lesson | undefined;
   /** The rules that are still to be written. */
@@ -16,9 +16,9 @@ interface Props {
   readonly choose: (rule: string) => void;
 }
 
-export function Task({ chapter, gap: { rule, hint }, lesson, todos, choose }: Props) {
+export function Task({ chapter, gaps, gap: { rule, hint }, lesson, todos, choose }: Props) {
   const [opened, setOpened] = useState<Readonly<Record<string, number>>>({});
-  const names = gapsOf(chapter).map((each) => each.rule.name);
+  const names = gaps.map((each) => each.rule.name);
   const count = opened[rule.name] ?? 0;
   return (
     <>

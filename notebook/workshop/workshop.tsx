@@ -47,7 +47,7 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
   const [asked, setAsked] = useState<{ readonly step: number }>();
   const box = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor>(undefined);
-  const gaps = gapsOf(chapter);
+  const gaps = gapsOf(chapter, written);
   const gap = gaps.find((each) => each.rule.name === rule) ?? gaps[0];
 
   const say = (next: Verdict) => {
@@ -138,6 +138,7 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
         {gap && (
           <Task
             chapter={chapter}
+            gaps={gaps}
             gap={gap}
             lesson={lessons[gap.rule.name]}
             todos={todos}

@@ -1,0 +1,118 @@
+// What people wrote against commit 6ed37a5d, or stored with it, still works. That commit has made the files in the folder of its name.
+
+import { spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import '../../bin/refresh.js';
+import { replayRecords } from '../../cli/replay.ts';
+import { filledInExercise } from '../../grading/exercises.ts';
+import { gapsOf } from '../../lib/exercise/gaps.ts';
+import { root, textOf } from '../../lib/root.ts';
+import { traceText } from '../../lib/trace/format.ts';
+import { correctionIn, placeIn } from '../../notebook/address.ts';
+import { play } from '../../notebook/live-run.ts';
+import { graded, solutionText } from '../cli/solutions.ts';
+import { emptyFolder, releasedFolder } from '../host/folders.ts';
+import { chapterNamed } from '../support.ts';
+
+const pathOf = (name: string) => join(__dirname, '6ed37a5d', name);
+const stored = (name: string) => readFileSync(pathOf(name), 'utf8');
+const typed = (...args: string[]) =>
+  spawnSync(process.execPath, [join(root, 'bin/raft-notebook.js'), ...args], { encoding: 'utf8' });
+
+test('the folder of a cluster of three is replayed to its end', (t) => {
+  const { problem, gap, steps } = replayRecords(releasedFolder(t, '6ed37a5d/three-nodes'));
+  t.deepEqual([problem, gap], [undefined, undefined]);
+  t.ok(steps > 100, `${steps} steps`);
+  t.end();
+});
+
+test('a trace opens', (t) => {
+  t.match(typed('run', pathOf('search.trace.jsonl'), '--print').stdout, /One vote per term/);
+  t.end();
+});
+
+test('a share link with rules=2 leads to the same run', (t) => {
+  const place = placeIn(stored('share-link.txt').trim(), chapterNamed('10-snapshots'));
+  // Steps also list the rules that did not fire, and there are more of those now.
+  const happened = (text: string) =>
+    text
+      .trim()
+      .split('\n')
+      .slice(1)
+      .map((line) => JSON.parse(line))
+      .map(({ act, changed, effects, sent }) => ({ act, changed, effects, sent }));
+  t.equal(place.revision, 2);
+  t.deepEqual(
+    happened(traceText(play(place.live).trace)),
+    happened(stored('share-link.trace.jsonl')),
+  );
+  t.doesNotMatch(correctionIn(place) ?? '', /may differ/);
+  t.end();
+});
+
+test('a course grades with its seed, its points, and its own test', async (t) => {
+  const folder = emptyFolder(t);
+  const [course, file] = [join(folder, 'course'), join(folder, 'exercise.ts')];
+  cpSync(pathOf('course'), course, { recursive: true });
+  renameSync(join(course, '03-voting/course.ts.txt'), join(course, '03-voting/course.ts'));
+  writeFileSync(file, solutionText(chapterNamed('03-voting')));
+  const { text } = await graded(file, '--chapter', '3', '--course', course, '--skip-types');
+  t.match(text, /^35 of 35 points/m);
+  t.match(text, /✓ Voting: Another node leads after a crash/);
+  t.ok(text.includes(`--seed ${JSON.parse(stored('course/course.json')).seed}`), text);
+});
+
+test('an unfinished exercise keeps its share, and is not asked for a rule that it lacks', async (t) => {
+  const file = join(emptyFolder(t), 'exercise.ts');
+  cpSync(pathOf('unfinished-05.ts.txt'), file);
+  const { text } = await graded(file, '--chapter', '5', '--seed', '1', '--skip-types');
+  t.match(text, /^16\.65 of 40 points/m);
+  t.match(text, /Still to be written: catch-up\./);
+});
+
+test('the gaps of an exercise are those of its own file', (t) => {
+  const namesIn = (name: string, text: string) =>
+    gapsOf(chapterNamed(name), text).map(({ rule }) => rule.name);
+  for (const [name, ...newer] of [
+    ['05-conflict-backoff', 'skip-old-acknowledgment'],
+    ['09-clients', 'read-alone', 'skip-old-acknowledgment'],
+    ['10-snapshots', 'postpone-compaction'],
+    ['11-membership', 'note-slow-round', 'read-alone'],
+  ]) {
+    const chapter = chapterNamed(name);
+    const all = Object.keys(chapter.hints);
+    const old = stored(`blank-${name.slice(0, 2)}.ts.txt`);
+    const own = all.filter((rule) => !newer.includes(rule));
+    t.deepEqual(namesIn(name, old), own);
+    t.deepEqual(filledInExercise(chapter, old).unwritten, own);
+    t.deepEqual(namesIn(name, solutionText(chapter)), all);
+  }
+  t.end();
+});
+
+test('a recording of stress is judged with its names file', (t) => {
+  const flags = ['--names', pathOf('names.json'), '--out', emptyFolder(t)];
+  const { status, stdout } = typed('stress', pathOf('recording.jsonl.gz'), ...flags);
+  t.equal(status, 1);
+  t.match(stdout, /Broken: A leader has a majority/);
+  t.end();
+});
+
+test('every subcommand and every npm script is there, with all of its flags', async (t) => {
+  const { subcommands, scripts } = JSON.parse(stored('commands.json'));
+  const now = JSON.parse(textOf('package.json')).scripts;
+  const lacking = (flags: string[], help: string) =>
+    flags.filter((flag) => !new RegExp(`^  ${flag} `, 'm').test(help));
+  for (const [name, flags] of Object.entries<string[]>(subcommands)) {
+    const { status, stdout } = typed(name, '--help');
+    t.deepEqual([status, lacking(flags, stdout)], [0, []], name);
+  }
+  for (const [name, flags] of Object.entries<string[]>(scripts)) {
+    t.ok(now[name], name);
+    if (flags.length === 0) continue;
+    const command = (await import(`../../tools/${name}.ts`))[name];
+    t.deepEqual(lacking(flags, command.helpInformation()), [], name);
+  }
+});
