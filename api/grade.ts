@@ -5,9 +5,7 @@ import { chapters } from '../chapters/chapters.ts';
 import { featureNames, isFeatureName } from '../chapters/features.ts';
 import { pointsFor } from '../grading/points.ts';
 import type { Property } from '../lib/checks/property.ts';
-import { explain } from '../lib/grader/explain.ts';
-import { judge } from '../lib/grader/judge.ts';
-import { resultsOf } from '../lib/grader/results.ts';
+import { assess } from '../lib/grader/assess.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
 import { settle } from '../lib/report/manifest.ts';
 import type { Report, Score } from '../lib/report/report.ts';
@@ -61,11 +59,7 @@ const gradeOf = (report: Report): Grade => ({
 /** Grades a node that you trust, in this process. */
 export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grade {
   const assignment = assignmentOf(against);
-  const verdict = judge(assignment, node, seed);
-  const results = resultsOf(assignment, verdict, {
-    explanation: explain(assignment, node, verdict),
-    traced: withPlaces(node),
-  });
+  const { results } = assess(assignment, node, seed).explained({ traced: withPlaces(node) });
   return gradeOf({
     submission: 'the node',
     seed,

@@ -18,6 +18,9 @@ import { UsageError } from '../lib/terminal/flags.ts';
 import { wrap } from '../lib/terminal/text.ts';
 import { quoted, typed } from '../lib/terminal/typed.ts';
 import { inProject, lessonAt } from './project.ts';
+import { checkEachSave } from './saves.ts';
+import type { Screen } from './watch-screen.ts';
+import { plainScreen, stagedScreen } from './watch-screen.ts';
 
 /** What it is called on a command line, and its folder in a project. */
 export const capstone = 'capstone';
@@ -67,7 +70,7 @@ const ownGrading = async (stages: readonly Assignment[], workers: Workers) => ({
   course: await courseAt(undefined, stages),
   workers,
   runs: { folder: inProject('graded/runs/capstone') },
-  isOwn: true,
+  skipsSandbox: true,
 });
 
 export interface WatchFlags extends ProgramFlags {
@@ -78,7 +81,6 @@ export interface WatchFlags extends ProgramFlags {
 export async function watchCapstone(
   given: string | undefined,
   { features, once, ...flags }: WatchFlags,
-  onSave: (folder: string, saved: () => void) => void,
 ): Promise<void> {
   const path = given ?? capstoneFolder();
   if (!existsSync(path)) throw new UsageError(`There is no file ${path}.`);
@@ -86,36 +88,30 @@ export async function watchCapstone(
   // One thread for the types, and one for the runs.
   const workers = new Workers(2);
   const grading = await ownGrading(stages, workers);
-  const { stdout } = process;
-  let saves = 0;
-  /** Gives up as soon as there is a newer save. */
-  const check = async (save: number): Promise<boolean> => {
-    if (save !== saves) return false;
-    if (stdout.isTTY && !once) stdout.write('\x1b[2J\x1b[3J\x1b[H');
-    const options = { ...grading, seed: randomInt(1_000_000), skipTypes: false };
-    const reached = await gradeStages({ path, ...flags }, stages, options, (stage) => {
-      stdout.write(sayPassed(stage));
-      return save === saves;
-    });
-    if (save === saves) stdout.write(sayVerdict(reached, stdout.isTTY));
+  const check = async (screen: Screen): Promise<boolean> => {
+    const seed = randomInt(1_000_000);
+    const options = { ...grading, ...screen.following, seed, skipTypes: false };
+    const reached = await gradeStages({ path, ...flags }, stages, options, (stage) =>
+      screen.add(sayPassed(stage)),
+    );
+    screen.end(sayVerdict(reached, process.stdout.isTTY));
     return reached.next === undefined;
   };
-  if (once) {
-    process.exitCode = (await check(saves).finally(() => workers.stop())) ? 0 : 1;
-    return;
+  try {
+    if (once) process.exitCode = (await check(plainScreen)) ? 0 : 1;
+    else
+      await checkEachSave(statSync(path).isDirectory() ? path : dirname(path), (signal) => {
+        const screen = stagedScreen(path, signal);
+        return () =>
+          check(screen).catch((error: unknown) => {
+            if (!(error instanceof UsageError)) throw error;
+            // The next save may put it right, so the watch goes on.
+            screen.end(`${error.message}\n`);
+          });
+      });
+  } finally {
+    await workers.stop();
   }
-  let checking = check(saves).catch(sayMistake);
-  // Two checks at once would build the same program, and write the same runs.
-  onSave(statSync(path).isDirectory() ? path : dirname(path), () => {
-    const save = ++saves;
-    checking = checking.then(() => check(save)).catch(sayMistake);
-  });
-}
-
-/** The next save may put it right, so the watch goes on. */
-function sayMistake(error: unknown): void {
-  if (!(error instanceof UsageError)) throw error;
-  console.error(error.message);
 }
 
 /** A line for `progress`. Empty if there is no such folder. */

@@ -47,7 +47,7 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
       seed: 1,
       skipTypes: left > 0,
       runs: { folder: inProject('graded/runs') },
-      isOwn: true,
+      skipsSandbox: true,
     };
     const { tests } = await grade(submission, options);
     const passed = tests.filter(counts).length;

@@ -1,7 +1,7 @@
 // `raft-notebook watch 3`: the verdict on a chapter's exercise, again each time you save it.
 
 import { randomInt } from 'node:crypto';
-import { existsSync, watch as watchFolder } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { chapters } from '../chapters/chapters.ts';
 import { gapsOf, todosIn } from '../lib/exercise/gaps.ts';
@@ -17,6 +17,9 @@ import { capstone, watchCapstone } from './capstone.ts';
 import { aboutChapter, chapterFrom, featuresFrom } from './choose-chapter.ts';
 import { grade } from '../grading/grade.ts';
 import { inProject, lessonAt, ownWork } from './project.ts';
+import { checkEachSave } from './saves.ts';
+import type { Screen } from './watch-screen.ts';
+import { plainScreen, stagedScreen } from './watch-screen.ts';
 import { courseAt } from '../grading/course.ts';
 import { Refused } from '../grading/intake/items.ts';
 import type { ProgramFlags } from '../grading/programs.ts';
@@ -36,7 +39,7 @@ export const command = subcommand(
   .option('--once', 'check once and end, with exit code 0 if the exercise is solved and 1 if not')
   .option('--features <names>', "add extensions to the capstone's milestones", featuresFrom)
   .action((what: string, path: string | undefined, flags: WatchFlags) => {
-    if (what === capstone) return watchCapstone(path, flags, onSave);
+    if (what === capstone) return watchCapstone(path, flags);
     if (flags.features) throw new UsageError(`--features can only be used with ${capstone}.`);
     return watchExercise(chapterFrom(what), path, flags);
   });
@@ -57,8 +60,8 @@ async function watchExercise(
   const shown = path ?? exec ?? given;
   // One thread for the types, and one for the runs.
   const workers = new Workers(2);
-  /** Grades what is saved now. */
-  const gradeNow = async (seed: number) => {
+  /** Grades what is saved now. Returns whether it is solved. */
+  const check = async (screen: Screen): Promise<boolean> => {
     const finding = commands
       ? programAt(file, asked, commands, inProject('graded/.unpacked'))
       : submissionAt(file, asked).then((found) => (bug ? withOurRules(found) : found));
@@ -67,55 +70,31 @@ async function watchExercise(
       if (error instanceof Refused && !once) return emptySubmission(shown, asked, error.message);
       throw error;
     });
-    const options = {
+    const grading = {
+      ...screen.following,
       course,
       workers,
-      seed,
+      seed: randomInt(1_000_000),
       runs: { folder: inProject('graded/runs') },
-      isOwn: true,
+      skipsSandbox: true,
+      skipTypes: false,
     };
-    const report = await grade({ ...submission, title: shown }, { ...options, skipTypes: false });
-    return { report: forStudent(report), text: textIn(submission, chapter) };
-  };
-  let saves = 0;
-  const check = async (seed = randomInt(1_000_000)): Promise<boolean> => {
-    const mine = ++saves;
-    const { report, text } = await gradeNow(seed);
-    // Another save came first.
-    if (mine !== saves) return false;
-    const { isTTY } = process.stdout;
-    if (isTTY && !once) process.stdout.write('\x1b[2J\x1b[3J\x1b[H');
-    process.stdout.write(
-      `${writeText(report, { color: isTTY })}${bug ? aboutBug(report) : nextStep(chapter, text, report)}\n`,
-    );
+    const report = forStudent(await grade({ ...submission, title: shown }, grading));
+    const text = textIn(submission, chapter);
+    const next = bug ? aboutBug(report) : nextStep(chapter, text, report);
+    screen.end(`${writeText(report, { color: process.stdout.isTTY })}${next}\n`);
     return todosIn(text).size === 0 && report.tests.every(counts);
   };
-  const seed = randomInt(1_000_000);
-  const isSolved = await check(seed);
-  if (!once) {
-    onSave(exec === undefined ? dirname(file) : file, () => void check());
-    // Code is slow until it has run a few times. So this runs it again while you read.
-    if (exec === undefined) await gradeNow(seed);
-    return;
+  try {
+    if (once) process.exitCode = (await check(plainScreen)) ? 0 : 1;
+    else
+      await checkEachSave(exec === undefined ? dirname(file) : file, (signal) => {
+        const screen = stagedScreen(shown, signal);
+        return () => check(screen);
+      });
+  } finally {
+    await workers.stop();
   }
-  await workers.stop();
-  process.exitCode = isSolved ? 0 : 1;
-}
-
-/** The files of a program, in any language, and not what a compiler makes of them. */
-const isSource = (name: string) => /^[^.].*\.(?!class$|exe$|o$|pyc$)\w+$/.test(name);
-
-/** An editor does several things in one save. After this time without one, it is done. */
-const quietMs = 50;
-
-/** Calls `saved` each time that a source file in this folder was saved. */
-function onSave(folder: string, saved: () => void): void {
-  let timer: NodeJS.Timeout | undefined;
-  watchFolder(folder, (_, name) => {
-    if (name !== null && !isSource(name)) return;
-    clearTimeout(timer);
-    timer = setTimeout(saved, quietMs);
-  });
 }
 
 const aboutBug = ({ tests }: Report) =>

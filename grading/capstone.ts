@@ -101,12 +101,12 @@ export interface Reached {
   readonly report: Report;
 }
 
-/** Stops at the first stage that fails, or when `goesOn`, which is told of each that passes, says no. */
+/** Stops at the first stage that fails. */
 export async function gradeStages(
   work: Work,
   stages: readonly Assignment[],
   grading: Grading,
-  goesOn: (passed: Assignment) => boolean = () => true,
+  onPassed?: (stage: Assignment) => void,
 ): Promise<Reached> {
   const submissionFor = submissionsOf(work);
   const passed: Assignment[] = [];
@@ -118,7 +118,7 @@ export async function gradeStages(
     reports.push(report);
     if (!report.tests.every(counts)) break;
     passed.push(stage);
-    if (!goesOn(stage)) break;
+    onPassed?.(stage);
   }
   const rest = { title: '', chapters: stages.slice(reports.length), exercises: new Map() };
   const neverRan: readonly TestResult[] =

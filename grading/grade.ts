@@ -10,23 +10,25 @@ import type { Course } from './course.ts';
 import type { JobResult } from './job.ts';
 import { pointsFor } from './points.ts';
 import type { Exercise, Submission } from './submissions.ts';
-import type { Workers } from './workers.ts';
+import type { Following, Workers } from './workers.ts';
 import type { Runs } from './write-run.ts';
 
-export interface Grading {
+export interface Grading extends Following {
   readonly course: Course;
   readonly workers: Workers;
   readonly seed: number;
   /** Where the runs that went wrong are written. */
   readonly runs: Runs | undefined;
   readonly skipTypes: boolean;
-  /** Whether the person who runs this wrote it, and needs no sandbox. */
-  readonly isOwn?: boolean;
+  /** Whether a script may run without the sandbox. That is only for its author, on their own computer. */
+  readonly skipsSandbox?: boolean;
   /** Whether a thread would otherwise have nothing to do. */
   readonly hasSpareThread?: boolean;
+  /** Hears the notes on type errors as soon as they are known. The report has them, too. */
+  readonly onTypes?: (notes: readonly string[]) => void;
 }
 
-/** The report on a submission. A chapter without an exercise has missing tests. Throws if the grader itself fails. */
+/** The report on a submission. A chapter without an exercise has missing tests. Throws if it is cancelled, or if the grader itself fails. */
 export async function grade(submission: Submission, grading: Grading): Promise<Report> {
   const { seed, course } = grading;
   const { title, chapters, exercises, problem } = submission;
@@ -58,24 +60,38 @@ export async function grade(submission: Submission, grading: Grading): Promise<R
 async function gradeChapter(
   assignment: Assignment,
   { submitted, notes: onFiles }: Exercise,
-  { course, workers, seed, runs, skipTypes, isOwn = false, hasSpareThread = false }: Grading,
+  grading: Grading,
 ): Promise<readonly Unscored[]> {
+  const { course, workers, seed, runs, skipTypes, signal, onFirstLook, onTypes } = grading;
+  const { skipsSandbox = false, hasSpareThread = false } = grading;
   const { name: chapter } = assignment;
   const isScript = !('command' in submitted);
   const screening = hasSpareThread && isScript ? new Screening() : undefined;
   const worth = [...(course.points.chapters.get(chapter) ?? [])];
   const waived = worth.flatMap(([test, each]) => (each === 0 ? test : []));
   const suite = course.suites.get(chapter);
-  const job = { submitted, waived, suite, chapter, seed, runs, isOwn, shared: screening?.memory };
+  const job = {
+    submitted,
+    waived,
+    suite,
+    chapter,
+    seed,
+    runs,
+    skipsSandbox,
+    shared: screening?.memory,
+  };
   const beside = async () => {
-    const types = isScript && !skipTypes ? await workers.run({ ...job, kind: 'types' }) : undefined;
+    const types =
+      isScript && !skipTypes ? await workers.run({ ...job, kind: 'types' }, { signal }) : undefined;
+    if (types) onTypes?.(notesOnTypes(types));
     if (screening && !screening.isOver) await workers.run({ ...job, kind: 'screening' });
     return types;
   };
   const [played, types] = await Promise.all([
-    workers.run({ ...job, kind: 'runs' }).finally(() => screening?.end()),
+    workers.run({ ...job, kind: 'runs' }, { signal, onFirstLook }).finally(() => screening?.end()),
     beside(),
   ]);
+  signal?.throwIfAborted();
   if ('failed' in played) throw new Error(played.failed);
   const results =
     'results' in played

@@ -1,5 +1,6 @@
 // What a thread is asked to do with a submission, and what it answers.
 
+import type { FirstLook } from '../lib/grader/first-look.ts';
 import type { Unscored } from '../lib/report/manifest.ts';
 import type { Program } from '../lib/sandbox/process-node.ts';
 import type { Submitted } from '../lib/sandbox/submitted.ts';
@@ -16,18 +17,23 @@ export interface Job {
   readonly runs: Runs | undefined;
   /** The file with the course's own tests. */
   readonly suite: string | undefined;
-  /** Whether it runs on the computer of its author, who needs no sandbox. */
-  readonly isOwn: boolean;
+  /** Whether a script may run without the sandbox. That is only for its author, on their own computer. */
+  readonly skipsSandbox: boolean;
+  /** Whether somebody waits for it, and is told of a first look. */
+  readonly looksFirst?: boolean;
+  /** The memory of a Pulse, if it runs on a thread. */
+  readonly pulse?: SharedArrayBuffer;
   /** The tests for which the course gives no points. */
   readonly waived: readonly string[];
   /** The memory of a Screening, if a second thread helps. */
   readonly shared?: SharedArrayBuffer | undefined;
 }
 
-/** What a thread tells once the points are known, and before it explains a failure. It stands if the thread is stopped. */
-export interface Interim {
-  readonly interim: readonly Unscored[];
-}
+/** What a thread tells before it is done. */
+export type Interim =
+  | { readonly firstLook: FirstLook }
+  /** Once the points are known, and before it explains a failure. These results stand if the thread is stopped. */
+  | { readonly interim: readonly Unscored[] };
 
 export type JobResult =
   | { readonly mistakes: readonly TypeMistake[] }

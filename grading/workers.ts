@@ -3,13 +3,27 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import type { FirstLook } from '../lib/grader/first-look.ts';
 import type { Interim, Job, JobResult } from './job.ts';
+import { Pulse } from './pulse.ts';
 import { root } from '../lib/root.ts';
 
 /** While a job runs, the process may use this much CPU time for each thread. Honest jobs need at most half of it. */
 const maxCpuMs = 90_000;
 
-interface Waiting {
+/** A cancelled job ends before its next run, and its thread stays warm. If that takes longer than this, a new thread is faster. */
+const maxMsToCancel = 1000;
+
+const cancelled: JobResult = { stopped: 'it was cancelled' };
+
+/** For somebody who waits for a job. */
+export interface Following {
+  /** Cancels it. Then its result means nothing. */
+  readonly signal?: AbortSignal | undefined;
+  readonly onFirstLook?: ((look: FirstLook) => void) | undefined;
+}
+
+interface Waiting extends Following {
   readonly job: Job;
   readonly resolve: (result: JobResult) => void;
 }
@@ -31,10 +45,12 @@ export class Workers {
     this.size = size;
   }
 
-  run(job: Job): Promise<JobResult> {
-    if (this.size === 0) return import('./worker.ts').then(({ work }) => work(job));
+  run(job: Job, following: Following = {}): Promise<JobResult> {
+    // Without a thread, only the sandbox can end an endless loop.
+    if (this.size === 0)
+      return import('./worker.ts').then(({ work }) => work({ ...job, skipsSandbox: false }));
     return new Promise((resolve) => {
-      this.waiting.push({ job, resolve });
+      this.waiting.push({ ...following, job, resolve });
       this.next();
     });
   }
@@ -44,6 +60,7 @@ export class Workers {
   }
 
   private next(): void {
+    while (this.waiting[0]?.signal?.aborted) this.waiting.shift()?.resolve(cancelled);
     const [next] = this.waiting;
     if (!next) return;
     // A thread is fastest at what it has done before. If none has done this, -1 takes the last one.
@@ -65,24 +82,38 @@ export class Workers {
     return worker;
   }
 
-  private give(worker: Worker, { job, resolve }: Waiting): void {
+  private give(worker: Worker, waiting: Waiting): void {
+    const { job, resolve, signal, onFirstLook } = waiting;
+    const pulse = new Pulse();
+    let cancelling: NodeJS.Timeout | undefined;
+    const cancel = () => {
+      pulse.cancel();
+      cancelling = setTimeout(() => done(cancelled, true), maxMsToCancel);
+    };
     const end = cpuMs() + maxCpuMs * this.size;
     let judged: JobResult | undefined;
     const done = (result: JobResult, isBroken: boolean) => {
       clearInterval(watch);
+      clearTimeout(cancelling);
+      signal?.removeEventListener('abort', cancel);
       worker.off('message', succeed).off('error', fail);
       if (isBroken) {
         this.all.delete(worker);
         void worker.terminate();
       } else this.idle.push(worker);
-      resolve(isBroken ? (judged ?? result) : result);
+      // The sandbox stops only the step that is at fault, and so comes to the verdict that `grade` gives.
+      const needsSandbox = 'stopped' in result && job.skipsSandbox && !('command' in job.submitted);
+      if (needsSandbox) this.waiting.unshift({ ...waiting, job: { ...job, skipsSandbox: false } });
+      else resolve(isBroken ? (judged ?? result) : result);
       this.next();
     };
     const watch = setInterval(() => {
-      if (cpuMs() > end) done({ stopped: 'it takes too long' }, true);
+      const now = cpuMs();
+      if (now > end || pulse.isStuck(now)) done({ stopped: 'it takes too long' }, true);
     }, 200);
     const succeed = (message: Interim | JobResult) => {
       if ('interim' in message) judged = { results: message.interim };
+      else if ('firstLook' in message) onFirstLook?.(message.firstLook);
       else done(message, false);
     };
     const fail = ({ message, code }: NodeJS.ErrnoException) =>
@@ -93,6 +124,7 @@ export class Workers {
         true,
       );
     worker.on('message', succeed).on('error', fail);
-    worker.postMessage(job);
+    signal?.addEventListener('abort', cancel);
+    worker.postMessage({ ...job, pulse: pulse.memory, looksFirst: onFirstLook !== undefined });
   }
 }

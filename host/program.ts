@@ -3,7 +3,7 @@
 
 import type { NodeState, RaftNode, StepResult } from '../lib/node/contract.ts';
 import { timeoutEvent } from '../lib/node/contract.ts';
-import { Process, shortened } from '../lib/sandbox/process.ts';
+import { AnswerTooLong, Process, shortened } from '../lib/sandbox/process.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { isObject } from '../lib/terminal/json-file.ts';
 
@@ -44,9 +44,10 @@ export class ProgramNode implements RaftNode {
       return answerIn(this.process.ask(JSON.stringify(request), secondsPerAnswer));
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      const advice = /^it printed more than \d+ bytes$/.test(why)
-        ? '. Each answer has the whole log, so that may have grown too long. For a new cluster, choose another --data.'
-        : '';
+      const advice =
+        error instanceof AnswerTooLong
+          ? '. Each answer has the whole log, so that may have grown too long. For a new cluster, choose another --data.'
+          : '';
       throw new ProgramFailed(`'${this.command}' failed on ${name}: ${why}${advice}`);
     }
   }

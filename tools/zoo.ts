@@ -58,9 +58,10 @@ export function resultOf(bug: Bug) {
   const { assignment, verdict, points, maxPoints, failed } = graded(bug);
   const blame = (rules?: () => undefined) => explain(assignment, bug.node, verdict, rules)?.cause;
   const cause = blame();
-  const [rule = '', hidden = ''] = [cause, cause?.isOwn ? blame(() => undefined) : cause].map(
-    (each) => each?.rule,
-  );
+  const [rule = '', hidden = ''] = [
+    cause,
+    cause?.isInSubmission ? blame(() => undefined) : cause,
+  ].map((each) => each?.rule);
   const said = (name: string) =>
     name === '' ? 'none' : bug.damages.includes(name) ? name : `~~${name}~~`;
   const broken = (verdict.unsafe ?? verdict.departures[0])?.violation?.property ?? '';

@@ -50,7 +50,7 @@ export function byEditing(
     return {
       rule: name,
       paper: rule.paper,
-      isOwn: false,
+      isInSubmission: false,
       ...(typeof blamed !== 'string' && sayEdit(blamed, comparison, original)),
       ...inTheirWords(comparison, step, original),
     };

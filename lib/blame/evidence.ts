@@ -28,7 +28,7 @@ export interface Cause {
   readonly rule: string;
   readonly paper: string;
   /** Whether the submission has this rule. Otherwise, it is ours, and stands for the code that does its job. */
-  readonly isOwn: boolean;
+  readonly isInSubmission: boolean;
   /** What is wrong with it, if more is known than what the node does. */
   readonly says?: string;
   readonly condition?: string;

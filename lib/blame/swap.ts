@@ -143,7 +143,11 @@ class RuleMixer {
     const [own, known] = [this.theirs, this.ours].map(({ rules }) =>
       rules.find(({ name }) => name === rule),
     );
-    const about = { rule, paper: known?.paper ?? own?.paper ?? '', isOwn: own !== undefined };
+    const about = {
+      rule,
+      paper: known?.paper ?? own?.paper ?? '',
+      isInSubmission: own !== undefined,
+    };
     if (!own) return { ...about, says: 'The list of rules lacks it.' };
     if (!known) return { ...about, says: 'We have no such rule, and the run passes without it.' };
     if (listenersTo(event, [own]).length === 0)

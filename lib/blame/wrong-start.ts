@@ -15,7 +15,7 @@ export const causeInInit = (
 ): Cause => ({
   rule: 'init',
   paper: 'Fig. 2 State',
-  isOwn: true,
+  isInSubmission: true,
   step,
   node: theirs.id,
   fields: valuesIn(fields, theirs, ours),

@@ -61,10 +61,14 @@ const patience = { throwsPerRun: 100, throwsInAll: 1000 };
 
 const samplesForBlame = 8;
 
-interface Options {
+export interface Options {
   /** The runs, if not all of them. */
   readonly plans?: readonly Plan[];
   readonly screening?: Screening | undefined;
+  /** Whether to play no more runs once one has shown something that costs points. */
+  readonly stopsAtFailure?: boolean;
+  /** It may throw, to end a judgment that is no longer wanted. */
+  readonly beforeRun?: () => void;
 }
 
 /** Judges a node. The same seed gives the same verdict. */
@@ -72,7 +76,7 @@ export function judge(
   assignment: Assignment,
   submitted: RaftNode,
   seed: number,
-  { plans: chosen, screening }: Options = {},
+  { plans: chosen, screening, stopsAtFailure, beforeRun }: Options = {},
 ): Verdict {
   const { rubric } = assignment;
   const plans = chosen ?? plansOf(assignment, seed);
@@ -91,6 +95,7 @@ export function judge(
     if (checks.length === 0 && (!goal || missed.has(goal))) continue;
     const isSample = plan.seed === 0 && samples.length < samplesForBlame;
     if (screening?.reaches(place) && !isSample && node.hasSentAll) continue;
+    beforeRun?.();
     const begun = performance.now();
     const played = play(plan, node, rubric, {
       checks: isDrawn ? checks.filter(isAboutSafety) : checks,
@@ -110,6 +115,8 @@ export function judge(
     if (played.threw && !isDrawn) threw ??= failure;
     if (failure && goal && played.stopped && !missed.has(goal)) missed.set(goal, failure);
     else if (failure && !isDrawn && (played.threw || !goal)) throwing ??= failure;
+    const costsPoints = [...broken.keys()].some(({ stake }) => stake !== 'difference');
+    if (stopsAtFailure && (costsPoints || throwing || missed.size > 0)) break;
   }
   screening?.end();
   node.checkNames();
@@ -154,12 +161,12 @@ const upTo = (violation: Violation, plan: Plan, played: Played) => ({
 function failureIn(plan: Plan, played: Played, limit: Error | undefined): Failure | undefined {
   const { threw, stopped } = played;
   if (threw) {
-    const error = threw.later.says.replace(/^it throws: /, '');
+    const { error, violation } = threw;
     const harm =
       error === limit?.message
         ? `A step is stopped, because ${error}.`
         : `A node fails in a step: ${error}`;
-    return { ...upTo(threw, plan, played), harm };
+    return { ...upTo(violation, plan, played), harm };
   }
   if (!stopped) return undefined;
   const failure = { ...scheduleOf(plan, played), plan, problem: stopped.message };

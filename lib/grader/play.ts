@@ -17,12 +17,19 @@ import type { Plan } from './plans.ts';
 /** Why a run ended early, if not because of something that did not happen. */
 class Abandoned extends Error {}
 
+/** A step in which a node throws. */
+interface Throw {
+  readonly violation: Violation;
+  /** The message of its error. */
+  readonly error: string;
+}
+
 export interface Played {
   readonly acts: readonly Act[];
   /** The first violation of each check, up to the first one that is about safety. */
   readonly broken: ReadonlyMap<Check, Violation>;
   /** The first time that a node threw. */
-  readonly threw?: Violation;
+  readonly threw?: Throw;
   readonly throws: number;
   /** A check of safety that could not read a state. That shows neither a mistake nor that there is none. */
   readonly unread?: Check;
@@ -40,14 +47,16 @@ export function play(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watch
   const { trial, seed, start, goal, abilities = rubric.abilities } = plan;
   const watch = new Watch(watching.checks, rubric);
   let acts: readonly Act[] = [];
-  const throws: Violation[] = [];
+  const throws: Throw[] = [];
   let stopped: Error | undefined;
   try {
     const run = startOf(trial, startingFrom(start, node), seed);
     acts = run.acts;
     watch.begin(run);
     run.listen(({ error }) => {
-      if (run.violation?.property === nodeError) throws.push(run.violation);
+      const { violation } = run;
+      if (violation?.property === nodeError && error !== undefined)
+        throws.push({ violation, error });
       // A node that throws has done nothing in that step. Trials stop as soon as a run has a violation.
       run.violation = goal ? undefined : watch.unsafe;
       if (error !== undefined && throws.length >= watching.maxThrows) throw new Abandoned(error);

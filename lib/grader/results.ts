@@ -59,6 +59,8 @@ export interface Context {
   /** The goals for which a course gives no points. A node can earn the points for safety without them. */
   readonly waived?: readonly string[] | undefined;
   readonly notes?: readonly string[];
+  /** Whether the reader gets a link to the run that shows the harm, and so needs no command for it. */
+  readonly linksToHarm?: boolean;
 }
 
 export function resultsOf(
@@ -132,7 +134,7 @@ function againstSafety(
 function said(
   assignment: Assignment,
   failure: Failure | string,
-  { explanation, shown, source, traced }: Context,
+  { explanation, shown, source, traced, linksToHarm }: Context,
 ): Partial<Unscored> {
   if (typeof failure === 'string') return { verdict: failure };
   const told = explanation?.of === failure ? explanation.shortest : failure;
@@ -144,7 +146,7 @@ function said(
   const { shortest, cause } = explanation;
   return {
     verdict: shortest.harm,
-    details: sayExplained(assignment, explanation, source, thrownAt),
+    details: sayExplained(assignment, explanation, source, thrownAt, linksToHarm),
     isMain: true,
     ...shown,
     ...(cause && {

@@ -68,7 +68,8 @@ export function underTestOf(assignment: Assignment, subject: () => Subject): Und
       for (const [plan, played] of failing) {
         // A node that throws has not shown that it keeps anything.
         const violation =
-          [...played.broken].find(([{ property }]) => property === wanted)?.[1] ?? played.threw;
+          [...played.broken].find(([{ property }]) => property === wanted)?.[1] ??
+          played.threw?.violation;
         if (!violation) continue;
         show(plan, { ...played, acts: played.acts.slice(0, violation.later.step) });
         return describeViolation(violation);

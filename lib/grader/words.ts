@@ -52,8 +52,8 @@ export function sayNote({ harm, violation, check, problem }: Failure): string {
   return `${harm} ${differs} "${violation.property}" (${violation.paper}).`;
 }
 
-export function placeOf({ rule, isOwn, condition }: Cause, source: Source | undefined) {
-  const line = source && isOwn ? declarationOf(rule, source.text, condition) : undefined;
+export function placeOf({ rule, isInSubmission, condition }: Cause, source: Source | undefined) {
+  const line = source && isInSubmission ? declarationOf(rule, source.text, condition) : undefined;
   return source && line !== undefined ? { file: source.file, line } : undefined;
 }
 
@@ -71,11 +71,12 @@ export function sayExplained(
   { shortest, cause, error }: Explanation,
   source: Source | undefined,
   thrownAt: readonly Place[],
+  linksToHarm = false,
 ): string {
   const { check } = shortest;
   const end = [
     ...(error === undefined ? [] : ['', shortened(`The search for the cause failed: ${error}`)]),
-    ...(check && hasHarmRun(assignment, check)
+    ...(check && !linksToHarm && hasHarmRun(assignment, check)
       ? ['See how this does harm:', `  npx raft-notebook run ${harmRunOf(check.property)}`]
       : []),
   ];
@@ -92,9 +93,9 @@ export function sayExplained(
 }
 
 function sayRule(cause: Cause, source: Source | undefined): string {
-  const { rule, paper, isOwn, says } = cause;
+  const { rule, paper, isInSubmission, says } = cause;
   const place = placeOf(cause, source);
-  const where = isOwn
+  const where = isInSubmission
     ? `is in ${rule}`
     : `${says === undefined ? 'is probably' : 'is'} in what we call ${rule}`;
   const line = place ? `, line ${place.line}` : '';

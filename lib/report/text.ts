@@ -74,7 +74,8 @@ function commandLines(command: string, isTerminal: boolean): string[] {
   return rows;
 }
 
-const barred = (text: string): string[] =>
+/** What a submission may have had a say in, as rows behind a bar. */
+export const barred = (text: string): string[] =>
   severalLines(text, Infinity)
     .split('\n')
     .flatMap((line) => wrapped(line.replaceAll('\t', '    '), '  │ '));

@@ -1,6 +1,6 @@
 // Runs a submission without the sandbox, for its author: the verdict comes several times as fast.
 
-import { constants, createContext, runInContext, runInNewContext } from 'node:vm';
+import { constants, createContext, runInContext } from 'node:vm';
 import type { Context } from 'node:vm';
 import { GapError } from '../exercise/todo.ts';
 import type { NodeEvent, NodeState, StepResult } from '../node/contract.ts';
@@ -10,8 +10,8 @@ import type { Answer, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
 import { scriptOf } from './script.ts';
 
-/** An honest program needs a fifth of this on a quiet machine. */
-const maxMs = 5000;
+/** Makes each call of the program. Nothing here can end an endless loop, so another thread has to notice one. */
+type During = <T>(call: () => T) => T;
 
 /** A program that hides something shows it in its first steps, or in one of many later ones. */
 const isAskedAgain = (step: number) => step < 100 || step % 50 === 0;
@@ -24,6 +24,7 @@ const globals = newGlobals();
 
 export class DirectNode extends JsonNode {
   private readonly script: string;
+  private readonly during: During;
   private readonly program: Ask;
   /** The states as the program knows them. */
   private readonly own = new WeakMap<NodeState, NodeState>();
@@ -31,41 +32,34 @@ export class DirectNode extends JsonNode {
   private steps = 0;
 
   /** Loads a program (program.ts). Undefined if that fails. */
-  static load(program: string): DirectNode | undefined {
+  static load(program: string, during: During): DirectNode | undefined {
     try {
-      return new DirectNode(scriptOf(program));
+      return new DirectNode(scriptOf(program), during);
     } catch {
       return undefined;
     }
   }
 
-  private constructor(script: string) {
+  private constructor(script: string, during: During) {
     super();
     this.script = script;
+    this.during = during;
     this.program = this.load(globals);
   }
 
   /**
-   * The result of a function that steps this node. Undefined if the sandbox may come to another one, because the program takes
-   * too long, or remembers something besides its state.
+   * Whether the sandbox would have come to the same answers: another copy of the program gives them, too, in the opposite order.
+   * If not, the program remembers something besides its state, or its state is no plain data.
    */
-  outcomeOf<T>(play: () => T, limitMs = maxMs): T | undefined {
-    const playAndCheck = () => {
-      const result = play();
-      return this.isPure() ? result : undefined;
-    };
+  isPure(): boolean {
     try {
-      // The limit also ends an endless loop.
-      return runInNewContext('playAndCheck()', { playAndCheck }, { timeout: limitMs }) as T;
+      const again = this.load(newGlobals());
+      return [...this.answers]
+        .reverse()
+        .every(([asked, said]) => this.during(() => again(asked)) === said);
     } catch {
-      return undefined;
+      return false;
     }
-  }
-
-  /** Whether another copy of the program gives the same answers in the opposite order. */
-  private isPure(): boolean {
-    const again = this.load(newGlobals());
-    return [...this.answers].reverse().every(([asked, said]) => again(asked) === said);
   }
 
   /** Passes objects, because writing and reading JSON would take longer than the step itself. */
@@ -75,7 +69,7 @@ export class DirectNode extends JsonNode {
     if (!known) this.own.set(state, before);
     const asked = isAskedAgain(this.steps++) ? questionOf(before, event) : undefined;
     try {
-      const result = this.program.node.step(before, event);
+      const result = this.during(() => this.program.node.step(before, event));
       if (asked !== undefined) this.answers.set(asked, JSON.stringify(result));
       if (result.state === before) return { ...result, state };
       const { log } = result.state;
@@ -93,13 +87,13 @@ export class DirectNode extends JsonNode {
 
   protected ask(question: Question): Answer {
     const asked = this.linesFor(question);
-    const text = this.program(asked);
+    const text = this.during(() => this.program(asked));
     this.answers.set(asked, text);
     return this.answerIn(text);
   }
 
   private load(context: Context): Ask {
-    const program: unknown = runInContext(this.script, context, { timeout: maxMs });
+    const program: unknown = this.during((): unknown => runInContext(this.script, context));
     if (typeof program === 'function') return program as Ask;
     throw new Error(String(program));
   }

@@ -20,10 +20,13 @@ export class ThrownError extends Error {
 /** The submission cannot be loaded. The message is for its author. */
 export class ProgramError extends Error {
   readonly place: Place | undefined;
+  /** What it uses and must not, such as `Date`, if that is the reason. */
+  readonly refused: string | undefined;
 
-  constructor(message: string, place?: Place) {
+  constructor(message: string, place?: Place, refused?: string) {
     super(message);
     this.place = place;
+    this.refused = refused;
   }
 }
 

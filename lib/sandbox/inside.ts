@@ -64,7 +64,10 @@ export function inside(submission: unknown): Ask {
     } catch (error) {
       if (error instanceof GapError) return JSON.stringify({ gap: error.gap });
       if (error instanceof Error && 'breaksContract' in error)
-        return JSON.stringify({ broken: error.message });
+        return JSON.stringify({
+          broken: error.message,
+          refused: Reflect.get(error, 'refused') as unknown,
+        });
       if (!(error instanceof Error)) return JSON.stringify({ threw: String(error) });
       const stack = want && 'stack' in want ? error.stack : undefined;
       return JSON.stringify({ threw: error.message, stack });

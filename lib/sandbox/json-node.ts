@@ -48,6 +48,7 @@ interface Said {
   readonly stack?: string;
   readonly gap?: string;
   readonly broken?: string;
+  readonly refused?: string;
   readonly mutates?: true;
   readonly rules?: ByRule['rules'];
   readonly conditions?: ReturnType<ByRule['conditionsOf']>;
@@ -58,6 +59,8 @@ export abstract class JsonNode implements RaftNode {
   mutates = false;
   /** Where its program crashes when it starts, if it does. */
   brokenAt: Place | undefined;
+  /** The first thing that it has used and must not, such as `Date`. */
+  refused: string | undefined;
   private characters = 0;
   private asks = 0;
   /** Each log of the node in the form in which it wrote it. */
@@ -143,10 +146,12 @@ export abstract class JsonNode implements RaftNode {
       stack = '',
       gap,
       broken,
+      refused,
       mutates,
       ...answer
     } = this.parse(text) as Answer & Said;
     if (gap !== undefined) throw new GapError(gap);
+    this.refused ??= refused;
     if (broken !== undefined) throw new ContractError(broken);
     if (threw !== undefined) throw new ThrownError(threw, placesIn?.(stack) ?? []);
     if (mutates) this.mutates = true;

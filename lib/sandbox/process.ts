@@ -42,6 +42,9 @@ export class StrayOutput extends WrongAnswer {
   }
 }
 
+/** The program printed more than an answer may have. */
+export class AnswerTooLong extends WrongAnswer {}
+
 /** The program ended, or closed its output, before it answered. */
 export class ProgramEnded extends ThrownError {}
 
@@ -116,7 +119,7 @@ export class Process {
   private read(patience: Patience): number {
     let length = 0;
     while (length === 0 || bytes[length - 1] !== newline) {
-      if (length === maxBytes) throw new WrongAnswer(`it printed more than ${maxBytes} bytes`);
+      if (length === maxBytes) throw new AnswerTooLong(`it printed more than ${maxBytes} bytes`);
       const count = this.readNow(length);
       if (count) length += count;
       else if (count === 0) throw this.ended();

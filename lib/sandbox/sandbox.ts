@@ -82,8 +82,10 @@ export class Sandbox extends JsonNode {
       this.context.evalCode(script, 'submission.js', { type: 'global', strip: !map }),
     );
     if (this.context.typeof(this.program) === 'string') {
-      const stack = this.context.getString(this.context.getProp(this.context.global, 'stack'));
-      throw new ProgramError(this.context.getString(this.program), this.placesIn(stack)[0]);
+      const { context } = this;
+      const left = (name: string) => context.getString(context.getProp(context.global, name));
+      const [place] = this.placesIn(left('stack'));
+      throw new ProgramError(context.getString(this.program), place, left('refused') || undefined);
     }
     runtime.setMemoryLimit(limits.bytesPerStep);
     this.memory.save();

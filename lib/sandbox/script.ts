@@ -17,11 +17,11 @@ export const unavailable: ReadonlyMap<string, string> = new Map(
 /** Takes away the clock and chance, lets debugging code do nothing, and removes the differences between QuickJS and Node.js. */
 const prelude = `'use strict';
 {
-  const refusing = (message) => {
-    const refuse = function () { throw Object.assign(new Error(message), { breaksContract: true }) };
+  const refusing = (refused, message) => {
+    const refuse = function () { throw Object.assign(new Error(message), { breaksContract: true, refused }) };
     return Object.assign(refuse, { now: refuse });
   };
-  ${[...unavailable].map(([name, says]) => `globalThis.${name} = refusing(${JSON.stringify(says)});`).join('\n')}
+  ${[...unavailable].map(([name, says]) => `globalThis.${name} = refusing('${name}', ${JSON.stringify(says)});`).join('\n')}
   const nothing = () => {};
   globalThis.console = new Proxy({}, { get: () => nothing });
   globalThis.process = { env: {}, argv: [], stdout: { write: nothing }, stderr: { write: nothing } };
@@ -64,6 +64,6 @@ export const positionsIn = (stack: string) =>
     column: Number(column),
   }));
 
-/** The value of this script is the function, or a text that says why the program cannot be loaded. Then `stack` says where. */
+/** The value of this script is the function, or a text that says why the program cannot be loaded. Then `stack` says where, and `refused` what it must not use. */
 export const scriptOf = (program: string): string =>
-  `${opening}${program} return program.ask } catch (error) { globalThis.stack = String(error?.stack); return ${saying} } })()`;
+  `${opening}${program} return program.ask } catch (error) { globalThis.stack = String(error?.stack); globalThis.refused = String(error?.refused ?? ''); return ${saying} } })()`;

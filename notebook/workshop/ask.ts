@@ -8,6 +8,8 @@ export class Asked<Question> {
   private readonly worker: Worker;
   private readonly broken: Promise<never>;
   private count = 0;
+  /** What ends the wait for each answer that has not come yet. */
+  private readonly open = new Map<number, (error: Error) => void>();
 
   constructor(worker: Worker) {
     this.worker = worker;
@@ -20,15 +22,23 @@ export class Asked<Question> {
     this.broken.catch(() => undefined);
   }
 
+  /** Ends the worker, and all questions with it. */
+  stop(): void {
+    this.worker.terminate();
+    for (const reject of this.open.values()) reject(new Error('The check was cancelled.'));
+  }
+
   ask<Answer>(asks: Question): Promise<Answer> {
     const id = ++this.count;
     const answer = new Promise<Answer>((resolve, reject) => {
       const listen = ({ data }: MessageEvent<Reply<Answer>>) => {
         if (data.id !== id) return;
         this.worker.removeEventListener('message', listen);
+        this.open.delete(id);
         if ('error' in data) reject(new Error(data.error));
         else resolve(data.answer);
       };
+      this.open.set(id, reject);
       this.worker.addEventListener('message', listen);
       this.worker.postMessage({ id, asks });
     });

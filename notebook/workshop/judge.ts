@@ -4,11 +4,10 @@ import { assignmentNamed } from '../../chapters/assignments.ts';
 import type { Violation } from '../../lib/checks/property.ts';
 import { harmPageOf } from '../../lib/checks/stakes.ts';
 import { Run } from '../../lib/cluster/run.ts';
+import { assess } from '../../lib/grader/assess.ts';
 import type { Explanation } from '../../lib/grader/explain.ts';
-import { explain } from '../../lib/grader/explain.ts';
+import { firstLookAt, isTelling } from '../../lib/grader/first-look.ts';
 import { hasHarmRun } from '../../lib/grader/harm-runs.ts';
-import { judge } from '../../lib/grader/judge.ts';
-import { resultsOf } from '../../lib/grader/results.ts';
 import { hasThrown } from '../../lib/grader/thrown.ts';
 import { sayFacts } from '../../lib/grader/words.ts';
 import type { SourceMap } from '../../lib/sandbox/places.ts';
@@ -23,6 +22,8 @@ export interface Exercise {
   /** What the student wrote. */
   readonly text: string;
   readonly seed: number;
+  /** Whether to play only the shortest runs. Then the answer is undefined if they have nothing to tell. */
+  readonly isFirstLook: boolean;
 }
 
 /** The run that shows a failure. */
@@ -56,7 +57,8 @@ export interface Judged {
 
 const mostLines = 50;
 
-async function judged({ chapter: name, program, map, text, seed }: Exercise): Promise<Judged> {
+async function judged(exercise: Exercise): Promise<Judged | undefined> {
+  const { chapter: name, program, map, text, seed, isFirstLook } = exercise;
   const chapter = assignmentNamed(name);
   if (!chapter) throw new Error(`there is no chapter ${name}`);
   const lines: string[] = [];
@@ -64,12 +66,15 @@ async function judged({ chapter: name, program, map, text, seed }: Exercise): Pr
   const node = await Sandbox.load(program, (line, id) => {
     if (lines.length < mostLines) lines.push(id ? `${when}${id}: ${line}` : line);
   });
-  const verdict = judge(chapter, node, seed);
+  const { verdict, explained } = assess(chapter, node, seed, {
+    ...(isFirstLook && firstLookAt(chapter)),
+    source: { file: 'exercise.ts', text },
+    linksToHarm: true,
+  });
+  if (isFirstLook && !isTelling(verdict)) return undefined;
   const inAnyRun = [...lines];
-  const explanation = explain(chapter, node, verdict, () => node.byRule());
-  const source = { file: 'exercise.ts', text };
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
-  const results = resultsOf(chapter, verdict, { explanation, source, traced });
+  const { explanation, results } = explained({ traced });
   const failures = results.filter(({ status }) => status !== 'passed');
   const main = failures.find(({ isMain }) => isMain) ?? failures[0];
   const run = explanation && runOf(explanation);
@@ -87,15 +92,14 @@ async function judged({ chapter: name, program, map, text, seed }: Exercise): Pr
   return {
     failed: main && {
       verdict: main.verdict,
-      // The page has a link in the place of this command.
-      details: main.details.replace(/\s*See how this does harm:\n.*/, ''),
+      details: main.details,
       harm:
         check && hasHarmRun(chapter, check)
           ? harmPageOf(check.property).replace(/md$/, 'html')
           : undefined,
       run,
     },
-    notes: results.flatMap(({ notes = [] }) => notes),
+    notes: isFirstLook ? [] : results.flatMap(({ notes = [] }) => notes),
     printed: lines.length > 0 ? lines : inAnyRun,
   };
 }

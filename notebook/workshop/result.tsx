@@ -17,7 +17,7 @@ interface Props {
   readonly root: string;
   /** Nothing while all rules are ours. */
   readonly tried: Tried | undefined;
-  /** True if the text has changed since, and cannot be run. */
+  /** True if the text has changed since. */
   readonly isOld: boolean;
   /** The step that the student has asked for. Each request is a new object. */
   readonly asked: { readonly step: number } | undefined;
@@ -49,7 +49,7 @@ export function Result({ chapter, root, tried, isOld, asked }: Props) {
         />
       ) : (
         <Living
-          key={tried}
+          key={tried?.node}
           node={tried?.node ?? chapter.node}
           rules={chapter.node.rules}
           size={3}

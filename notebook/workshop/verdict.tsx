@@ -33,6 +33,7 @@ export function Says(props: Props) {
       {verdict.kind === 'loading' && (
         <p class="quiet">Loading the checker… You can start writing.</p>
       )}
+      {verdict.kind === 'checking' && <h2>Checking…</h2>}
       {verdict.kind === 'untouched' && (
         <p class="quiet">
           Replace every <code>todo</code> of a rule, and it is checked as you type. Until then, ours
@@ -45,9 +46,14 @@ export function Says(props: Props) {
   );
 }
 
+function sayNoFailure(isSolved: boolean, isFirstLook: boolean): string {
+  if (isFirstLook) return 'Nothing wrong so far.';
+  return isSolved ? 'Solved. Every check passes.' : 'Your rules pass every check so far.';
+}
+
 function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boolean }) {
   const { chapter, root, text, tried, isSolved, toLine, toRule, toCluster } = props;
-  const { failed, notes, printed } = tried;
+  const { failed, notes, printed, isFirstLook } = tried;
   const [todo] = todosIn(text, chapter.hints).keys();
   // The capstone is no chapter, and leads to the last one, where the student's node runs for real.
   const next = chapters.includes(chapter)
@@ -68,10 +74,8 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
     });
   return (
     <>
-      <h2>
-        {failed?.verdict ??
-          (isSolved ? 'Solved. Every check passes.' : 'Your rules pass every check so far.')}
-      </h2>
+      <h2>{failed?.verdict ?? sayNoFailure(isSolved, isFirstLook)}</h2>
+      {isFirstLook && <p class="quiet">That is from the shortest runs. Checking the rest…</p>}
       {printed.length > 0 && (
         <pre class="printed" tabindex={0} role="group" aria-label="Console">
           {linked(printed.join('\n'), /^(step \d+)/m)}
@@ -84,7 +88,7 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
           What we call {blamed.name} is this rule: {blamed.says}
         </p>
       )}
-      {printed.length === 0 && /^[^/\n]*\bconsole\./m.test(text) && (
+      {printed.length === 0 && !isFirstLook && /^[^/\n]*\bconsole\./m.test(text) && (
         <p class="quiet">
           Nothing was printed. A rule runs only when it has no <code>todo</code> left.
         </p>

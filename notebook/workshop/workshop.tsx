@@ -10,6 +10,7 @@ import type { Tried, Verdict } from './checker.ts';
 import { Checker } from './checker.ts';
 import { Editor } from './editor.ts';
 import type { ExerciseData } from './exercise-data.ts';
+import type { FailingRun } from './judge.ts';
 import { Milestones } from './milestones.tsx';
 import { Result } from './result.tsx';
 import { Task } from './task.tsx';
@@ -42,22 +43,26 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
   const [pane, setPane] = useState<(typeof panes)[number]>('Task');
   const [lessons, setLessons] = useState<ExerciseData['lessons']>({});
   const [verdict, setVerdict] = useState<Verdict>({ kind: 'loading', mistakes: [] });
-  const [isChecking, setChecking] = useState(false);
+  // Whether the text has changed since the verdict.
+  const [isOld, setOld] = useState(false);
   const [tried, setTried] = useState<Tried>();
-  const [asked, setAsked] = useState<{ readonly step: number }>();
+  const [asked, setAsked] = useState<{
+    readonly step: number;
+    readonly run: FailingRun | undefined;
+  }>();
   const box = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor>(undefined);
   const gaps = gapsOf(chapter, written);
+  const run = tried?.failed?.run;
   const gap = gaps.find((each) => each.rule.name === rule) ?? gaps[0];
 
   const say = (next: Verdict) => {
-    setChecking(false);
+    setOld(false);
     setVerdict(next);
     if (next.kind === 'judged' && next.isSolved) setSolved(exercise);
     // In the middle of a line, the cluster stays as it is.
-    if (next.kind === 'unreadable') return;
+    if (next.kind === 'unreadable' || next.kind === 'checking') return;
     setTried(next.kind === 'judged' ? next.tried : undefined);
-    setAsked(undefined);
   };
   const follow = (line: number) => {
     const found = ruleAt(line, editor.current?.text ?? '', chapter);
@@ -76,21 +81,22 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
       ({ lessons }) => setLessons(lessons),
       () => undefined,
     );
-    let latest = written;
+    let latest = new AbortController();
     let timer: number | undefined;
-    const judge = async (text: string) => {
+    const judge = async (text: string, { signal }: AbortController) => {
+      const tell = (next: Verdict) => {
+        if (!signal.aborted) say(next);
+      };
       let mistakes: readonly TypeMistake[] = [];
-      setChecking(true);
       try {
         const checked = await checker.check(text);
-        if (text !== latest) return;
+        if (signal.aborted) return;
         mistakes = checked.mistakes;
         editor.current?.show(mistakes);
-        const next = await checker.judge(text, checked);
-        if (text === latest) say(next);
+        tell(await checker.judge(text, checked, signal, tell));
       } catch (error) {
         const message = error instanceof Error ? error.message : String(error);
-        if (text === latest) say({ kind: 'error', message, mistakes });
+        tell({ kind: 'error', message, mistakes });
       }
     };
     editor.current = new Editor({
@@ -98,15 +104,18 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
       text: written,
       changed(text) {
         localStorage.setItem(place, text);
-        setWritten((latest = text));
+        setWritten(text);
+        setOld(true);
+        latest.abort();
+        latest = new AbortController();
         clearTimeout(timer);
-        timer = window.setTimeout(() => void judge(text), pauseMs);
+        timer = window.setTimeout(() => void judge(text, latest), pauseMs);
       },
       moved: follow,
       complete: (text, at) => checker.complete(text, at),
     });
     if (gap) choose(gap.rule.name);
-    void judge(written);
+    void judge(written, latest);
   }, []);
 
   const focus = () => editor.current?.focus();
@@ -132,7 +141,12 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
         {!gap && (
           <Milestones
             root={root}
-            passed={tried ? assignments.indexOf(tried.assignment) + Number(!tried.failed) : 0}
+            passed={
+              tried
+                ? assignments.indexOf(tried.assignment) +
+                  Number(!tried.failed && !tried.isFirstLook)
+                : 0
+            }
           />
         )}
         {gap && (
@@ -176,8 +190,11 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
           tabindex={0}
           aria-label="Verdict"
           aria-live="polite"
-          aria-busy={isChecking && verdict.kind !== 'loading'}
+          aria-busy={isOld && verdict.kind !== 'loading'}
         >
+          {isOld && verdict.kind !== 'loading' && verdict.kind !== 'checking' && (
+            <p class="old">Checking… This is from before your last change.</p>
+          )}
           <Says
             chapter={chapter}
             root={root}
@@ -194,7 +211,7 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
               focus();
             }}
             toCluster={(step) => {
-              if (step !== undefined) setAsked({ step });
+              if (step !== undefined) setAsked({ step, run });
               setPane('Cluster');
             }}
           />
@@ -205,8 +222,8 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
           chapter={tried?.assignment ?? chapter}
           root={root}
           tried={tried}
-          isOld={verdict.kind === 'unreadable'}
-          asked={asked}
+          isOld={isOld || verdict.kind === 'unreadable' || verdict.kind === 'checking'}
+          asked={asked?.run === run ? asked : undefined}
         />
       </section>
     </div>
@@ -216,7 +233,8 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
 function moodOf(verdict: Verdict): string {
   if (verdict.kind === 'error' || verdict.mistakes.length > 0) return 'fails';
   if (verdict.kind !== 'judged') return '';
-  return verdict.tried.failed ? 'fails' : 'passes';
+  if (verdict.tried.failed) return 'fails';
+  return verdict.tried.isFirstLook ? '' : 'passes';
 }
 
 /** The rule to whose declaration a line belongs. A rule ends where its call is closed at the start of a line. */

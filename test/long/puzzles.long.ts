@@ -32,7 +32,7 @@ async function outcomeOf(chapter: Chapter, text: string) {
   const submission = withOurRules(await submissionAt(file, { chapters: [chapter] }));
   const course = await courseAt(undefined, [chapter]);
   const runs = { folder: join(folder, 'runs') };
-  const options = { course, workers, seed: 1, runs, isOwn: true, skipTypes: true };
+  const options = { course, workers, seed: 1, runs, skipsSandbox: true, skipTypes: true };
   const { tests } = await grade(submission, options);
   return {
     passes: tests.every(counts),

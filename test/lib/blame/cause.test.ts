@@ -24,12 +24,15 @@ const condition = 'has not voted for another candidate this term';
 
 test('a missing condition is named, whether or not the rules can be seen', (t) => {
   const generous = voting.without('grant-vote', condition);
-  for (const [node, isOwn] of [
+  for (const [node, isInSubmission] of [
     [generous, true],
     [hidden(generous), false],
   ] as const) {
     const cause = causeIn('03-voting', node);
-    t.deepEqual([cause?.rule, cause?.condition, cause?.isOwn], ['grant-vote', condition, isOwn]);
+    t.deepEqual(
+      [cause?.rule, cause?.condition, cause?.isInSubmission],
+      ['grant-vote', condition, isInSubmission],
+    );
   }
   t.end();
 });

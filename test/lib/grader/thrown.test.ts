@@ -22,12 +22,12 @@ const lineOf = (text: string, part: string) =>
 const lacks = (program: string) => spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0;
 const roles = chapterNamed('01-roles');
 
-async function resultsFor(text: string, isOwn: boolean) {
+async function resultsFor(text: string, skipsSandbox: boolean) {
   const file = join(folder, 'exercise.ts');
   writeFileSync(file, text);
   const { exercises } = await submissionAt(file, { chapters: [roles] });
   const submitted = exercises.get(roles)?.submitted;
-  const job = { kind: 'runs', chapter: roles.name, seed: 1, submitted, isOwn };
+  const job = { kind: 'runs', chapter: roles.name, seed: 1, submitted, skipsSandbox };
   const { results } = await judgeJob(job);
   return results.filter(({ status }) => status === 'failed');
 }
@@ -36,8 +36,10 @@ const mistake = 'me.peers[9].trim();';
 const throwing = solutionText(roles).replace('act.restartHeartbeatTimer();', mistake);
 
 test('TypeScript is placed with the sandbox and without it', async (t) => {
-  for (const isOwn of [false, true]) {
-    const { file, line, details } = (await resultsFor(throwing, isOwn)).find((each) => each.isMain);
+  for (const skipsSandbox of [false, true]) {
+    const { file, line, details } = (await resultsFor(throwing, skipsSandbox)).find(
+      (each) => each.isMain,
+    );
     t.match(file, /exercise\.ts$/);
     t.equal(line, lineOf(throwing, mistake));
     t.ok(details.includes(`It throws at ${file}:${line}`), details);

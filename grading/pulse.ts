@@ -1,0 +1,53 @@
+// What a thread that is busy with a job still shares with the thread that gave it: whether the job is wanted, and whether the
+// submission's steps end. Messages cannot do that, because a busy thread reads none.
+
+const cancelledCell = 0;
+/** Counts each beginning and each end of a step, so it is odd during one. */
+const stepCell = 1;
+const cellCount = 2;
+
+/**
+ * A step that the sandbox allows takes a few milliseconds without it. This is CPU time, which does not pass while a busy
+ * machine makes the process wait.
+ */
+const maxCpuMsPerStep = 2000;
+
+/** Ends a job that is no longer wanted. */
+export class Cancelled extends Error {}
+
+export class Pulse {
+  /** It can be sent to another thread. */
+  readonly memory: SharedArrayBuffer;
+  private readonly cells: Int32Array;
+  private seen = { count: 0, atCpuMs: 0 };
+
+  constructor(memory = new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT * cellCount)) {
+    this.memory = memory;
+    this.cells = new Int32Array(memory);
+  }
+
+  cancel(): void {
+    Atomics.store(this.cells, cancelledCell, 1);
+  }
+
+  readonly throwIfCancelled = (): void => {
+    if (Atomics.load(this.cells, cancelledCell) === 1) throw new Cancelled();
+  };
+
+  /** Calls the code of a submission. */
+  readonly during = <T>(step: () => T): T => {
+    Atomics.add(this.cells, stepCell, 1);
+    try {
+      return step();
+    } finally {
+      Atomics.add(this.cells, stepCell, 1);
+    }
+  };
+
+  /** Whether one step has gone on for too long. Ask again and again, with the CPU time that the process has used. */
+  isStuck(cpuMs: number): boolean {
+    const count = Atomics.load(this.cells, stepCell);
+    if (count !== this.seen.count) this.seen = { count, atCpuMs: cpuMs };
+    return count % 2 === 1 && cpuMs - this.seen.atCpuMs > maxCpuMsPerStep;
+  }
+}

@@ -1,0 +1,60 @@
+// Judges a node, explains its worst failure, and puts both into the results of its tests. The command, the API, and the workshop
+// all grade through this.
+
+import type { RaftNode } from '../node/contract.ts';
+import type { Unscored } from '../report/manifest.ts';
+import { byRule } from '../rules/by-rule.ts';
+import { JsonNode } from '../sandbox/json-node.ts';
+import type { Assignment } from '../scenario/assignment.ts';
+import type { Explanation } from './explain.ts';
+import { explain } from './explain.ts';
+import type { Options as Judging, Verdict } from './judge.ts';
+import { judge } from './judge.ts';
+import type { Context } from './results.ts';
+import { resultsOf } from './results.ts';
+
+export type Options = Judging & Pick<Context, 'source' | 'waived' | 'linksToHarm'>;
+
+interface Means extends Pick<Context, 'traced'> {
+  /** Makes the failing run available to the student. */
+  readonly show?: (explanation: Explanation) => Context['shown'];
+}
+
+export interface Explained {
+  readonly explanation: Explanation | undefined;
+  readonly results: readonly Unscored[];
+}
+
+/** Explaining is a step of its own, because it can use up a node's limits. All that is worth points must come before it. */
+export interface Assessment {
+  readonly verdict: Verdict;
+  /** They have the same points as the explained ones. */
+  readonly unexplained: () => readonly Unscored[];
+  readonly explained: (means?: Means) => Explained;
+}
+
+const mutation =
+  'A step changes the state or the event that it is given. The grader gives it copies, but the stepper does not.';
+
+export function assess(
+  assignment: Assignment,
+  node: RaftNode,
+  seed: number,
+  options: Options = {},
+): Assessment {
+  const verdict = judge(assignment, node, seed, options);
+  const rules = () => (node instanceof JsonNode ? node.byRule() : byRule(node));
+  const resultsWith = (context: Context) => {
+    const notes = node instanceof JsonNode && node.mutates ? [mutation] : [];
+    return resultsOf(assignment, verdict, { ...options, ...context, notes });
+  };
+  return {
+    verdict,
+    unexplained: () => resultsWith({}),
+    explained({ traced, show } = {}) {
+      const explanation = explain(assignment, node, verdict, rules);
+      const shown = explanation && show?.(explanation);
+      return { explanation, results: resultsWith({ explanation, traced, shown }) };
+    },
+  };
+}

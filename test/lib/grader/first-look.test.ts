@@ -1,0 +1,34 @@
+// A first look plays few runs, and says nothing that the whole grading would take back.
+
+import test from 'tape';
+import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { assess } from '../../../lib/grader/assess.ts';
+import { firstLookAt, firstLookIn } from '../../../lib/grader/first-look.ts';
+import { plansOf } from '../../../lib/grader/plans.ts';
+import { bugs } from '../../bugs/bugs.ts';
+
+const voting = assignmentNamed('03-voting');
+const lookAt = (node) => assess(voting, node, 1, firstLookAt(voting));
+
+test('a first look plays some of the runs that are the same for everybody', (t) => {
+  const { plans } = firstLookAt(voting);
+  const all = plansOf(voting, 7).filter(({ isDrawn }) => !isDrawn);
+  const isGraded = ({ trial, seed, goal }) =>
+    all.some((each) => each.trial.name === trial.name && each.seed === seed && each.goal === goal);
+  t.ok(plans.length > 0 && plans.length < all.length && plans.every(isGraded));
+  t.deepEqual(firstLookIn(lookAt(voting.node).explained().results), { failure: undefined });
+  t.end();
+});
+
+test('it stops at the first failure, and tells its cause but no points', (t) => {
+  const bug = bugs.find(
+    ({ chapter, damages }) => chapter === voting.name && damages.includes('grant-vote'),
+  );
+  let runs = 0;
+  const options = { ...firstLookAt(voting), beforeRun: () => runs++ };
+  const { failure } = firstLookIn(assess(voting, bug.node, 1, options).explained().results);
+  t.ok(runs < options.plans.length);
+  t.deepEqual(Object.keys(failure), ['verdict', 'details', 'finding']);
+  t.ok(bug.damages.includes(failure.finding.rule));
+  t.end();
+});

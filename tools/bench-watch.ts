@@ -1,0 +1,98 @@
+// Measures how long a student waits after a save, through the real `watch` command.
+
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { chapterFrom } from '../cli/choose-chapter.ts';
+import { solutionText } from '../grading/exercises.ts';
+import { root } from '../lib/root.ts';
+import { bugFile, exerciseFile } from '../lib/scenario/files.ts';
+
+const bin = join(root, 'bin/raft-notebook.js');
+
+/** What `watch` prints. A failure that the shortest runs do not show comes only with the points. */
+const sign = {
+  failure: /A first failure|Graded with --seed/,
+  nothingWrong: /Nothing wrong so far/,
+  end: /Graded with --seed/,
+};
+
+/** The short form only shows that it works. */
+export async function benchWatch({ isShort = false } = {}): Promise<void> {
+  const saves = isShort ? 1 : 3;
+  const withBugs = isShort ? [3] : [3, 4, 5, 6, 7, 8, 9, 10, 11];
+  const correct = isShort ? 3 : 11;
+  const folder = mkdtempSync(join(tmpdir(), 'raft-bench-'));
+  const project = join(folder, 'project');
+  const row = (what: string, seconds: number) =>
+    console.log(`  ${what.padEnd(24)} ${seconds.toFixed(2)} s`);
+  try {
+    execFileSync(process.execPath, [bin, 'init', project]);
+    console.log(`\nFrom a save to the verdict on bug.ts, warm, median of ${saves} saves:`);
+    const all: number[] = [];
+    for (const number of withBugs) {
+      const chapter = chapterFrom(String(number));
+      const args = [String(number), '--bug'];
+      const seconds = await secondsAfterSave(project, args, bugFile(chapter), sign.failure, saves);
+      row(chapter.name, seconds);
+      all.push(seconds);
+    }
+    row('median', median(all));
+    console.log('\nFrom a save to "nothing wrong so far" for a correct exercise:');
+    const chapter = chapterFrom(String(correct));
+    const file = exerciseFile(chapter);
+    writeFileSync(join(project, file), solutionText(chapter));
+    row(
+      chapter.name,
+      await secondsAfterSave(project, [String(correct)], file, sign.nothingWrong, saves),
+    );
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** The first check warms it up. Each save comes when the check before it has ended, as after reading a verdict. */
+async function secondsAfterSave(
+  project: string,
+  args: readonly string[],
+  file: string,
+  awaited: RegExp,
+  saves: number,
+): Promise<number> {
+  const child = spawn(process.execPath, [bin, 'watch', ...args], {
+    cwd: project,
+    env: { ...process.env, INIT_CWD: project },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const ended = new AbortController();
+  child.on('close', () => ended.abort());
+  let said = '';
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => (said += chunk));
+  const until = async (words: RegExp) => {
+    while (!words.test(said)) {
+      if (sign.end.test(said)) throw new Error(`watch never said ${words.source}:\n${said}`);
+      await once(child.stdout, 'data', { signal: ended.signal });
+    }
+  };
+  try {
+    const path = join(project, file);
+    const times: number[] = [];
+    for (let save = 0; save < saves; save++) {
+      await until(sign.end);
+      said = '';
+      const begun = performance.now();
+      writeFileSync(path, `${readFileSync(path, 'utf8')}// Save ${save}.\n`);
+      await until(awaited);
+      times.push((performance.now() - begun) / 1000);
+    }
+    return median(times);
+  } finally {
+    child.kill();
+    if (!ended.signal.aborted) await once(child, 'close');
+  }
+}
+
+const median = (values: number[]): number =>
+  values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
