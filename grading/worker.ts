@@ -1,6 +1,6 @@
 // What a thread does with a submission: checks its types, or judges it. It loads only what its job needs.
 
-import { parentPort } from 'node:worker_threads';
+import { parentPort, workerData } from 'node:worker_threads';
 import { ProgramError } from '../lib/sandbox/errors.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 
@@ -17,6 +17,9 @@ export async function work(job: Job, tell?: (interim: Interim) => void): Promise
     return { failed: error instanceof Error ? error.message : String(error) };
   }
 }
+
+// If that fails, the first job tries again, and reports it.
+if (workerData === 'preload') import('./judge-job.ts').catch(() => undefined);
 
 parentPort?.on('message', (job: Job) => {
   const tell = (message: Interim | JobResult) => parentPort?.postMessage(message);

@@ -33,6 +33,23 @@ const cpuMs = (): number => {
   return (user + system) / 1000;
 };
 
+const newThread = (workerData?: 'preload') =>
+  new Worker(join(root, 'dist/grading/worker.js'), {
+    execArgv: [],
+    resourceLimits: { maxOldGenerationSizeMb: 1500 },
+    workerData,
+  });
+
+let early: Worker | undefined;
+
+/** Starts the first thread now, so that it loads the grader while the command is still loading itself. */
+export function startThreadEarly(): void {
+  if (availableParallelism() === 1) return;
+  early = newThread('preload');
+  // The command may turn out not to need it.
+  early.unref();
+}
+
 export class Workers {
   private readonly idle: Worker[] = [];
   private readonly waiting: Waiting[] = [];
@@ -74,10 +91,9 @@ export class Workers {
   }
 
   private start(): Worker {
-    const worker = new Worker(join(root, 'dist/grading/worker.js'), {
-      execArgv: [],
-      resourceLimits: { maxOldGenerationSizeMb: 1500 },
-    });
+    const worker = early ?? newThread();
+    early = undefined;
+    worker.ref();
     this.all.add(worker);
     return worker;
   }

@@ -2,26 +2,28 @@
 
 import { cpus } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
+import { Option } from 'commander';
 import { chapters } from '../chapters/chapters.ts';
 import { Run } from '../lib/cluster/run.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { mustHold } from '../lib/scenario/scenario.ts';
 import { explore } from '../lib/search/exhaustive/search.ts';
-import { command, main } from '../lib/terminal/flags.ts';
+import { command, main, wholeNumber } from '../lib/terminal/flags.ts';
 import { benchCluster } from './bench-cluster.ts';
 import { commitsPerSecond } from './bench-database.ts';
-import { benchCommands } from './bench-commands.ts';
+import type { PartName } from './bench-commands.ts';
+import { benchCommands, partNames } from './bench-commands.ts';
 import { benchNotebook } from './bench-notebook.ts';
 import { benchStress } from './bench-stress.ts';
 import { chapterFrom } from '../cli/choose-chapter.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E'];
-const rounds = 7;
+const usualRounds = 7;
 
 /** Prints the median of several rounds, and how far they are apart. */
-async function report(what: string, measure: (round: number) => number): Promise<void> {
+async function report(what: string, rounds: number, measure: (round: number) => number) {
   const all = Array.from({ length: rounds }, (_, round) => measure(round)).sort((a, b) => a - b);
-  const [lowest, median, highest] = [0, (rounds - 1) / 2, rounds - 1].map((place) =>
+  const [lowest, median, highest] = [0, rounds >> 1, rounds - 1].map((place) =>
     Math.round(all[place] ?? NaN).toLocaleString('en'),
   );
   console.log(`  ${what.padEnd(24)} ${median} (${lowest} to ${highest})`);
@@ -30,10 +32,10 @@ async function report(what: string, measure: (round: number) => number): Promise
 }
 
 /** Simulated steps per second: five nodes, mild faults, clients, and all properties checked. */
-function stepsPerSecond(chapter: Chapter, seed: number): number {
+function stepsPerSecond(chapter: Chapter, seed: number, simulatedMs: number): number {
   const begun = performance.now();
   const run = new Run(chapter.node, { nodes, seed, properties: mustHold(chapter) });
-  run.runFor(200_000, { drop: 0.02, duplicate: 0.02, requestEveryMs: 100 });
+  run.runFor(simulatedMs, { drop: 0.02, duplicate: 0.02, requestEveryMs: 100 });
   return (run.steps * 1000) / (performance.now() - begun);
 }
 
@@ -45,54 +47,69 @@ function statesPerSecond({ node, properties }: Chapter, limit: number): number {
   return (states * 1000) / (performance.now() - begun);
 }
 
+/** `share` is how much of the usual work is done. */
+async function benchSimulation(rounds: number, share: number): Promise<void> {
+  console.log(`Node ${process.version}, ${cpus()[0]?.model}, one core, median of ${rounds} rounds`);
+
+  console.log('\nSimulated steps per second, by chapter:');
+  for (const chapter of chapters)
+    await report(chapter.name, rounds, (round) => stepsPerSecond(chapter, round, share * 200_000));
+
+  console.log('\nStates searched per second in chapter 4:');
+  const states = share * 200_000;
+  await report(`of ${states.toLocaleString('en')}`, rounds, () =>
+    statesPerSecond(chapterFrom('replication'), states),
+  );
+
+  console.log(
+    '\nCommits per second of three nodes in memory, by the number of requests at a time:',
+  );
+  for (const [name, requests, commits] of [
+    ['prevote', 1, 20_000],
+    ['membership', 64, 100],
+    ['database', 1, 10_000],
+    ['database', 64, 50_000],
+  ] as const) {
+    const { node } = chapterFrom(name);
+    await report(`${name}, ${requests}`, rounds, () =>
+      commitsPerSecond(node, requests, share * commits),
+    );
+  }
+}
+
+interface Flags extends Partial<Record<'notebook' | 'cluster' | 'stress' | 'quick', true>> {
+  readonly grading?: true | readonly PartName[];
+  readonly rounds?: number;
+}
+
 export const bench = command(
   'npm run bench --',
   'Measures how fast the cluster, the search, the grader, the database, and the notebook are on this machine.',
 )
   .option('--notebook', 'measure only the notebook, in a browser')
   .option('--cluster', 'measure only a real cluster, and etcd if it is installed')
-  .option('--grading', 'measure only grading and the start of a chapter, beside an earlier commit')
+  .addOption(
+    new Option(
+      '--grading [parts...]',
+      'measure only grading and the start of a chapter, beside an earlier commit',
+    ).choices(partNames),
+  )
   .option('--stress', 'measure only how fast the messages of a stress run are judged')
-  .action(
-    async ({
-      notebook,
-      cluster,
-      grading,
-      stress,
-    }: Partial<Record<'notebook' | 'cluster' | 'grading' | 'stress', true>>) => {
-      if (stress) return benchStress();
-      if (grading) return benchCommands();
-      if (notebook) return benchNotebook();
-      if (cluster) return benchCluster();
-      console.log(
-        `Node ${process.version}, ${cpus()[0]?.model}, one core, median of ${rounds} rounds`,
-      );
-
-      console.log('\nSimulated steps per second, by chapter:');
-      for (const chapter of chapters) {
-        await report(chapter.name, (round) => stepsPerSecond(chapter, round));
-      }
-      const replication = chapterFrom('replication');
-      console.log('\nStates searched per second in chapter 4:');
-      await report('of 200,000', () => statesPerSecond(replication, 200_000));
-
-      console.log(
-        '\nCommits per second of three nodes in memory, by the number of requests at a time:',
-      );
-      for (const [name, requests, commits] of [
-        ['prevote', 1, 20_000],
-        ['membership', 64, 100],
-        ['database', 1, 10_000],
-        ['database', 64, 50_000],
-      ] as const) {
-        const { node } = chapterFrom(name);
-        await report(`${name}, ${requests}`, () => commitsPerSecond(node, requests, commits));
-      }
-
-      benchCommands();
-      await benchCluster();
-      await benchNotebook();
-    },
-  );
+  .option('--rounds <number>', 'how often grading and the simulation are measured', wholeNumber(99))
+  .option('--quick', 'only show, in seconds, that measuring works; the figures mean little')
+  .action(async ({ notebook, cluster, grading, stress, rounds, quick }: Flags) => {
+    if (stress) return benchStress();
+    if (grading) return benchCommands(grading === true ? partNames : grading, { rounds });
+    if (notebook) return benchNotebook();
+    if (cluster) return benchCluster();
+    if (quick) {
+      await benchSimulation(1, 0.01);
+      return benchCommands(['start', '3'], { rounds: 1, skipsBaseline: true });
+    }
+    await benchSimulation(rounds ?? usualRounds, 1);
+    await benchCommands(partNames, { rounds });
+    await benchCluster();
+    await benchNotebook();
+  });
 
 if (require.main === module) void main(bench);
