@@ -57,6 +57,9 @@ export async function grade(submission: Submission, grading: Grading): Promise<R
   };
 }
 
+/** A smaller rubric is judged before a second thread has loaded the grader and warmed up. */
+const minChecksToScreen = 30;
+
 async function gradeChapter(
   assignment: Assignment,
   { submitted, notes: onFiles }: Exercise,
@@ -66,7 +69,8 @@ async function gradeChapter(
   const { skipsSandbox = false, hasSpareThread = false } = grading;
   const { name: chapter } = assignment;
   const isScript = !('command' in submitted);
-  const screening = hasSpareThread && isScript ? new Screening() : undefined;
+  const takesLong = assignment.rubric.checks.length >= minChecksToScreen;
+  const screening = hasSpareThread && isScript && takesLong ? new Screening() : undefined;
   const worth = [...(course.points.chapters.get(chapter) ?? [])];
   const waived = worth.flatMap(([test, each]) => (each === 0 ? test : []));
   const suite = course.suites.get(chapter);

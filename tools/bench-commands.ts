@@ -34,7 +34,7 @@ interface Part {
 const correct = (chapter: string, rounds: number): Part => ({
   title: `Grading a correct chapter ${chapter}`,
   rounds,
-  line: `grade exercise.ts --chapter ${chapter} --seed 1 --format gradescope --out out/results.json`,
+  line: `grade exercise.ts --chapter ${chapter} --seed 1 --format tap --out out/results.tap`,
   files: () => ({ 'exercise.ts': solutionText(chapterFrom(chapter)) }),
   exitCode: 0,
 });

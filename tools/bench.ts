@@ -15,6 +15,7 @@ import type { PartName } from './bench-commands.ts';
 import { benchCommands, partNames } from './bench-commands.ts';
 import { benchNotebook } from './bench-notebook.ts';
 import { benchStress } from './bench-stress.ts';
+import { benchWatch } from './bench-watch.ts';
 import { chapterFrom } from '../cli/choose-chapter.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E'];
@@ -77,7 +78,9 @@ async function benchSimulation(rounds: number, share: number): Promise<void> {
   }
 }
 
-interface Flags extends Partial<Record<'notebook' | 'cluster' | 'stress' | 'quick', true>> {
+interface Flags extends Partial<
+  Record<'notebook' | 'cluster' | 'stress' | 'watch' | 'quick', true>
+> {
   readonly grading?: true | readonly PartName[];
   readonly rounds?: number;
 }
@@ -95,11 +98,17 @@ export const bench = command(
     ).choices(partNames),
   )
   .option('--stress', 'measure only how fast the messages of a stress run are judged')
+  .option('--watch', 'measure only how soon watch answers after a save')
   .option('--rounds <number>', 'how often grading and the simulation are measured', wholeNumber(99))
   .option('--quick', 'only show, in seconds, that measuring works; the figures mean little')
-  .action(async ({ notebook, cluster, grading, stress, rounds, quick }: Flags) => {
+  .action(async ({ notebook, cluster, grading, stress, watch, rounds, quick }: Flags) => {
     if (stress) return benchStress();
-    if (grading) return benchCommands(grading === true ? partNames : grading, { rounds });
+    if (watch) return benchWatch({ isShort: quick === true });
+    if (grading)
+      return benchCommands(grading === true ? partNames : grading, {
+        rounds,
+        skipsBaseline: quick === true,
+      });
     if (notebook) return benchNotebook();
     if (cluster) return benchCluster();
     if (quick) {
@@ -108,6 +117,7 @@ export const bench = command(
     }
     await benchSimulation(rounds ?? usualRounds, 1);
     await benchCommands(partNames, { rounds });
+    await benchWatch();
     await benchCluster();
     await benchNotebook();
   });

@@ -33,7 +33,16 @@ type CallResult = ReturnType<QuickJSContext['callFunction']>;
 /** Gets a line that a node writes to the console. While the program loads, there is no node yet. */
 type Print = (line: string, node: NodeId | undefined) => void;
 
-function newEngine(): Promise<QuickJSWASMModule> {
+/**
+ * An engine that runs nothing. V8 shares optimized code between modules with the same bytes, but only while one of them is alive.
+ * Without this one, it would compile the engine again for many submissions of a class.
+ */
+let idleEngine: Promise<QuickJSWASMModule> | undefined;
+
+async function newEngine(): Promise<QuickJSWASMModule> {
+  idleEngine ??= newQuickJSWASMModule(RELEASE_SYNC);
+  // In a browser, a download that has failed can succeed the next time.
+  await idleEngine.catch(() => (idleEngine = undefined));
   // The engine does not count all that it allocates, so its own limit is not enough.
   const wasmMemory = new WebAssembly.Memory({ initial: 256, maximum: limits.memoryPages });
   return newQuickJSWASMModule(newVariant(RELEASE_SYNC, { wasmMemory }));
