@@ -15,8 +15,12 @@ const withoutTimer = solutionText(roles).replace('act.restartHeartbeatTimer();',
 
 const verdictOf = (page: Page) => page.getByRole('complementary', { name: 'Verdict' });
 const paneOf = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+/** Waits for a final verdict with these words. */
 const says = (page: Page, words: string | RegExp) =>
-  verdictOf(page).getByText(words).waitFor({ timeout: 120_000 });
+  verdictOf(page)
+    .filter({ hasNotText: /Checking/ })
+    .getByText(words)
+    .waitFor({ timeout: 120_000 });
 const textOf = async (part: Locator) => (await part.textContent()) ?? '';
 
 /** Replaces all that is in the editor. */
@@ -52,6 +56,35 @@ visit(
     t.equal(await page.evaluate(`localStorage.getItem('solved')`), '03-voting');
     await verdictOf(page).getByRole('link', { name: 'On to chapter 4' }).click();
     await page.waitForURL('**/04-replication/index.html');
+  },
+);
+
+visit(
+  'the verdict comes in two stages, and a change cancels the old work',
+  third,
+  async (t, _, page) => {
+    await says(page, 'Replace every');
+    // A stage may be over before a test could look at it.
+    await page.evaluate(`{
+    const verdict = document.querySelector('.workshop aside');
+    window.said = [];
+    new MutationObserver(() => said.push(verdict.textContent))
+      .observe(verdict, { subtree: true, childList: true, characterData: true });
+  }`);
+    const said = async () => (await page.evaluate<string[]>('said.splice(0)')).join('\n');
+    const solution = solutionText(voting);
+    await write(page, solution.replace('me.votedFor = request.from;', ''));
+    await says(page, 'The cause is in grant-vote');
+    t.match(
+      await said(),
+      /^Checking… This is from before[^]*Checking the rest…[^]*The cause is in[^]*\nTwo nodes can lead/,
+    );
+
+    await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
+    await page.waitForFunction(`said.some((each) => each.endsWith('Checking…'))`);
+    await write(page, solution);
+    await says(page, 'Solved');
+    t.match(await said(), /\nNothing wrong so far\..*Checking the rest…\nSolved[^\n]*$/);
   },
 );
 
