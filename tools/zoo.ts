@@ -1,8 +1,10 @@
 // `npm run zoo`: grades every documented mistake and every correct variant, to see if the grader is right. It writes the results
 // to a file, so that a change to grading shows as a diff.
 
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { assignmentNamed } from '../chapters/assignments.ts';
 import { explain } from '../lib/grader/explain.ts';
 import type { Verdict } from '../lib/grader/judge.ts';
@@ -13,7 +15,7 @@ import { settle } from '../lib/report/manifest.ts';
 import type { Score } from '../lib/report/report.ts';
 import { counts, scoreOf } from '../lib/report/report.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
-import { command, main } from '../lib/terminal/flags.ts';
+import { command, main, UsageError } from '../lib/terminal/flags.ts';
 import { writeWhole } from '../lib/trace/files.ts';
 import type { Bug, Variant } from '../test/bugs/bug.ts';
 import { bugs } from '../test/bugs/bugs.ts';
@@ -90,25 +92,61 @@ export function resultOfVariant(variant: Variant) {
   };
 }
 
-async function each<T, R>(
-  entries: readonly T[],
-  grade: (entry: T) => R,
-  say: (result: R) => string,
-): Promise<R[]> {
-  const results: R[] = [];
-  for (const entry of entries) {
-    const result = grade(entry);
-    results.push(result);
-    console.log(say(result));
-    // Lets Node notice if nobody reads the output any more.
-    await setImmediate();
-  }
+/** A drawn run can only add a failure, but it may find one that the others miss. */
+function resultOfSeeds(bug: Bug) {
+  const points = new Set(Array.from({ length: 10 }, (_, seed) => graded(bug, seed + 1).points));
+  return { isSteady: points.size === 1, row: `${bug.name}: ${[...points].join(' or ')}` };
+}
+
+/** What a process can be asked to do with the entry at a place in its list. */
+export const jobs = {
+  mistake: (place: number) => bugs[place] && resultOf(bugs[place]),
+  variant: (place: number) => variants[place] && resultOfVariant(variants[place]),
+  seeds: (place: number) => bugs[place] && resultOfSeeds(bugs[place]),
+};
+
+type Job = keyof typeof jobs;
+type ResultOf<Kind extends Job> = NonNullable<ReturnType<(typeof jobs)[Kind]>>;
+
+export interface Asked {
+  readonly job: Job;
+  readonly place: number;
+}
+
+/** Does a job for these places, with a process for each core. Prints the results as they come, and returns them in order. */
+async function inParallel<Kind extends Job>(job: Kind, places: readonly number[]) {
+  const results: ResultOf<Kind>[] = [];
+  const waiting = places.entries();
+  const work = async () => {
+    const child = fork(join(__dirname, 'zoo-process.ts'));
+    const ended = new AbortController();
+    child.on('exit', () => ended.abort());
+    for (const [index, place] of waiting) {
+      child.send({ job, place } satisfies Asked);
+      const [result] = (await once(child, 'message', ended)) as [ResultOf<Kind>];
+      results[index] = result;
+      console.log(result.row);
+    }
+    child.disconnect();
+  };
+  await Promise.all(Array.from({ length: Math.min(places.length, availableParallelism()) }, work));
   return results;
 }
 
-async function gradeZoo(): Promise<void> {
-  const wrong = await each(bugs, resultOf, ({ row }) => row);
-  const right = await each(variants, resultOfVariant, ({ row }) => row);
+/** The places of the entries whose name or chapter contains one of these texts. Without any, of all entries. */
+const placesOf = (entries: readonly (Bug | Variant)[], texts: readonly string[]): number[] =>
+  entries.flatMap(({ chapter, name }, place) =>
+    texts.length === 0 || texts.some((text) => chapter.includes(text) || name.includes(text))
+      ? place
+      : [],
+  );
+
+async function gradeZoo(texts: readonly string[]): Promise<void> {
+  const wrong = await inParallel('mistake', placesOf(bugs, texts));
+  const right = await inParallel('variant', placesOf(variants, texts));
+  if (wrong.length + right.length === 0)
+    throw new UsageError(`There is no entry like ${texts.join(' ')}.`);
+  if (texts.length > 0) return;
   const count = (field: 'isCaught' | 'isNamed' | 'isNamedHidden' | 'isLeftOutHidden') =>
     wrong.filter((result) => result[field]).length;
   const summary =
@@ -148,19 +186,9 @@ async function gradeZoo(): Promise<void> {
   console.log(`\n${summary}`);
 }
 
-/** A drawn run can only add a failure, but it may find one that the others miss. */
-async function compareSeeds(): Promise<void> {
-  const early = bugs.filter(({ chapter }) => chapter < '09');
-  const pointsOf = (bug: Bug) => ({
-    name: bug.name,
-    points: new Set(Array.from({ length: 10 }, (_, seed) => graded(bug, seed + 1).points)),
-  });
-  const results = await each(
-    early,
-    pointsOf,
-    ({ name, points }) => `${name}: ${[...points].join(' or ')}`,
-  );
-  const steady = results.filter(({ points }) => points.size === 1).length;
+async function compareSeeds(texts: readonly string[]): Promise<void> {
+  const early = placesOf(bugs, texts).filter((place) => (bugs[place]?.chapter ?? '') < '09');
+  const steady = (await inParallel('seeds', early)).filter(({ isSteady }) => isSteady).length;
   console.log(
     `\n${steady} of ${early.length} mistakes up to chapter 8 get the same points with ten seeds.`,
   );
@@ -170,10 +198,16 @@ export const zoo = command(
   'npm run zoo --',
   `Grades every documented mistake and every correct variant, and writes ${resultsFile}.`,
 )
+  .argument(
+    '[entries...]',
+    'grade only those whose name or chapter contains one of these, and write nothing',
+  )
   .option(
     '--seeds',
     'instead, check that the mistakes up to chapter 8 get the same points with ten seeds',
   )
-  .action(({ seeds }: { readonly seeds?: true }) => (seeds ? compareSeeds() : gradeZoo()));
+  .action((texts: readonly string[], { seeds }: { readonly seeds?: true }) =>
+    seeds ? compareSeeds(texts) : gradeZoo(texts),
+  );
 
 if (require.main === module) void main(zoo);
