@@ -6,22 +6,34 @@ import { command, main, UsageError } from '../lib/terminal/flags.ts';
 import { within } from '../book/files.ts';
 import { root } from '../lib/root.ts';
 
+interface Flags {
+  readonly long?: true;
+  readonly except?: readonly string[];
+  readonly times?: true;
+}
+
 export const test = command(
   'npm test --',
   'Runs the tests. Prints the name of each, and what failed in it.',
 )
   .argument('[paths...]', 'run only test files whose path contains one of these')
-  .option('--long', 'also run the tests that take minutes')
+  .option('--long', 'also run the slow tests')
+  .option('--except <paths...>', 'leave out test files whose path contains one of these')
   .option('--times', 'print the CPU time of each file')
-  .action(async (paths: readonly string[], { long }: { readonly long?: true }) => {
+  .action(async (paths: readonly string[], { long, except = [], times }: Flags) => {
     // Threads and processes run the compiled files.
     require('../bin/refresh.js');
     // The long ones first, so that no process has to wait for them at the end.
     const files = [...(long ? [/\.long\.ts$/] : []), /\.test\.ts$/]
       .flatMap((kind) => within('test').filter((file) => kind.test(file)))
-      .filter((file) => paths.length === 0 || paths.some((path) => file.includes(path)));
+      .filter((file) => paths.length === 0 || paths.some((path) => file.includes(path)))
+      .filter((file) => !except.some((path) => file.includes(path)));
     if (files.length === 0) throw new UsageError(`There is no test file like ${paths.join(' ')}.`);
-    const { passed, failed } = await runFiles(files, (text) => process.stdout.write(text));
+    const { passed, failed } = await runFiles(
+      files,
+      (text) => process.stdout.write(text),
+      times ? ['--times'] : [],
+    );
     console.log(`${passed} passed, ${failed} failed`);
     process.exitCode = failed === 0 ? 0 : 1;
   });
@@ -35,12 +47,13 @@ interface Counts {
 export async function runFiles(
   files: readonly string[],
   print: (text: string) => void,
+  flags: readonly string[] = [],
 ): Promise<Counts> {
   const counts = { passed: 0, failed: 0 };
   const waiting = [...files];
   const runAll = async () => {
     // If a file ends its process, another process runs the files that are left.
-    while (waiting.length > 0) await runProcess(waiting, print, counts);
+    while (waiting.length > 0) await runProcess(waiting, print, counts, flags);
   };
   await Promise.all(Array.from({ length: Math.min(files.length, availableParallelism()) }, runAll));
   return counts;
@@ -51,9 +64,10 @@ const runProcess = (
   waiting: string[],
   print: (text: string) => void,
   counts: Counts,
+  flags: readonly string[],
 ): Promise<void> =>
   new Promise((resolve) => {
-    const child = fork(`${root}/tools/run-tests.ts`, process.argv.includes('--times') ? ['--times'] : [], {
+    const child = fork(`${root}/tools/run-tests.ts`, flags, {
       cwd: root,
       execArgv: ['--require', `${root}/tools/register.js`],
       env: { ...process.env, NODE_TAPE_NO_ONLY_TEST: 'true' },

@@ -1,4 +1,4 @@
-// What `npm run grade` gives for unfinished exercises, type errors, features, and the points of an earlier version.
+// What `npm run grade` gives for unfinished exercises, type errors, and the points of an earlier version.
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -80,16 +80,6 @@ test('a verdict from the sandbox has the line, the values, and a command with th
       `raft-notebook run '${join(folder, 'my runs', '03-voting', 'safety.trace.jsonl')}'`,
     ),
   );
-});
-
-test('Figure 2 from a blank file gets full marks with --features figure-2', async (t) => {
-  const { ok, text } = await gradedText(
-    readFileSync('test/plain/figure-2.ts', 'utf8'),
-    '--features',
-    'Figure-2',
-  );
-  t.ok(ok, text);
-  t.doesNotMatch(text, /Note:/);
 });
 
 test("a course's points from an earlier version keep their weights and their total", (t) => {

@@ -9,7 +9,7 @@ const seeds = process.env.FAMILY_SEEDS ?? '0-299';
 const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(seeds) ?? [];
 if (first === undefined) throw new Error(`expected FAMILY_SEEDS like 0-299, found ${seeds}`);
 
-// It has every run and every check of every milestone (milestones.test.ts), so none of them is played again.
+// It has every run and every check of every milestone (milestones.long.ts), so none of them is played again.
 const figure2 = withFeatures([]);
 
 for (let seed = Number(first); seed <= Number(last); seed++) {

@@ -1,10 +1,10 @@
-// The generated files are up to date, but for what takes a long search to find.
+// The files that are quickly generated are up to date. scripts.long.ts checks all of them.
 
 import test from 'tape';
 import { kinds } from '../../tools/generate.ts';
 import { currentText } from '../../book/files.ts';
 
-for (const kind of ['types', 'exercises', 'points', 'pages'] as const) {
+for (const kind of ['types', 'exercises', 'points', 'suites'] as const) {
   test(`the generated ${kind} are up to date`, async (t) => {
     const files = await kinds[kind]();
     t.ok(files.size > 0);

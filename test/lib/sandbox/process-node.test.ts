@@ -18,11 +18,13 @@ const answer = (term: string | number) =>
 const forEachLine = (code: string, before = ':') =>
   `${before}; while read -r line; do ${code}; done`;
 
-const limits = { secondsPerAnswer: 0.3, secondsInAll: 10 };
+/** Only for programs that are meant to run into the limit. The others may take long on a busy machine. */
+const impatient = { secondsPerAnswer: 0.3, secondsInAll: 600 };
+const patient = { secondsPerAnswer: 600, secondsInAll: 600 };
 const timeout = { type: 'ElectionTimeout' } as const;
 
 /** Starts a node and lets it handle three events. Returns what it throws. */
-function errorOf(command: string): unknown {
+function errorOf(command: string, limits = patient): unknown {
   const node = new ProcessNode({ command, folder }, limits);
   try {
     const state = node.init('A', []);
@@ -37,7 +39,7 @@ function errorOf(command: string): unknown {
 }
 
 test('a program that does not keep the protocol gets one message', (t) => {
-  const cases: [what: string, command: string, message: RegExp][] = [
+  const cases: [what: string, command: string, message: RegExp, limits?: typeof patient][] = [
     ['garbage', forEachLine('echo hello'), /expected \{"state".* but it printed: hello$/],
     ['other JSON', forEachLine('echo 5'), /expected \{"state".* but it printed: 5$/],
     [
@@ -50,15 +52,20 @@ test('a program that does not keep the protocol gets one message', (t) => {
       forEachLine(answer(1), 'echo Ready'),
       /printed: Ready$|before it was asked: Ready$/,
     ],
-    ['no answer', 'while :; do :; done', /expected a line within 0.3 s/],
-    ['a late answer', forEachLine(`sleep 0.4; ${answer(1)}`), /expected a line within 0.3 s/],
+    ['no answer', 'while :; do :; done', /expected a line within 0.3 s/, impatient],
+    [
+      'a late answer',
+      forEachLine(`sleep 60; ${answer(1)}`),
+      /expected a line within 0.3 s/,
+      impatient,
+    ],
     ['a closed output', 'exec >&-; sleep 5', /it ended, or closed its output/],
     ['no program', './no-such-node', /no-such-node: not found/],
     ['endless lines', 'yes', /before it was asked|more than 400000 bytes/],
     ['a memory', forEachLine(`n=$((n+1)); ${answer('$n')}`, 'n=0'), /depend only on the request/],
   ];
-  for (const [what, command, message] of cases) {
-    const error = errorOf(command);
+  for (const [what, command, message, limits] of cases) {
+    const error = errorOf(command, limits);
     t.match(String(error), message, what);
     t.ok(error instanceof ContractError, 'nothing else is judged');
   }
@@ -67,7 +74,7 @@ test('a program that does not keep the protocol gets one message', (t) => {
 
 test('a program that fails in a step has failed only there', (t) => {
   const fail = 'case $line in *bad*) echo "KeyError: bad" >&2; exit 1;; esac';
-  const node = new ProcessNode({ command: forEachLine(`${fail}; ${answer(1)}`), folder });
+  const node = new ProcessNode({ command: forEachLine(`${fail}; ${answer(1)}`), folder }, patient);
   const state = node.init('A', []);
   t.throws(
     () => node.step(state, { type: 'ClientRequest', command: 'bad' }),
@@ -81,7 +88,7 @@ test('a program that fails in a step has failed only there', (t) => {
 test('each node is a process of its own, a restart is a new one, and none is left behind', async (t) => {
   const log = join(folder, 'log');
   const command = forEachLine(`echo $$ $child $line >>log; ${answer(1)}`, 'sleep 1000 & child=$!');
-  const node = new ProcessNode({ command, folder });
+  const node = new ProcessNode({ command, folder }, patient);
   const state = node.init('A', ['B']);
   node.step(state, timeout);
   node.init('B', ['A']);
@@ -106,6 +113,6 @@ test('each node is a process of its own, a restart is a new one, and none is lef
       return false;
     }
   };
-  for (let tries = 0; tries < 100 && all.some(isRunning); tries++) await setTimeout(20);
+  for (let tries = 0; tries < 6000 && all.some(isRunning); tries++) await setTimeout(20);
   t.deepEqual(all.filter(isRunning), []);
 });

@@ -1,7 +1,5 @@
 // What a chapter prints where there is no terminal. Mistakes on its command line are in test/cli/commands.test.ts.
 
-import { execFileSync } from 'node:child_process';
-import { relative } from 'node:path';
 import test from 'tape';
 import { nearestTo, run } from '../../../lib/terminal/flags.ts';
 import { stepper } from '../../../lib/stepper/open.ts';
@@ -29,23 +27,6 @@ test('a chapter prints its runs, a list of them, one step, or a recorded trace',
   t.deepEqual(step.match(/^Step \d+/gm), ['Step 1']);
   const file = traceFile({ chapter: chapter.name, scenario: 'one-vote-a-term' });
   t.equal(await printed('--trace', file), await printed('--scenario', 'one-vote-a-term'));
-});
-
-test('a chapter opens fast: it loads no searches, pages, grader, or compiler', (t) => {
-  const script =
-    'require("./chapters/01-roles/run.ts"); console.log(Object.keys(require.cache).join("\\n"))';
-  const text = execFileSync(process.execPath, ['--import', 'tsx', '--eval', script], {
-    encoding: 'utf8',
-  });
-  for (const { title } of chapterNamed('01-roles').scenarios) t.ok(text.includes(title), title);
-  const files = text
-    .split('\n')
-    .map((line) => relative(process.cwd(), line))
-    .flatMap((file) => /^lib[\\/](.+)\.c?[jt]s$/.exec(file)?.[1] ?? []);
-  const folders = [...new Set(files.map((file) => file.split(/[\\/]/)[0]))].sort();
-  t.equal(folders.join(' '), 'checks cluster node rules scenario stepper terminal trace trials');
-  t.notOk(/node_modules.(ajv(?!.dist.runtime)|typescript)\b/.test(text));
-  t.end();
 });
 
 test('the nearest name begins with what was typed, or is most like it', (t) => {

@@ -11,8 +11,8 @@ const stepper = `"${process.execPath}" --import tsx chapters/01-roles/run.ts`;
 const taken = '\u001b[?1049h\u001b[?25l';
 const givenBack = '\u001b[?25h\u001b[?1049l';
 
-/** Far longer than anything should take, even where two slow processors are shared. */
-const patience = 20_000;
+/** Only so that a broken stepper fails the test instead of hanging it. */
+const patience = 120_000;
 
 /** Runs a command in a terminal, and then shows its exit code and whether the terminal reads lines again. */
 function inShell(command: string) {

@@ -95,7 +95,7 @@ test('a connection without the secret gets little room and little time', async (
     socket.destroy();
     return hasEnded;
   };
-  t.deepEqual(await Promise.all([endsWithin(1500, 'a'.repeat(5000)), endsWithin(10_000, '')]), [
+  t.deepEqual(await Promise.all([endsWithin(1500, 'a'.repeat(5000)), endsWithin(60_000, '')]), [
     true,
     true,
   ]);

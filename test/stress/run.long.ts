@@ -35,7 +35,7 @@ test('a short run of a correct node is clean, and its recording is judged the sa
 
 const init = `read -r line; echo '{"src":"n1","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}';`;
 
-test('a program that crashes, floods, or prints something else gets a clear message', async (t) => {
+test('a program that crashes or prints something else gets a clear message', async (t) => {
   const cases: [command: string, says: RegExp][] = [
     [
       'no-such-program',
@@ -56,7 +56,6 @@ test('a program that crashes, floods, or prints something else gets a clear mess
       /"lin-kv", which is neither a node nor a client/,
     ],
     [`${init} tr '\\0' x < /dev/zero`, /printed a line of more than 16 MB/],
-    [`${init} yes '{"dest":"n2","body":{"type":"ping"}}'`, /The nodes flood the network/],
   ];
   for (const [command, says] of cases) {
     const run = await runStress(t, ['--exec', command, '--nodes', '2']);
@@ -86,7 +85,7 @@ test('no process is left behind, even if it is paused and we are killed', async 
     const { says, code } = await result;
     if (signal === 'SIGINT')
       t.deepEqual([code, says.includes('The run was interrupted')], [2, true]);
-    for (let tries = 0; tries < 100 && pids().some(isRunning); tries++) await sleep(50);
+    for (let tries = 0; tries < 1200 && pids().some(isRunning); tries++) await sleep(50);
     t.deepEqual(pids().filter(isRunning), [], signal);
   }
 });

@@ -1,0 +1,55 @@
+// The committed results of the zoo, and which of its entries the tests grade again.
+
+import { textOf } from '../../lib/root.ts';
+import { resultsFile } from '../../tools/zoo.ts';
+import { bugs } from './bugs.ts';
+import { stalls } from './stalls.ts';
+import { variants } from './variants/variants.ts';
+
+export const rows = textOf(resultsFile).split('\n');
+
+export const rowOf = ({ chapter, name }): string =>
+  rows.find((row) => row.startsWith(`| ${chapter} | ${name} |`)) ?? '';
+
+/** Those for `npm test`. */
+export const quickMistakes = bugs.slice(0, 2);
+
+/** Each entry that has a trait that none before it has. Early chapters come first, because they are graded faster. */
+function firstWithEach(entries, traitsOf) {
+  const seen = new Set();
+  return entries
+    .toSorted((one, other) => one.chapter.localeCompare(other.chapter, 'en'))
+    .filter((entry) => {
+      const before = seen.size;
+      for (const trait of traitsOf(entry)) seen.add(trait);
+      return seen.size > before;
+    });
+}
+
+const forBreadth = firstWithEach(bugs, (bug) => {
+  const [, chapter, , , failedTests = '', brokenCheck] = rowOf(bug).split(/ ?\| ?/);
+  return [chapter, brokenCheck, ...failedTests.split(', ')];
+});
+
+/** The first mistake of each chapter, of each broken check, and of each failed test, and most of the quick ones. */
+export const mistakesToRegrade = bugs.filter(
+  (bug, place) =>
+    !quickMistakes.includes(bug) &&
+    (forBreadth.includes(bug) ||
+      (!stalls.includes(bug) &&
+        (bug.chapter < '05' || (bug.chapter === 'figure-2' && place % 4 === 0)))),
+);
+
+const oneOfEach = firstWithEach(variants, ({ chapter }) => [chapter]);
+const early = variants
+  .filter(({ chapter }) => chapter < '05')
+  .filter((_, place) => place % 6 === 2);
+
+/** The first variant of each chapter, some of the quick ones, and those with other names or another PreVote. */
+export const variantsToRegrade = variants.filter(
+  (variant) =>
+    oneOfEach.includes(variant) ||
+    early.includes(variant) ||
+    variant.chapter === '12-paxos' ||
+    /^own-names|^pre-vote-has-the-current/.test(variant.name),
+);
