@@ -22,7 +22,7 @@ jobs:
         with:
           node-version: 22
           cache: npm
-      - run: npm ci && npm run site
+      - run: npm ci && npm run site && test -s site/index.html
       - uses: actions/upload-pages-artifact@v5
         with:
           path: site

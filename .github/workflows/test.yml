@@ -29,7 +29,7 @@ jobs:
           node-version: 22
           cache: npm
       - run: npm ci
-      # Some of the other tests need POSIX.
-      - run: npm test
+      # Some of the other tests need POSIX. Of the slow ones, those with real processes may differ between systems.
+      - run: npm test && npm test -- --long --except .test.ts test/long/ test/bugs/ test/chapters/ test/lib/ test/plain/ test/tools/
         if: runner.os != 'Windows'
       - run: npm test -- --long package.long type-check.test

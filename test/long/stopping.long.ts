@@ -1,4 +1,4 @@
-// In no chapter, milestone, or choice of features does a node earn points by stopping.
+// In no chapter, milestone, or choice of features does a node earn points by stopping. STOPPING=03-voting,prevote tries only some.
 
 import test from 'tape';
 import { assignmentNamed } from '../../chapters/assignments.ts';
@@ -9,7 +9,8 @@ import { rewardedIn } from '../lib/grader/stopping.ts';
 
 test('a node that stops after its first election, or knows runs by heart, never gets more than a third', (t) => {
   const names = [...chapters, ...milestones].map(({ name }) => name);
-  for (const name of [...names, ...featureNames, featureNames.join('+')])
+  const all = [...names, ...featureNames, featureNames.join('+')];
+  for (const name of process.env.STOPPING?.split(',') ?? all)
     t.deepEqual(rewardedIn(assignmentNamed(name)), [], name);
   t.end();
 });

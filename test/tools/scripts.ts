@@ -1,0 +1,203 @@
+// How each npm script is tried: in a short form if it takes long, and with a look at what it has produced.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Test } from 'tape';
+import { filesUnder, pageFiles } from '../../book/files.ts';
+import { chapters } from '../../chapters/chapters.ts';
+import { newCluster } from '../../cli/cluster.ts';
+import { Client } from '../../host/client.ts';
+import { root, textOf } from '../../lib/root.ts';
+import { bugFile, exerciseFile } from '../../lib/scenario/files.ts';
+import { kinds } from '../../tools/generate.ts';
+import { quickMistakes, rowOf } from '../bugs/results.ts';
+import { solutionText } from '../cli/solutions.ts';
+import { emptyFolder, releasedFolder } from '../host/folders.ts';
+import { chapterNamed } from '../support.ts';
+
+/** Starts a script in a process group of its own, because npm does not pass every signal on. */
+function start(cwd: string, script: string, ...args: string[]) {
+  const child = spawn('npm', ['run', '--silent', script, '--', ...args], { cwd, detached: true });
+  let output = '';
+  let hasEnded = false;
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => (output += part));
+  const ended = once(child, 'close').then(([code]) => ((hasEnded = true), { code, output }));
+  return {
+    child,
+    ended,
+    async says(expected: RegExp) {
+      while (!expected.test(output) && !hasEnded) await sleep(20);
+      if (!expected.test(output)) throw new Error(`${script} ended without ${expected}: ${output}`);
+    },
+    async stop() {
+      if (!hasEnded) process.kill(-child.pid, 'SIGTERM');
+      await ended;
+    },
+  };
+}
+
+/** Runs a script to its end, and checks its exit code and what it prints. */
+async function run(t: Test, cwd: string, words: string[], expected: RegExp, expectedCode = 0) {
+  const { child, ended } = start(cwd, words[0], ...words.slice(1));
+  child.stdin.end();
+  const { code, output } = await ended;
+  t.equal(code, expectedCode, `npm run ${words.join(' ')}`);
+  t.match(output, expected);
+  return output;
+}
+
+/** Starts a script that goes on until it is stopped. */
+function serve(t: Test, ...args: Parameters<typeof start>) {
+  const server = start(...args);
+  t.teardown(server.stop);
+  return server;
+}
+
+const generatedFolders = ['chapters', 'docs', 'lib', 'myths', 'starters', 'suites', 'traces'];
+
+/** Whatever differs between the checkout and its copy is out of date in the checkout. */
+function staleFiles(copy: string): string[] {
+  const read = (path: string) =>
+    fs.statSync(path, { throwIfNoEntry: false })?.isFile() && fs.readFileSync(path, 'utf8');
+  const within = (top: string) =>
+    generatedFolders.flatMap((name) => filesUnder(join(top, name)).map((file) => join(name, file)));
+  return [...new Set([...pageFiles(), ...within(root), ...within(copy)])].filter(
+    (file) => (read(join(root, file)) || '') !== (read(join(copy, file)) || ''),
+  );
+}
+
+function solved(t: Test): string {
+  const folder = emptyFolder(t);
+  fs.mkdirSync(join(folder, '01-roles'));
+  fs.writeFileSync(join(folder, '01-roles/exercise.ts'), solutionText(chapterNamed('01-roles')));
+  return folder;
+}
+
+/** Each script needs 108 ports at most. */
+const port = 25_000 + (process.pid % 20) * 250;
+
+/** Scripts that CI runs on the way to something else, and where. */
+export const triedElsewhere = {
+  test: '.ci/run, and `check` below',
+  lint: '`check` below',
+  prepare: 'test/long/package.long.ts, which packs the package and uses it',
+};
+
+/** Each is given a copy of the checkout, in which it may write. */
+export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> = {
+  // The linter needs the checkout itself, and writes nothing.
+  check: (t) => run(t, root, ['check', 'lib/node/table.test'], /^[1-9]\d* passed, 0 failed$/m),
+
+  async format(t, copy) {
+    const file = join(copy, 'untidy.ts');
+    fs.writeFileSync(file, 'export const  a="b"');
+    await run(t, copy, ['format', 'untidy.ts'], /^/);
+    t.equal(fs.readFileSync(file, 'utf8'), "export const a = 'b';\n");
+  },
+
+  async generate(t, copy) {
+    // The script would leave an exercise alone that somebody has begun, and a suite whose chapter is gone.
+    for (const file of [
+      ...chapters.flatMap((each) => [exerciseFile(each), bugFile(each)]),
+      'suites',
+    ])
+      fs.rmSync(join(copy, file), { recursive: true });
+    const allButPages = Object.keys(kinds).filter((kind) => kind !== 'pages');
+    await run(t, copy, ['generate', ...allButPages], /^suites: (\d+) of \1 files changed$/m);
+    t.deepEqual(staleFiles(copy), [], 'no file is out of date; if one is, npm run generate');
+  },
+
+  async walkthroughs(t, copy) {
+    fs.writeFileSync(join(copy, 'traces/01-roles/two-leaders.md'), '');
+    await run(t, copy, ['walkthroughs'], /^pages: 1 of \d+ files changed$/m);
+    t.deepEqual(staleFiles(copy), [], 'no page is out of date; if one is, npm run walkthroughs');
+  },
+
+  async site(t, copy) {
+    await run(t, copy, ['site'], /^/);
+    const page = join(copy, 'site/chapters/03-voting/index.html');
+    t.ok(fs.existsSync(join(copy, 'site/index.html')), 'there is a first page');
+    const text = fs.existsSync(page) ? fs.readFileSync(page, 'utf8') : '';
+    const programs = [...text.matchAll(/<script[^>]* src="([^"]+)"/g)].map(([, path]) => path);
+    t.ok(programs.length > 0, 'and a lesson');
+    for (const path of programs) t.ok(fs.statSync(join(page, '..', path)).size > 0, path);
+  },
+
+  async zoo(t, copy) {
+    const [bug] = quickMistakes;
+    const output = await run(t, copy, ['zoo', bug.name, 'as-written-in-01'], /\| 20 of 20 \|/);
+    t.ok(output.includes(rowOf(bug)), output);
+    t.equal(fs.readFileSync(join(copy, 'docs/zoo.md'), 'utf8'), textOf('docs/zoo.md'));
+  },
+
+  bench: (t, copy) =>
+    run(t, copy, ['bench', '--quick'], /steps per second[^]*11-membership +[1-9]/),
+
+  start: (t, copy) => run(t, copy, ['start', '--print'], /^Step 1\b/m),
+
+  hint: (t, copy) => run(t, copy, ['hint', '3', 'grant-vote'], /Hint 1 of 3/),
+
+  progress: (t, copy) => run(t, copy, ['progress', solved(t)], /✓ solved/),
+
+  grade: (t, copy) => run(t, copy, ['grade', solved(t), '--chapter', '1'], /^20 of 20 points/m),
+
+  async watch(t, copy) {
+    const file = join(solved(t), '01-roles/exercise.ts');
+    await run(t, copy, ['watch', '1', file, '--once'], /solved/i);
+  },
+
+  async search(t, copy) {
+    const without = 'grant-vote/has not voted for another candidate this term';
+    const file = join(emptyFolder(t), 'found.trace.jsonl');
+    await run(
+      t,
+      copy,
+      ['search', '3', '--without', without, '--out', file],
+      /One vote per term/,
+      1,
+    );
+    t.match(fs.readFileSync(file, 'utf8'), /RequestVote/);
+  },
+
+  'check-log': (t, copy) =>
+    run(t, copy, ['check-log', 'docs/etcd-logs/two-leaders.ndjson.gz'], /Election Safety/, 1),
+
+  stress: (t, copy) =>
+    run(t, copy, ['stress', 'test/stress/recordings/votes-twice.jsonl.gz'], /Broken: /, 1),
+
+  replay: (t, copy) =>
+    run(
+      t,
+      copy,
+      ['replay', '--print', '--data', releasedFolder(t, '6ed37a5d/single-node')],
+      /The rules do the same in all \d+ steps/,
+    ),
+
+  async notebook(t, copy) {
+    await serve(t, copy, 'notebook', '--port', `${port}`).says(/The notebook is at/);
+    const page = await fetch(`http://127.0.0.1:${port}/chapters/03-voting/index.html`);
+    t.match(await page.text(), /<h1.*Voting/);
+  },
+
+  async cluster(t, copy) {
+    const flags = ['--port', `${port + 1}`];
+    const server = serve(t, copy, 'cluster', '--nodes', '1', ...flags);
+    await server.says(/Type what should happen/);
+    server.child.stdin.write('set x typed\n');
+    await server.says(/^OK$/m);
+    await run(t, copy, ['cluster', ...flags, 'get', 'x'], /^typed$/m);
+  },
+
+  async node(t, copy) {
+    const [data, cluster] = [join(copy, 'one-node'), newCluster(1, port + 125)];
+    fs.mkdirSync(data);
+    fs.writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
+    await serve(t, copy, 'node', 'A', '--data', data).says(/A leads term/);
+    const client = new Client([`http://localhost:${cluster.nodes.A.clients.port}`]);
+    await client.set('x', '1');
+    t.equal(await client.get('x'), '1');
+  },
+};
