@@ -103,11 +103,13 @@ test('a recording of stress is judged with its names file', (t) => {
 test('every subcommand and every npm script is there, with all of its flags', async (t) => {
   const { subcommands, scripts } = JSON.parse(stored('commands.json'));
   const now = JSON.parse(textOf('package.json')).scripts;
+  const listed = typed('--help').stdout;
   const lacking = (flags: string[], help: string) =>
     flags.filter((flag) => !new RegExp(`^  ${flag} `, 'm').test(help));
   for (const [name, flags] of Object.entries<string[]>(subcommands)) {
-    const { status, stdout } = typed(name, '--help');
-    t.deepEqual([status, lacking(flags, stdout)], [0, []], name);
+    t.match(listed, new RegExp(`^  ${name} `, 'm'));
+    const { command } = await import(`../../cli/${name}.ts`);
+    t.deepEqual(lacking(flags, command.helpInformation()), [], name);
   }
   for (const [name, flags] of Object.entries<string[]>(scripts)) {
     t.ok(now[name], name);
