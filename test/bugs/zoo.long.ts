@@ -30,8 +30,9 @@ test('correct variants get full marks, and the notes that the results say', (t) 
 test('in a chapter that has no mistake in the zoo, its bug.ts costs points', (t) => {
   for (const chapter of chapters.filter(({ name }) => !bugs.some((bug) => bug.chapter === name))) {
     const node = Object.values(require(join(root, bugFile(chapter)))).find((each) => each.step);
-    const { points, maxPoints } = graded({ chapter: chapter.name, node });
-    t.ok(points > 0 && points < maxPoints, `${chapter.name}: ${points} of ${maxPoints}`);
+    const { verdict, points, maxPoints } = graded({ chapter: chapter.name, node });
+    t.equal(verdict.contract ?? verdict.threw?.harm, undefined, 'it can be judged');
+    t.ok(points < maxPoints, `${chapter.name}: ${points} of ${maxPoints}`);
   }
   t.end();
 });
