@@ -9,7 +9,11 @@ for (const kind of ['types', 'exercises', 'points', 'suites'] as const) {
     const files = await kinds[kind]();
     t.ok(files.size > 0);
     for (const [file, text] of files) {
-      t.ok(text === currentText(file), `${file}; if it is not, npm run generate -- ${kind}`);
+      const [made, found] = [text, currentText(file)].map((each) => each?.split('\n') ?? []);
+      const line = (made.length > found.length ? made : found).findIndex(
+        (_, at) => made[at] !== found[at],
+      );
+      t.equal(found[line], made[line], `${file}; if it is not, npm run generate -- ${kind}`);
     }
   });
 }
