@@ -12,6 +12,11 @@ import { bugFile, exerciseFile } from '../lib/scenario/files.ts';
 
 const bin = join(root, 'bin/raft-notebook.js');
 
+/** With npm's variables, the command would take itself for a script of this checkout, and watch the files here. */
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$/.test(name)),
+);
+
 /** What `watch` prints. A failure that the shortest runs do not show comes only with the points. */
 const sign = {
   failure: /A first failure|Graded with --seed/,
@@ -29,7 +34,7 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
   const row = (what: string, seconds: number) =>
     console.log(`  ${what.padEnd(24)} ${seconds.toFixed(2)} s`);
   try {
-    execFileSync(process.execPath, [bin, 'init', project]);
+    execFileSync(process.execPath, [bin, 'init', project], { env });
     console.log(`\nFrom a save to the verdict on bug.ts, warm, median of ${saves} saves:`);
     const all: number[] = [];
     for (const number of withBugs) {
@@ -63,7 +68,7 @@ async function secondsAfterSave(
 ): Promise<number> {
   const child = spawn(process.execPath, [bin, 'watch', ...args], {
     cwd: project,
-    env: { ...process.env, INIT_CWD: project },
+    env,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const ended = new AbortController();

@@ -65,7 +65,10 @@ export interface Options {
   /** The runs, if not all of them. */
   readonly plans?: readonly Plan[];
   readonly screening?: Screening | undefined;
-  /** Whether to play no more runs once one has shown something that costs points. */
+  /**
+   * Whether to play no more runs once a node is unsafe, throws, or misses a goal. A departure from the paper is not enough,
+   * because it is often only a side effect of something worse.
+   */
   readonly stopsAtFailure?: boolean;
   /** It may throw, to end a judgment that is no longer wanted. */
   readonly beforeRun?: () => void;
@@ -115,8 +118,7 @@ export function judge(
     if (played.threw && !isDrawn) threw ??= failure;
     if (failure && goal && played.stopped && !missed.has(goal)) missed.set(goal, failure);
     else if (failure && !isDrawn && (played.threw || !goal)) throwing ??= failure;
-    const costsPoints = [...broken.keys()].some(({ stake }) => stake !== 'difference');
-    if (stopsAtFailure && (costsPoints || throwing || missed.size > 0)) break;
+    if (stopsAtFailure && (isUnsafe || throwing || missed.size > 0)) break;
   }
   screening?.end();
   node.checkNames();

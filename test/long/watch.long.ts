@@ -72,7 +72,7 @@ test('watch says that it checks, and a save ends the check of an endless loop', 
   writeFileSync(file, leader('for (;;);'));
   const child = spawn(process.execPath, [join(root, 'bin/raft-notebook.js'), 'watch', '1', file], {
     cwd: folder,
-    env: { ...process.env, INIT_CWD: folder },
+    env: { PATH: process.env.PATH },
   });
   t.teardown(() => void child.kill());
   let said = '';
