@@ -20,9 +20,10 @@ test('a first look plays some of the runs that are the same for everybody', (t) 
   t.end();
 });
 
-test('it stops at the first failure, and tells its cause but no points', (t) => {
+test('it stops at the first unsafe run, and tells its cause but no points', (t) => {
   const bug = bugs.find(
-    ({ chapter, damages }) => chapter === voting.name && damages.includes('grant-vote'),
+    ({ chapter, damages, node }) =>
+      chapter === voting.name && damages.includes('grant-vote') && lookAt(node).verdict.unsafe,
   );
   let runs = 0;
   const options = { ...firstLookAt(voting), beforeRun: () => runs++ };
