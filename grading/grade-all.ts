@@ -17,7 +17,7 @@ import { programIn } from './programs.ts';
 import type { Asked } from './submissions.ts';
 import { emptySubmission, submissionIn } from './submissions.ts';
 import type { Row } from './summary.ts';
-import { csvOf, rowOf, tableOf, ungradedRow } from './summary.ts';
+import { csvOf, failedRow, rowOf, tableOf } from './summary.ts';
 import { Workers } from './workers.ts';
 
 /** What a command line leads to. */
@@ -96,7 +96,7 @@ export async function gradeAll({ handedIn, leftOut }: Class, batch: Batch): Prom
   return {
     text: tableOf(rows, leftOut),
     ok: rows.every(({ passed, tests }) => passed === tests && Boolean(tests)),
-    isIncomplete: rows.some(({ points }) => points === null),
+    isIncomplete: rows.some(({ hasGraderFailed }) => hasGraderFailed),
   };
 }
 
@@ -114,7 +114,7 @@ async function rowFor(
       ? programIn(title, folder, asked, commands, scratch)
       : submissionIn(title, folder, asked);
     const submission = await finding.catch((error: unknown) => {
-      // One empty folder is no reason to grade nobody.
+      // One empty folder is no reason to grade nobody. Its row gets no points, and the message as advice.
       if (error instanceof Refused) return emptySubmission(title, asked, error.message);
       throw error;
     });
@@ -127,7 +127,7 @@ async function rowFor(
     ]);
   } catch (error) {
     removeResults(out, name);
-    return ungradedRow(name, seed, error instanceof Error ? error.message : String(error));
+    return failedRow(name, seed, error instanceof Error ? error.message : String(error));
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }

@@ -8,7 +8,7 @@ import type { HandedIn } from './intake/class.ts';
 /** How one submission fared. */
 export interface Row {
   readonly name: string;
-  /** Null if the grader has failed. An empty cell is not a zero. */
+  /** Null if it was not graded. An empty cell is not a zero. */
   readonly points: number | null;
   readonly maxPoints: number | null;
   readonly passed: number | null;
@@ -19,6 +19,7 @@ export interface Row {
   /** What the instructor should look at. */
   readonly notes?: readonly string[];
   readonly byTest?: Readonly<Record<string, number>>;
+  readonly hasGraderFailed?: true;
 }
 
 export function rowOf(
@@ -27,8 +28,9 @@ export function rowOf(
   { error, tests }: Report,
   notes: readonly string[],
 ): Row {
+  if (error !== undefined) return ungradedRow(name, seed, error);
   const failed = tests.filter((test) => !counts(test));
-  const problem = oneLine(error ?? (mainFailureOf(tests) ?? failed[0])?.verdict ?? '', 200);
+  const problem = oneLine((mainFailureOf(tests) ?? failed[0])?.verdict ?? '', 200);
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));
   return {
     name,
@@ -42,10 +44,21 @@ export function rowOf(
   };
 }
 
-export function ungradedRow(name: string, seed: number, why: string): Row {
-  const problem = `NOT GRADED, because the grader failed: ${oneLine(why, 200)}`;
-  return { name, points: null, maxPoints: null, passed: null, tests: null, seed, problem };
+/** Advice is never cut. This only stops a text that a submission has blown up. */
+const maxCharactersInNote = 2000;
+
+/** A row without points. `advice` says why, and what to do; it is listed under "Please check". */
+export function ungradedRow(name: string, seed: number, advice: string): Row {
+  const nothing = { points: null, maxPoints: null, passed: null, tests: null };
+  const said = oneLine(advice, maxCharactersInNote);
+  return { name, ...nothing, seed, problem: `NOT GRADED: ${said}`, notes: [said] };
 }
+
+export const failedRow = (name: string, seed: number, why: string): Row => ({
+  ...ungradedRow(name, seed, `The grader failed: ${why}`),
+  problem: `NOT GRADED, because the grader failed: ${oneLine(why, 200)}`,
+  hasGraderFailed: true,
+});
 
 export type Line = readonly [HandedIn, Row];
 
@@ -92,11 +105,13 @@ export function tableOf(rows: readonly Row[], leftOut: readonly string[]): strin
   const line = (name: string, points: string, problem: string) =>
     `${name.padEnd(width)}  ${points.padStart(11)}  ${problem.slice(0, 120)}`;
   const section = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? [] : ['', title, ...lines.map((each) => `  ${oneLine(each)}`)];
+    lines.length === 0 ? [] : ['', title, ...lines.map((each) => `  ${oneLine(each, Infinity)}`)];
   return [
     line('submission', 'points', 'problem'),
     ...rows.map(({ name, points, maxPoints, problem }) =>
-      line(name, points === null ? '' : `${points} / ${maxPoints}`, problem),
+      points === null
+        ? line(name, '', 'NOT GRADED; see below')
+        : line(name, `${points} / ${maxPoints}`, problem),
     ),
     ...section(
       'Please check:',
