@@ -6,16 +6,17 @@ import { featureNames, isFeatureName } from '../chapters/features.ts';
 import { pointsFor } from '../grading/points.ts';
 import type { Property } from '../lib/checks/property.ts';
 import { assess } from '../lib/grader/assess.ts';
+import type { Solution } from '../lib/grader/waiting-run.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
 import { settle } from '../lib/report/manifest.ts';
 import type { Report, Score } from '../lib/report/report.ts';
 import { counts, scoreOf } from '../lib/report/report.ts';
 import { writeText } from '../lib/report/text.ts';
-import type { RuleNode } from '../lib/rules/node.ts';
 import { withPlaces } from '../lib/sandbox/own-frames.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
 import { chapterNumber } from '../lib/scenario/files.ts';
 import { safetyOf } from '../lib/scenario/rubric.ts';
+import type { StateFor } from './states.ts';
 
 /** A chapter (`3`, `'voting'`, `'03-voting'`), or features (`'figure-2'`, `'figure-2,prevote'`). */
 export type Against = number | string;
@@ -40,7 +41,8 @@ export const properties = (against: Against): readonly Property[] =>
   safetyOf(assignmentOf(against).rubric);
 
 /** Our own node. */
-export const solution = (against: Against): RuleNode => assignmentOf(against).node;
+export const solution = <Name extends Against>(against: Name): Solution<StateFor<Name>> =>
+  assignmentOf(against).node;
 
 export interface Grade extends Report, Score {
   /** Whether every test passed. */

@@ -1,12 +1,14 @@
 // Records a run from a program, and renders it.
 
 import { describeViolation } from '../lib/checks/property.ts';
-import type { Run, RunOptions } from '../lib/cluster/run.ts';
+import type { RunOptions } from '../lib/cluster/run.ts';
 import { diagramOf } from '../lib/diagram/diagram.ts';
 import { explainedOnlyIfSame } from '../lib/grader/trace.ts';
-import type { RaftNode } from '../lib/node/contract.ts';
+import type { NodeWith } from '../lib/grader/waiting-run.ts';
+import { WaitingRun } from '../lib/grader/waiting-run.ts';
+import type { NodeState, RaftNode } from '../lib/node/contract.ts';
 import { chapterOf } from '../lib/scenario/assignment.ts';
-import { recordRun } from '../lib/scenario/scenario.ts';
+import { recordFresh } from '../lib/scenario/scenario.ts';
 import { sceneOf } from '../lib/stepper/moment.ts';
 import { printRun } from '../lib/stepper/screen.ts';
 import { formatTrace } from '../lib/trace/format.ts';
@@ -21,7 +23,18 @@ interface Recording extends RunOptions {
 }
 
 /** Starts a run, lets `drive` act on it, and returns everything that happened. */
-export function record(node: RaftNode, options: Recording, drive: (run: Run) => void): Trace {
+export function record<State extends NodeState = NodeState>(
+  node: NodeWith<State>,
+  options: Recording,
+  drive: (run: WaitingRun<State>) => void,
+): Trace;
+/** For one of several nodes whose states have different types. */
+export function record(node: RaftNode, options: Recording, drive: (run: WaitingRun) => void): Trace;
+export function record(
+  node: RaftNode,
+  options: Recording,
+  drive: (run: WaitingRun) => void,
+): Trace {
   const { title = 'A recorded run' } = options;
   const chapter = chapterOf(assignmentOf(options.chapter ?? 'figure-2'));
   const about = {
@@ -31,7 +44,8 @@ export function record(node: RaftNode, options: Recording, drive: (run: Run) => 
     about: title,
     outcome: { says: 'The run ends here.', nodes: {} },
   };
-  const { trace, run } = recordRun(about, explainedOnlyIfSame(node, chapter.node), options, drive);
+  const run = new WaitingRun(explainedOnlyIfSame(node, chapter.node), options);
+  const trace = recordFresh(about, run, options, () => drive(run));
   if (!run.violation) return trace;
   const says = describeViolation(run.violation).replace(/\s*\n\s*/g, ' ');
   return { ...trace, header: { ...trace.header, outcome: { says, nodes: {} } } };

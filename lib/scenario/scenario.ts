@@ -158,15 +158,20 @@ export function recordRun(
   options: RunOptions,
   drive: (run: Run) => void,
 ): Recording {
+  const run = new Run(node, options);
+  return { trace: recordFresh(about, run, options, () => drive(run)), run };
+}
+
+/** Records a run that was started with these options, and in which nothing has happened yet. */
+export function recordFresh(about: About, run: Run, options: RunOptions, drive: () => void): Trace {
   const { nodes, seed, start, clockRates } = options;
   const steps: TraceStep[] = [];
-  const run = new Run(node, options);
   run.listen((step) => steps.push(traceStep(run.steps, step)));
   const initial = nodes.map((id) => {
     const { log, ...state } = run.stateOf(id);
     return [id, { ...state, log }] as const;
   });
-  drive(run);
+  drive();
   const { outcome, ...said } = about;
   const header = asJson<TraceHeader>({
     format: 'raft-notebook-trace',
@@ -180,7 +185,7 @@ export function recordRun(
     initial: Object.fromEntries(initial),
     steps: steps.length,
   });
-  return { trace: { header, steps }, run };
+  return { header, steps };
 }
 
 /** Records a list of acts. Throws ImpossibleAct when one is not possible. */

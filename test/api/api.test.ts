@@ -2,6 +2,7 @@
 
 import test from 'tape';
 import * as api from '../../api/index.ts';
+import { within } from '../../book/files.ts';
 import { textOf } from '../../lib/root.ts';
 import { parseTrace } from '../../lib/trace/format.ts';
 
@@ -45,5 +46,45 @@ test('a recorded run says what broke, and can be read again', (t) => {
   );
   t.match(trace.header.outcome.says, /A leader has a majority/);
   t.deepEqual(parseTrace(api.render(trace, 'jsonl'), 'trace'), trace);
+  t.end();
+});
+
+test('a run waits for a leader and for a command, also while it is recorded', (t) => {
+  const drive = (run) => {
+    run.commit('x=1');
+    const old = run.leader();
+    run.crash(old);
+    t.notOk(run.isUp(old));
+    const next = run.leader();
+    t.deepEqual(run.leaders(), [next]);
+    t.deepEqual(run.commands(next), ['x=1']);
+    t.ok(run.log(next).length > 1, 'the log also has the entries of new leaders');
+  };
+  const nodes = ['A', 'B', 'C'];
+  drive(new api.Run(api.solution(8), { nodes, seed: 1 }));
+  api.record(api.solution(8), { nodes, seed: 1 }, drive);
+  t.throws(() => new api.Run(api.solution(8), { nodes }).leader(), /Give the run a seed/);
+  t.end();
+});
+
+test('a wait that a violation has stopped names the violation', (t) => {
+  const node = api.solution(3).without('become-leader', 'has votes from a majority');
+  const run = new api.Run(node, { nodes: ['A', 'B', 'C'], seed: 1, properties: api.properties(3) });
+  t.throws(() => run.leader(), /A leader has a majority/);
+  t.end();
+});
+
+test('docs/api.md lists everything of a Log that the rules of a chapter use', (t) => {
+  const rules = within('chapters')
+    .filter((file) => /\/(exercise|bug)\.ts$/.test(file))
+    .map(textOf)
+    .join('');
+  const used = new Set([...rules.matchAll(/\blog\s*\.(\w+)/g)].map(([, name]) => name));
+  const page = textOf('docs/api.md');
+  t.ok(used.has('firstConflict'));
+  t.deepEqual(
+    [...used].filter((name) => name in api.Log.empty && !page.includes(`\`${name}`)),
+    [],
+  );
   t.end();
 });

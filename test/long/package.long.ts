@@ -19,7 +19,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import test from 'tape';
 import { filesUnder } from '../../book/files.ts';
-import { root } from '../../lib/root.ts';
+import { root, textOf } from '../../lib/root.ts';
 import { writeExamples } from '../api/examples.ts';
 import { solutionText } from '../cli/solutions.ts';
 import { chapterNamed } from '../support.ts';
@@ -144,8 +144,10 @@ for (const [kind, source] of [
 
     const examples = writeExamples(folder);
     const strict = ['--noEmit', '--strict', '--module', 'nodenext', '--allowImportingTsExtensions'];
+    const types = textOf('test/api/types.ts').replaceAll('../../api/index.ts', 'raft-notebook');
+    writeFileSync(join(folder, 'types.ts'), types);
     t.equal(
-      node(folder, tsc, ...strict, ...examples).stdout,
+      node(folder, tsc, ...strict, ...examples, 'types.ts').stdout,
       '',
       'the examples have the right types',
     );
