@@ -2,22 +2,22 @@
 
 import { randomInt } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, relative } from 'node:path';
 import { milestones } from '../chapters/capstone/milestones.ts';
 import type { Reached } from '../grading/capstone.ts';
 import { begunIn, gradeStages, stagesWith } from '../grading/capstone.ts';
 import { courseAt } from '../grading/course.ts';
 import type { ProgramFlags } from '../grading/programs.ts';
 import { Workers } from '../grading/workers.ts';
+import type { TestResult } from '../lib/report/report.ts';
 import { forStudent, mainFailureOf } from '../lib/report/report.ts';
 import { writeText } from '../lib/report/text.ts';
-import { root } from '../lib/root.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
 import { ruleNamed } from '../lib/scenario/assignment.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { wrap } from '../lib/terminal/text.ts';
-import { quoted, typed } from '../lib/terminal/typed.ts';
-import { inProject, lessonAt } from './project.ts';
+import { pageCommand, quoted, typed } from '../lib/terminal/typed.ts';
+import { inProject } from './project.ts';
 import { checkEachSave } from './saves.ts';
 import type { Screen } from './watch-screen.ts';
 import { plainScreen, stagedScreen } from './watch-screen.ts';
@@ -39,26 +39,31 @@ const sayPassed = ({ title }: Assignment) => `✓ ${title}\n`;
 function sayVerdict({ passed, next, report }: Reached, color: boolean): string {
   const { tests } = forStudent(report);
   const notes = [...new Set(tests.flatMap((test) => test.notes ?? []))];
-  const lesson = `The lesson is ${lessonAt({ name: capstone })}`;
+  const lesson = `The lesson: ${pageCommand(capstone)}`;
   if (!next) {
     const done = `${report.submission} passes every milestone. Now run it as a database.`;
     return ['', ...notes.flatMap((note) => wrap(`Note: ${note}`, 80)), done, lesson, ''].join('\n');
   }
-  const own = tests
+  const own: TestResult[] = tests
     .filter(({ chapter }) => chapter === next.name)
     .map((test, place) => ({ ...test, notes: place === 0 ? notes : [] }));
   // The verdict names one of our rules, which the student's program does not have.
-  const rule = ruleNamed(next, mainFailureOf(own)?.finding?.rule);
+  const main = mainFailureOf(own);
+  const rule = ruleNamed(next, main?.finding?.rule);
+  if (main && rule)
+    own[own.indexOf(main)] = {
+      ...main,
+      details: `${main.details}\nWhat we call ${rule.name} is this rule: ${rule.says}`,
+    };
   const place = passed.length < milestones.length ? `Milestone ${passed.length + 1}, ` : '';
   return [
     ...(passed.length > 0 ? ['', `What follows is about the next step, ${next.title}.`, ''] : []),
     // The failure fills a small screen, so it comes last.
     ...wrap(`${place}${next.title}: ${next.adds}`, 80),
-    `The names to use are in ${relative('', join(root, 'docs/figure-2.md'))}`,
+    `The names to use: ${pageCommand('figure-2')}`,
     lesson,
     '',
     writeText({ ...report, tests: own }, { color }).trimEnd(),
-    ...(rule ? wrap(`What we call ${rule.name} is this rule: ${rule.says}`, 80) : []),
     '',
   ].join('\n');
 }

@@ -36,7 +36,9 @@ export async function checkLogs(given: readonly string[], wantsSteps = false): P
     const source = await sourceOf(file, name);
     const kind = await kindOf(source);
     if (kind.is === 'other')
-      throw new UsageError(`${file === '-' ? name : file}: ${kind.says} See docs/etcd-logs.md.`);
+      throw new UsageError(
+        `${file === '-' ? name : file}: ${kind.says} See: npx raft-notebook notebook etcd-logs`,
+      );
     if (kind.is === 'quiet') quiet.push(`${name}: ${kind.says}`);
     else (kind.is === 'trace' ? traces : ordinary).push(source);
   }
@@ -88,7 +90,9 @@ export const command = subcommand(
   .option('--page <file>', 'write a page with a diagram of what happened')
   .action(async (given: readonly string[], { steps, page }: Flags) => {
     if (given.length === 0 && process.stdin.isTTY)
-      throw new UsageError('Name a log, or send one through a pipe. See docs/etcd-logs.md.');
+      throw new UsageError(
+        'Name a log, or send one through a pipe. See: npx raft-notebook notebook etcd-logs',
+      );
     const files = given.length > 0 ? given : ['-'];
     if (steps && files.includes('-'))
       throw new UsageError('--steps needs the keyboard, so it cannot read a pipe. Name a file.');

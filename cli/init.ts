@@ -38,6 +38,7 @@ export const command = subcommand(
         console.log(
           `Your ${course ? 'course is' : 'exercises are'} in ${folder}. Next:\n\n  cd ${quoted(folder)}\n  npm install\n  npx raft-notebook ${course ? 'test 03-voting/course.ts' : 'watch 1'}`,
         );
+        if (!course) console.log('\nThe lesson, in another terminal: npx raft-notebook notebook 1');
       } else if (added.length === 0) console.log(`${folder} has everything already.`);
       else
         console.log(
@@ -112,7 +113,8 @@ function forProject(chapter: Chapter, text: string): string {
       (_, path: string) => `from 'raft-notebook/${posix.join(folder, path)}'`,
     )
     .replace('npm run generate -- exercises', 'npx raft-notebook init .')
-    .replace(/npm run (\w+) --/g, 'npx raft-notebook $1');
+    .replace(/npm run (\w+) --/g, 'npx raft-notebook $1')
+    .replace(/(?<=^\/\/.* )(?=docs\/|lib\/node\/contract)/gm, 'node_modules/raft-notebook/');
 }
 
 const readme = `# My Raft
@@ -123,7 +125,8 @@ After chapter 8, write a whole Raft in one of the files in \`capstone/\`.
 | command | what it does |
 |---|---|
 | \`npm install\` | installs the notebook; run it once |
-| \`npx raft-notebook notebook\` | opens the lessons in a browser |
+| \`npx raft-notebook notebook 1\` | serves the lessons for a browser, and prints the address of that chapter |
+| \`npx raft-notebook notebook docs/figure-2.md\` | the same for a page of the docs that a comment names |
 | \`npx raft-notebook watch 1\` | checks that chapter's exercise each time you save it |
 | \`npx raft-notebook watch 1 --bug\` | checks its \`bug.ts\`, a node with one mistake for you to find |
 | \`npx raft-notebook hint 1\` | lists its gaps, and gives hints |

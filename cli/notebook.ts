@@ -1,6 +1,6 @@
 // `raft-notebook notebook`: serves the notebook on this machine.
 
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -16,6 +16,7 @@ import { headerOf } from '../lib/logs/wire/recording.ts';
 import { root } from '../lib/root.ts';
 import { subcommand, UsageError, wholeNumber } from '../lib/terminal/flags.ts';
 import { readJson } from '../lib/terminal/json-file.ts';
+import { nameMeantBy } from './chapter-names.ts';
 import { sourceOf } from './log-files.ts';
 
 const host = '127.0.0.1';
@@ -67,8 +68,27 @@ async function siteFolder(): Promise<string> {
   return folder;
 }
 
+/** The address of the page that is called `3`, `capstone`, `figure-2`, or `docs/figure-2.md`, and maybe has a `#heading`. */
+export function pageNamed(typed: string): string | undefined {
+  const [name = '', heading] = typed.split('#');
+  const lesson = name === 'capstone' ? name : nameMeantBy(name);
+  const [, doc] = /^(?:docs\/)?([a-z\d-]+)(?:\.md)?$/.exec(name) ?? [];
+  const anchor = heading ? `#${heading}` : '';
+  if (lesson) return `chapters/${lesson}/index.html${anchor}`;
+  return doc && existsSync(join(root, 'docs', `${doc}.md`))
+    ? `docs/${doc}.html${anchor}`
+    : undefined;
+}
+
+/** A recording may have any name. But `capstone` is also a folder, and `docs/api.md` a file of a checkout. */
+const mayBeRecording = (path: string): boolean =>
+  !path.endsWith('.md') && statSync(path, { throwIfNoEntry: false })?.isDirectory() === false;
+
 async function momentOf(file: string, namesFile: string | undefined): Promise<Moment> {
-  if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
+  if (!existsSync(file))
+    throw new UsageError(
+      `There is no file ${file}. Expected a recording, or a page such as 3, capstone, or figure-2.`,
+    );
   const names = namesFile === undefined ? undefined : namesIn(readJson(namesFile), namesFile);
   const source = await sourceOf(file, basename(file));
   const header = await headerOf(source);
@@ -85,7 +105,10 @@ export const command = subcommand(
   'notebook',
   'Serves the notebook for a browser: the lessons, with runs that you can play, change, and break.',
 )
-  .argument('[recording]', 'the recording of a stress run, to step through')
+  .argument(
+    '[what]',
+    'a chapter, such as 3; capstone; a page of the docs, such as figure-2; or the recording of a stress run, to step through',
+  )
   .option(
     '--names <file>',
     'for a recording: what its program calls the messages and fields of Figure 2',
@@ -95,7 +118,9 @@ export const command = subcommand(
     'where it listens (default: 8000, or else the first free one from 8200)',
     wholeNumber(65_535),
   )
-  .action(async (recording: string | undefined, { port, names }: Flags) => {
+  .action(async (what: string | undefined, { port, names }: Flags) => {
+    const page = what === undefined || mayBeRecording(what) ? undefined : pageNamed(what);
+    const recording = page === undefined ? what : undefined;
     if (recording === undefined && names !== undefined)
       throw new UsageError('--names is for a recording.');
     const moment =
@@ -108,6 +133,8 @@ export const command = subcommand(
     process.once('SIGINT', () => process.exit());
     process.once('SIGTERM', () => process.exit());
     const { address } = await serve(await siteFolder(), free, moment);
-    const where = moment ? `recording is at ${address}recording.html` : `notebook is at ${address}`;
+    const where = moment
+      ? `recording is at ${address}recording.html`
+      : `notebook is at ${address}${page ?? ''}`;
     console.log(`The ${where} until you press Ctrl-C.`);
   });

@@ -7,9 +7,9 @@ import { gapsOf, todosIn } from '../lib/exercise/gaps.ts';
 import { counts } from '../lib/report/report.ts';
 import { chapterNumber, exerciseFile } from '../lib/scenario/files.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
-import { typed } from '../lib/terminal/typed.ts';
+import { pageCommand, quoted, typed } from '../lib/terminal/typed.ts';
 import { capstone, capstoneProgress } from './capstone.ts';
-import { inProject, lessonAt, ownWork } from './project.ts';
+import { inProject, ownWork } from './project.ts';
 import { subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { grade } from '../grading/grade.ts';
 import { courseAt } from '../grading/course.ts';
@@ -72,9 +72,10 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
 }
 
 function nextStep(chapter: Chapter, file: string): string {
-  const argument = file === inProject(exerciseFile(chapter)) ? '' : ` ${file}`;
+  const argument = file === inProject(exerciseFile(chapter)) ? '' : ` ${quoted(file)}`;
   return (
     `Next: ${typed('watch')} ${chapterNumber(chapter.name)}${argument}\n` +
-    `      edit ${file}; the lesson is ${lessonAt(chapter)}`
+    `      and edit ${file}\n` +
+    `The lesson: ${pageCommand(chapterNumber(chapter.name))}`
   );
 }

@@ -3,7 +3,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { root } from '../lib/root.ts';
-import { lessonFile } from '../lib/scenario/files.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { isScript, typed } from '../lib/terminal/typed.ts';
 
@@ -36,7 +35,3 @@ export function ownWork(path: string): string {
     `There are no exercises in this folder. Name a file, or make them with: ${typed('init')} my-raft`,
   );
 }
-
-/** The lesson of a chapter, as a path from the current folder. */
-export const lessonAt = ({ name }: { readonly name: string }): string =>
-  relative('', join(root, lessonFile(name)));

@@ -14,13 +14,13 @@ import type { LessonOf } from '../lib/logs/wire/summary.ts';
 import { summaryOf, verdictOf } from '../lib/logs/wire/summary.ts';
 import { seedFrom, subcommand, UsageError, wholeNumber } from '../lib/terminal/flags.ts';
 import { readJson } from '../lib/terminal/json-file.ts';
-import { quoted } from '../lib/terminal/typed.ts';
+import { chapterNumber } from '../lib/scenario/files.ts';
+import { pageCommand, quoted } from '../lib/terminal/typed.ts';
 import { allFaults, faultsIn, usualFaults } from '../stress/faults.ts';
 import { buildLab } from '../stress/lab.ts';
 import type { Phase } from '../stress/run.ts';
 import { stress } from '../stress/run.ts';
 import { printSummary, sourceOf } from './log-files.ts';
-import { lessonAt } from './project.ts';
 import { lookCloser } from './stress-results.ts';
 
 interface Flags {
@@ -38,7 +38,7 @@ const exitCodes = { holds: 0, broken: 1, undecided: 2 };
 
 const lessonOf: LessonOf = (topic) => {
   const [name, anchor] = placeOf(topic);
-  return `${lessonAt({ name })}#${anchor}`;
+  return pageCommand(`${chapterNumber(name)}#${anchor}`);
 };
 
 export const command = subcommand(
@@ -78,7 +78,7 @@ export const command = subcommand(
 async function act(path: string | undefined, flags: Flags): Promise<void> {
   if ((path === undefined) === !flags.exec?.trim())
     throw new UsageError(
-      "Give one of these: --exec 'ruby raft.rb', the folder of a 6.5840 lab, or a recording. See docs/stress.md.",
+      `Give one of these: --exec 'ruby raft.rb', the folder of a 6.5840 lab, or a recording. See: ${pageCommand('stress')}`,
     );
   if (path !== undefined && !existsSync(path))
     throw new UsageError(`There is no file or folder ${path}.`);

@@ -10,13 +10,13 @@ import type { Report } from '../lib/report/report.ts';
 import { counts, forStudent } from '../lib/report/report.ts';
 import { bugFile, chapterNumber, exerciseFile } from '../lib/scenario/files.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
-import { typed } from '../lib/terminal/typed.ts';
+import { pageCommand, typed } from '../lib/terminal/typed.ts';
 import { subcommand, UsageError } from '../lib/terminal/flags.ts';
 import type { WatchFlags } from './capstone.ts';
 import { capstone, watchCapstone } from './capstone.ts';
 import { aboutChapter, chapterFrom, featuresFrom } from './choose-chapter.ts';
 import { grade } from '../grading/grade.ts';
-import { inProject, lessonAt, ownWork } from './project.ts';
+import { inProject, ownWork } from './project.ts';
 import { checkEachSave } from './saves.ts';
 import type { Screen } from './watch-screen.ts';
 import { plainScreen, stagedScreen } from './watch-screen.ts';
@@ -106,9 +106,13 @@ function nextStep(chapter: Chapter, text: string, { tests }: Report): string {
   const [todo] = todosIn(text, chapter.hints);
   const next = chapters[chapters.indexOf(chapter) + 1];
   if (tests.every(counts) && !todo) {
-    return next
-      ? `Chapter ${chapterNumber(chapter.name)} is solved. Next: ${lessonAt(next)}`
-      : 'All chapters are done.';
+    if (!next) return 'All chapters are done.';
+    const number = chapterNumber(next.name);
+    return [
+      `Chapter ${chapterNumber(chapter.name)} is solved. Next: chapter ${number}, ${next.title}.`,
+      `  The lesson:   ${pageCommand(number)}`,
+      `  The exercise: ${typed('watch')} ${number}`,
+    ].join('\n');
   }
   const rule = wrong ?? todo?.[0];
   const hasHint = gapsOf(chapter).some((gap) => gap.rule.name === rule);

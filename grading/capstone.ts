@@ -46,7 +46,7 @@ export const stagesWith = (features: Assignment | undefined): readonly Assignmen
         {
           ...features,
           title: 'Extensions',
-          adds: `${features.name.split('+').slice(1).join(', ')}. docs/grading.md says what each asks for.`,
+          adds: `${features.name.split('+').slice(1).join(', ')}. What each asks for: npx raft-notebook notebook grading`,
         },
       ];
 

@@ -6,6 +6,7 @@ import { timeoutEvent } from '../lib/node/contract.ts';
 import { AnswerTooLong, Process, shortened } from '../lib/sandbox/process.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { isObject } from '../lib/terminal/json-file.ts';
+import { pageCommand } from '../lib/terminal/typed.ts';
 
 const secondsPerAnswer = 10;
 
@@ -63,7 +64,9 @@ function answerIn(line: string): StepResult<NodeState> {
   for (const effect of effects) {
     if (isEffect(effect)) continue;
     const found = shortened(JSON.stringify(effect));
-    throw new Error(`expected an effect as in docs/protocol.md, but it printed: ${found}`);
+    throw new Error(
+      `expected an effect of the protocol (${pageCommand('protocol')}), but it printed: ${found}`,
+    );
   }
   return { effects, ...(answer as Pick<StepResult<NodeState>, 'state'>) };
 }

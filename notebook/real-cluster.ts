@@ -16,7 +16,7 @@ export const isReal = ({ name }: Chapter): boolean => name === chapter.name;
 export async function realCluster(): Promise<LiveRun> {
   const response = await fetch(address).catch(() => {
     throw new Error(
-      'No cluster answers. Start one with npm run cluster, and watch it from npm run notebook. Other websites cannot see it.',
+      'No cluster answers. Start one with npx raft-notebook cluster, and watch it from npx raft-notebook notebook. Other websites cannot see it.',
     );
   });
   const states = JSON.parse(await response.text(), forReaders) as Readonly<

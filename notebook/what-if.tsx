@@ -39,7 +39,7 @@ export function WhatIf({ chapter, without, toggle, script, show }: Props) {
         {chapter.properties.length === 0 ? null : location.protocol === 'file:' ? (
           <p class="quiet">
             To search for the shortest run that breaks something, open the notebook from a server,
-            such as npm run notebook.
+            such as npx raft-notebook notebook.
           </p>
         ) : answer === undefined ? (
           <button type="button" onClick={start}>

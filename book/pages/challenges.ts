@@ -22,7 +22,7 @@ export function challengesPage(chapters: readonly Chapter[]): string {
     [generatedNote],
     ['# Challenges'],
     [
-      'You are the network. Reach each goal by delivering, dropping, and copying messages, letting timers run out, and crashing nodes. Play in the terminal, or in a browser with `npm run notebook`.',
+      'You are the network. Reach each goal by delivering, dropping, and copying messages, letting timers run out, and crashing nodes. Play in the terminal, or in a browser with `npx raft-notebook notebook`.',
     ],
     ...sections,
   );

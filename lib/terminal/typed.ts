@@ -10,6 +10,10 @@ export const typed = (command: string): string =>
     ? `npm run ${command} --`
     : `npx raft-notebook ${command}`;
 
+/** The command that serves a page of the notebook: a chapter's number, `capstone`, or a file of docs/ such as `figure-2`. */
+export const pageCommand = (page: string | number): string =>
+  `${typed('notebook')} ${quoted(String(page))}`;
+
 /** A path as a shell reads it. */
 export function quoted(path: string): string {
   if (/^[\w./-]+$/.test(path)) return path;

@@ -48,7 +48,10 @@ for (const [file, program] of [
     const { status, stdout } = typed('watch', 'capstone', '--once');
     t.equal(status, 1);
     t.ok(stdout.split('\n').includes(join('capstone', file)), stdout);
-    t.match(stdout, /^Milestone 1, Elect[^]*figure-2\.md[^]*the state needs the field currentTerm/);
+    t.match(
+      stdout,
+      /^Milestone 1, Elect[^]*notebook figure-2\n[^]*the state needs the field currentTerm/,
+    );
     t.doesNotMatch(stdout, /Type error|Replicate/);
     t.end();
   });
@@ -59,7 +62,7 @@ test('grading stops at the first milestone that fails, with a run that the stepp
   const { status, stdout } = typed('grade', 'capstone', '--skip-types', '--seed', '1');
   t.equal(status, 1);
   t.match(stdout, /^✓ Elect\n✓ Replicate\n✓ Repair\n[^]*Milestone 4, Commit safely/);
-  t.match(stdout, /What we call \S+ is this rule: /);
+  t.match(stdout, /│ What we call \S+ is this rule: [^]*See this run/);
   t.doesNotMatch(stdout, /Restart/);
   const [, command = ''] = /See this run: npx raft-notebook (.*)/.exec(stdout) ?? [];
   t.match(typed(...command.split(' '), '--print').stdout, /leader/);

@@ -151,7 +151,7 @@ function messageSections({ vocabulary, finder, finding, messages }: Judge): Sect
   if (finding?.rule.needs.length)
     lines.push([
       '',
-      'If one of these is read wrongly, say what it means with --names. See docs/stress.md.',
+      'If one of these is read wrongly, say what it means with --names. See: npx raft-notebook notebook stress',
     ]);
   const understood = { heading: 'Messages between nodes', lines };
   // A run that ends early may not have come to some messages.
@@ -167,7 +167,7 @@ function messageSections({ vocabulary, finder, finding, messages }: Judge): Sect
         ),
         [
           '',
-          'If your program has other names for these, give them with --names. See docs/stress.md.',
+          'If your program has other names for these, give them with --names. See: npx raft-notebook notebook stress',
         ],
       ],
     },
