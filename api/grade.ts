@@ -1,6 +1,7 @@
 // Judges a node or a file from a program, by a chapter or by features.
 
 import { assignmentNamed } from '../chapters/assignments.ts';
+import { milestones } from '../chapters/capstone/milestones.ts';
 import { chapters } from '../chapters/chapters.ts';
 import { featureNames, isFeatureName } from '../chapters/features.ts';
 import { pointsFor } from '../grading/points.ts';
@@ -18,7 +19,7 @@ import { chapterNumber } from '../lib/scenario/files.ts';
 import { safetyOf } from '../lib/scenario/rubric.ts';
 import type { StateFor } from './states.ts';
 
-/** A chapter (`3`, `'voting'`, `'03-voting'`), or features (`'figure-2'`, `'figure-2,prevote'`). */
+/** A chapter (`3`, `'voting'`, `'03-voting'`), features (`'figure-2'`, `'figure-2,prevote'`), or a milestone (`'capstone-elect'`). */
 export type Against = number | string;
 
 export function assignmentOf(against: Against): Assignment {
@@ -31,6 +32,8 @@ export function assignmentOf(against: Against): Assignment {
     ? assignmentNamed(chapter.name)
     : features.every(isFeatureName) && assignmentNamed(features.join('+'));
   if (found) return found;
+  const milestone = milestones.find(({ name }) => name === typed);
+  if (milestone) return milestone;
   throw new Error(
     `Expected a chapter from 1 to ${chapters.length}, or some of ${featureNames.join(',')}; found '${typed}'.`,
   );

@@ -10,7 +10,7 @@ import { courseAt } from '../grading/course.ts';
 import type { ProgramFlags } from '../grading/programs.ts';
 import { Workers } from '../grading/workers.ts';
 import type { TestResult } from '../lib/report/report.ts';
-import { forStudent, mainFailureOf } from '../lib/report/report.ts';
+import { counts, forStudent, mainFailureOf } from '../lib/report/report.ts';
 import { writeText } from '../lib/report/text.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
 import { ruleNamed } from '../lib/scenario/assignment.ts';
@@ -24,6 +24,9 @@ import { plainScreen, stagedScreen } from './watch-screen.ts';
 
 /** What it is called on a command line, and its folder in a project. */
 export const capstone = 'capstone';
+
+export const aboutUnsandboxed =
+  'run a Python or Go program that is found in a submission, with all your rights';
 
 /** Throws UsageError if the project has none. */
 export function capstoneFolder(): string {
@@ -68,8 +71,19 @@ function sayVerdict({ passed, next, report }: Reached, color: boolean): string {
   ].join('\n');
 }
 
+/** A stage is passed without the course's own tests, so their failures are told apart. */
+function sayCourseFailures({ passed, report }: Reached, color: boolean): string {
+  const tests = forStudent(report).tests.filter(
+    (test) => !counts(test) && passed.some(({ name }) => name === test.chapter),
+  );
+  if (tests.length === 0) return '';
+  return `\nThese tests of the course fail:\n${writeText({ ...report, tests }, { color })}`;
+}
+
 export const sayReached = (reached: Reached, color: boolean): string =>
-  reached.passed.map(sayPassed).join('') + sayVerdict(reached, color);
+  reached.passed.map(sayPassed).join('') +
+  sayCourseFailures(reached, color) +
+  sayVerdict(reached, color);
 
 const ownGrading = async (stages: readonly Assignment[], workers: Workers) => ({
   course: await courseAt(undefined, stages),

@@ -28,22 +28,24 @@ import { typed } from '../lib/terminal/typed.ts';
 import { nameMeantBy } from './chapter-names.ts';
 import { inProject, ownWork } from './project.ts';
 import { seedFrom, subcommand, UsageError } from '../lib/terminal/flags.ts';
-import { capstone, capstoneFolder, sayReached } from './capstone.ts';
+import { aboutUnsandboxed, capstone, capstoneFolder, sayReached } from './capstone.ts';
 import { chapterFrom, featuresFrom } from './choose-chapter.ts';
-import { blankFiles, gradeStages, stagesWith } from '../grading/capstone.ts';
+import { gradeHandedIn, gradeStages, stagesWith } from '../grading/capstone.ts';
 import type { Outcome } from '../grading/grade-all.ts';
 import { gradeAll } from '../grading/grade-all.ts';
-import { grade } from '../grading/grade.ts';
 import { courseAt, settingsFile } from '../grading/course.ts';
 import { classAt } from '../grading/intake/class.ts';
 import { Refused } from '../grading/intake/items.ts';
+import { blankFiles } from '../grading/intake/own-program.ts';
 import type { ProgramFlags } from '../grading/programs.ts';
 import { commandsFrom, programAt } from '../grading/programs.ts';
+import type { Asked } from '../grading/submissions.ts';
 import { emptySubmission, shownPath, submissionAt } from '../grading/submissions.ts';
 import { Workers } from '../grading/workers.ts';
 
 interface Flags extends ProgramFlags {
-  readonly chapter?: readonly Chapter[];
+  readonly chapter?: readonly (Chapter | typeof capstone)[];
+  readonly allowUnsandboxed?: true;
   readonly features?: Assignment;
   readonly course?: string;
   readonly format: FormatName;
@@ -65,7 +67,11 @@ export const gradeCommand = (tell: (outcome: Outcome) => void) =>
       '[path]',
       'a chapter of your own, capstone, an exercise, a folder, a zip file, or with --all a folder or zip file of submissions; without it, all of your own',
     )
-    .option('--chapter <chapter>', 'grade only this chapter; may be repeated', addChapter)
+    .option(
+      '--chapter <chapter>',
+      'grade only this chapter, or capstone; chapters may be repeated',
+      addChapter,
+    )
     .addOption(
       new Option(
         '--features <names>',
@@ -73,6 +79,7 @@ export const gradeCommand = (tell: (outcome: Outcome) => void) =>
       ).argParser(featuresFrom),
     )
     .option('--course <folder>', "use a course's own seed, points, and tests")
+    .option('--allow-unsandboxed', aboutUnsandboxed)
     .option('--exec <command>', 'grade a program in any language, which this starts in the folder')
     .option('--build <command>', 'compile the program first')
     .addOption(
@@ -88,10 +95,21 @@ export const gradeCommand = (tell: (outcome: Outcome) => void) =>
     .option('--skip-types', 'do not type-check')
     .action(async (path: string | undefined, flags: Flags) => tell(await gradeAt(path, flags)));
 
-const addChapter = (text: string, others: readonly Chapter[] = []) => [
+const addChapter = (text: string, others: Flags['chapter'] = []): NonNullable<Flags['chapter']> => [
   ...others,
-  chapterFrom(text),
+  text.toLowerCase() === capstone ? capstone : chapterFrom(text),
 ];
+
+function askedBy({ chapter = [], features, allowUnsandboxed: allowsUnsandboxed }: Flags): Asked {
+  const named = chapter.filter((each) => each !== capstone);
+  if (!chapter.includes(capstone)) {
+    const importsAs = features && named[0];
+    return { chapters: features ? [features] : named, importsAs, allowsUnsandboxed };
+  }
+  if (named.length > 0)
+    throw new UsageError('The capstone is graded by itself. Leave out the other --chapter.');
+  return { chapters: stagesWith(features), isCapstone: true, allowsUnsandboxed };
+}
 
 /** A course may have a folder of that name with exercises in it, which is graded like any other. */
 const isOtherFolder = (path: string) =>
@@ -103,14 +121,18 @@ async function gradeAt(given: string | undefined, flags: Flags): Promise<Outcome
   if (given !== undefined && !existsSync(given) && nameMeantBy(given)) {
     return gradeAt(undefined, { ...flags, chapter: addChapter(given, flags.chapter) });
   }
-  const { chapter = [], features, exec, format, out, runs, skipTypes = false } = flags;
+  const asked = askedBy(flags);
+  if (asked.isCapstone && given === undefined) {
+    if (!flags.all) return gradeCapstone(flags);
+    throw new UsageError('Say which folder or zip file has the submissions.');
+  }
+  const { features, exec, format, out, runs, skipTypes = false } = flags;
   if (features && given === undefined && exec === undefined) {
     throw new UsageError(`Say which file to grade: ${typed('grade')} FILE --features figure-2`);
   }
   // A course's tests run without the sandbox, so they are never picked up by accident.
   if (flags.course === undefined && existsSync(settingsFile) && given !== undefined)
     throw new UsageError(`This folder has a ${settingsFile}. To grade with it, add --course .`);
-  const asked = { chapters: features ? [features] : chapter, importsAs: features && chapter[0] };
   const path = given ?? (exec === undefined ? ownWork('chapters') : '.');
   const commands = commandsFrom(flags, asked);
   if (flags.all) {
@@ -142,13 +164,14 @@ async function gradeAt(given: string | undefined, flags: Flags): Promise<Outcome
   mustBeWritable(join(runsFolder, 'index.html'));
   // Programs have their own processes and their own limits.
   const workers = new Workers(commands ? 0 : undefined);
-  const report = await grade(submission, {
+  const report = await gradeHandedIn(submission, asked, {
     course,
     workers,
     seed: course.seed ?? randomInt(1_000_000),
     skipTypes,
     runs: { folder: runsFolder },
-    hasSpareThread: submission.exercises.size === 1 && availableParallelism() > 1,
+    hasSpareThread:
+      (asked.isCapstone === true || submission.exercises.size === 1) && availableParallelism() > 1,
   }).finally(() => {
     rmSync(scratch, { recursive: true, force: true });
     return workers.stop();

@@ -3,8 +3,8 @@
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { chapters } from '../chapters/chapters.ts';
-import { blankFiles } from '../grading/capstone.ts';
 import { gapCount, unformattedExercise } from '../grading/exercises.ts';
+import { blankFiles } from '../grading/intake/own-program.ts';
 import { root, textOf } from '../lib/root.ts';
 import { bugFile, exerciseFile } from '../lib/scenario/files.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
@@ -135,7 +135,7 @@ After chapter 8, write a whole Raft in one of the files in \`capstone/\`.
 | \`npx raft-notebook progress\` | shows how far you are |
 | \`npx raft-notebook grade 1\` | grades it as your instructor will |
 
-Hand in an \`exercise.ts\` as it is, or this folder without \`node_modules\`.
+Hand in an \`exercise.ts\` or your capstone's file as it is, or this folder without \`node_modules\`.
 
 After you upgrade the notebook, \`npx raft-notebook init .\` adds new exercises. It never overwrites a file. To start an exercise
 over, delete it first.

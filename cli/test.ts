@@ -2,8 +2,10 @@
 
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { assignmentNamed } from '../chapters/assignments.ts';
+import { milestones } from '../chapters/capstone/milestones.ts';
+import { isFeatureName } from '../chapters/features.ts';
 import { suiteError } from '../grading/course.ts';
 import { namedBy } from '../grading/intake/choose.ts';
 import { namedNode } from '../grading/load.ts';
@@ -15,14 +17,23 @@ import { writeRun } from '../grading/write-run.ts';
 import { runSuite } from '../lib/grader/suite.ts';
 import { counts } from '../lib/report/report.ts';
 import { root } from '../lib/root.ts';
-import type { Chapter } from '../lib/scenario/scenario.ts';
+import type { Assignment } from '../lib/scenario/assignment.ts';
 import { seedFrom, subcommand, UsageError } from '../lib/terminal/flags.ts';
-import { chapterFrom } from './choose-chapter.ts';
+import { aboutUnsandboxed, capstone } from './capstone.ts';
+import { chapterFrom, featuresFrom } from './choose-chapter.ts';
 import { inProject } from './project.ts';
 
 interface Flags extends ProgramFlags {
-  readonly chapter?: Chapter;
+  readonly chapter?: Assignment;
   readonly seed: number;
+  readonly allowUnsandboxed?: true;
+}
+
+/** A chapter, a milestone, or features. The whole capstone is its last milestone. */
+function assignmentFrom(text: string): Assignment {
+  const name = text.toLowerCase();
+  if (name.split(/[,+]/).some(isFeatureName)) return featuresFrom(name);
+  return (name === capstone ? milestones.at(-1) : assignmentNamed(name)) ?? chapterFrom(text);
 }
 
 export const command = subcommand(
@@ -33,9 +44,10 @@ export const command = subcommand(
   .argument('[submission]', 'a file, a folder, or a zip file; without it, our solution')
   .option(
     '--chapter <chapter>',
-    'which chapter it is, if the path of the suite does not say',
-    chapterFrom,
+    'the chapter, capstone, or features such as figure-2, if the path of the suite does not say',
+    assignmentFrom,
   )
+  .option('--allow-unsandboxed', aboutUnsandboxed)
   .option('--seed <number>', 'the seed of its runs', seedFrom, 1)
   .option('--exec <command>', 'test a program in any language, which this starts in the folder')
   .option('--build <command>', 'compile the program first')
@@ -43,11 +55,18 @@ export const command = subcommand(
     const isFile = /\.[cm]?[jt]s$/.test(suite);
     const file = isFile ? suite : join(root, 'suites', `${chapterFrom(suite).name}.ts`);
     if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
-    const assignment = assignmentNamed(
-      (flags.chapter ?? namedBy(resolve(file).split(/[\\/]/)))?.name ?? '',
-    );
-    if (!assignment) throw new UsageError(`Say which chapter ${file} tests, with --chapter N.`);
-    const asked = { chapters: [assignment] };
+    const named =
+      flags.chapter ??
+      assignmentNamed(basename(dirname(resolve(file)))) ??
+      namedBy(resolve(file).split(/[\\/]/));
+    const assignment = assignmentNamed(named?.name ?? '');
+    if (!assignment)
+      throw new UsageError(`Say which chapter ${file} tests: --chapter N, capstone, or figure-2.`);
+    const asked = {
+      chapters: [assignment],
+      isCapstone: milestones.includes(assignment),
+      allowsUnsandboxed: flags.allowUnsandboxed,
+    };
     const commands = commandsFrom(flags, asked);
     const scratch = mkdtempSync(join(tmpdir(), 'raft-test-'));
     process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
@@ -68,7 +87,10 @@ export const command = subcommand(
       .catch((error: unknown) => {
         throw suiteError(file, error);
       })
-      .finally(() => node && node.stop());
+      .finally(async () => {
+        if (node) node.stop();
+        if (submission) await submission.close?.();
+      });
     if (results.length === 0) throw new UsageError(`${file} has no tests.`);
     for (const { command } of results)
       if (command !== undefined) console.log(`# See this run: ${command}`);

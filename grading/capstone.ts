@@ -1,29 +1,23 @@
 // Grades the capstone: finds the program that a student has begun, and judges it by one milestone after the other.
 
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { milestones } from '../chapters/capstone/milestones.ts';
+import { testsOf } from '../lib/grader/results.ts';
 import type { Report, TestResult } from '../lib/report/report.ts';
 import { counts } from '../lib/report/report.ts';
-import { textOf } from '../lib/root.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { quoted } from '../lib/terminal/typed.ts';
+import { python } from './confined.ts';
 import type { Grading } from './grade.ts';
 import { grade } from './grade.ts';
 import { Refused } from './intake/items.ts';
+import { blankFiles } from './intake/own-program.ts';
 import type { ProgramFlags } from './programs.ts';
 import { commandsFrom, programAt } from './programs.ts';
-import type { Submission } from './submissions.ts';
+import type { Asked, Submission } from './submissions.ts';
 import { emptySubmission, shownPath, submissionAt } from './submissions.ts';
-
-/** The nearly blank files by name, as a student's project has them. */
-export const blankFiles = (): [name: string, text: string][] =>
-  ['raft.ts', 'raft.py', 'raft.go'].map((name) => [
-    name,
-    textOf(`starters/capstone/${name}`).replaceAll("from '../../", "from 'raft-notebook/"),
-  ]);
 
 /** An editor or git may change the ends of lines. */
 const words = (text: string) => text.replace(/\s+/g, ' ').trim();
@@ -50,16 +44,10 @@ export const stagesWith = (features: Assignment | undefined): readonly Assignmen
         },
       ];
 
-/** A grading starts hundreds of processes, and a wrapper such as pyenv's takes as long as Python itself. */
-function python(): string {
-  const { status, stdout } = spawnSync('python3', ['-c', 'import sys; print(sys.executable)']);
-  return status === 0 ? quoted(stdout.toString().trim()) : 'python3';
-}
-
 /** What starts a file, unless it is a script for our own sandbox. */
 function usualFlags(file: string): ProgramFlags {
   const name = quoted(basename(file));
-  if (extname(file) === '.py') return { exec: `${python()} ${name}` };
+  if (extname(file) === '.py') return { exec: `${python()[0] ?? 'python3'} ${name}` };
   return extname(file) === '.go' ? { build: `go build -o raft ${name}`, exec: './raft' } : {};
 }
 
@@ -101,14 +89,47 @@ export interface Reached {
   readonly report: Report;
 }
 
-/** Stops at the first stage that fails. */
-export async function gradeStages(
+/** A student's own work. */
+export const gradeStages = async (
   work: Work,
   stages: readonly Assignment[],
   grading: Grading,
   onPassed?: (stage: Assignment) => void,
+): Promise<Reached> => inOrder(submissionsOf(work), stages, grading, onPassed);
+
+/** The report on what was handed in. A capstone takes the same way as in its student's `grade capstone`. */
+export async function gradeHandedIn(
+  submission: Submission,
+  { isCapstone }: Asked,
+  grading: Grading,
+): Promise<Report> {
+  const { chapters, exercises, close } = submission;
+  const only = (stage: Assignment) => ({
+    ...submission,
+    chapters: [stage],
+    exercises: new Map([...exercises].filter(([each]) => each === stage)),
+  });
+  try {
+    if (!isCapstone || exercises.size === 0) return await grade(submission, grading);
+    return (await inOrder(only, chapters, grading)).report;
+  } finally {
+    await close?.();
+  }
+}
+
+/** Only our tests decide, so that a course's test, which a student may never have seen, costs no more than its own points. */
+const isPassed = (stage: Assignment, { tests }: Report): boolean =>
+  testsOf(stage).every(({ name }) =>
+    tests.some((test) => test.id === `${stage.name}/${name}` && counts(test)),
+  );
+
+/** Stops at the first stage that fails. */
+async function inOrder(
+  submissionFor: (stage: Assignment) => Submission | Promise<Submission>,
+  stages: readonly Assignment[],
+  grading: Grading,
+  onPassed?: (stage: Assignment) => void,
 ): Promise<Reached> {
-  const submissionFor = submissionsOf(work);
   const passed: Assignment[] = [];
   const reports: Report[] = [];
   for (const stage of stages) {
@@ -116,17 +137,18 @@ export async function gradeStages(
     const skipTypes = grading.skipTypes || passed.length > 0;
     const report = await grade(await submissionFor(stage), { ...grading, skipTypes });
     reports.push(report);
-    if (!report.tests.every(counts)) break;
+    if (!isPassed(stage, report)) break;
     passed.push(stage);
     onPassed?.(stage);
   }
   const rest = { title: '', chapters: stages.slice(reports.length), exercises: new Map() };
   const neverRan: readonly TestResult[] =
     rest.chapters.length > 0 ? (await grade(rest, grading)).tests : [];
-  const tests = [...reports.flatMap((report) => report.tests), ...neverRan];
-  return {
-    passed,
-    next: stages[passed.length],
-    report: { submission: '', ...reports.at(-1), tests },
-  };
+  const next = stages[passed.length];
+  const tests = [
+    ...reports.flatMap((report) => report.tests),
+    ...neverRan.map((test) => ({ ...test, verdict: `never ran; ${next?.title} comes first` })),
+  ];
+  const files = new Map(reports.flatMap((report) => [...(report.files ?? [])]));
+  return { passed, next, report: { submission: '', ...reports.at(-1), files, tests } };
 }

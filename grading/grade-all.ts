@@ -8,8 +8,8 @@ import type { FormatName } from '../lib/report/formats.ts';
 import { formats } from '../lib/report/formats.ts';
 import { readJson } from '../lib/terminal/json-file.ts';
 import { writeWhole } from '../lib/trace/files.ts';
+import { gradeHandedIn } from './capstone.ts';
 import type { Course } from './course.ts';
-import { grade } from './grade.ts';
 import type { Class, HandedIn } from './intake/class.ts';
 import { Refused } from './intake/items.ts';
 import type { Commands } from './programs.ts';
@@ -119,7 +119,13 @@ async function rowFor(
       throw error;
     });
     const runs = { folder: join(out, 'runs', name), shownAs: `runs/${name}` };
-    const report = await grade(submission, { course, seed, skipTypes, workers, runs });
+    const report = await gradeHandedIn(submission, asked, {
+      course,
+      seed,
+      skipTypes,
+      workers,
+      runs,
+    });
     for (const { extension, write } of new Set([formats[format], formats.html]))
       writeWhole(join(out, `${name}.${extension}`), write(report));
     return rowOf(name, seed, report, [

@@ -40,12 +40,12 @@ export async function grade(submission: Submission, grading: Grading): Promise<R
     chapters.map(({ name }) => name),
     found.flat(),
   );
-  // A program in another language is a folder.
-  const files = [...exercises].flatMap(([{ name }, { submitted }]) =>
-    'command' in submitted
-      ? []
-      : [[name, submitted.files.get(submitted.place)?.name ?? ''] as const],
-  );
+  const files = [...exercises].flatMap(([{ name }, { submitted }]) => {
+    const file =
+      'command' in submitted ? submitted.file : submitted.files.get(submitted.place)?.name;
+    // What --exec starts is a folder.
+    return file === undefined ? [] : [[name, file] as const];
+  });
   return {
     submission: title,
     seed,

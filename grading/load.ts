@@ -43,9 +43,17 @@ export async function nodeAt(path: string, assignment: Assignment): Promise<Json
 
 /** The program after it was compiled. Throws ProgramError if it cannot be. */
 function built(program: Program): Program {
-  const { build, folder } = program;
+  const { build, folder, maxBuildSeconds } = program;
   if (build === undefined) return program;
-  const { status, stderr } = spawnSync('sh', ['-c', build], { cwd: folder, encoding: 'utf8' });
+  const { status, stderr, error } = spawnSync('sh', ['-c', build], {
+    cwd: folder,
+    encoding: 'utf8',
+    timeout: maxBuildSeconds && 1000 * maxBuildSeconds,
+    killSignal: 'SIGKILL',
+  });
+  // The machine may be busy, so this must not become a grade.
+  if (error && 'code' in error && error.code === 'ETIMEDOUT')
+    throw new Error(`building it took more than ${maxBuildSeconds} s`);
   const lines = stderr.trim().split('\n');
   // The first line with a line number says what to fix.
   if (status !== 0)

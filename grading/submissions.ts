@@ -11,13 +11,16 @@ import { chapterOf } from '../lib/scenario/assignment.ts';
 import { topicFile } from '../lib/scenario/files.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
-import { choose, namedBy } from './intake/choose.ts';
+import { confined } from './confined.ts';
+import { choose, isCalledExercise, namedBy } from './intake/choose.ts';
 import type { Contents, Found } from './intake/contents.ts';
 import { contentsOf } from './intake/contents.ts';
 import { withImports } from './intake/imports.ts';
 import type { Folder } from './intake/items.ts';
 import { folderOf, isZip, itemAt, Refused } from './intake/items.ts';
-import { isSource } from './intake/sources.ts';
+import type { OwnProgram } from './intake/own-program.ts';
+import { isBlank, isCalledRaft, languageOf, ownProgramIn } from './intake/own-program.ts';
+import { isSource, readSource } from './intake/sources.ts';
 
 export interface Exercise {
   readonly submitted: Submitted | Program;
@@ -35,6 +38,8 @@ export interface Submission {
   readonly exercises: ReadonlyMap<Assignment, Exercise>;
   /** Why there is no exercise at all. */
   readonly problem?: string;
+  /** Call it after grading. It ends the processes of a Python or Go program, and removes its folder. */
+  readonly close?: () => Promise<void>;
 }
 
 /** What is to be graded. */
@@ -43,6 +48,10 @@ export interface Asked {
   readonly chapters: readonly Assignment[];
   /** The chapter in whose folder the imports of a file are resolved, if it is graded by features. */
   readonly importsAs?: Chapter | undefined;
+  /** Whether the chapters are the stages of the capstone: one program goes through them in order. */
+  readonly isCapstone?: boolean;
+  /** Whether a Python or Go program that is found may run. */
+  readonly allowsUnsandboxed?: boolean | undefined;
 }
 
 const orAll = (asked: readonly Assignment[]): readonly Assignment[] =>
@@ -64,7 +73,7 @@ export async function submissionAt(path: string, asked: Asked): Promise<Submissi
   const title = shownPath(path);
   if (!existsSync(path)) {
     // On a platform, a file that is missing from the folder of the submission is the student's mistake.
-    const Mistake = isSource(basename(path)) && existsSync(dirname(path)) ? Refused : UsageError;
+    const Mistake = languageOf(basename(path)) && existsSync(dirname(path)) ? Refused : UsageError;
     throw new Mistake(`There is no file or folder ${title}.`);
   }
   const item = itemAt(path);
@@ -79,25 +88,34 @@ export async function submissionAt(path: string, asked: Asked): Promise<Submissi
     const shown = (inside: readonly string[]) => shownPath(join(path, ...inside));
     return submissionOf(title, contents, isOne ? { ...asked, chapters: [named] } : asked, shown);
   }
+  const folder = dirname(path);
+  const shown = (inside: readonly string[]) => shownPath(join(folder, ...inside));
+  const language = item.kind === 'file' ? languageOf(item.name) : undefined;
+  const isForeign = language === 'Python' || language === 'Go';
+  if (item.kind === 'file' && language && (asked.isCapstone || (isForeign && isWhole(asked)))) {
+    const found = { file: item, around: folderAt(folder), path: [item.name] };
+    return ownSubmission(title, { found }, { files: [], problems: [] }, asked, shown);
+  }
+  if (isForeign)
+    throw new Refused(
+      `${title} is ${language}. If it is the capstone, add --chapter capstone. For a chapter, start it with --exec.`,
+    );
   if (item.kind !== 'file' || !isSource(item.name))
     throw new Refused(`${title} is neither TypeScript, nor JavaScript, nor a zip file.`);
   const [chapter, ...more]: readonly Assignment[] =
     asked.chapters.length > 0 || !named ? asked.chapters : [named];
   if (!chapter || more.length > 0) {
     throw new UsageError(
-      `${title} is one exercise; say of which chapter it is with --chapter N, or use --features.`,
+      `${title} is one exercise; say of which chapter it is with --chapter N, or use --features. If it is the capstone, add --chapter capstone.`,
     );
   }
-  const folder = dirname(path);
   const around = [
     ...(/^exercise\b/i.test(item.name) ? foldersAround(folder) : []),
     ...folderAt(folder),
   ];
   const importsAs = chapter.standsIn ? (asked.importsAs ?? named ?? chapter.standsIn) : chapter;
   const found = { file: item, around, path: [item.name] };
-  const exercise = await withImports(importsAs, found, [], (inside) =>
-    shownPath(join(folder, ...inside)),
-  );
+  const exercise = await withImports(importsAs, found, [], shown);
   return { title, chapters: [chapter], exercises: new Map([[chapter, exercise]]) };
 }
 
@@ -126,6 +144,9 @@ async function submissionOf(
   asked: Asked,
   shown: (path: Found['path']) => string,
 ): Promise<Submission> {
+  const own = isWhole(asked) ? await ownProgramFor(contents, asked) : undefined;
+  if (own) return ownSubmission(title, own, contents, asked, shown);
+  if (asked.isCapstone) throw new Refused(noCapstone(title, contents));
   const wanted = orAll(asked.chapters);
   const exercises = new Map<Assignment, Exercise>();
   for (const assignment of wanted) {
@@ -141,6 +162,61 @@ async function submissionOf(
   }
   if (exercises.size === 0) throw new Refused(noExercise(title, contents, wanted));
   return { title, chapters: wanted, exercises };
+}
+
+/** Whether a whole Raft is asked for, and not the exercise of a chapter. */
+const isWhole = ({ chapters: [first], importsAs }: Asked): boolean =>
+  first?.standsIn !== undefined && importsAs === undefined;
+
+/** By features, an exercise can be graded, too. Then only a program that is called raft comes before it. */
+async function ownProgramFor({ files }: Contents, { chapters: [first], isCapstone }: Asked) {
+  const other = isCapstone || !first ? undefined : await choose(chapterOf(first), files, true);
+  if (!other) return ownProgramIn(files);
+  const { text } = await readSource(other.found.file, '');
+  const isUnfinished = text.includes('todo(');
+  const isRival = isCalledExercise(other.found) && !isUnfinished;
+  const own = await ownProgramIn(files, isRival ? [other.found] : []);
+  const isForeign = own && !isSource(own.found.file.name);
+  const isOnlyWork = isForeign && (isUnfinished || isBlank(text));
+  return own && (isCalledRaft(own.found) || isOnlyWork) ? own : undefined;
+}
+
+/** One program for all that is asked. Throws Refused if it must not run, or cannot. */
+async function ownSubmission(
+  title: string,
+  { found, note }: OwnProgram,
+  { files, problems }: Contents,
+  { chapters: stages, allowsUnsandboxed }: Asked,
+  shown: (path: Found['path']) => string,
+): Promise<Submission> {
+  const doubts = [...(note === undefined ? [] : [note]), ...problems.slice(0, 3)];
+  const exercises = new Map<Assignment, Exercise>();
+  if (isSource(found.file.name)) {
+    for (const stage of stages) {
+      const { submitted, notes } = await withImports(chapterOf(stage), found, files, shown);
+      exercises.set(stage, { submitted, notes: exercises.size > 0 ? [] : [...doubts, ...notes] });
+    }
+    return { title, chapters: stages, exercises };
+  }
+  const name = oneLine(shown(found.path));
+  if (!allowsUnsandboxed) {
+    const advice = `${name} is ${languageOf(found.file.name)}, which has no sandbox, so it was not run. To run it with the rights of the user who grades, add --allow-unsandboxed.`;
+    throw new Refused([advice, ...doubts].join(' '));
+  }
+  const { program, close } = await confined(found, name);
+  for (const stage of stages)
+    exercises.set(stage, { submitted: program, notes: exercises.size > 0 ? [] : doubts });
+  return { title, chapters: stages, exercises, close };
+}
+
+function noCapstone(title: string, { files, problems }: Contents): string {
+  const blank = files.filter(isCalledRaft).filter(({ file }) => languageOf(file.name));
+  const names = (blank.length > 0 ? blank : files).map(({ path }) => oneLine(path.join('/'), 60));
+  const found = [...names.slice(0, 3), ...(names.length > 3 ? ['…'] : [])].join(', ');
+  const instead =
+    blank.length > 0 ? `nothing is written in ${found}` : found ? `found ${found}` : 'it is empty';
+  const says = `${oneLine(title)} holds no capstone; expected a raft.ts, raft.py, or raft.go that is begun, but ${instead}.`;
+  return [...problems.slice(0, 3).map((each) => oneLine(each, 1000)), says].join(' ');
 }
 
 /** What was expected, and the first few things that are there instead. */

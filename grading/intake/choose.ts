@@ -8,7 +8,7 @@ import type { Found } from './contents.ts';
 import { isSource, originalStemOf, readSource, stemOf } from './sources.ts';
 
 /** More files that could be the exercise are not read. */
-const maxCandidates = 100;
+export const maxCandidates = 100;
 
 /** The chapter that a path names, by a folder or by the name of the file; the innermost one. */
 export const namedBy = (path: readonly string[]): Chapter | undefined =>
@@ -16,7 +16,7 @@ export const namedBy = (path: readonly string[]): Chapter | undefined =>
     .map((part) => chapters.find(({ name }) => part.toLowerCase().includes(name)))
     .findLast((chapter) => chapter !== undefined);
 
-const isCalledExercise = ({ file }: Found) => /exercise(?!s)/i.test(file.name);
+export const isCalledExercise = ({ file }: Found): boolean => /exercise(?!s)/i.test(file.name);
 
 /** The files whose paths say that they are the exercise of this chapter. */
 export const exercisesOf = (chapter: Chapter, files: readonly Found[]): Found[] =>
@@ -81,7 +81,7 @@ export async function choose(
   return { found: best.found, note };
 }
 
-const looksLikeNode = (text: string): boolean =>
+export const looksLikeNode = (text: string): boolean =>
   /\bnodeFromRules\b/.test(text) || (/\binit\b/.test(text) && /\bstep\b/.test(text));
 
 /** An unchanged name before that of a copy, then the one nearest to the top, and TypeScript before what was compiled from it. */

@@ -19,7 +19,11 @@ export interface Program {
   readonly command: string;
   /** What compiles it, if it has to be compiled. */
   readonly build?: string;
+  /** Without it, compiling may take any time. */
+  readonly maxBuildSeconds?: number;
   readonly folder: string;
+  /** The file that was handed in, for people, if it is known. */
+  readonly file?: string;
 }
 
 /** A busy machine may need seconds for an answer. */

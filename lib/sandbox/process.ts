@@ -5,6 +5,7 @@ import {
   closeSync,
   constants,
   fstatSync,
+  ftruncateSync,
   mkdtempSync,
   openSync,
   readSync,
@@ -98,6 +99,8 @@ export class Process {
     const lines = bytes.subarray(0, length).filter((byte) => byte === newline).length;
     if (lines > 1)
       throw new StrayOutput(`expected one line, but it printed ${lines}: ${shown(length)}`);
+    // Only the end of it is ever read, and a program that prints at each step must not reach a limit on files.
+    if (fstatSync(this.errors).size > maxBytes) ftruncateSync(this.errors);
     return bytes.toString('utf8', 0, length - 1);
   }
 
