@@ -31,6 +31,7 @@ import { seedFrom, subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { aboutUnsandboxed, capstone, capstoneFolder, sayReached } from './capstone.ts';
 import { chapterFrom, featuresFrom } from './choose-chapter.ts';
 import { gradeHandedIn, gradeStages, stagesWith } from '../grading/capstone.ts';
+import { NotRun } from '../grading/confined.ts';
 import type { Outcome } from '../grading/grade-all.ts';
 import { gradeAll } from '../grading/grade-all.ts';
 import { courseAt, settingsFile } from '../grading/course.ts';
@@ -156,7 +157,7 @@ async function gradeAt(given: string | undefined, flags: Flags): Promise<Outcome
   const finding = commands ? programAt(path, asked, commands, scratch) : submissionAt(path, asked);
   const submission = await finding.catch((error: unknown) => {
     // Where a result is awaited, somebody who handed in nothing that can be graded gets one, too: no points, and why.
-    if (out === undefined || !(error instanceof Refused)) throw error;
+    if (out === undefined || !(error instanceof Refused) || error instanceof NotRun) throw error;
     return emptySubmission(shownPath(path), asked, error.message);
   });
   const course = await courseFor(flags, submission.chapters);

@@ -37,19 +37,22 @@ for round in 1 2 3 4 5 6 7 8 9 10; do
 done
 chmod -R u+rwx "$1"; rm -rf "$1"`;
 
+/** It was not run, and that is no mistake of its student. So it gets no result at all, which any format would show as 0. */
+export class NotRun extends Refused {}
+
 export interface Confined {
   readonly program: Program;
   /** Ends its processes, and removes its folder. */
   readonly close: () => Promise<void>;
 }
 
-/** `shown` is its name for messages. Throws Refused if it cannot run on this computer. */
+/** `shown` is its name for messages. Throws NotRun if it cannot run on this computer. */
 export async function confined(found: Found, shown: string): Promise<Confined> {
   const isGo = languageOf(found.file.name) === 'Go';
   const [tool = '', cache = ''] = process.platform === 'win32' ? [] : isGo ? go() : python();
   if (tool === '') {
     const needs = `${isGo ? 'go' : 'python3'} on Linux, macOS, or WSL`;
-    throw new Refused(`${shown} needs ${needs}. Install that, and grade again.`);
+    throw new NotRun(`${shown} needs ${needs}. Install that, and grade again.`);
   }
   const sources = await sourcesOf(found);
   const home = mkdtempSync(join(tmpdir(), 'raft-confined-'));

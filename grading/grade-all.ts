@@ -9,6 +9,7 @@ import { formats } from '../lib/report/formats.ts';
 import { readJson } from '../lib/terminal/json-file.ts';
 import { writeWhole } from '../lib/trace/files.ts';
 import { gradeHandedIn } from './capstone.ts';
+import { NotRun } from './confined.ts';
 import type { Course } from './course.ts';
 import type { Class, HandedIn } from './intake/class.ts';
 import { Refused } from './intake/items.ts';
@@ -17,7 +18,7 @@ import { programIn } from './programs.ts';
 import type { Asked } from './submissions.ts';
 import { emptySubmission, submissionIn } from './submissions.ts';
 import type { Row } from './summary.ts';
-import { csvOf, failedRow, rowOf, tableOf } from './summary.ts';
+import { csvOf, failedRow, rowOf, tableOf, ungradedRow } from './summary.ts';
 import { Workers } from './workers.ts';
 
 /** What a command line leads to. */
@@ -115,7 +116,8 @@ async function rowFor(
       : submissionIn(title, folder, asked);
     const submission = await finding.catch((error: unknown) => {
       // One empty folder is no reason to grade nobody. Its row gets no points, and the message as advice.
-      if (error instanceof Refused) return emptySubmission(title, asked, error.message);
+      if (error instanceof Refused && !(error instanceof NotRun))
+        return emptySubmission(title, asked, error.message);
       throw error;
     });
     const runs = { folder: join(out, 'runs', name), shownAs: `runs/${name}` };
@@ -133,6 +135,7 @@ async function rowFor(
     ]);
   } catch (error) {
     removeResults(out, name);
+    if (error instanceof NotRun) return ungradedRow(name, seed, error.message);
     return failedRow(name, seed, error instanceof Error ? error.message : String(error));
   } finally {
     rmSync(scratch, { recursive: true, force: true });

@@ -11,7 +11,7 @@ import { chapterOf } from '../lib/scenario/assignment.ts';
 import { topicFile } from '../lib/scenario/files.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
-import { confined } from './confined.ts';
+import { confined, NotRun } from './confined.ts';
 import { choose, isCalledExercise, namedBy } from './intake/choose.ts';
 import type { Contents, Found } from './intake/contents.ts';
 import { contentsOf } from './intake/contents.ts';
@@ -181,7 +181,7 @@ async function ownProgramFor({ files }: Contents, { chapters: [first], isCapston
   return own && (isCalledRaft(own.found) || isOnlyWork) ? own : undefined;
 }
 
-/** One program for all that is asked. Throws Refused if it must not run, or cannot. */
+/** One program for all that is asked. Throws NotRun if it must not run, or cannot. */
 async function ownSubmission(
   title: string,
   { found, note }: OwnProgram,
@@ -201,7 +201,7 @@ async function ownSubmission(
   const name = oneLine(shown(found.path));
   if (!allowsUnsandboxed) {
     const advice = `${name} is ${languageOf(found.file.name)}, which has no sandbox, so it was not run. To run it with the rights of the user who grades, add --allow-unsandboxed.`;
-    throw new Refused([advice, ...doubts].join(' '));
+    throw new NotRun([advice, ...doubts].join(' '));
   }
   const { program, close } = await confined(found, name);
   for (const stage of stages)

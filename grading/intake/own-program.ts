@@ -26,7 +26,7 @@ export const blankFiles = (): [name: string, text: string][] =>
 /** Without what differs between releases, editors, and formatters: comments, the start of import paths, spaces, and punctuation. */
 const codeOf = (text: string) =>
   text
-    .replace(/\/\*[^]*?\*\/|"""[^]*?"""|(\/\/|#).*/g, '')
+    .replace(/\/\*[^]*?(\*\/|$)|"""[^]*?("""|$)|(\/\/|#).*/g, '')
     .replace(/raft-notebook\/|\.\.\/|[\s'";,]/g, '');
 
 export const isBlank = (text: string): boolean =>
@@ -34,7 +34,8 @@ export const isBlank = (text: string): boolean =>
 
 /** Whether a file with any name could be a whole program. */
 const looksLikeProgram: Readonly<Record<Language, (text: string) => boolean>> = {
-  TypeScript: looksLikeNode,
+  // An exercise may have been renamed.
+  TypeScript: (text) => looksLikeNode(text) && !text.includes('todo('),
   Python: (text) => /\bstdin\b|\binput\(/.test(text) && /\bstep\b/.test(text),
   Go: (text) => /\bfunc main\(/.test(text) && /\bstep\b/i.test(text),
 };
@@ -85,9 +86,7 @@ export async function ownProgramIn(
   for (const found of candidates.slice(0, maxCandidates)) {
     const { text, problem } = await readSource(found.file, '');
     const isMeant =
-      isCalledRaft(found) ||
-      candidates.length === 1 ||
-      looksLikeProgram[languageOf(found.file.name) ?? 'TypeScript'](text);
+      isCalledRaft(found) || looksLikeProgram[languageOf(found.file.name) ?? 'TypeScript'](text);
     if (isMeant && (problem !== undefined || !isBlank(text))) begun.push({ found, text });
   }
   const imported = ({ found }: { found: Found }) =>
