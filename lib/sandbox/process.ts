@@ -96,9 +96,10 @@ export class Process {
     if (early) throw new StrayOutput(`it printed this before it was asked: ${shown(early)}`);
     this.write(Buffer.from(`${line}\n`), patience);
     const length = this.read(patience);
-    const lines = bytes.subarray(0, length).filter((byte) => byte === newline).length;
-    if (lines > 1)
+    if (bytes.indexOf(newline) < length - 1) {
+      const lines = bytes.subarray(0, length).filter((byte) => byte === newline).length;
       throw new StrayOutput(`expected one line, but it printed ${lines}: ${shown(length)}`);
+    }
     // Only the end of it is ever read, and a program that prints at each step must not reach a limit on files.
     if (fstatSync(this.errors).size > maxBytes) ftruncateSync(this.errors);
     return bytes.toString('utf8', 0, length - 1);
