@@ -34,7 +34,7 @@ import { gradeHandedIn, gradeStages, stagesWith } from '../grading/capstone.ts';
 import { NotRun } from '../grading/confined.ts';
 import type { Outcome } from '../grading/grade-all.ts';
 import { gradeAll } from '../grading/grade-all.ts';
-import { courseAt, settingsFile } from '../grading/course.ts';
+import { courseAt, fileIn, settingsFile } from '../grading/course.ts';
 import { classAt } from '../grading/intake/class.ts';
 import { Refused } from '../grading/intake/items.ts';
 import { blankFiles } from '../grading/intake/own-program.ts';
@@ -132,7 +132,7 @@ async function gradeAt(given: string | undefined, flags: Flags): Promise<Outcome
     throw new UsageError(`Say which file to grade: ${typed('grade')} FILE --features figure-2`);
   }
   // A course's tests run without the sandbox, so they are never picked up by accident.
-  if (flags.course === undefined && existsSync(settingsFile) && given !== undefined)
+  if (flags.course === undefined && existsSync(fileIn('.', settingsFile)) && given !== undefined)
     throw new UsageError(`This folder has a ${settingsFile}. To grade with it, add --course .`);
   const path = given ?? (exec === undefined ? ownWork('chapters') : '.');
   const commands = commandsFrom(flags, asked);

@@ -12,13 +12,14 @@ export async function courseResults(
   assignment: Assignment,
   suite: string,
   node: JsonNode,
-  { seed, runs }: Job,
+  { seed, runs, hidden }: Job,
 ): Promise<readonly Unscored[]> {
   // A file that has changed since it was tried is no mistake of the student.
   const file = await suiteFileAt(suite).catch((cause: unknown) => {
     throw new Error(`${suite} can no longer be loaded`, { cause });
   });
   return runSuite(assignment, file, node, seed, {
+    hidden,
     write: runs && ((run) => writeRun(run, runs, run.header.steps)),
   });
 }

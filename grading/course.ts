@@ -31,6 +31,13 @@ export interface Course {
 
 export const settingsFile = 'course.json';
 
+/** The path of a file in a folder, also if it was saved in another letter case, as `points.JSON`. */
+export function fileIn(folder: string, name: string): string {
+  const path = join(folder, name);
+  if (existsSync(path) || !statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return path;
+  return join(folder, readdirSync(folder).find((each) => each.toLowerCase() === name) ?? name);
+}
+
 /**
  * The course in a folder, or else the one in our own chapters/. Throws UsageError if something in it would cost students points.
  * `seed` is given if the command line has one.
@@ -43,13 +50,14 @@ export async function courseAt(
   if (folder !== undefined && !statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     throw new UsageError(`--course expects a folder; ${folder} is none.`);
   const home = folder ?? join(root, 'chapters');
-  const settings = settingsIn(join(home, settingsFile));
-  const points = folder === undefined ? manifest() : pointsIn(join(folder, 'points.json'));
+  let settings = settingsIn(fileIn(home, settingsFile));
+  const pointsFile = fileIn(home, 'points.json');
+  let points = folder === undefined ? manifest() : pointsIn(pointsFile);
   const suites = suitesIn(home);
   if (
     folder !== undefined &&
     suites.size === 0 &&
-    ![settingsFile, 'points.json'].some((name) => existsSync(join(folder, name)))
+    ![settingsFile, 'points.json'].some((name) => existsSync(fileIn(folder, name)))
   )
     throw new UsageError(
       `${folder} is no course: it has no ${settingsFile}, points.json, or 03-voting/course.ts.`,
@@ -59,7 +67,15 @@ export async function courseAt(
     const file = suites.get(assignment.name);
     const results =
       file === undefined ? [] : await triedOnSolution(assignment, file, seed ?? settings.seed ?? 1);
-    checkPoints(assignment, results, points);
+    const current = (id: string) => currentId(id, results);
+    const [hidden, solutionFails] = [
+      settings.hidden.map(current),
+      settings.solutionFails.map(current),
+    ];
+    settings = { ...settings, hidden, solutionFails };
+    points = renamed(points, current);
+    checkPoints(assignment, results, points, pointsFile);
+    warnings.push(...worthNothing(assignment, points));
     for (const field of ['hidden', 'solutionFails'] as const)
       checkListed(assignment, results, settings[field], field);
     for (const { id, name, status, verdict, details, isBroken } of results) {
@@ -74,6 +90,20 @@ export async function courseAt(
     }
   }
   return { ...settings, seed: seed ?? settings.seed, points, suites, warnings };
+}
+
+const currentId = (id: string, results: readonly SuiteResult[]): string =>
+  (results.find((each) => each.id === id) ?? results.find(({ formerId }) => formerId === id))?.id ??
+  id;
+
+function renamed(points: Manifest, current: (id: string) => string): Manifest {
+  const all = [...points.chapters].map(([chapter, tests]) => {
+    const named = [...tests].map(
+      ([test, worth]) => [nameIn(current(`${chapter}/${test}`)), worth] as const,
+    );
+    return [chapter, new Map(named)] as const;
+  });
+  return { ...points, chapters: new Map(all) };
 }
 
 /** A chapter that the file does not list has our points. */
@@ -95,7 +125,7 @@ function suitesIn(home: string): Map<string, string> {
   const found = new Map<string, string>();
   for (const name of readdirSync(home)) {
     const file = ['ts', 'js']
-      .map((ending) => resolve(home, name, `course.${ending}`))
+      .map((ending) => resolve(fileIn(join(home, name), `course.${ending}`)))
       .find(existsSync);
     if (file === undefined) continue;
     if (!assignmentNamed(name))
@@ -169,6 +199,7 @@ function checkPoints(
   assignment: Assignment,
   results: readonly SuiteResult[],
   points: Manifest,
+  pointsFile: string,
 ): void {
   const [ours, own] = [
     testsOf(assignment).map(({ name }) => name),
@@ -185,11 +216,37 @@ function checkPoints(
     throw new UsageError(
       `${points.file}: ${assignment.name} has no test '${unknown}'. Did you mean ${nearestTo(unknown, all)}?`,
     );
-  const lines = own.filter((name) => !listed.has(name)).map((name) => `"${name}": 5`);
-  if (lines.length > 0)
-    throw new UsageError(
-      `${points.file}: say what each test is worth. Add to "${assignment.name}": ${lines.join(', ')}`,
-    );
+  const added = own.filter((name) => !listed.has(name)).map((name) => [name, 5] as const);
+  if (added.length === 0) return;
+  // A new entry replaces ours, so it has to repeat our tests.
+  const isNew = !existsSync(pointsFile) || !manifestAt(pointsFile).chapters.has(assignment.name);
+  const why = isNew
+    ? '\nThe others are our tests. Keep them in the entry, or they are worth 0.'
+    : '';
+  throw new UsageError(
+    `${points.file}: say what each test is worth. Add to "${assignment.name}": ${asEntry([...added, ...(isNew ? listed : [])])}${why}`,
+  );
+}
+
+const asEntry = (tests: readonly (readonly [string, number])[]): string =>
+  tests.map(([name, worth]) => `"${name}": ${worth}`).join(', ');
+
+/** It stops nothing, because a file keeps its weights. */
+function worthNothing(assignment: Assignment, { file, chapters: written }: Manifest): string[] {
+  const { name } = assignment;
+  const listed = written.get(name);
+  if (!listed) return [];
+  const ours = [...(pointsFor([assignment]).chapters.get(name) ?? [])];
+  const unlisted = ours.filter(([test]) => !listed.has(test));
+  const advice =
+    unlisted.length > 0 ? ` To count them, add to "${name}": ${asEntry(unlisted)}` : '';
+  if (ours.every(([test]) => !listed.get(test)))
+    return [
+      `${file}: all of our tests of ${name} are worth 0, so an unsafe node can get full marks.${advice}`,
+    ];
+  return unlisted.length > 0
+    ? [`${file} leaves out some of our tests of ${name}, so they are worth 0.${advice}`]
+    : [];
 }
 
 function checkListed(

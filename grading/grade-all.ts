@@ -11,6 +11,7 @@ import { writeWhole } from '../lib/trace/files.ts';
 import { gradeHandedIn } from './capstone.ts';
 import { NotRun } from './confined.ts';
 import type { Course } from './course.ts';
+import { inClass, notesOn } from './doubts.ts';
 import type { Class, HandedIn } from './intake/class.ts';
 import { Refused } from './intake/items.ts';
 import type { Commands } from './programs.ts';
@@ -19,6 +20,7 @@ import type { Asked } from './submissions.ts';
 import { emptySubmission, submissionIn } from './submissions.ts';
 import type { Row } from './summary.ts';
 import { csvOf, failedRow, rowOf, tableOf, ungradedRow } from './summary.ts';
+import { removeUploads, writeUploads } from './uploads.ts';
 import { Workers } from './workers.ts';
 
 /** What a command line leads to. */
@@ -58,6 +60,7 @@ export async function gradeAll({ handedIn, leftOut }: Class, batch: Batch): Prom
   const names = new Set(handedIn.map(({ name }) => name));
   const done = new Map<string, Row>();
   rmSync(join(out, 'summary.csv'), { force: true });
+  removeUploads(out);
   for (const row of earlier) {
     if (isContinued && names.has(row.name) && row.points !== null) done.set(row.name, row);
     else removeResults(out, row.name);
@@ -94,20 +97,22 @@ export async function gradeAll({ handedIn, leftOut }: Class, batch: Batch): Prom
   const all = withAttempts(lines());
   writeWhole(join(out, 'summary.csv'), csvOf(all));
   const rows = all.map(([, row]) => row);
+  const wayBack = await writeUploads(all, out);
   return {
-    text: tableOf(rows, leftOut),
+    text: tableOf(rows, leftOut, course.warnings) + wayBack,
     ok: rows.every(({ passed, tests }) => passed === tests && Boolean(tests)),
     isIncomplete: rows.some(({ hasGraderFailed }) => hasGraderFailed),
   };
 }
 
 async function rowFor(
-  { name, originals, folder }: HandedIn,
+  handedIn: HandedIn,
   batch: Batch,
   seed: number,
   workers: Workers,
 ): Promise<Row> {
   const { asked, commands, course, format, out, skipTypes } = batch;
+  const { name, originals, folder } = handedIn;
   const [title = name] = originals;
   const scratch = join(out, '.unpacked', name);
   try {
@@ -128,11 +133,10 @@ async function rowFor(
       workers,
       runs,
     });
+    const result = await inClass(report, submission, handedIn);
     for (const { extension, write } of new Set([formats[format], formats.html]))
-      writeWhole(join(out, `${name}.${extension}`), write(report));
-    return rowOf(name, seed, report, [
-      ...new Set([...submission.exercises.values()].flatMap(({ notes }) => notes)),
-    ]);
+      writeWhole(join(out, `${name}.${extension}`), write(result));
+    return rowOf(name, seed, result, notesOn(submission, handedIn));
   } catch (error) {
     removeResults(out, name);
     if (error instanceof NotRun) return ungradedRow(name, seed, error.message);

@@ -78,6 +78,7 @@ async function gradeChapter(
     submitted,
     waived,
     suite,
+    hidden: course.hidden,
     chapter,
     seed,
     runs,

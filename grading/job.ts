@@ -17,6 +17,8 @@ export interface Job {
   readonly runs: Runs | undefined;
   /** The file with the course's own tests. */
   readonly suite: string | undefined;
+  /** Those of them that students must not see, so their runs are not written. */
+  readonly hidden?: readonly string[];
   /** Whether a script may run without the sandbox. That is only for its author, on their own computer. */
   readonly skipsSandbox: boolean;
   /** Whether somebody waits for it, and is told of a first look. */

@@ -227,14 +227,13 @@ function noExercise(
 ): string {
   // A student chose these names: nothing in them may reach a terminal as it is.
   const [problem] = problems;
-  if (problem !== undefined) return oneLine(problem);
+  if (problem !== undefined) return oneLine(problem, 1000);
   const [{ name } = { name: 'NN-topic' }] = wanted;
   const alone = wanted.length === 1 ? 'exercise.ts, ' : '';
   const first = files.slice(0, 3).map(({ path }) => oneLine(path.join('/'), 60));
   const found = [...first, ...(files.length > 3 ? ['…'] : [])].join(', ');
-  const advice = files.some(({ file }) => /\.(rar|7z|tar|t?gz)$/i.test(file.name))
-    ? ' The only kind of archive that can be opened is zip.'
-    : wanted.length > 1 && files.some(({ file }) => isSource(file.name))
+  const advice =
+    wanted.length > 1 && files.some(({ file }) => isSource(file.name))
       ? ' If only one chapter counts, name it with --chapter.'
       : '';
   const instead = found === '' ? 'it is empty' : `found ${found}`;

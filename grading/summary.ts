@@ -2,7 +2,7 @@
 
 import { oneLine } from '../lib/report/clean.ts';
 import type { Report } from '../lib/report/report.ts';
-import { counts, mainFailureOf, scoreOf } from '../lib/report/report.ts';
+import { counts, filesOf, mainFailureOf, scoreOf } from '../lib/report/report.ts';
 import type { HandedIn } from './intake/class.ts';
 
 /** How one submission fared. */
@@ -19,15 +19,13 @@ export interface Row {
   /** What the instructor should look at. */
   readonly notes?: readonly string[];
   readonly byTest?: Readonly<Record<string, number>>;
+  /** The files that were graded. */
+  readonly files?: readonly string[];
   readonly hasGraderFailed?: true;
 }
 
-export function rowOf(
-  name: string,
-  seed: number,
-  { error, tests }: Report,
-  notes: readonly string[],
-): Row {
+export function rowOf(name: string, seed: number, report: Report, notes: readonly string[]): Row {
+  const { error, tests } = report;
   if (error !== undefined) return ungradedRow(name, seed, error);
   const failed = tests.filter((test) => !counts(test));
   const problem = oneLine((mainFailureOf(tests) ?? failed[0])?.verdict ?? '', 200);
@@ -41,6 +39,7 @@ export function rowOf(
     problem,
     notes,
     byTest,
+    files: filesOf(report),
   };
 }
 
@@ -66,12 +65,17 @@ export type Line = readonly [HandedIn, Row];
 const notText =
   /^\s*[=+\-@]|^[\t\r]|^(?!(0|[1-9]\d{0,10})$)\d[\d\s.,:/e%+-]*$|^(true|false|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[ ./-]?\d+)$/i;
 
+type Cell = string | number | bigint | null | undefined;
+
 /** An apostrophe keeps such a cell text. */
-function cell(value: string | number | null | undefined): string {
+function cell(value: Cell): string {
   if (typeof value !== 'string') return String(value ?? '');
   const text = oneLine(value, 2000);
   return `"${notText.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
 }
+
+export const csvText = (rows: readonly (readonly Cell[])[]): string =>
+  rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('');
 
 /** Without a BOM, Excel does not read it as UTF-8. */
 export function csvOf(lines: readonly Line[]): string {
@@ -90,17 +94,24 @@ export function csvOf(lines: readonly Line[]): string {
     'late',
     'notes',
     ...ids,
+    'graded file',
   ];
   const rows = lines.map(([{ originals, student }, row]) => [
     ...[row.name, row.points, row.maxPoints, row.passed, row.tests, row.problem, row.seed],
     ...[originals.join('; '), student?.name, student?.id, student?.isLate ? 'late' : undefined],
     row.notes?.join(' '),
     ...ids.map((id) => row.byTest?.[id]),
+    row.files?.join('; '),
   ]);
-  return `\uFEFF${[head, ...rows].map((row) => `${row.map(cell).join(',')}\r\n`).join('')}`;
+  return `\uFEFF${csvText([head, ...rows])}`;
 }
 
-export function tableOf(rows: readonly Row[], leftOut: readonly string[]): string {
+/** `doubts` are about the whole class. */
+export function tableOf(
+  rows: readonly Row[],
+  leftOut: readonly string[],
+  doubts: readonly string[] = [],
+): string {
   const width = rows.reduce((most, { name }) => Math.max(most, name.length), 10);
   const line = (name: string, points: string, problem: string) =>
     `${name.padEnd(width)}  ${points.padStart(11)}  ${problem.slice(0, 120)}`;
@@ -113,10 +124,10 @@ export function tableOf(rows: readonly Row[], leftOut: readonly string[]): strin
         ? line(name, '', 'NOT GRADED; see below')
         : line(name, `${points} / ${maxPoints}`, problem),
     ),
-    ...section(
-      'Please check:',
-      rows.flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`)),
-    ),
+    ...section('Please check:', [
+      ...doubts,
+      ...rows.flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`)),
+    ]),
     ...section('Left out:', leftOut),
   ]
     .map((each) => `${each.trimEnd()}\n`)

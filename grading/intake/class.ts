@@ -6,7 +6,7 @@ import { sourceEnding } from '../../lib/sandbox/submitted.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { namedBy } from './choose.ts';
 import type { Folder, Item } from './items.ts';
-import { folderOf, isLitter, isZip, itemAt } from './items.ts';
+import { folderOf, isLitter, isTar, isZip, itemAt, withoutArchiveEnding } from './items.ts';
 import type { Origin, Student } from './platforms.ts';
 import { gradescopeMetadata, isFromPlatform, originsOf } from './platforms.ts';
 
@@ -36,6 +36,10 @@ export async function classAt(path: string, out: string): Promise<Class> {
   if (!item || (item.kind !== 'folder' && !isZip(item)))
     throw new UsageError(
       `--all expects a folder or a zip file of submissions; ${path} is neither.`,
+    );
+  if (item.kind === 'file' && isTar(item))
+    throw new UsageError(
+      `--all expects a folder or a zip file. Unpack ${path}, and name the folder.`,
     );
   const { folder, close } =
     item.kind === 'folder'
@@ -92,7 +96,7 @@ function whyLeftOut(item: Item, out: string): string | undefined {
 function handedInOf(group: readonly [Item, Origin][], taken: Set<string>): HandedIn {
   const items = group.map(([item, { ownName = item.name }]) => ({ ...item, name: ownName }));
   const [[first, { key, student }] = [folderOf('', []), { key: '' }]] = group;
-  const stem = first.name.replace(sourceEnding, '').replace(/\.zip$/i, '');
+  const stem = withoutArchiveEnding(first.name.replace(sourceEnding, ''));
   // A long name from a platform would be cut before the part that tells students apart.
   const names =
     student && (group.length > 1 || stem.length > maxNameLength) ? [key] : [stem, first.name];
@@ -108,7 +112,7 @@ function handedInOf(group: readonly [Item, Origin][], taken: Set<string>): Hande
 const maxNameLength = 60;
 
 /** Only letters with their marks, digits, emoji, spaces and `.-_`, and not too long. */
-const safeName = (name: string): string =>
+export const safeName = (name: string): string =>
   name
     // Cut first, so that half an emoji at the end is replaced, too.
     .slice(0, maxNameLength)

@@ -1,7 +1,7 @@
 // Lists all files of one submission, also those in zip files, within its limits.
 
 import type { File, Folder, Item } from './items.ts';
-import { isLitter, isZip, Refused } from './items.ts';
+import { isLitter, isTar, isZip, Refused } from './items.ts';
 
 /** For one submission. They leave room for a project that was zipped with its node_modules. */
 export const limits = {
@@ -27,6 +27,11 @@ export interface Contents {
   readonly problems: readonly string[];
 }
 
+const askAgain = 'Hand it in again, as a new zip file.';
+
+/** Archives for which we have no library. */
+const otherArchive = /\.(rar|7z|zipx|gz|bz2|tbz2?|xz|txz|zst)$/i;
+
 const megabytes = (bytes: number) => `${bytes / 1_000_000} MB`;
 
 /** Throws Refused if the submission is past a limit. */
@@ -41,11 +46,15 @@ export async function contentsOf(top: Folder, outside: readonly Folder[] = []): 
     if ((used.zipBytes += zip.bytes) > limits.zipBytes)
       throw refuse(`its zip files have more than ${megabytes(limits.zipBytes)}`);
     try {
+      if (isTar(zip)) {
+        const { untar } = await import('./tar.ts');
+        return await untar(zip.name, await zip.read(), limits);
+      }
       const { unzip } = await import('./zip.ts');
       return (await unzip(zip.name, await zip.read(), limits.files)).folder;
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
-      return void problems.push(error.message);
+      return void problems.push(`${error.message} ${askAgain}`);
     }
   };
 
@@ -56,6 +65,10 @@ export async function contentsOf(top: Folder, outside: readonly Folder[] = []): 
       throw refuse(`folders are nested more than ${limits.folderDepth} deep`);
     if (item.kind === 'link') return void problems.push(`${path.join('/')} is a link, not a file.`);
     if (item.kind === 'file' && !isZip(item)) {
+      if (otherArchive.test(item.name))
+        problems.push(
+          `${path.join('/')} cannot be opened: an archive must be zip or tar.gz. Unpack it, and put its files in its place.`,
+        );
       if (zips > 0 && (used.unpackedBytes += item.bytes) > limits.unpackedBytes)
         throw refuse(`it unpacks to more than ${megabytes(limits.unpackedBytes)}`);
       return void files.push({ file: item, around, path });

@@ -55,7 +55,41 @@ export const byName = (one: { name: string }, other: { name: string }): number =
   one.name < other.name ? -1 : Number(one.name > other.name);
 
 /** What operating systems and tools leave behind. */
-export const isLitter = ({ name }: Item): boolean =>
+export const isLitter = ({ name }: Pick<Item, 'name'>): boolean =>
   /^(__MACOSX|\._.*|\.DS_Store|\.git|node_modules|Thumbs\.db|desktop\.ini)$/i.test(name);
 
-export const isZip = (item: Item): boolean => item.kind === 'file' && /\.zip$/i.test(item.name);
+const tarEnding = /\.(tar|tgz|tar\.gz)$/i;
+
+export const isTar = ({ name }: Pick<Item, 'name'>): boolean => tarEnding.test(name);
+
+/** A zip file, or another archive that can be opened. */
+export const isZip = (item: Item): boolean =>
+  item.kind === 'file' && (/\.zip$/i.test(item.name) || isTar(item));
+
+export const withoutArchiveEnding = (name: string): string =>
+  name.replace(/\.zip$/i, '').replace(tarEnding, '');
+
+/** A file in an archive. */
+export interface Packed {
+  readonly folders: readonly string[];
+  readonly item: Item;
+}
+
+/** Without `..`, no path leads out of its folder. */
+export const partsOf = (path: string): string[] =>
+  path.split('/').filter((part) => !['', '.', '..'].includes(part));
+
+export function folderWith(name: string, files: readonly Packed[], depth = 0): Folder {
+  const items = () => {
+    const here: Item[] = [];
+    const below = new Map<string, Packed[]>();
+    for (const file of files) {
+      const folder = file.folders[depth];
+      if (folder === undefined) here.push(file.item);
+      else if (!below.get(folder)?.push(file)) below.set(folder, [file]);
+    }
+    const folders = [...below].map(([each, those]) => folderWith(each, those, depth + 1));
+    return [...here, ...folders].sort(byName);
+  };
+  return { kind: 'folder', name, items };
+}

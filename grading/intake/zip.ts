@@ -5,8 +5,8 @@ import { buffer } from 'node:stream/consumers';
 import { crc32 } from 'node:zlib';
 import type { Entry, ZipFile } from 'yauzl';
 import { fromBufferPromise, getFileNameLowLevel, openPromise } from 'yauzl';
-import type { Folder, Item } from './items.ts';
-import { byName, Refused } from './items.ts';
+import type { Item, Packed } from './items.ts';
+import { folderWith, partsOf, Refused } from './items.ts';
 
 const options = { autoClose: false, decodeStrings: false, lazyEntries: true };
 
@@ -22,23 +22,17 @@ export async function unzip(name: string, source: string | Buffer, maxFiles: num
     await readable(name, async () => {
       for await (const entry of zip.eachEntry()) {
         const path = pathOf(entry);
-        // Without `..`, no path leads out of its folder.
-        const parts = path.split('/').filter((part) => !['', '.', '..'].includes(part));
+        const parts = partsOf(path);
         const last = parts.pop();
         if (last !== undefined && !path.endsWith('/'))
           files.push({ folders: parts, item: itemOf(last, entry, zip) });
       }
     });
-    return { folder: folderWith(name, files, 0), close: () => zip.close() };
+    return { folder: folderWith(name, files), close: () => zip.close() };
   } catch (error) {
     zip.close();
     throw error;
   }
-}
-
-interface Packed {
-  readonly folders: readonly string[];
-  readonly item: Item;
 }
 
 /** macOS writes names in UTF-8 without saying so. */
@@ -54,26 +48,39 @@ function itemOf(name: string, entry: Entry, zip: ZipFile): Item {
   const read = async () => {
     if (entry.isEncrypted()) throw new Refused(`${name} is protected by a password.`);
     // yauzl stops an entry that is longer than it has said.
-    const bytes = await readable(name, async () => buffer(await zip.openReadStreamPromise(entry)));
+    const bytes = await readable(name, async () =>
+      entry.compressionMethod === deflate64
+        ? inflate64(entry, zip)
+        : buffer(await zip.openReadStreamPromise(entry)),
+    );
     if (crc32(bytes) !== entry.crc32) throw new Refused(`${name} is damaged in its zip file.`);
     return bytes;
   };
   return { kind: 'file', name, bytes: entry.uncompressedSize, read };
 }
 
-function folderWith(name: string, files: readonly Packed[], depth: number): Folder {
-  const items = () => {
-    const here: Item[] = [];
-    const below = new Map<string, Packed[]>();
-    for (const file of files) {
-      const folder = file.folders[depth];
-      if (folder === undefined) here.push(file.item);
-      else if (!below.get(folder)?.push(file)) below.set(folder, [file]);
-    }
-    const folders = [...below].map(([each, those]) => folderWith(each, those, depth + 1));
-    return [...here, ...folders].sort(byName);
-  };
-  return { kind: 'folder', name, items };
+/** The method that Windows chooses for large files. */
+const deflate64 = 9;
+
+/** yauzl cannot inflate it, and zip.js only inflates inside a zip file. So the entry gets one of its own. zip.js, too, stops it at its size. */
+async function inflate64(entry: Entry, zip: ZipFile): Promise<Buffer> {
+  const { Uint8ArrayReader, Uint8ArrayWriter, ZipReader, ZipWriter } =
+    await import('@zip.js/zip.js');
+  const raw = await buffer(await zip.openReadStreamPromise(entry, { decodeFileData: false }));
+  const inThisThread = { useWebWorkers: false };
+  const writer = new ZipWriter(new Uint8ArrayWriter(), inThisThread);
+  await writer.add('entry', new Uint8ArrayReader(new Uint8Array(raw)), {
+    passThrough: true,
+    compressionMethod: deflate64,
+    uncompressedSize: entry.uncompressedSize,
+    crc32: entry.crc32,
+  });
+  const [only] = await new ZipReader(
+    new Uint8ArrayReader(await writer.close()),
+    inThisThread,
+  ).getEntries();
+  if (!only || only.directory) throw new Error('its entry is missing');
+  return Buffer.from(await only.arrayBuffer());
 }
 
 async function readable<T>(name: string, read: () => Promise<T>): Promise<T> {

@@ -36,12 +36,16 @@ export interface SuiteFile {
 interface Options {
   /** Stores the run of a failure. */
   readonly write?: ((trace: Trace) => Partial<Unscored>) | undefined;
+  /** The tests whose runs are not stored: `03-voting/after-a-crash`. */
+  readonly hidden?: readonly string[] | undefined;
   readonly onTap?: ((text: string) => void) | undefined;
 }
 
 export interface SuiteResult extends Unscored {
   /** Whether the test itself has made a mistake, such as calling a function that does not exist. */
   readonly isBroken?: true;
+  /** What files of earlier versions call it. */
+  readonly formerId: string;
 }
 
 type ShownRun = Parameters<NonNullable<Subject['show']>>[0];
@@ -55,7 +59,7 @@ export async function runSuite(
   suite: Suite | SuiteFile,
   node: RaftNode,
   seed: number,
-  { write, onTap }: Options = {},
+  { write, hidden = [], onTap }: Options = {},
 ): Promise<SuiteResult[]> {
   const file = typeof suite === 'function' ? undefined : suite;
   let latest: ShownRun | undefined;
@@ -76,15 +80,18 @@ export async function runSuite(
       onTap,
     },
   );
-  return all.map((test) => {
+  return all.map((test, place) => {
     const { name: title, code, failed } = test;
     const name = idOf(title);
-    const result = { ...passed(assignment, { name, title }), code };
+    const formerId = `${assignment.name}/${formerIdOf(title)}`;
+    const result = { ...passed(assignment, { name, title }), code, formerId };
     if (!failed) return result;
     const said = sayFailed(failed, file);
-    const run = runs.get(test);
+    const run = hidden.includes(result.id) ? undefined : runs.get(test);
     const isShown = write && run && run.acts.length > 0 && run.acts.length <= maxStepsInTrace;
-    const about = { chapter: chapterOf(assignment).name, scenario: name, title, about: title };
+    // The format of a trace allows only ASCII here.
+    const scenario = /^[a-z0-9-]+$/.test(name) ? name : `course-test-${place + 1}`;
+    const about = { chapter: chapterOf(assignment).name, scenario, title, about: title };
     const trace =
       isShown &&
       recordRun(
@@ -97,11 +104,20 @@ export async function runSuite(
   });
 }
 
-function idOf(title: string): string {
+const hyphenated = (words: readonly string[] | null) => (words ?? ['test']).join('-').slice(0, 200);
+
+const idOf = (title: string): string =>
+  hyphenated(
+    title
+      .toLowerCase()
+      .normalize()
+      .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu),
+  );
+
+/** Earlier versions dropped all other letters from a title that has some of ASCII. */
+function formerIdOf(title: string): string {
   const lower = title.toLowerCase();
-  return (lower.match(/[a-z0-9]+/g) ?? lower.match(/[\p{L}\p{N}]+/gu) ?? ['test'])
-    .join('-')
-    .slice(0, 200);
+  return hyphenated(lower.match(/[a-z0-9]+/g) ?? lower.match(/[\p{L}\p{N}]+/gu));
 }
 
 /** A test that neither plans, nor ends, nor returns a promise, is over when it returns. */

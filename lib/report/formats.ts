@@ -36,7 +36,7 @@ const hiding = (write: Format['write']) => (report: Report) => write(forStudent(
 export const formats: Readonly<Record<FormatName, Format>> = {
   text: { says: 'for people', extension: 'txt', write: hiding(writeText) },
   html: { says: 'a page for a browser', extension: 'html', write: hiding(writeHtml) },
-  tap: { says: 'TAP version 14', extension: 'tap', write: hiding(writeTap) },
+  tap: { says: 'TAP, with a subtest for each chapter', extension: 'tap', write: hiding(writeTap) },
   gradescope: { says: "Gradescope's results.json", extension: 'json', write: writeGradescope },
   classroom: {
     says: "GitHub Classroom's result",

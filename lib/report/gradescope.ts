@@ -1,13 +1,18 @@
 // Gradescope's results.json. https://gradescope-autograders.readthedocs.io/en/latest/specs/
 
 import type { Report, TestResult } from './report.ts';
-import { byChapter, chapterNumber, counts, scoreOf } from './report.ts';
+import { byChapter, chapterNumber, counts, filesOf, forStudent, scoreOf } from './report.ts';
 import { explanation, oneLine, severalLines } from './clean.ts';
 
 /** The report for Gradescope. All text is `text`: Gradescope renders no Markdown and no HTML in it. */
 export function writeGradescope(report: Report): string {
   const { error, seed, tests } = report;
-  const said = error ?? (seed === undefined ? undefined : `Graded with seed ${seed}.`);
+  const graded = ['Graded', ...(filesOf(report).length > 0 ? [filesOf(report).join(', ')] : [])];
+  const said = error ?? (seed === undefined ? undefined : `${graded.join(' ')} with seed ${seed}.`);
+  const unnamed = forStudent(report).tests;
+  const shown = tests.map((test, place): TestResult =>
+    isSecretPoints(test) ? { ...(unnamed[place] ?? test), visibility: 'after_published' } : test,
+  );
   const milliseconds = tests.reduce((total, test) => total + test.milliseconds, 0);
   const results = {
     // Stated although each test has its score: without tests, Gradescope asks for it.
@@ -18,9 +23,24 @@ export function writeGradescope(report: Report): string {
     visibility: 'visible',
     // What a submission prints is its own; only instructors see it.
     stdout_visibility: 'hidden',
-    tests: [...byChapter(report).values()].flatMap((those) => those.map(testOf)),
+    tests: [
+      ...[...byChapter({ ...report, tests: shown }).values()].flatMap((those) => those.map(testOf)),
+      ...tests.filter(isSecretPoints).map(forInstructor),
+    ],
   };
   return JSON.stringify(results, null, 2) + '\n';
+}
+
+/**
+ * Gradescope's `hidden` is for tests without points: it leaves the total in view, which gives their result away. So the points
+ * go into a test without a name, which conceals the total until the grades are published, and only the rest is `hidden`.
+ */
+const isSecretPoints = ({ visibility, maxPoints }: TestResult) =>
+  visibility === 'hidden' && maxPoints > 0;
+
+function forInstructor(test: TestResult) {
+  const { number: _, ...unnumbered } = testOf({ ...test, points: 0, maxPoints: 0 }, 0);
+  return unnumbered;
 }
 
 function testOf(test: TestResult, index: number) {

@@ -1,32 +1,66 @@
 // The report as a page for a browser: every test, what is wrong, and a picture of the run that shows it.
 
 import type { Report, TestResult } from './report.ts';
-import { byChapter, counts, scoreOf } from './report.ts';
+import { byChapter, counts, filesOf, mainFailureOf, scoreOf } from './report.ts';
 import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 import { escaped } from './junit.ts';
+import { topicOf } from './manifest.ts';
 
 const style = `body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
 pre { white-space: pre-wrap; background: #f6f6f6; padding: 1rem }
+h3 + h3 { margin-top: -1em }
 figure { margin: 0; max-height: 80vh; overflow: auto }
 svg { max-width: 100%; height: auto }`;
 
 export function writeHtml(report: Report): string {
-  const { submission, seed, error, tests } = report;
-  const title = `${escaped(oneLine(submission))}: ${scoreIn(tests)}`;
+  const { submission, student = submission, seed, error, isUngraded, tests } = report;
+  const chapters = [...byChapter(report)];
+  const [[only] = []] = chapters.length === 1 ? chapters : [];
+  const topic = only === undefined ? 'Raft' : escaped(oneLine(topicOf(only)));
+  const title = `${topic}: ${isUngraded ? 'not graded' : scoreIn(tests)}`;
+  const files = filesOf(report).map((file) => `<code>${escaped(oneLine(file))}</code>`);
   const lines = [
     '<!doctype html>',
+    '<html lang="en">',
     '<meta charset="utf-8">',
-    `<title>${title}</title>`,
+    '<meta name="viewport" content="width=device-width, initial-scale=1">',
+    `<title>${title} (${escaped(oneLine(student))})</title>`,
     `<style>${style}</style>`,
     `<h1>${title}</h1>`,
+    `<p>Submission: ${escaped(oneLine(student))}</p>`,
+    ...(files.length > 0 ? [`<p>Graded: ${files.join(', ')}</p>`] : []),
     ...(error === undefined ? [] : [`<pre>${escaped(severalLines(error))}</pre>`]),
-    ...[...byChapter(report)].flatMap(([chapter, those]) => [
-      `<h2>${escaped(oneLine(chapter))}: ${scoreIn(those)}</h2>`,
-      ...those.flatMap(testLines),
-    ]),
-    ...(seed === undefined ? [] : [`<p>Graded with <code>--seed ${seed}</code>.</p>`]),
+    ...(isUngraded ? [] : chapters)
+      .toSorted(([, one], [, other]) => Number(hasFailure(other)) - Number(hasFailure(one)))
+      .flatMap(([chapter, those]) => [
+        `<h2>${only === undefined ? `${escaped(oneLine(chapter))}: ${scoreIn(those)}` : 'Tests'}</h2>`,
+        ...chapterLines(those),
+      ]),
+    ...(seed === undefined || isUngraded
+      ? []
+      : [`<p>Graded with <code>--seed ${seed}</code>.</p>`]),
   ];
   return `${lines.join('\n')}\n`;
+}
+
+const hasFailure = (tests: readonly TestResult[]) =>
+  tests.some(({ status }) => status === 'failed');
+
+/** The main failure, the other failures, and then what passed. Tests that fail for one reason share its explanation. */
+function chapterLines(tests: readonly TestResult[]): string[] {
+  const main = mainFailureOf(tests);
+  const failed = tests.filter((test) => test !== main && !counts(test));
+  const alike = new Map<string, [TestResult, ...TestResult[]]>();
+  for (const test of [...(main ? [main] : []), ...failed]) {
+    const isMainAgain = test.verdict === main?.verdict && main.details.includes(test.details);
+    const told = isMainAgain && test.trace === undefined ? main : test;
+    const reason = [told.verdict, told.details, told.trace].join('\n');
+    if (!alike.get(reason)?.push(test)) alike.set(reason, [test]);
+  }
+  return [
+    ...[...alike.values()].flatMap(failureLines),
+    ...tests.filter(counts).flatMap((test) => [`<p>${headOf(test)}</p>`, ...noteLines(test)]),
+  ];
 }
 
 const scoreIn = (tests: readonly TestResult[]): string => {
@@ -34,14 +68,17 @@ const scoreIn = (tests: readonly TestResult[]): string => {
   return `${points} of ${maxPoints} points`;
 };
 
-function testLines(test: TestResult): string[] {
-  const mark = counts(test) ? '✓' : '✗';
-  const head = `${mark} ${escaped(oneLine(test.name))} (${test.points} of ${test.maxPoints})`;
-  const paragraphs = (texts: readonly string[]) => texts.map((text) => `<p>${escaped(text)}</p>`);
-  if (counts(test)) return [`<p>${head}</p>`, ...paragraphs(notesOf(test))];
+const headOf = (test: TestResult): string =>
+  `${counts(test) ? '✓' : '✗'} ${escaped(oneLine(test.name))} (${test.points} of ${test.maxPoints})`;
+
+const noteLines = (test: TestResult): string[] =>
+  notesOf(test).map((note) => `<p>${escaped(note)}</p>`);
+
+function failureLines([test, ...others]: readonly [TestResult, ...TestResult[]]): string[] {
   return [
-    `<h3>${head}</h3>`,
+    ...[test, ...others].map((each) => `<h3>${headOf(each)}</h3>`),
     `<pre>${escaped(explanation(test))}</pre>`,
+    ...others.flatMap(noteLines),
     ...(test.trace === undefined ? [] : [downloadOf(test.id, test.trace)]),
     test.picture === undefined ? '' : `<figure tabindex="0">${test.picture}</figure>`,
   ];

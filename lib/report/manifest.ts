@@ -94,7 +94,12 @@ const neverRan = (id: string, chapter: string): Unscored => ({
 
 /** An id for people: `03-voting/one-vote-a-term` is `Voting: one vote a term`. */
 export function nameOf(id: string): string {
-  const [chapter = '', test = ''] = id.split('/').map((part) => part.replaceAll('-', ' '));
-  const topic = chapter.replace(/^\d+ /, '');
-  return `${topic.charAt(0).toUpperCase()}${topic.slice(1)}: ${test}`;
+  const [chapter = '', test = ''] = id.split('/');
+  return `${topicOf(chapter)}: ${test.replaceAll('-', ' ')}`;
+}
+
+/** A chapter for people: `05-conflict-backoff` is `Conflict backoff`. */
+export function topicOf(chapter: string): string {
+  const topic = chapter.replaceAll('-', ' ').replace(/^\d+ /, '');
+  return `${topic.charAt(0).toUpperCase()}${topic.slice(1)}`;
 }

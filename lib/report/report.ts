@@ -61,6 +61,10 @@ export interface Report {
   readonly seed?: number;
   /** The path that was given, for people. */
   readonly submission: string;
+  /** Who has handed it in, if a platform says so. */
+  readonly student?: string;
+  /** Set if the error leaves the submission without a grade, and not with 0 points. */
+  readonly isUngraded?: true;
   /** Why the submission could not run at all. Then every test is `missing`. */
   readonly error?: string;
   /** The file with the exercise of each chapter, where there is one. */
@@ -95,6 +99,9 @@ export function byChapter({ tests }: Report): ReadonlyMap<string, readonly TestR
   }
   return chapters;
 }
+
+/** The files that were graded, each once. */
+export const filesOf = ({ files }: Report): string[] => [...new Set(files?.values())];
 
 /** The number a chapter starts with: 3 for `03-voting`; undefined when there is none. */
 export function chapterNumber(chapter: string): number | undefined {

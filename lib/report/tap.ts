@@ -1,7 +1,7 @@
-// TAP version 14: a subtest for each chapter, a test point for each test. https://testanything.org/tap-version-14-specification.html
+// TAP: a subtest for each chapter, a test point for each test. https://testanything.org/tap-version-14-specification.html
 
 import type { Report, TestResult } from './report.ts';
-import { byChapter, counts } from './report.ts';
+import { byChapter, counts, filesOf } from './report.ts';
 import { notesOf, oneLine, severalLines } from './clean.ts';
 
 /** The report as TAP. A report without tests bails out: `1..0` would count as a pass. */
@@ -9,8 +9,10 @@ export function writeTap(report: Report): string {
   const problem = report.error === undefined ? [] : severalLines(report.error).split('\n');
   const chapters = [...byChapter(report)];
   const lines = [
-    'TAP version 14',
+    // Version 14 allows this line, and Debian's prove refuses any higher number.
+    'TAP version 13',
     ...(report.seed === undefined ? [] : [`# seed ${report.seed}`]),
+    ...filesOf(report).map((file) => `# graded ${oneLine(file)}`),
     // With a bar, no comment can begin with `Subtest`.
     ...problem.map((each) => `# | ${each}`),
     ...(chapters.length === 0 ? ['Bail out! There is no test.'] : [`1..${chapters.length}`]),

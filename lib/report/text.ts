@@ -3,7 +3,7 @@
 import type { Style } from '../terminal/text.ts';
 import { plainText, styled, wrap } from '../terminal/text.ts';
 import type { Report, Status, TestResult } from './report.ts';
-import { byChapter, counts, mainFailureOf, scoreOf } from './report.ts';
+import { byChapter, counts, filesOf, mainFailureOf, scoreOf } from './report.ts';
 import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 
 const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
@@ -15,10 +15,17 @@ const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
 /** Without escape sequences unless color is asked for, which means a terminal. What a submission says stands behind a bar. */
 export function writeText(report: Report, { color = false } = {}): string {
   const { error, tests, submission } = report;
+  if (report.isUngraded)
+    return [oneLine(submission), '', 'It was not graded:', ...barred(error ?? ''), ''].join('\n');
   const main = error === undefined ? mainFailureOf(tests) : undefined;
   const said = new Set(main && [main.verdict]);
   const sections: string[][] = [
-    [styled('strong', oneLine(submission))],
+    [
+      styled('strong', oneLine(submission)),
+      ...filesOf(report)
+        .filter((file) => file !== submission)
+        .map((file) => `Graded file: ${oneLine(file)}`),
+    ],
     ...[...byChapter(report)].map(([chapter, those]) => [
       styled('strong', `${oneLine(chapter)}: ${points(those)}`),
       ...those.flatMap((test) => testLines(test, said)),

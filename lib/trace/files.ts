@@ -24,7 +24,7 @@ export const writeTrace = (trace: Trace, file: string): void =>
   writeWhole(file, formatTrace(trace, file));
 
 /** Replaces a file by this text at one instant, so that nobody ever reads half of it. Throws when it cannot, and then the file is what it was. */
-export function writeWhole(file: string, text: string): void {
+export function writeWhole(file: string, text: string | Uint8Array): void {
   const beside = join(dirname(file), `.${basename(file)}.${randomUUID()}`);
   try {
     // `wx`: never through a file or a link that someone else put there.

@@ -1,7 +1,7 @@
 // A course's own folder: its tests mean what they mean in tape, and its mistakes never become a grade.
 
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { courseAt } from '../../grading/course.ts';
@@ -86,6 +86,35 @@ test('a mistake in a course is found before anybody is graded, with its place', 
   }
 });
 
+test('whoever follows the message about points keeps our tests, and is told if they are worth nothing', async (t) => {
+  const suite = { '03-voting/course.ts': suiteOf("test('One', async () => {});", 3) };
+  const having = (tests) =>
+    courseAt(holding({ ...suite, 'points.json': `{ "03-voting": { ${tests} } }` }), [voting]);
+  const [, told] = /Add to "03-voting": (.*)/.exec(
+    await courseAt(holding(suite), [voting]).catch(String),
+  );
+  const followed = await having(told);
+  t.deepEqual(followed.warnings, []);
+  t.ok(followed.points.chapters.get('03-voting').get('safety') > 0);
+  const alone = await having('"one": 5');
+  t.deepEqual([...alone.points.chapters.get('03-voting')], [['one', 5]]);
+  t.match(alone.warnings.join(), /all of our tests of 03-voting are worth 0.*"safety": [1-9]/);
+  t.match((await having('"one": 5, "paper": 1')).warnings.join(), /leaves out some.*"safety"/);
+});
+
+test('a title keeps its letters in an id, and the id of an earlier version still names it', async (t) => {
+  for (const id of ['wählt-größte-gruppe', 'w-hlt-gr-te-gruppe']) {
+    const files = {
+      '03-voting/course.ts': suiteOf("test('Wählt größte Gruppe', async () => {});", 3),
+      'points.JSON': JSON.stringify({ '03-voting': { [id]: 3 } }),
+      'Course.JSON': JSON.stringify({ hidden: [`03-voting/${id}`] }),
+    };
+    const { points, hidden } = await courseAt(holding(files), [voting]);
+    t.deepEqual([...points.chapters.get('03-voting')], [['wählt-größte-gruppe', 3]]);
+    t.deepEqual(hidden, ['03-voting/wählt-größte-gruppe']);
+  }
+});
+
 test('files that people edit are read as they save them', async (t) => {
   const saved = (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}\r\n\r\n`;
   const files = {
@@ -137,7 +166,7 @@ test('a class gets a gradebook, and pages with their runs, without paths or hidd
   );
   t.match(zoe, /^"zoë_1_2_exercise",7,7,.*,5,"zoë_1_2_exercise.ts","zoë","1",,"",1,2,4/);
   t.match(ben, /^"ben_3_4_exercise",0,7/);
-  t.match(cy, /^"cy",0,7,.*cannot be unzipped/);
+  t.match(cy, /^"cy",,,.*cannot be unzipped/);
   const page = read('ben_3_4_exercise.html');
   t.match(
     page,
@@ -145,7 +174,21 @@ test('a class gets a gradebook, and pages with their runs, without paths or hidd
   );
   t.match(page, /Hidden test 1 \(0 of 4\)/);
   t.notOk(/secret/i.test(page) || page.includes('raft-handed-in') || page.includes(root));
-  t.equal(JSON.parse(read('ben_3_4_exercise.json')).tests[2].visibility, 'hidden');
+  t.deepEqual(
+    readdirSync(join(out, 'runs/ben_3_4_exercise/01-roles')).filter((name) =>
+      /leads|secret/.test(name),
+    ),
+    ['leads.trace.jsonl'],
+  );
+  t.deepEqual(
+    JSON.parse(read('ben_3_4_exercise.json'))
+      .tests.filter(({ visibility }) => visibility !== 'visible')
+      .map((each) => [each.name, each.max_score, each.visibility, /expected/.test(each.output)]),
+    [
+      ['Hidden test 1', 4, 'after_published', false],
+      ['Roles: Secret', 0, 'hidden', true],
+    ],
+  );
 });
 
 test('a broken installation has its own exit code, and writes no score', (t) => {

@@ -185,7 +185,7 @@ test('what cannot be graded is refused with its cause', async (t) => {
   };
   for (const [files, says] of [
     [{ 'ada.pdf': '' }, /holds no exercise; expected exercise\.ts, .* found ada\.pdf/],
-    [{ 'ada.rar': '' }, /only kind of archive that can be opened is zip/],
+    [{ 'ada.rar': '' }, /ada\.rar cannot be opened: an archive must be zip or tar\.gz/],
     [{ 'ada.zip': whole.subarray(0, 100) }, /ada\.zip cannot be unzipped/],
     [{ 'ada.zip': nested }, /nested more than 3 deep/],
     [{ 'ada.zip': claiming('PK\x01\x02', 24, 4, 4e9) }, /unpacks to more than 500 MB/],

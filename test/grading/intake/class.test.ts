@@ -64,6 +64,20 @@ test('the files of one student stay together, and get their own names back', asy
   );
 });
 
+test("ordinary names are not taken for Canvas's, and Moodle's default group is somebody", async (t) => {
+  for (const names of [
+    ['cs_425_03_ann.ts', 'cs_425_03_bo.ts'],
+    ['cs_425_3_ann.ts', 'cs_425_3_bo.ts', 'ee_426_3_cy.ts', 'ee_426_3_di.ts'],
+    ['hw_3_1001_ann.ts', 'hw_3_1002_bo.ts'],
+    ['hw_3_1001_exercise.ts', 'hw_3_1002_exercise.ts'],
+    ['ann_2026_10_exercise.ts', 'bo_2026_11_exercise.ts'],
+  ])
+    t.deepEqual(await students(empty(...names)), names);
+  t.deepEqual(await students(empty('Default group_assignsubmission_file/exercise.ts')), [
+    'Default group|exercise.ts',
+  ]);
+});
+
 test('everything is a submission or is listed, except for litter', async (t) => {
   const { handedIn, leftOut } = await inZip(
     empty(

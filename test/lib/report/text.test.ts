@@ -10,6 +10,7 @@ test('people see every test in a line, the first failure in full, and the score'
   t.equal(
     writeText(honest),
     `students/ada
+Graded file: chapters/03-voting/exercise.ts
 
 03-voting: 3.3 of 5.3 points
   ✓ Voting: clean election
