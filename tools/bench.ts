@@ -9,6 +9,7 @@ import type { Chapter } from '../lib/scenario/scenario.ts';
 import { mustHold } from '../lib/scenario/scenario.ts';
 import { explore } from '../lib/search/exhaustive/search.ts';
 import { command, main, wholeNumber } from '../lib/terminal/flags.ts';
+import { benchCapstones } from './bench-capstones.ts';
 import { benchCluster } from './bench-cluster.ts';
 import { commitsPerSecond } from './bench-database.ts';
 import type { PartName } from './bench-commands.ts';
@@ -83,6 +84,7 @@ interface Flags extends Partial<
 > {
   readonly grading?: true | readonly PartName[];
   readonly rounds?: number;
+  readonly capstones?: number;
 }
 
 export const bench = command(
@@ -97,29 +99,37 @@ export const bench = command(
       'measure only grading and the start of a chapter, beside an earlier commit',
     ).choices(partNames),
   )
+  .option(
+    '--capstones <number>',
+    'measure only grading a class of so many capstones',
+    wholeNumber(1000),
+  )
   .option('--stress', 'measure only how fast the messages of a stress run are judged')
   .option('--watch', 'measure only how soon watch answers after a save')
   .option('--rounds <number>', 'how often grading and the simulation are measured', wholeNumber(99))
   .option('--quick', 'only show, in seconds, that measuring works; the figures mean little')
-  .action(async ({ notebook, cluster, grading, stress, watch, rounds, quick }: Flags) => {
-    if (stress) return benchStress();
-    if (watch) return benchWatch({ isShort: quick === true });
-    if (grading)
-      return benchCommands(grading === true ? partNames : grading, {
-        rounds,
-        skipsBaseline: quick === true,
-      });
-    if (notebook) return benchNotebook();
-    if (cluster) return benchCluster();
-    if (quick) {
-      await benchSimulation(1, 0.01);
-      return benchCommands(['start', '3'], { rounds: 1, skipsBaseline: true });
-    }
-    await benchSimulation(rounds ?? usualRounds, 1);
-    await benchCommands(partNames, { rounds });
-    await benchWatch();
-    await benchCluster();
-    await benchNotebook();
-  });
+  .action(
+    async ({ notebook, cluster, grading, stress, watch, rounds, quick, capstones }: Flags) => {
+      if (capstones) return benchCapstones(capstones);
+      if (stress) return benchStress();
+      if (watch) return benchWatch({ isShort: quick === true });
+      if (grading)
+        return benchCommands(grading === true ? partNames : grading, {
+          rounds,
+          skipsBaseline: quick === true,
+        });
+      if (notebook) return benchNotebook();
+      if (cluster) return benchCluster();
+      if (quick) {
+        await benchSimulation(1, 0.01);
+        return benchCommands(['start', '3'], { rounds: 1, skipsBaseline: true });
+      }
+      await benchSimulation(rounds ?? usualRounds, 1);
+      await benchCommands(partNames, { rounds });
+      await benchWatch();
+      await benchCluster();
+      await benchNotebook();
+    },
+  );
 
 if (require.main === module) void main(bench);

@@ -27,9 +27,9 @@ const within = (folder: string, files: object) =>
 
 const programs = {
   ts: nodeAfter(1).replaceAll('../../', 'raft-notebook/'),
-  // These two elect a leader, and apply nothing.
-  py: textOf('test/cases/capstone/correct.py').replace('while self.lastApplied', 'while 1e9'),
-  go: textOf('test/cases/capstone/correct.go').replace('for m.Applied <', 'for 1e9 <'),
+  // These two elect a leader. Then they lack a field, which is quick to find.
+  py: textOf('test/cases/capstone/correct.py').replaceAll('commitIndex', 'committed'),
+  go: textOf('test/cases/capstone/correct.go').replaceAll('commitIndex', 'committed'),
 };
 const folderWith = (ending: string) => ({
   ...Object.fromEntries(blankFiles().map(([name, text]) => [name, text.replaceAll('\n', '\r\n')])),
