@@ -11,7 +11,7 @@ import type { Solution } from '../lib/grader/waiting-run.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
 import { settle } from '../lib/report/manifest.ts';
 import type { Report, Score } from '../lib/report/report.ts';
-import { counts, scoreOf } from '../lib/report/report.ts';
+import { counts, forStudent, scoreOf } from '../lib/report/report.ts';
 import { writeText } from '../lib/report/text.ts';
 import { withPlaces } from '../lib/sandbox/own-frames.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
@@ -58,7 +58,7 @@ const gradeOf = (report: Report): Grade => ({
   ...report,
   ...scoreOf(report.tests),
   ok: report.tests.every(counts),
-  text: writeText(report),
+  text: writeText(forStudent(report)),
 });
 
 /** Grades a node that you trust, in this process. */

@@ -27,7 +27,7 @@ async function whyUngraded(
   { originals, folder }: HandedIn,
 ) {
   if (error !== undefined && originals.every(isTypedIn))
-    return 'It is a text entry or a link, not a file. Ask for the file, or save the code in its place.';
+    return 'It is a text entry or a link, not a file. Ask for the file, and download the submissions again.';
   if (error !== undefined) return error;
   const isZero = scoreOf(tests).points === 0;
   const unread = [...exercises.values()].flatMap(({ submitted }) =>

@@ -67,7 +67,7 @@ export async function contentsOf(top: Folder, outside: readonly Folder[] = []): 
     if (item.kind === 'file' && !isZip(item)) {
       if (otherArchive.test(item.name))
         problems.push(
-          `${path.join('/')} cannot be opened: an archive must be zip or tar.gz. Unpack it, and put its files in its place.`,
+          `${path.join('/')} cannot be opened: an archive must be zip or tar.gz. Pack its files as zip, under the same name with .zip, and put that in its place.`,
         );
       if (zips > 0 && (used.unpackedBytes += item.bytes) > limits.unpackedBytes)
         throw refuse(`it unpacks to more than ${megabytes(limits.unpackedBytes)}`);

@@ -46,14 +46,25 @@ export function writeHtml(report: Report): string {
 const hasFailure = (tests: readonly TestResult[]) =>
   tests.some(({ status }) => status === 'failed');
 
+/** An exception at the same line is the same one, at whatever step of a run it comes. */
+const repeats = (test: TestResult, main: TestResult): boolean =>
+  test.verdict === main.verdict &&
+  test.trace === undefined &&
+  (main.details.includes(test.details) ||
+    (test.line !== undefined && test.line === main.line && test.file === main.file));
+
 /** The main failure, the other failures, and then what passed. Tests that fail for one reason share its explanation. */
 function chapterLines(tests: readonly TestResult[]): string[] {
   const main = mainFailureOf(tests);
-  const failed = tests.filter((test) => test !== main && !counts(test));
+  const failed = tests
+    .filter((test) => test !== main && !counts(test))
+    .map((test) => ({
+      ...test,
+      notes: test.notes?.filter((note) => note !== main?.verdict) ?? [],
+    }));
   const alike = new Map<string, [TestResult, ...TestResult[]]>();
   for (const test of [...(main ? [main] : []), ...failed]) {
-    const isMainAgain = test.verdict === main?.verdict && main.details.includes(test.details);
-    const told = isMainAgain && test.trace === undefined ? main : test;
+    const told = main && repeats(test, main) ? main : test;
     const reason = [told.verdict, told.details, told.trace].join('\n');
     if (!alike.get(reason)?.push(test)) alike.set(reason, [test]);
   }

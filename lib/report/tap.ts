@@ -9,7 +9,7 @@ export function writeTap(report: Report): string {
   const problem = report.error === undefined ? [] : severalLines(report.error).split('\n');
   const chapters = [...byChapter(report)];
   const lines = [
-    // Version 14 allows this line, and Debian's prove refuses any higher number.
+    // Debian's prove refuses a higher number. It skips the subtests, and tap-parser reads them all the same.
     'TAP version 13',
     ...(report.seed === undefined ? [] : [`# seed ${report.seed}`]),
     ...filesOf(report).map((file) => `# graded ${oneLine(file)}`),
