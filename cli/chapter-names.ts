@@ -36,6 +36,10 @@ export const nameMeantBy = (typed: string): ChapterName | undefined =>
 export function chapterNameFrom(typed: string): ChapterName {
   const found = nameMeantBy(typed);
   if (found) return found;
+  if (/^caps/i.test(typed))
+    throw new UsageError(
+      `There is no chapter '${typed}'. For the capstone, use watch capstone, grade capstone, or --chapter capstone with grade and test.`,
+    );
   const hint = /^\d+$/.test(typed)
     ? `Expected 1 to ${chapterNames.length}.`
     : `Did you mean ${nearestTo(typed, chapterNames)}?`;

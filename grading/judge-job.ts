@@ -6,6 +6,7 @@ import { asUnfinished, failAll } from '../lib/grader/results.ts';
 import { Screening } from '../lib/grader/screening.ts';
 import type { Unscored } from '../lib/report/manifest.ts';
 import { LimitError, ProgramError } from '../lib/sandbox/errors.ts';
+import { ProcessNode } from '../lib/sandbox/process-node.ts';
 import type { Submitted } from '../lib/sandbox/submitted.ts';
 import { fileAt, withText } from '../lib/sandbox/submitted.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
@@ -41,7 +42,9 @@ async function gradeRuns(assignment: Assignment, job: Job, tell: Tell) {
   if (!('command' in submitted)) return gradeScript(common, submitted, tell);
   const node = await nodeOf(submitted);
   try {
-    return (await inStages({ ...common, runner: processRunner(node) }, tell)).results;
+    const { results } = await inStages({ ...common, runner: processRunner(node) }, tell);
+    if (!(node instanceof ProcessNode && node.wasTooSlow)) return results;
+    return results.map((result) => ({ ...result, wasTooSlow: true as const }));
   } finally {
     node.stop();
   }

@@ -232,8 +232,9 @@ function noExercise(
   const alone = wanted.length === 1 ? 'exercise.ts, ' : '';
   const first = files.slice(0, 3).map(({ path }) => oneLine(path.join('/'), 60));
   const found = [...first, ...(files.length > 3 ? ['…'] : [])].join(', ');
-  const advice =
-    wanted.length > 1 && files.some(({ file }) => isSource(file.name))
+  const advice = files.some((each) => isCalledRaft(each) && languageOf(each.file.name))
+    ? ' If it is the capstone, add --chapter capstone.'
+    : wanted.length > 1 && files.some(({ file }) => isSource(file.name))
       ? ' If only one chapter counts, name it with --chapter.'
       : '';
   const instead = found === '' ? 'it is empty' : `found ${found}`;

@@ -24,6 +24,9 @@ export interface Row {
   readonly hasGraderFailed?: true;
 }
 
+const tooSlow =
+  'It was stopped at a limit of time. If the machine was busy, grade it again by itself.';
+
 export function rowOf(name: string, seed: number, report: Report, notes: readonly string[]): Row {
   const { error, tests } = report;
   if (error !== undefined) return ungradedRow(name, seed, error);
@@ -37,7 +40,7 @@ export function rowOf(name: string, seed: number, report: Report, notes: readonl
     tests: tests.length,
     seed,
     problem,
-    notes,
+    notes: failed.some(({ wasTooSlow }) => wasTooSlow) ? [...notes, tooSlow] : notes,
     byTest,
     files: filesOf(report),
   };

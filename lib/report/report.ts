@@ -34,6 +34,8 @@ export interface TestResult {
   /** Whether this is the failure to look at first in its chapter. */
   readonly isMain?: true;
   readonly finding?: BlamedRule;
+  /** Whether a program was stopped by the clock, so that a faster machine might give another result. */
+  readonly wasTooSlow?: true;
   /** What is worth knowing, and costs no points. */
   readonly notes?: readonly string[];
   /** The part of its points that it earns if it passes; all of them if not given. */

@@ -11,7 +11,7 @@ import { sayEffect, sayValue } from '../trace/words.ts';
 import { ContractError } from './errors.ts';
 import type { Answer, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
-import { Process, ProgramEnded, shortened, StrayOutput, WrongAnswer } from './process.ts';
+import { Process, ProgramEnded, shortened, StrayOutput, TooSlow, WrongAnswer } from './process.ts';
 
 /** A program in any language. */
 export interface Program {
@@ -30,6 +30,8 @@ export interface Program {
 const usualLimits = { secondsPerAnswer: 10, secondsInAll: 120 };
 
 export class ProcessNode extends JsonNode {
+  /** Whether it was stopped at a limit of time. */
+  wasTooSlow = false;
   private readonly program: Program;
   private readonly limits: typeof usualLimits;
   /** The process of each node, and the one that answers again. */
@@ -66,6 +68,7 @@ export class ProcessNode extends JsonNode {
     } catch (error) {
       if (error instanceof ProgramEnded && !isInit) throw error;
       if (error instanceof ProgramEnded) [this.brokenAt] = error.places;
+      this.wasTooSlow = error instanceof TooSlow;
       const message = error instanceof Error ? error.message : String(error);
       throw (this.broken = new ContractError(message));
     }
@@ -76,7 +79,7 @@ export class ProcessNode extends JsonNode {
     this.processes.set(name, process);
     const { secondsPerAnswer, secondsInAll } = this.limits;
     if (this.waitedMs > 1000 * secondsInAll)
-      throw new WrongAnswer(`its answers take more than ${secondsInAll} s together`);
+      throw new TooSlow(`its answers take more than ${secondsInAll} s together`);
     const start = performance.now();
     try {
       return this.read(process.ask(request, secondsPerAnswer));

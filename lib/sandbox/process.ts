@@ -46,6 +46,9 @@ export class StrayOutput extends WrongAnswer {
 /** The program printed more than an answer may have. */
 export class AnswerTooLong extends WrongAnswer {}
 
+/** The program took too long by the clock, which also depends on the machine. */
+export class TooSlow extends WrongAnswer {}
+
 /** The program ended, or closed its output, before it answered. */
 export class ProgramEnded extends ThrownError {}
 
@@ -171,7 +174,7 @@ class Patience {
   pause(): void {
     const waited = performance.now() - this.start;
     if (waited > 1000 * this.seconds) {
-      throw new WrongAnswer(
+      throw new TooSlow(
         `expected a line within ${this.seconds} s, but it printed none; does it flush its output?`,
       );
     }

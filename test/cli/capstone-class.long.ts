@@ -124,6 +124,7 @@ test('a program is stopped at its limits, and leaves nothing', { skip: skip || !
     'class/daemon/raft.py': `import subprocess
 child = subprocess.Popen(['sleep', '100'], start_new_session=True, stdout=subprocess.DEVNULL)
 print(child.pid, file=open('${pids}', 'a'))`,
+    'class/sleeper/raft.py': 'import time\ntime.sleep(1000)',
     'class/typo/raft.go': 'package main\n\nfunc main() { missing() }\n',
   });
   typed(home, `grade class --all --chapter capstone --allow-unsandboxed ${usual}`);
@@ -136,6 +137,8 @@ print(child.pid, file=open('${pids}', 'a'))`,
     typo: /raft.go:3.*undefined: missing/,
   }))
     t.match(rows[name].problem, says);
+  t.match(rows.sleeper.notes.join(), /stopped at a limit of time/);
+  t.deepEqual(rows.memory.notes, []);
   for (const pid of readFileSync(pids, 'utf8').trim().split('\n')) {
     // Nobody may have collected its exit code yet.
     const { stdout } = spawnSync('cat', [`/proc/${pid}/stat`], { encoding: 'utf8' });
