@@ -1,12 +1,13 @@
 // Runs a program in any language as the node of a real cluster (docs/protocol.md). Unlike in grading, one process answers
 // everything, for as long as the node runs.
 
-import type { NodeState, RaftNode, StepResult } from '../lib/node/contract.ts';
+import type { NodeId, NodeState, RaftNode, StepResult } from '../lib/node/contract.ts';
 import { timeoutEvent } from '../lib/node/contract.ts';
 import { AnswerTooLong, Process, shortened } from '../lib/sandbox/process.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { isObject } from '../lib/terminal/json-file.ts';
 import { pageCommand } from '../lib/terminal/typed.ts';
+import { LogText } from './log-text.ts';
 
 const secondsPerAnswer = 10;
 
@@ -17,6 +18,8 @@ export class ProgramFailed extends UsageError {}
 export class ProgramNode implements RaftNode {
   private readonly command: string;
   private readonly process: Process;
+  /** In a replay, one program is every node. */
+  private readonly logs = new Map<NodeId, LogText>();
 
   /** Runs a shell command in the current folder. */
   constructor(command: string) {
@@ -29,20 +32,27 @@ export class ProgramNode implements RaftNode {
   }
 
   init(...[id, peers, saved]: Parameters<RaftNode['init']>): NodeState {
-    return this.ask({ init: { id, peers, saved } }, 'init').state;
+    return this.ask(id, JSON.stringify({ init: { id, peers, saved } }), 'init').state;
   }
 
   step(...[state, event]: Parameters<RaftNode['step']>): StepResult<NodeState> {
-    return this.ask({ step: { state, event } }, event.type);
+    return this.ask(state.id, this.logOf(state.id).stepRequest(state, event), event.type);
   }
 
   stop(): void {
     this.process.stop();
   }
 
-  private ask(request: object, name: string): StepResult<NodeState> {
+  private logOf(id: NodeId): LogText {
+    const log = this.logs.get(id) ?? new LogText();
+    this.logs.set(id, log);
+    return log;
+  }
+
+  private ask(id: NodeId, request: string, name: string): StepResult<NodeState> {
     try {
-      return answerIn(this.process.ask(JSON.stringify(request), secondsPerAnswer));
+      const line = this.process.ask(request, secondsPerAnswer);
+      return checked(this.logOf(id).parse(line), line);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       const advice =
@@ -54,8 +64,7 @@ export class ProgramNode implements RaftNode {
   }
 }
 
-function answerIn(line: string): StepResult<NodeState> {
-  const answer = jsonIn(line);
+function checked(answer: unknown, line: string): StepResult<NodeState> {
   const { state, effects = [] } = isObject(answer) ? answer : {};
   if (!isObject(state) || !Array.isArray(effects))
     throw new Error(`expected {"state": …, "effects": […]}, but it printed: ${shortened(line)}`);
@@ -69,14 +78,6 @@ function answerIn(line: string): StepResult<NodeState> {
     );
   }
   return { effects, ...(answer as Pick<StepResult<NodeState>, 'state'>) };
-}
-
-function jsonIn(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Whether the host can carry it out. */
