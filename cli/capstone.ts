@@ -12,6 +12,7 @@ import { Workers } from '../grading/workers.ts';
 import type { TestResult } from '../lib/report/report.ts';
 import { counts, forStudent, mainFailureOf } from '../lib/report/report.ts';
 import { writeText } from '../lib/report/text.ts';
+import type { RuleInfo } from '../lib/rules/rule.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
 import { ruleNamed } from '../lib/scenario/assignment.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
@@ -38,6 +39,14 @@ export function capstoneFolder(): string {
 
 const sayPassed = ({ title }: Assignment) => `✓ ${title}\n`;
 
+/** Says what a rule is, right below the last line that names it. */
+function explaining({ name, says }: RuleInfo, details: string): string {
+  const lines = details.split('\n');
+  const naming = lines.findLastIndex((line) => line.split(' ').includes(name));
+  const below = naming < 0 ? lines.length : naming + 1;
+  return lines.toSpliced(below, 0, `What we call ${name} is this rule: ${says}`).join('\n');
+}
+
 /** The verdict on the last stage that was judged, and what to do next. */
 function sayVerdict({ passed, next, report }: Reached, color: boolean): string {
   const { tests } = forStudent(report);
@@ -53,11 +62,7 @@ function sayVerdict({ passed, next, report }: Reached, color: boolean): string {
   // The verdict names one of our rules, which the student's program does not have.
   const main = mainFailureOf(own);
   const rule = ruleNamed(next, main?.finding?.rule);
-  if (main && rule)
-    own[own.indexOf(main)] = {
-      ...main,
-      details: `${main.details}\nWhat we call ${rule.name} is this rule: ${rule.says}`,
-    };
+  if (main && rule) own[own.indexOf(main)] = { ...main, details: explaining(rule, main.details) };
   const place = passed.length < milestones.length ? `Milestone ${passed.length + 1}, ` : '';
   return [
     ...(passed.length > 0 ? ['', `What follows is about the next step, ${next.title}.`, ''] : []),
