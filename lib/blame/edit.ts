@@ -57,7 +57,7 @@ export function byEditing(
   };
   const first = steps.slice(0, limits.stepsOfFailure);
   const exact = sameMistake(reference, comparison, first, usual, evidence);
-  // If the best edit leaves another step harmful, the evidence points to two places.
+  // If the best edit leaves a harmful difference, our node does not do the same, and the evidence points to two places.
   if (exact) return exact.leavesHarm ? undefined : causeIn(exact.step, exact.edit);
   const wrong = wrongStep(comparison, steps, evidence.violation !== undefined);
   if (!wrong) {
@@ -65,6 +65,9 @@ export function byEditing(
       comparison.fields.differenceOf(ours, theirs),
     );
   }
+  // Where the code for several events looks wrong, only the step that fails says which of them matters.
+  const events = new Set(steps.flatMap((each) => (harmIn(each).length > 0 ? each.event.type : [])));
+  if (events.size > 1 && wrong.step !== steps.at(-1)) return undefined;
   const blamed = onlyRuleFor(assignment, reference, comparison, wrong);
   return blamed === undefined ? undefined : causeIn(wrong.step, blamed);
 }
@@ -147,6 +150,9 @@ function sameMistake(
     );
   const found = closer.find(({ edit }) => replays.some((fails) => fails(edit.node)));
   const step = found && steps[found.changes.findIndex((change) => change < 0)];
-  const leavesHarm = steps.some((each, at) => found?.changes[at] === 0 && harmIn(each).length > 0);
-  return found && step && { edit: found.edit, step, leavesHarm };
+  if (!found || !step) return undefined;
+  const untouched = steps.filter((_, at) => found.changes[at] === 0);
+  const edited = comparison.stepOf(found.edit.node, step) ?? step;
+  const leavesHarm = [edited, ...untouched].some((each) => harmIn(each).length > 0);
+  return { edit: found.edit, step, leavesHarm };
 }
