@@ -104,6 +104,7 @@ function changesBy(
   node: RuleNode,
   comparison: Comparison,
   steps: readonly ComparedStep[],
+  see?: (step: ComparedStep, edited: ComparedStep) => void,
 ): number[] {
   const own = new Map<NodeState, NodeState>();
   return steps.map((step) => {
@@ -119,6 +120,7 @@ function changesBy(
     const edited = comparison.stepOf(node, { ...step, before });
     if (!edited) return 1;
     own.set(step.theirs.state, edited.ours.state);
+    see?.(step, edited);
     return comparison.distanceIn(edited) - comparison.distanceIn(step);
   });
 }
@@ -152,7 +154,10 @@ function sameMistake(
   const step = found && steps[found.changes.findIndex((change) => change < 0)];
   if (!found || !step) return undefined;
   const untouched = steps.filter((_, at) => found.changes[at] === 0);
-  const edited = comparison.stepOf(found.edit.node, step) ?? step;
+  let edited = step;
+  changesBy(found.edit.node, comparison, steps, (each, instead) => {
+    if (each === step) edited = instead;
+  });
   const leavesHarm = [edited, ...untouched].some((each) => harmIn(each).length > 0);
   return { edit: found.edit, step, leavesHarm };
 }
