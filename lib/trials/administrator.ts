@@ -9,7 +9,7 @@ import { expect, miss, others } from './trial.ts';
 /** An administrator waits this long before asking again, and gives up after this many times. */
 const patience = { waitMs: 1000, times: 12 };
 
-/** A leader may refuse until it has given up an earlier change, which may take ten election timeouts (thesis §4.2.1). */
+/** A leader may refuse until it has given up an earlier change, which may take ten catch-up rounds (thesis §4.2.1). */
 const afterRefusalMs = 500;
 
 export const votersOf = (run: Run, id: NodeId): readonly NodeId[] => [
