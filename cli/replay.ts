@@ -7,7 +7,7 @@ import { foundedBy } from '../chapters/11-membership/state.ts';
 import { isAdapted } from '../host/adapter.ts';
 import { readCluster } from '../host/cluster-file.ts';
 import { forReaders } from '../host/commands.ts';
-import { earlierDatabase, limitedDatabase } from '../host/limits.ts';
+import { databaseAt, limitedDatabase } from '../host/limits.ts';
 import type { StartRecord } from '../host/record.ts';
 import { readRecords } from '../host/read-records.ts';
 import { recordedTiming, Replay } from '../host/replay.ts';
@@ -48,7 +48,7 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
   // An upgrade may come between two lives of a node.
   const rulesOf = new Map<NodeId, RaftNode>();
   const onStart = (id: NodeId, start: StartRecord) =>
-    rulesOf.set(id, runsOwnNode || start.rules !== undefined ? rules : earlierDatabase);
+    rulesOf.set(id, runsOwnNode ? rules : databaseAt(start.rules));
   // Like a real node, it is told only of the first voters.
   const node: RaftNode = {
     init: (id, _, saved) =>

@@ -156,7 +156,8 @@ const rules = replacing(database, applyWithinLimits, compactInTime);
 
 export const limitedDatabase = limited(rules);
 
-const earlier = limited(rules.without('skip-old-acknowledgment').without('read-alone'));
+const ofRevision3 = rules.without('catch-up', 'it would not repeat a rejected attempt');
+const earlier = limited(ofRevision3.without('skip-old-acknowledgment').without('read-alone'));
 
 /** What wrote the records that name no revision of the rules. It timed a catch-up round by rounds of messages alone. */
 export const earlierDatabase: RaftNode<State> = {
@@ -164,3 +165,9 @@ export const earlierDatabase: RaftNode<State> = {
   step: (me, event) =>
     earlier.step({ ...me, change: me.change && { ...me.change, timedOut: true } }, event),
 };
+
+/** What wrote a record that names this revision of the rules. */
+export function databaseAt(revision: number | undefined): RaftNode<State> {
+  if (revision === undefined) return earlierDatabase;
+  return revision === 3 ? limited(ofRevision3) : limitedDatabase;
+}

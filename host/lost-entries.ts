@@ -1,5 +1,5 @@
 // Notices on a leader that a follower has lost entries that it acknowledged. Raft assumes that this never happens, so the rules take
-// each of its rejections for a late one, and answer it with the same entries again.
+// each of its rejections for a late one, and still count it as a reply that confirms their leadership.
 
 import type { Membership, MembershipState } from '../chapters/11-membership/state.ts';
 import type { Message, NodeId } from '../lib/node/contract.ts';

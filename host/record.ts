@@ -12,7 +12,7 @@ import { writeAll } from './files.ts';
 export const maxRecordBytes = 100_000_000;
 
 /** The same number as in share links. */
-const rulesRevision = 3;
+const rulesRevision = 4;
 
 /** Names a message: the time when its sender started, and its number since then. */
 export type Sent = readonly [life: number, number: number];
@@ -21,7 +21,7 @@ export type Sent = readonly [life: number, number: number];
 export interface StartRecord extends Partial<Owner> {
   readonly life: number;
   readonly version?: number;
-  /** The revision of chapter 13's rules. Without it, they were `earlierDatabase`. */
+  /** The revision of chapter 13's rules, for `databaseAt`. The earliest records name none. */
   readonly rules?: number;
   /** True if the node had no disk yet. */
   readonly isNew?: boolean;

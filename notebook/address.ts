@@ -1,6 +1,8 @@
 // Puts a moment of a live run into the address of the page, and finds it there again.
 
+import { sameContent } from '../lib/node/canonical.ts';
 import type { Part } from '../lib/rules/node.ts';
+import { partName, partsOf } from '../lib/rules/node.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { scenarioNamed } from './fresh.ts';
 import type { LiveRun, ReaderMove } from './live-run.ts';
@@ -14,7 +16,7 @@ export interface Place {
 }
 
 /** Says in a link with which rules it was made. A link without it has revision 1. */
-export const latestRevision = 3;
+export const latestRevision = 4;
 
 /** The part of an address after `#`. */
 export function addressOf({ live, step }: Place, namesChapter = false): string {
@@ -62,12 +64,16 @@ export function placeIn(address: string, chapter: Chapter): Place | undefined {
     without: listIn(fields.get('without')).filter((each) => isPartOf(chapter, each)),
   };
   const revision = countIn(fields.get('rules')) ?? 1;
-  const newer = rulesSince(revision, chapter.added);
+  const newer = partsSince(revision, chapter);
   if (newer.length + rulesSince(revision, chapter.corrected).length === 0) return { step, live };
-  return { step, revision, live: withoutThoseThatFire(live, newer) };
+  return { step, revision, live: withoutThoseThatMatter(live, newer) };
 }
 
-export const rulesSince = (revision: number, revisions: Chapter['added'] = {}): string[] =>
+/** The rules and conditions that are newer than a revision. */
+export const partsSince = (revision: number, { node, added = {} }: Chapter): Part[] =>
+  partsOf(node).filter((part) => (added[partName(part)] ?? 0) > revision);
+
+export const rulesSince = (revision: number, revisions: Chapter['corrected'] = {}): string[] =>
   Object.entries(revisions).flatMap(([rule, since]) => (since > revision ? rule : []));
 
 /** The first time that one of these rules fires. */
@@ -79,21 +85,31 @@ function firstFiring(live: LiveRun, rules: readonly string[]) {
   return undefined;
 }
 
-/** The run as it was before these rules were added. Without one of them, it may get to another. */
-function withoutThoseThatFire(live: LiveRun, rules: readonly string[]): LiveRun {
-  const { rule } = firstFiring(live, rules) ?? {};
-  if (rule === undefined) return live;
-  return withoutThoseThatFire({ ...live, without: [...live.without, { rule }] }, rules);
+/** The run as it was before these parts were added. Those that make no difference to it stay switched on. */
+function withoutThoseThatMatter(live: LiveRun, newer: readonly Part[]): LiveRun {
+  if (newer.length === 0) return live;
+  const lacking = (parts: readonly Part[]) => ({ ...live, without: [...live.without, ...parts] });
+  const happened = (parts: readonly Part[]) =>
+    play(lacking(parts)).trace.steps.map(({ act, after, effects }) => ({ act, after, effects }));
+  const asShared = happened(newer);
+  let off = newer;
+  for (const part of newer) {
+    const others = off.filter((each) => each !== part);
+    if (sameContent(happened(others), asShared)) off = others;
+  }
+  return lacking(off);
 }
 
 /** What a reader should know if an old link leads through a rule that has been corrected or added since. */
 export function correctionIn({ live, revision = latestRevision }: Place): string | undefined {
-  const { corrected, added } = live.chapter;
-  const differs = firstFiring(live, rulesSince(revision, corrected));
+  const differs = firstFiring(live, rulesSince(revision, live.chapter.corrected));
   if (differs)
     return `The rule ${differs.rule} has been corrected since this link was made. From step ${differs.step} on, the run may differ from the one that was shared.`;
-  const off = live.without.find(({ rule }) => rulesSince(revision, added).includes(rule));
-  return off && `The rule ${off.rule} is newer than this link, so it is switched off.`;
+  const newer = partsSince(revision, live.chapter).map(partName);
+  const off = live.without.find((part) => newer.includes(partName(part)));
+  if (!off) return undefined;
+  const what = off.condition ? `condition “${off.condition}” of ${off.rule}` : `rule ${off.rule}`;
+  return `The ${what} is newer than this link, so it is switched off.`;
 }
 
 /** True for an address of a run that was cut off or changed on its way, so that a part of it cannot be read. */

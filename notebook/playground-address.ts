@@ -4,7 +4,15 @@ import { chapters } from '../chapters/chapters.ts';
 import type { Part } from '../lib/rules/node.ts';
 import { partName } from '../lib/rules/node.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
-import { countIn, damagedLink, isPartOf, latestRevision, listIn, rulesSince } from './address.ts';
+import {
+  countIn,
+  damagedLink,
+  isPartOf,
+  latestRevision,
+  listIn,
+  partsSince,
+  rulesSince,
+} from './address.ts';
 import { sizes } from './fresh.ts';
 import { lackingAll } from './live-run.ts';
 import type { Made, Setup } from './living-run.ts';
@@ -68,7 +76,7 @@ export function open(address: string): Opened {
   const parts = listIn(fields.get('without'));
   const known = parts.filter((each) => isPartOf(chapter, each));
   if (fields.has('without') && (known.length === 0 || known.length < parts.length)) return damaged;
-  const newer = rulesSince(revision, chapter.added).map((rule) => ({ rule }));
+  const newer = partsSince(revision, chapter);
   const once = new Map([...known, ...newer].map((part) => [partName(part), part]));
   const options = { chapter, size, without: [...once.values()] };
   const made = moves.flatMap(madeIn);

@@ -120,6 +120,8 @@ export const catchUp = rule({
   when: {
     'the follower lacks entries': (me, reply) =>
       (me.nextIndex[reply.from] ?? Infinity) <= me.log.lastIndex,
+    'it would not repeat a rejected attempt': (me, reply) =>
+      reply.success || me.nextIndex[reply.from] !== reply.prevLogIndex + 1,
   },
   then(me, reply, act) {
     sendEntries(me, reply.from, act);

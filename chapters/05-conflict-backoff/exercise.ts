@@ -155,6 +155,10 @@ export const jumpBack = rule({
 //       On a leader, for each peer: the index of the next entry to send.
 //   reply.from: NodeId
 //       The node that sent this message.
+//   reply.prevLogIndex: number
+//       The prevLogIndex of the message that this is a reply to.
+//   reply.success: boolean
+//       True if the follower has accepted the entries.
 // Hints: npm run hint -- 5 catch-up
 export const catchUp = rule({
   name: 'catch-up',
@@ -163,6 +167,7 @@ export const catchUp = rule({
   on: 'AppendEntriesReply',
   when: {
     'the follower lacks entries': (me, reply) => todo('catch-up'),
+    'it would not repeat a rejected attempt': (me, reply) => todo('catch-up'),
   },
   then(me, reply, act) {
     todo('catch-up');

@@ -30,8 +30,8 @@ export const hints: Hints = {
   ],
   'catch-up': [
     'A message carries only a few entries. Should a follower that lacks many of them have to wait for the next heartbeat each time?',
-    'Compare me.nextIndex[reply.from] with me.log.lastIndex. A node that is not the leader has no nextIndex and must not send anything.',
-    'The follower lacks entries if its nextIndex is at most me.log.lastIndex. Use Infinity if it has no nextIndex. Then call sendEntries for the sender of the reply.',
+    'Compare me.nextIndex[reply.from] with me.log.lastIndex. A node that is not the leader has no nextIndex and must not send anything. The rejected attempt began at reply.prevLogIndex + 1, and jump-back has already run.',
+    'The follower lacks entries if its nextIndex is at most me.log.lastIndex. Use Infinity if it has no nextIndex. The next attempt is a new one if the reply is a success, or if nextIndex is not reply.prevLogIndex + 1. Then call sendEntries for the sender of the reply.',
   ],
   'skip-old-acknowledgment': [
     'A command and a heartbeat can bring a follower the same entries. What should the leader do when the second reply arrives?',

@@ -21,7 +21,7 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  added: { 'skip-old-acknowledgment': 3 },
+  added: { 'skip-old-acknowledgment': 3, 'catch-up / it would not repeat a rejected attempt': 4 },
   challenges,
   hints,
   finished: Object.values(finished),

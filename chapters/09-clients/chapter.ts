@@ -24,7 +24,11 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  added: { 'skip-old-acknowledgment': 3, 'read-alone': 3 },
+  added: {
+    'skip-old-acknowledgment': 3,
+    'read-alone': 3,
+    'catch-up / it would not repeat a rejected attempt': 4,
+  },
   challenges,
   hints,
   steps,

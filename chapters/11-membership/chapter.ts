@@ -29,7 +29,12 @@ export const chapter: Chapter = {
   scenarios,
   testScenarios,
   corrected: { 'send-more': 2, 'transfer-leadership': 2, 'note-slow-round': 3 },
-  added: { 'skip-old-acknowledgment': 3, 'read-alone': 3, 'postpone-compaction': 3 },
+  added: {
+    'skip-old-acknowledgment': 3,
+    'read-alone': 3,
+    'postpone-compaction': 3,
+    'catch-up / it would not repeat a rejected attempt': 4,
+  },
   challenges,
   hints,
   steps,

@@ -21,7 +21,11 @@ export const chapter: Chapter = {
   scenarios,
   testScenarios,
   corrected: { 'send-more': 2, 'transfer-leadership': 2, 'note-slow-round': 3 },
-  added: { 'skip-old-acknowledgment': 3, 'read-alone': 3 },
+  added: {
+    'skip-old-acknowledgment': 3,
+    'read-alone': 3,
+    'catch-up / it would not repeat a rejected attempt': 4,
+  },
   hints,
   finished: Object.values(finished),
 };

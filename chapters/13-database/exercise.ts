@@ -72,7 +72,8 @@ export const appendCommand = refine(chapter11.appendCommand, {
   },
 });
 
-// Keeps the earlier conditions: the follower lacks entries. `then` replaces the earlier action.
+// Keeps the earlier conditions: the follower lacks entries; it would not repeat a rejected attempt.
+// `then` replaces the earlier action.
 // You can use:
 //   sendNext(me, peer: NodeId, act, from?: number, limits?)
 //       Sends a peer what it needs next: entries, or a chunk of a snapshot.

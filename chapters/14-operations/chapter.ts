@@ -18,6 +18,8 @@ export const chapter: Chapter = {
   properties: membership.properties,
   ...gradedBy(membership.rubric),
   scenarios,
+  // Links of revision 3 to this chapter name no revision, so the earlier additions are not listed.
+  added: { 'catch-up / it would not repeat a rejected attempt': 4 },
   challenges,
   hints: {},
 };

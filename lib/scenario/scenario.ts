@@ -93,7 +93,7 @@ export interface Chapter {
   readonly trials: readonly Trial[];
   /** By rule, the revision of links since which it acts as it does now. An older link may lead to another run. */
   readonly corrected?: Readonly<Record<string, number>>;
-  /** By rule, the revision of links that added it. Without the rule, an older link leads to the same run as before. */
+  /** By the name of a rule or a condition (`partName`), the revision of links that added it. Without it, an older link leads to the same run as before. */
   readonly added?: Readonly<Record<string, number>>;
   /** Help with the chapter's exercise, by rule. */
   readonly hints: Hints;

@@ -103,10 +103,48 @@ test('an old link says that a rule on its way has been corrected, and shows no f
 
 test('a link from before a rule was added opens without that rule, and says so', (t) => {
   const chapter = chapterNamed('05-conflict-backoff');
-  const place = placeIn('run=late-refusal&step=3', chapter);
+  const writes = [...'123456789'].map((value) => ({
+    type: 'request',
+    node: 'A',
+    command: `x=${value}`,
+  }));
+  const moves = JSON.stringify([
+    { type: 'timeout', node: 'A', timer: 'election' },
+    100,
+    ...writes,
+    60,
+  ]);
+  const link = `run=late-refusal&step=3&up-to=0&moves=${moves}`;
+  const place = placeIn(link, chapter);
   t.deepEqual(place.live.without, [{ rule: 'skip-old-acknowledgment' }]);
   t.match(correctionIn(place), /skip-old-acknowledgment is newer than this link/);
-  t.deepEqual(placeIn('run=late-refusal&step=3&rules=3', chapter).live.without, [], 'a new link');
+  t.deepEqual(placeIn(`${link}&rules=3`, chapter).live.without, [], 'a new link');
   t.deepEqual(placeIn('run=figure-7&step=3', chapter).live.without, [], 'a run without that rule');
+  t.end();
+});
+
+test('a link from before catch-up got its second condition opens without it, if that changes the run', (t) => {
+  const condition = 'it would not repeat a rejected attempt';
+  const moves = JSON.stringify([
+    { type: 'timeout', node: 'A', timer: 'election' },
+    100,
+    { type: 'crash', node: 'B' },
+    { type: 'restart', node: 'B', disk: 'lost' },
+    { type: 'request', node: 'A', command: 'x=1' },
+    40,
+  ]);
+  // Links of revision 3 to chapter 14 name no revision.
+  for (const [name, revision] of [
+    ['08-persistence', '&rules=3'],
+    ['14-operations', ''],
+  ]) {
+    const chapter = chapterNamed(name);
+    const link = `run=${chapter.scenarios[0].name}&step=2&up-to=0`;
+    const place = placeIn(`${link}&moves=${moves}${revision}`, chapter);
+    t.deepEqual(place.live.without, [{ rule: 'catch-up', condition }], name);
+    t.match(correctionIn(place), /condition “it would not repeat.*” of catch-up is newer/);
+    t.deepEqual(placeIn(link + revision, chapter).live.without, [], 'a run without a lost disk');
+    t.deepEqual(placeIn(`${link}&moves=${moves}&rules=4`, chapter).live.without, [], 'a new link');
+  }
   t.end();
 });

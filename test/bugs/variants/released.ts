@@ -5,7 +5,7 @@ import type { Snapshots } from '../../../chapters/10-snapshots/state.ts';
 import { sendNext } from '../../../chapters/10-snapshots/state.ts';
 import { membership } from '../../../chapters/11-membership/membership.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
-import { lacking, replacing } from '../../../lib/rules/node.ts';
+import { lacking, partName, partsOf, replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import type { Variant } from '../bug.ts';
 
@@ -25,7 +25,9 @@ const beforeLoad = chapters
     chapter: name,
     allowed: 'Under heavy load, messages multiply, and a follower gets one snapshot after another.',
     origin: 'our lesson at commit 6ed37a5d',
-    node: Object.keys(added).reduce((left, rule) => left.without(rule), node),
+    node: partsOf(node)
+      .filter((part) => partName(part) in added)
+      .reduce(lacking, node),
   }));
 
 export const released: readonly Variant[] = [
