@@ -3,10 +3,11 @@
 import { commitNeedsOwnTerm } from '../../lib/checks/leader-properties.ts';
 import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';
+import { bursts } from '../../lib/trials/bursts.ts';
 import { repairsLogs } from '../../lib/trials/logs.ts';
 import { rubric as before } from '../04-replication/rubric.ts';
 
-const repair: Feature = { abilities: { repairs: true } };
+const repair: Feature = { abilities: { repairs: true }, heavyRuns: [bursts] };
 
 export const rubric = rubricOf([...before.features, repair], {
   idea: [repairsLogs],

@@ -47,7 +47,7 @@ function shortestPlans(assignment: Assignment): readonly Plan[] {
   let steps = 0;
   // Without the drawn runs, the seed makes no difference.
   const plans = plansOf(assignment, 0)
-    .filter(({ isDrawn }) => !isDrawn)
+    .filter(({ isDrawn, isHeavy }) => !isDrawn && !isHeavy)
     .map((plan) => ({ plan, length: lengthOf(plan) }))
     .sort((one, other) => one.length - other.length)
     .filter(({ length }) => (steps += length) <= maxSteps)

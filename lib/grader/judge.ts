@@ -93,7 +93,7 @@ export function judge(
   let threw: Failure | undefined;
   let unread: Check | undefined;
   for (const [place, plan] of plans.entries()) {
-    if (node.broken !== undefined || node.gap !== undefined) break;
+    if (node.broken !== undefined || node.gap !== undefined || plan.isHeavy) break;
     const { goal, isDrawn } = plan;
     if (checks.length === 0 && (!goal || missed.has(goal))) continue;
     const isSample = plan.seed === 0 && samples.length < samplesForBlame;
@@ -120,7 +120,6 @@ export function judge(
     else if (failure && !isDrawn && (played.threw || !goal)) throwing ??= failure;
     if (stopsAtFailure && (isUnsafe || throwing || missed.size > 0)) break;
   }
-  screening?.end();
   node.checkNames();
   const canBeJudged = node.broken === undefined && node.gap === undefined && !node.limit?.isFinal;
   // A step that runs into a limit takes long.
@@ -129,7 +128,7 @@ export function judge(
   const at = (...stakes: Stake[]) =>
     [...broken].flatMap(([{ stake }, failure]) => (stakes.includes(stake) ? failure : []));
   const [unsafe] = at('guarantee', 'unsafe');
-  return {
+  const verdict: Verdict = {
     ...(node.gap === undefined
       ? node.broken !== undefined && { contract: node.broken }
       : { gap: node.gap }),
@@ -144,6 +143,21 @@ export function judge(
     milliseconds,
     samples,
   };
+  // All else is settled by now, so a limit that the node reaches in a heavy run costs it nothing.
+  const unsafeUnderLoad = (): Failure | undefined => {
+    for (const [place, plan] of plans.entries()) {
+      if (!plan.isHeavy || screening?.reaches(place)) continue;
+      beforeRun?.();
+      const played = play(plan, node, rubric, { checks, maxThrows: 1 });
+      for (const [check, violation] of played.broken)
+        return { ...upTo(violation, plan, played), harm: check.harm, check };
+    }
+    return undefined;
+  };
+  const isOver = unsafe || !canBeJudged || (stopsAtFailure && (throwing || missed.size > 0));
+  const late = isOver ? undefined : unsafeUnderLoad();
+  screening?.end();
+  return late ? { ...verdict, unsafe: late } : verdict;
 }
 
 const scheduleOf = ({ trial, seed, start }: Plan, { acts }: Played): Schedule => ({

@@ -26,6 +26,8 @@ export interface Plan {
   readonly goal?: Trial;
   /** Whether the seed of the grading chose it. Such a run only keeps a node from learning the others by heart. */
   readonly isDrawn?: true;
+  /** Whether only unsafe behavior counts in it. */
+  readonly isHeavy?: true;
 }
 
 const seedsOf = ({ runs }: ShortRun) => Array.from({ length: runs }, (_, seed) => seed);
@@ -40,7 +42,8 @@ export function plansOf(assignment: Assignment, seed: number): Plan[] {
       if (!isKnown) plans.push(plan);
     }
   }
-  return plans;
+  // A node may use up its limits in the heavy runs, so nothing else can come after them.
+  return [...plans.filter(({ isHeavy }) => !isHeavy), ...plans.filter(({ isHeavy }) => isHeavy)];
 }
 
 /** Whether two plans give the same run. `usual` are the abilities of a plan that names none. */
@@ -58,7 +61,7 @@ function isSameRun(one: Plan, other: Plan, usual: Abilities): boolean {
 }
 
 function ownPlans(assignment: Assignment, seed: number): Plan[] {
-  const { goals, shortRuns } = assignment.rubric;
+  const { goals, shortRuns, heavyRuns } = assignment.rubric;
   // The same for each trial, so that it does not depend on which others the rubric has.
   const drawn = randomFrom(seed).between(1000, 1_000_000);
   return [
@@ -67,6 +70,9 @@ function ownPlans(assignment: Assignment, seed: number): Plan[] {
     ...(assignment.schedules ?? []).map((schedule) => replaying('found-by-search', schedule)),
     ...shortRuns.flatMap((trial) => seedsOf(trial).map((seed) => ({ trial, seed }))),
     ...shortRuns.map((trial): Plan => ({ trial, seed: drawn, isDrawn: true })),
+    ...heavyRuns.flatMap((trial) =>
+      seedsOf(trial).map((seed): Plan => ({ trial, seed, isHeavy: true })),
+    ),
   ];
 }
 

@@ -44,6 +44,14 @@ export interface Watching {
 }
 
 export function play(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watching): Played {
+  if (!plan.isHeavy) return playAndWatch(plan, node, rubric, watching);
+  // A node that throws, floods the network, or reaches a limit only ends such a run.
+  const checks = watching.checks.filter(isAboutSafety);
+  const { acts, broken } = playAndWatch(plan, node, rubric, { checks, maxThrows: 1 });
+  return { acts, broken, throws: 0 };
+}
+
+function playAndWatch(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watching): Played {
   const { trial, seed, start, goal, abilities = rubric.abilities } = plan;
   const watch = new Watch(watching.checks, rubric);
   let acts: readonly Act[] = [];

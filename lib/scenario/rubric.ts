@@ -14,6 +14,8 @@ export interface Feature {
   /** Each goal is a test. It is judged only by whether it is reached. */
   readonly goals?: readonly Trial[];
   readonly shortRuns?: readonly ShortRun[];
+  /** They ask more than a node has to carry, so only unsafe behavior counts in them. */
+  readonly heavyRuns?: readonly ShortRun[];
 }
 
 export interface Rubric extends Required<Feature> {
@@ -44,6 +46,7 @@ export function rubricOf(
     checks: each(({ checks }) => checks),
     goals: each(({ goals }) => goals),
     shortRuns: each(({ shortRuns }) => shortRuns),
+    heavyRuns: each(({ heavyRuns }) => heavyRuns),
   };
 }
 

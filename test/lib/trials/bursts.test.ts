@@ -1,0 +1,100 @@
+// The heavy runs find what needs long logs or a busy leader, and cost a node nothing unless it is unsafe.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import test from 'tape';
+import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { submittedText } from '../../../grading/intake/imports.ts';
+import { assess } from '../../../lib/grader/assess.ts';
+import { plansOf } from '../../../lib/grader/plans.ts';
+import { textOf } from '../../../lib/root.ts';
+import { LimitError } from '../../../lib/sandbox/errors.ts';
+import { ProcessNode } from '../../../lib/sandbox/process-node.ts';
+import { programOf } from '../../../lib/sandbox/program.ts';
+import { Sandbox } from '../../../lib/sandbox/sandbox.ts';
+import { graded } from '../../../tools/zoo.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-bursts-'));
+test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+
+const repair = assignmentNamed('capstone-repair');
+const pastTheBatch = textOf('test/cases/grader/commits-past-the-batch.py');
+
+const underLoad = (assignment, node) =>
+  assess(assignment, node, 1, { plans: plansOf(assignment, 1).filter(({ isHeavy }) => isHeavy) });
+
+const failedIn = (results) => results.filter(({ status }) => status === 'failed');
+
+function withBatch(batch, code, use) {
+  writeFileSync(join(folder, 'raft.py'), code.replace('BATCH = 4', `BATCH = ${batch}`));
+  const node = new ProcessNode({ command: 'python3 raft.py', folder });
+  try {
+    use(node);
+  } finally {
+    node.stop();
+  }
+}
+
+test('a follower that commits past the end of a batch is unsafe, with batches of 3 to 32', (t) => {
+  for (const batch of [3, 4, 8, 16, 32]) {
+    for (const assignment of [repair, assignmentNamed('capstone-restart')]) {
+      withBatch(batch, pastTheBatch, (node) =>
+        t.equal(
+          underLoad(assignment, node).verdict.unsafe?.harm,
+          'Two nodes can apply different commands at one index.',
+          `${assignment.name}, ${batch}`,
+        ),
+      );
+    }
+  }
+  t.end();
+});
+
+test('its run is shortened to little more than one batch, and the rule is named', (t) => {
+  withBatch(4, pastTheBatch, (node) => {
+    const { shortest, cause } = underLoad(repair, node).explained().explanation;
+    t.ok(shortest.acts.length <= 35, `${shortest.acts.length} steps`);
+    t.equal(cause?.rule, 'learn-commit-index');
+  });
+  t.end();
+});
+
+test('without the mistake, that node is safe, even with one entry for each heartbeat', (t) => {
+  const correct = pastTheBatch.replace(
+    '["leaderCommit"], len(me["log"]))',
+    '["leaderCommit"], last_new)',
+  );
+  withBatch(1, correct, (node) => t.deepEqual(failedIn(underLoad(repair, node).unexplained()), []));
+  t.end();
+});
+
+test('a follower that takes the commit index from the probe of a read is unsafe', async (t) => {
+  const clients = assignmentNamed('09-clients');
+  const text = textOf('test/cases/grader/09-read-probe-commits.ts');
+  const node = await Sandbox.load(await programOf(submittedText(clients, text)));
+  const { explanation, results } = underLoad(clients, node).explained();
+  t.equal(results.find(({ isMain }) => isMain).id, '09-clients/safety');
+  t.equal(explanation.cause?.rule, 'confirm-read');
+  t.ok(explanation.shortest.acts.length <= 25, `${explanation.shortest.acts.length} steps`);
+  t.end();
+});
+
+test('a node that throws or uses up its limits only in the heavy runs keeps its points', (t) => {
+  const errors = [
+    new Error('the log is full'),
+    new LimitError('its steps take too long', { isFinal: true }),
+  ];
+  for (const error of errors) {
+    let isGone = false;
+    const step = (state, event) => {
+      isGone ||= state.log.lastIndex > 70;
+      if (isGone) throw error;
+      return repair.node.step(state, event);
+    };
+    const { failed } = graded({ chapter: repair.name, node: { init: repair.node.init, step } });
+    t.ok(isGone);
+    t.deepEqual(failed, [], error.message);
+  }
+  t.end();
+});
