@@ -16,6 +16,8 @@ export interface Habits {
   readonly pause: number;
   /** The longest that it waits for an answer before it asks again; at least a third of that. */
   readonly patience: number;
+  /** How long it waits before it goes where it is sent. */
+  readonly redirect: number;
   /** The chance, from 0 to 1, that an answer is lost on its way to it. */
   readonly deaf: number;
   /** The chance that before a command, an old one arrives again that the network has held up. */
@@ -29,6 +31,7 @@ const usual: Habits = {
   reads: ['index', 'lease'],
   pause: 40,
   patience: 300,
+  redirect: 1,
   deaf: 0,
   late: 0,
   isAnonymous: false,
@@ -109,7 +112,7 @@ class Client {
     this.leader = applied ? node : leaderId;
     if (!applied) {
       // Who knows no leader may know one a little later.
-      this.dueAt = time + (leaderId === null ? this.random.between(10, 50) : 1);
+      this.dueAt = time + (leaderId === null ? this.random.between(10, 50) : this.habits.redirect);
       return;
     }
     const { command } = this.waiting;

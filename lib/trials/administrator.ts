@@ -2,6 +2,7 @@
 
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
+import { logOf } from '../node/log.ts';
 import { list } from '../trace/words.ts';
 import { currentLeader, leaderOf, replicate, stillLeads, waitFor } from './expectations.ts';
 import { expect, miss, others } from './trial.ts';
@@ -18,6 +19,14 @@ export const votersOf = (run: Run, id: NodeId): readonly NodeId[] => [
 
 export const isJoint = (run: Run, id: NodeId): boolean =>
   (run.stateOf(id).configuration ?? []).length > 1;
+
+/** Whether a leader has a configuration that is joint, or not committed yet. */
+export const isChanging = (run: Run): boolean =>
+  run.cluster.nodes.some((id) => {
+    const state = run.stateOf(id);
+    const isOpen = logOf(state).lastConfigurationIndex > (state.commitIndex ?? 0);
+    return state.role === 'leader' && (isOpen || isJoint(run, id));
+  });
 
 /** Whether exactly these nodes are the voters, all of them know it, and one of them leads. */
 export function areVoters(run: Run, voters: readonly NodeId[]): boolean {
@@ -37,8 +46,12 @@ export function stopOthers(run: Run, voters: readonly NodeId[]): void {
   for (const node of others(run, ...voters)) run.attempt({ type: 'crash', node });
 }
 
-/** Keeps asking the leader until these nodes are the voters. The removed ones go on running. */
-export const changeTo = (run: Run, voters: readonly NodeId[]): void =>
+/** Keeps asking the leader until these nodes are the voters, or a change has come far enough. The removed ones go on running. */
+export const changeTo = (
+  run: Run,
+  voters: readonly NodeId[],
+  isFarEnough: (run: Run) => boolean = () => false,
+): void =>
   expect(run, 'A change of members never ends.', (run) => {
     let [refusals, isRefused] = [0, false];
     for (let times = 0; times < patience.times; times++) {
@@ -58,7 +71,12 @@ export const changeTo = (run: Run, voters: readonly NodeId[]): void =>
         if (refusals > 2) run.runFor(afterRefusalMs);
       } else {
         const isDeposed = () => wanted.includes(leader.id) && !stillLeads(run, leader);
-        waitFor(run, patience.waitMs, () => areVoters(run, wanted) || isDeposed());
+        waitFor(
+          run,
+          patience.waitMs,
+          () => areVoters(run, wanted) || isDeposed() || isFarEnough(run),
+        );
+        if (isFarEnough(run)) return;
       }
       if (areVoters(run, voters)) return;
     }

@@ -4,14 +4,15 @@ import { Clients } from '../cluster/clients.ts';
 import type { Random } from '../cluster/random.ts';
 import { randomFrom, seededTiming } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
-import { isJoint, votersOf } from './administrator.ts';
-import { elect } from './expectations.ts';
-import { endJoint } from './members.ts';
+import { isChanging, isJoint, votersOf } from './administrator.ts';
+import { goOnWithFewest } from './interruptions.ts';
 import type { Abilities, Trial } from './trial.ts';
 import { nodesNamed } from './trial.ts';
 
-/** How long the administrators are busy. */
-const busyMs = 2200;
+/** How long the administrators are busy. In between, they stop as soon as a change is under way. */
+const busyMs = { low: 2000, high: 2600 };
+
+const isOver = (run: Run) => run.cluster.now >= (isChanging(run) ? busyMs.low : busyMs.high);
 
 export const constantChanges: Trial = {
   name: 'constant-changes',
@@ -19,7 +20,7 @@ export const constantChanges: Trial = {
   paper: '§6, thesis §3.10, §4.1, §4.2, §4.3',
   says:
     'One change follows another, and leaders hand over in the middle of them. Messages are late, and some leaders are hardly ' +
-    'heard. In the end, one leader has finished the last change and serves its clients.',
+    'heard. In the end, a bare majority of each group of voters finishes the last change and serves its clients.',
   runs: 3,
   nodes: () => nodesNamed(5),
   // One message in ten may arrive when somebody else leads.
@@ -32,13 +33,11 @@ export const constantChanges: Trial = {
     const load = abilities.clients
       ? { clients: new Clients(['Ann'], random, { pause: 150 }) }
       : { requestEveryMs: 20 };
-    while (run.cluster.now < busyMs && !run.violation) {
+    while (!isOver(run) && !run.violation) {
       run.runFor(random.between(1, 25), { duplicate: 0.1, ...load });
       giveOrder(run, random, abilities);
     }
-    run.heal();
-    elect(run);
-    endJoint(run);
+    goOnWithFewest(run, seed % 2 === 0 ? 'goes' : 'stays', abilities);
   },
 };
 
@@ -48,11 +47,10 @@ function giveOrder(run: Run, random: Random, { clients, transfers }: Abilities):
   const leader = nodes.findLast((id) => run.stateOf(id).role === 'leader');
   if (random.chance(0.05)) run.heal();
   if (leader === undefined) return;
-  const isChanging = isJoint(run, leader);
   const read = random.pick(['index', 'lease'] as const);
-  if (isChanging && clients)
+  if (isJoint(run, leader) && clients)
     run.request(leader, { client: 'Ben', sequence: run.steps, command: 'x?', read });
-  if (transfers && random.chance(isChanging ? 0.9 : 0.3)) {
+  if (transfers && random.chance(isJoint(run, leader) ? 0.9 : 0.3)) {
     // Administrators may disagree.
     for (let count = random.between(1, 2); count > 0; count--)
       run.transfer(leader, random.pick(nodes));

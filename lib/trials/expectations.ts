@@ -4,7 +4,7 @@ import type { Run } from '../cluster/run.ts';
 import type { Load } from '../cluster/schedule.ts';
 import type { ClientCommand, Effect, NodeId, NodeState } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
-import { expect, miss } from './trial.ts';
+import { expect, miss, missedIn } from './trial.ts';
 
 /** Once nothing disturbs it, a cluster follows one leader within this time. */
 export const leaderWithinMs = 3000;
@@ -22,6 +22,15 @@ const settlesWithinMs = 100;
 export function waitFor<T>(run: Run, withinMs: number, find: () => T): T {
   for (let waitedMs = 0; waitedMs < withinMs && !find(); waitedMs += 5) run.runFor(5);
   return find();
+}
+
+/** Makes one expectation of several, and of what they have in common, such as a load. A shorter run has to miss it as a whole. */
+export function asWhole(run: Run, check: (run: Run) => unknown): void {
+  const after = run.steps;
+  const missed = missedIn(() => check(run));
+  if (!missed) return;
+  missed.expectation = { harm: missed.harm, after, check };
+  throw missed;
 }
 
 export interface Leader {

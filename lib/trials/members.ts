@@ -4,7 +4,7 @@ import { electionTimeout } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
-import { areVoters, changeTo, isJoint, stopOthers, votersOf } from './administrator.ts';
+import { areVoters, changeTo, stopOthers, votersOf } from './administrator.ts';
 import {
   appliedWithinMs,
   currentLeader,
@@ -15,6 +15,7 @@ import {
   stillLeads,
   waitFor,
 } from './expectations.ts';
+import { interrupt, interruptions } from './interruptions.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, miss, nodesNamed, others, restartAll } from './trial.ts';
 
@@ -46,10 +47,10 @@ export const changesOfMembers: Trial = {
   paper: '§6, thesis §4.1, §4.2, §4.3',
   says:
     'Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change ' +
-    'are lost, or the leader crashes, the change is finished anyway.',
+    'are lost, the change is finished anyway. If nodes crash in the middle of it, a majority of each group of voters is enough.',
   runs: 1,
   nodes: () => nodesNamed(5),
-  play(run) {
+  play(run, seed, abilities) {
     changeTo(run, others(run, followers(run)[0] ?? ''));
     // The removed node still runs, and may not know that it was removed.
     keepLeader(run, 500);
@@ -59,8 +60,7 @@ export const changesOfMembers: Trial = {
     changeTo(run, followers(run).slice(0, 2));
     serve(run, 'x=2');
     changeTo(run, followers(run).slice(-3));
-    serve(run, 'x=3');
-    leaveToSuccessor(run);
+    for (const interruption of interruptions) interrupt(run, interruption, abilities);
   },
 };
 
@@ -85,30 +85,6 @@ const addDespiteLosses = (run: Run) =>
     const isOver = () => areVoters(run, voters) || isRefused || !stillLeads(run, leader);
     if (waitFor(run, 3 * appliedWithinMs, isOver)) return;
     miss(`the first messages to ${added} were lost, and ${leader.id} neither adds it nor gives up`);
-  });
-
-/** The leader crashes as soon as most of the others store a joint configuration. */
-function leaveToSuccessor(run: Run): void {
-  const leader = leaderId(run);
-  const rest = others(run, leader);
-  restartAll(run);
-  run.change(leader, ...run.cluster.nodes);
-  if (!waitFor(run, 500, () => rest.filter((id) => isJoint(run, id)).length >= 3)) return;
-  run.crash(leader);
-  endJoint(run);
-}
-
-/** Whoever leads finishes a change that is in its log, and serves its clients. */
-export const endJoint = (run: Run): void =>
-  expect(run, 'A joint configuration never ends.', (run) => {
-    for (let leaders = 0; leaders < 3; leaders++) {
-      replicate(run, `after-change=${leaders}`);
-      const leader = currentLeader(run);
-      const isOver = () => !isJoint(run, leader.id) || !stillLeads(run, leader);
-      if (!waitFor(run, appliedWithinMs, isOver)) miss(`${leader.id} leads, but never ends it`);
-      if (!isJoint(run, leader.id)) break;
-    }
-    serve(run, 'after-change=done');
   });
 
 export const unreachableNode: Trial = {

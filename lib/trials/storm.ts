@@ -1,18 +1,26 @@
-// One run in which everything is tried together. Clients keep asking while the faults of a mix happen. Then a majority is healthy
-// again, and has to do all that the nodes are made for, while the clients go on.
+// One run in which everything is tried together. Clients keep asking while the faults of a mix happen. Then the fewest nodes that are
+// enough have to serve them. At last, all are back, and have to do all that they are made for, while the clients go on.
 
 import type { Habits } from '../cluster/clients.ts';
 import { Clients } from '../cluster/clients.ts';
 import { heartbeatInterval, randomFrom } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
-import type { Faults } from '../cluster/schedule.ts';
-import type { ClientCommand, NodeId } from '../node/contract.ts';
-import { changeTo, stopOthers } from './administrator.ts';
-import { currentLeader, neverAnswered, replicate, serve, waitFor } from './expectations.ts';
-import { endJoint } from './members.ts';
+import type { Faults, Load } from '../cluster/schedule.ts';
+import type { ClientCommand } from '../node/contract.ts';
+import { changeTo, isChanging, stopOthers, votersOf } from './administrator.ts';
+import {
+  asWhole,
+  currentLeader,
+  neverAnswered,
+  replicate,
+  serve,
+  waitFor,
+} from './expectations.ts';
+import { withFewest } from './fewest.ts';
+import { goOn, unhurried } from './interruptions.ts';
 import type { Mix } from './mixes.ts';
 import type { Abilities } from './trial.ts';
-import { expect, isolate, miss, missedIn, others, restartAll } from './trial.ts';
+import { expect, isolate, miss, others } from './trial.ts';
 
 /** Long enough for several elections. */
 const stormMs = 1500;
@@ -42,13 +50,15 @@ export class Storm {
     const { run, mix, abilities } = this;
     const early = this.fillStore();
     this.rage();
-    run.heal();
-    restartAll(run);
-    // After orders, any node may be needed for a majority of some configuration.
-    if (abilities.changes && mix.hasOrders) this.demand(endJoint);
-    else this.doWithoutMinority();
+    withFewest(
+      run,
+      { rest: mix.minority, leader: this.seed % 2 === 0 ? 'stays' : 'goes' },
+      (run, kept) => this.underLoad(run, () => goOn(run, kept, abilities)),
+    );
     this.demand((run) => replicate(run, 'everybody=1'));
-    if (abilities.changes) this.changeMembers();
+    if (abilities.changes && !mix.hasOrders) this.removeMembers();
+    // This also ends any change that is left over from the storm.
+    if (abilities.changes) this.demand((run) => changeTo(run, run.cluster.nodes));
     // A copy of the very first request turns up. It needs no answer, but it must not be executed again.
     if (early) run.request(currentLeader(run).id, early);
     this.demand(answerAll);
@@ -79,26 +89,22 @@ export class Storm {
       if (away !== undefined) for (const id of others(run, away)) run.cut(id, away);
       run.runFor(phaseMs, { ...faultsOf(mix), ...orders, clients });
     }
+    if (orders) this.beginChange({ ...faultsOf(mix), clients });
   }
 
-  private doWithoutMinority(): void {
-    const { run, mix } = this;
-    const minority = run.cluster.nodes.slice(0, Math.floor((mix.size - 1) / 2));
-    const majority = others(run, ...minority);
-    if (mix.minority === 'down') for (const id of minority) run.crash(id);
-    else run.partition(minority, majority);
-    this.demand((run) => serve(run, 'majority=1', majority));
-    if (this.abilities.clients) this.demand((run) => readInEveryWay(run, majority));
-    run.heal();
-    restartAll(run);
+  /** The storm goes on until a leader is in the middle of a change, if one gets that far soon. */
+  private beginChange(during: Faults & Load): void {
+    const { run } = this;
+    for (let waitedMs = 0; waitedMs < phaseMs && !isChanging(run); waitedMs += 5) {
+      if (waitedMs % 50 === 0) askForOthers(run);
+      run.runFor(5, during);
+    }
   }
 
-  /** A member leaves, the request to add it again comes to nothing because it is down, another one leaves, and all come back. */
-  private changeMembers(): void {
+  /** A member leaves, the request to add it again comes to nothing because it is down, and another one leaves. */
+  private removeMembers(): void {
     const { run } = this;
     const { nodes } = run.cluster;
-    // This also ends any change that is left over from the storm.
-    if (this.mix.hasOrders) this.demand((run) => changeTo(run, nodes));
     const rest = others(run, run.random.pick(nodes));
     this.demand((run) => changeTo(run, rest));
     if (rest.length > 1) {
@@ -107,20 +113,16 @@ export class Storm {
       run.change(currentLeader(run).id, ...nodes);
       this.demand((run) => changeTo(run, rest.slice(1)));
     }
-    this.demand((run) => changeTo(run, nodes));
   }
 
-  /** Expects something while the clients go on. They are made anew from the acts, so that a failing run can be shortened. */
   private demand(expectation: (run: Run, clients: Clients) => unknown): void {
-    const check = (run: Run) => {
-      const clients = this.clientsFor(run).resume(run.acts);
-      run.underLoad({ clients }, () => expectation(run, clients));
-    };
-    const after = this.run.steps;
-    const missed = missedIn(() => check(this.run));
-    if (!missed) return;
-    missed.expectation = { harm: missed.harm, after, check };
-    throw missed;
+    asWhole(this.run, (run) => this.underLoad(run, (clients) => expectation(run, clients)));
+  }
+
+  /** The clients go on. They are made anew from the acts, so that a failing run can be shortened. */
+  private underLoad(run: Run, play: (clients: Clients) => unknown): void {
+    const clients = this.clientsFor(run, unhurried).resume(run.acts);
+    run.underLoad({ clients }, () => play(clients));
   }
 
   private clientsFor(run: Run, habits: Partial<Habits> = {}): Clients {
@@ -141,9 +143,15 @@ const faultsOf = ({ isLossy, crashes, partitions }: Mix): Faults => ({
   ...(crashes === 'within steps' && { crashWithin: 0.03, restartEveryMs: 200 }),
 });
 
-function readInEveryWay(run: Run, among: readonly NodeId[]): void {
-  for (const read of ['index', 'lease'] as const) {
-    serve(run, { client: 'Zoe', sequence: run.steps, command: 'majority?', read }, among);
+/** Asks every leader to replace a voter, or else to remove one. */
+function askForOthers(run: Run): void {
+  const { cluster, random } = run;
+  for (const id of cluster.nodes) {
+    if (!cluster.isUp(id) || run.stateOf(id).role !== 'leader') continue;
+    const voters = new Set(votersOf(run, id));
+    for (const node of [random.pick(cluster.nodes), random.pick(cluster.nodes)])
+      if (!voters.delete(node)) voters.add(node);
+    if (voters.size > 0) run.change(id, ...voters);
   }
 }
 
