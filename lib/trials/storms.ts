@@ -48,7 +48,7 @@ const storms = stormsOf(gradedWorkloads);
 
 const says = (then: string) =>
   'Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. ' +
-  `Then the load goes on, a healthy majority serves its clients, ${then}.`;
+  `Then the load goes on, a bare majority serves its clients, ${then}.`;
 
 export const stormsWithRestarts: Trial = {
   ...storms,
