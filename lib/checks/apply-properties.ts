@@ -8,6 +8,7 @@ import { logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
 import type { Property } from './property.ts';
 import { agreement, everyStep, ifCompleted } from './property.ts';
+import { isSame } from './quorums.ts';
 
 export const committedStays = everyStep({
   name: 'A committed entry stays',
@@ -92,6 +93,22 @@ function nextToApply(log: Log, applied: number, limit: number): number {
   return next;
 }
 
+/**
+ * Whether an administrator may be told that an order is carried out. The entry of a change may have any command, and a change to
+ * the present voters needs none. Neither does a transfer.
+ */
+function isDoneOrder(command: string, state: NodeState): boolean {
+  const [order, ...voters] = command.split(' ');
+  if (keyOf(command) !== undefined || !state.configuration) return false;
+  if (order !== 'voters') return order === 'leader';
+  const { commitIndex = 0, snapshot, configuration } = state;
+  const log = logOf(state);
+  const committed = log.upTo(commitIndex).entriesFrom(1);
+  const known = [snapshot, ...committed].map((each) => each?.configuration);
+  if (log.lastConfigurationIndex <= commitIndex) known.push(configuration);
+  return known.some((each) => each && isSame(each, [voters]));
+}
+
 /** Judges that a node answers a command only if it has applied it, or if its log has it up to some index. */
 const answeredUpTo =
   (limit: 'commitIndex' | 'lastApplied', done: string): Property['watch'] =>
@@ -109,6 +126,7 @@ const answeredUpTo =
         const log = logOf(state);
         const entries = log.upTo(state[limit] ?? 0).entriesFrom(1);
         if (entries.some((entry) => entry.command === command)) continue;
+        if (isDoneOrder(command, state)) continue;
         return [
           `${node} has not ${done} ${command}`,
           `${node} answers that ${command} was applied`,

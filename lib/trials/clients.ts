@@ -127,6 +127,9 @@ export function usesLeases(node: RaftNode): boolean {
     run.runFor(12);
     const read = { client: 'Ann', sequence, command: 'x?', read: 'lease' } as const;
     const { effects = [] } = run.request(leader, read);
-    return effects.some((effect) => effect.type === 'answer' && effect.applied);
+    // The same step may also answer an earlier read that went through the log.
+    return effects.some(
+      (effect) => effect.type === 'answer' && effect.applied && effect.sequence === sequence,
+    );
   });
 }

@@ -1,22 +1,28 @@
-// Correct nodes get full marks, however they are designed. FAMILY_SEEDS=100-149 tries other members than 0 to 299.
+// Correct nodes keep the points for safety, however they are designed, and get full marks unless they are slow. Members 0 to 299
+// have only Figure 2, and those from 300 on have features, too. FAMILY_SEEDS=7,300-349 chooses other members than 0 to 399.
 
 import test from 'tape';
-import { withFeatures } from '../../chapters/features.ts';
-import { designOf } from '../plain/family/design.ts';
-import { failuresOf } from '../plain/family/marks.ts';
+import { designOf, slownessOf } from '../plain/family/design.ts';
+import { assignmentFor, failuresOf } from '../plain/family/marks.ts';
 
-const seeds = process.env.FAMILY_SEEDS ?? '0-299';
-const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(seeds) ?? [];
-if (first === undefined) throw new Error(`expected FAMILY_SEEDS like 0-299, found ${seeds}`);
+const seeds = (process.env.FAMILY_SEEDS ?? '0-399').split(',').flatMap((range) => {
+  const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
+  if (first === undefined) throw new Error(`expected FAMILY_SEEDS like 7,300-349, found ${range}`);
+  return Array.from(
+    { length: Number(last) - Number(first) + 1 },
+    (_, place) => Number(first) + place,
+  );
+});
 
-// It has every run and every check of every milestone (milestones.long.ts), so none of them is played again.
-const figure2 = withFeatures([]);
-
-for (let seed = Number(first); seed <= Number(last); seed++) {
-  test(`member ${seed} of the family gets full marks with figure-2 and in every milestone`, (t) => {
-    const failures = failuresOf(seed, figure2);
+for (const seed of seeds) {
+  const design = designOf(seed);
+  // Plain figure-2 has every run and every check of every milestone (milestones.long.ts), so none of them is played again.
+  const assignment = assignmentFor(design);
+  const earns = slownessOf(design) ? 'is slow, and keeps the points for safety' : 'gets full marks';
+  test(`member ${seed} of the family ${earns} in ${assignment.name}`, (t) => {
+    const failures = failuresOf(design, seed, assignment);
     t.deepEqual(failures, []);
-    if (failures.length > 0) t.comment(JSON.stringify(designOf(seed)));
+    if (failures.length > 0) t.comment(JSON.stringify(design));
     t.end();
   });
 }

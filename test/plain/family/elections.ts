@@ -1,11 +1,12 @@
 // How the nodes of the family vote and get elected (§5.2, §5.4.1).
 
 import { beginLeading } from './leader.ts';
-import type { RequestVote, RequestVoteReply, Server } from './server.ts';
+import type { RequestVote, RequestVoteReply } from './messages.ts';
+import type { Server } from './server.ts';
 
-export function startElection(server: Server): void {
+export function startElection(server: Server, isSuccessor = false): void {
   const { me } = server;
-  me.role = 'candidate';
+  Object.assign(me, { role: 'candidate', poll: null, isSuccessor });
   me.ballots = { [me.id]: true };
   server.enterTerm(me.currentTerm + 1, me.id);
   server.restart('election');
@@ -15,22 +16,32 @@ export function startElection(server: Server): void {
 
 export function askForVotes(server: Server): void {
   const { me } = server;
-  const last = { lastLogIndex: me.log.length, lastLogTerm: server.termAt(me.log.length) };
+  const request = { type: 'RequestVote', ...candidacy(server, me.isSuccessor) };
   for (const peer of me.peers) {
-    if (!(peer in me.ballots)) server.send(peer, { type: 'RequestVote', ...last });
+    if (server.isVoter(peer) && !(peer in me.ballots)) server.send(peer, request);
   }
   if (server.design.asksAgain) server.restart('heartbeat');
 }
 
+export const candidacy = (server: Server, isTransfer: boolean) => ({
+  lastLogIndex: server.lastIndex,
+  lastLogTerm: server.termAt(server.lastIndex),
+  ...(isTransfer && { isTransfer }),
+});
+
+export function isUpToDate(server: Server, { lastLogIndex, lastLogTerm }: RequestVote): boolean {
+  const myTerm = server.termAt(server.lastIndex);
+  return lastLogTerm === myTerm ? lastLogIndex >= server.lastIndex : lastLogTerm > myTerm;
+}
+
 export function onRequestVote(server: Server, request: RequestVote): void {
   const { me, design } = server;
-  const { from, term, lastLogIndex, lastLogTerm } = request;
+  const { from, term } = request;
   if (term < me.currentTerm && design.staleRequests === 'dropped') return;
-  const myTerm = server.termAt(me.log.length);
-  const isUpToDate = lastLogTerm === myTerm ? lastLogIndex >= me.log.length : lastLogTerm > myTerm;
   const isFree = me.votedFor === null || me.votedFor === from;
-  const voteGranted = term === me.currentTerm && isFree && isUpToDate;
+  const voteGranted = term === me.currentTerm && isFree && isUpToDate(server, request);
   if (voteGranted) {
+    if (me.poll) server.follow();
     if (me.votedFor === null || design.rewritesVote) server.vote(from);
     server.restart('election');
   }
@@ -40,14 +51,14 @@ export function onRequestVote(server: Server, request: RequestVote): void {
 export function onRequestVoteReply(server: Server, reply: RequestVoteReply): void {
   const { me } = server;
   const { from, term, voteGranted } = reply;
-  if (me.role !== 'candidate' || term !== me.currentTerm) return;
+  if (me.role !== 'candidate' || me.poll || term !== me.currentTerm) return;
   me.ballots = { ...me.ballots, [from]: me.ballots[from] === true || voteGranted };
   countVotes(server);
 }
 
 function countVotes(server: Server): void {
-  const ballots = Object.values(server.me.ballots);
-  const granted = ballots.filter(Boolean).length;
-  if (granted >= server.majority) beginLeading(server);
-  else if (server.design.concedes && ballots.length - granted >= server.majority) server.follow();
+  const { ballots } = server.me;
+  if (server.isQuorum((id) => ballots[id] === true)) beginLeading(server);
+  else if (server.design.concedes && server.isQuorum((id) => ballots[id] === false))
+    server.follow();
 }

@@ -1,25 +1,44 @@
-// A few members of the family of correct nodes. test/long/family.long.ts has 300.
+// A few members of the family of correct nodes. test/long/family.long.ts has 400.
 
 import test from 'tape';
 import { milestones } from '../../../chapters/capstone/milestones.ts';
-import { withFeatures } from '../../../chapters/features.ts';
-import { designOf, switches } from './design.ts';
+import { designOf, features, firstWithFeatures, slownessOf, switches } from './design.ts';
 import { failuresOf } from './marks.ts';
 
+const designsFrom = (first: number, length: number) =>
+  Array.from({ length }, (_, place) => designOf(first + place));
+
 test('the first twenty members have every choice of every switch', (t) => {
-  const designs = Array.from({ length: 20 }, (_, seed) => designOf(seed));
+  const designs = designsFrom(0, 20);
   for (const [name, choices] of Object.entries(switches)) {
-    t.equal(new Set(designs.map((design) => Reflect.get(design, name))).size, choices.length, name);
+    t.deepEqual(
+      new Set(designs.map((design) => Reflect.get(design, name))).size,
+      new Set<unknown>(choices).size,
+      name,
+    );
   }
   t.end();
 });
 
+test('of a hundred members with features, some lack each one, and most are not slow', (t) => {
+  const designs = designsFrom(firstWithFeatures, 100);
+  for (const feature of features)
+    t.ok(
+      designs.some((design) => !design.features.includes(feature)),
+      feature,
+    );
+  const slow = designs.filter(slownessOf).length;
+  t.ok(slow > 0 && slow < 40, `${slow} are slow`);
+  t.end();
+});
+
 test('a member gets full marks in each milestone', (t) => {
-  for (const milestone of milestones) t.deepEqual(failuresOf(0, milestone), [], milestone.name);
+  for (const milestone of milestones)
+    t.deepEqual(failuresOf(designOf(0), 0, milestone), [], milestone.name);
   t.end();
 });
 
 test('other members get full marks with figure-2', (t) => {
-  for (const seed of [1, 2]) t.deepEqual(failuresOf(seed, withFeatures([])), [], `seed ${seed}`);
+  for (const seed of [1, 2]) t.deepEqual(failuresOf(designOf(seed), seed), [], `seed ${seed}`);
   t.end();
 });

@@ -2,8 +2,15 @@
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { Entry } from '../../../lib/node/log.ts';
+import { beginChecking } from './check-quorum.ts';
 import type { Design } from './design.ts';
-import type { AppendEntriesReply, Server, Span } from './server.ts';
+import { recipients } from './membership.ts';
+import type { AppendEntriesReply } from './messages.ts';
+import { roundOf } from './reads.ts';
+import type { Server } from './server.ts';
+import { sendSnapshot } from './snapshots.ts';
+import type { Span } from './state.ts';
+import { freshLeader } from './state.ts';
 
 export const noOpOf = ({ noOp }: Design) => (noOp === 'applied' ? 'no-op' : 'NOOP');
 
@@ -11,7 +18,7 @@ export const noOpOf = ({ noOp }: Design) => (noOp === 'applied' ? 'no-op' : 'NOO
 const maxPending = 32;
 
 const nextOf = ({ me }: Server, peer: NodeId) => me.nextIndex[peer] ?? 1;
-const matchOf = ({ me }: Server, peer: NodeId) => me.matchIndex[peer] ?? 0;
+export const matchOf = ({ me }: Server, peer: NodeId) => me.matchIndex[peer] ?? 0;
 
 function setProgress({ me }: Server, peer: NodeId, next: number, match = me.matchIndex[peer] ?? 0) {
   me.nextIndex = { ...me.nextIndex, [peer]: next };
@@ -20,45 +27,57 @@ function setProgress({ me }: Server, peer: NodeId, next: number, match = me.matc
 
 export function beginLeading(server: Server): void {
   const { me, design } = server;
-  Object.assign(me, { role: 'leader', leader: me.id, streaming: {}, pending: {} });
-  for (const peer of me.peers) setProgress(server, peer, me.log.length + 1, 0);
+  Object.assign(me, freshLeader, { role: 'leader', leader: me.id });
+  for (const peer of me.peers) setProgress(server, peer, server.lastIndex + 1, 0);
   trackItself(server);
   server.leaveIdle('election');
-  if (design.noOp !== 'none') append(server, noOpOf(design));
+  beginChecking(server);
+  if (design.noOp !== 'none') append(server, { command: noOpOf(design) });
   sendHeartbeats(server);
 }
 
 function trackItself(server: Server): void {
-  const { id, log } = server.me;
-  if (server.design.tracksItself) setProgress(server, id, log.length + 1, log.length);
+  const { me, design, lastIndex } = server;
+  if (design.tracksItself) setProgress(server, me.id, lastIndex + 1, lastIndex);
 }
 
-function append(server: Server, command: string): void {
-  server.store(server.me.log.length, [{ term: server.me.currentTerm, command }]);
+function append(server: Server, entry: Omit<Entry, 'term'>): void {
+  const { me } = server;
+  server.store(server.lastIndex, [{ term: me.currentTerm, ...entry }]);
   trackItself(server);
-  // A leader without peers is a majority by itself.
-  if (server.me.peers.length === 0) commit(server);
+  // The only voter is a majority by itself.
+  if (server.isQuorum((id) => id === me.id)) commit(server);
 }
 
-export function onCommand(server: Server, command: string): void {
-  append(server, command);
-  if (server.design.sendsAtOnce) for (const peer of server.me.peers) sendEntries(server, peer);
+export function propose(server: Server, entry: Omit<Entry, 'term'>): void {
+  append(server, entry);
+  if (server.design.sendsAtOnce) for (const peer of recipients(server)) sendEntries(server, peer);
+}
+
+/** A design without a no-op appends one after all when something waits for a committed entry of its term. */
+export function ensureOwnEntry(server: Server): void {
+  if (server.termAt(server.lastIndex) !== server.me.currentTerm)
+    propose(server, { command: noOpOf(server.design) });
 }
 
 export function sendHeartbeats(server: Server): void {
-  const { heartbeat, commitsAt } = server.design;
-  if (commitsAt === 'heartbeat') commit(server);
-  for (const peer of server.me.peers) {
-    const prev = heartbeat === 'atMatchIndex' ? matchOf(server, peer) : nextOf(server, peer) - 1;
-    if (heartbeat === 'entries') sendEntries(server, peer);
-    else send(server, peer, prev, undefined);
-  }
+  if (server.design.commitsAt === 'heartbeat') commit(server);
+  for (const peer of recipients(server)) sendHeartbeat(server, peer);
   server.restart('heartbeat');
 }
 
-function sendEntries(server: Server, peer: NodeId): void {
+export function sendHeartbeat(server: Server, peer: NodeId): void {
+  const { heartbeat } = server.design;
+  const prev = heartbeat === 'atMatchIndex' ? matchOf(server, peer) : nextOf(server, peer) - 1;
+  if (heartbeat === 'entries') sendEntries(server, peer);
+  // The term of a discarded entry is unknown, but all logs match at index 0.
+  else send(server, peer, prev < server.base ? 0 : prev, undefined);
+}
+
+export function sendEntries(server: Server, peer: NodeId): void {
   const prev = nextOf(server, peer) - 1;
-  const entries = server.me.log.slice(prev, prev + server.design.entriesPerMessage);
+  if (prev < server.base) return sendSnapshot(server, peer);
+  const entries = server.entriesAfter(prev, prev + server.design.entriesPerMessage);
   send(server, peer, prev, entries);
   if (server.me.streaming[peer]) setProgress(server, peer, prev + entries.length + 1);
 }
@@ -82,6 +101,7 @@ function send(server: Server, peer: NodeId, prev: number, entries: Entry[] | und
     leaderCommit: me.commitIndex,
     ...(!entries && { isBeat: true }),
     ...(isNumbered && { serial: me.serial }),
+    ...roundOf(server),
   });
 }
 
@@ -106,7 +126,11 @@ function spanOf({ me, design }: Server, reply: AppendEntriesReply): Span | undef
   }
 }
 
-function onAcknowledgment(server: Server, reply: AppendEntriesReply, last: number): void {
+export function onAcknowledgment(
+  server: Server,
+  reply: Pick<AppendEntriesReply, 'from' | 'isBeat'>,
+  last: number,
+): void {
   const { me, design } = server;
   const { from, isBeat } = reply;
   const [oldNext, oldMatch] = [nextOf(server, from), matchOf(server, from)];
@@ -120,8 +144,8 @@ function onAcknowledgment(server: Server, reply: AppendEntriesReply, last: numbe
   const goesOn =
     design.catchUp === 'everyReply' || (design.catchUp === 'onProgress' && match > oldMatch);
   if (hasCommitted && design.announcesCommit)
-    for (const peer of me.peers) sendEntries(server, peer);
-  else if (isBeat ? match < me.log.length : goesOn && next <= me.log.length)
+    for (const peer of recipients(server)) sendEntries(server, peer);
+  else if (isBeat ? match < server.lastIndex : goesOn && next <= server.lastIndex)
     sendEntries(server, from);
 }
 
@@ -143,7 +167,8 @@ function onRejection(server: Server, reply: AppendEntriesReply, rejected: number
 }
 
 /** The highest nextIndex that is worth a try. */
-function hintIn({ me, design }: Server, reply: AppendEntriesReply): number {
+function hintIn(server: Server, reply: AppendEntriesReply): number {
+  const { design, base } = server;
   switch (design.backoff) {
     case 'oneEntry':
       return Infinity;
@@ -152,19 +177,24 @@ function hintIn({ me, design }: Server, reply: AppendEntriesReply): number {
     case 'commitIndex':
       return reply.committed + 1;
     case 'conflictTerm': {
-      const lastOfTerm = me.log.findLastIndex(({ term }) => term === reply.conflictTerm) + 1;
-      return lastOfTerm > 0 ? lastOfTerm + 1 : reply.conflictIndex;
+      const last = server
+        .entriesAfter(base)
+        .findLastIndex(({ term }) => term === reply.conflictTerm);
+      return last < 0 ? reply.conflictIndex : base + last + 2;
     }
   }
 }
 
 /** Returns whether more is committed. */
 function commit(server: Server): boolean {
-  const { me, design, majority } = server;
-  const stored = [...Object.values(me.matchIndex), ...(design.tracksItself ? [] : [me.log.length])];
-  let index = me.log.length;
-  if (design.findsMajority === 'bySorting') index = stored.sort((a, b) => b - a)[majority - 1] ?? 0;
-  else while (stored.filter((each) => each >= index).length < majority) index--;
+  const { me, design, lastIndex } = server;
+  const stored = (id: NodeId) =>
+    id === me.id && !design.tracksItself ? lastIndex : matchOf(server, id);
+  const median = (group: readonly NodeId[]) =>
+    group.map(stored).sort((a, b) => b - a)[Math.floor(group.length / 2)] ?? 0;
+  let index = lastIndex;
+  if (design.findsMajority === 'bySorting') index = Math.min(...server.groups.map(median));
+  else while (index > me.commitIndex && !server.isQuorum((id) => stored(id) >= index)) index--;
   if (index <= me.commitIndex || server.termAt(index) !== me.currentTerm) return false;
   me.commitIndex = index;
   return true;

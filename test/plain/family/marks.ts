@@ -1,14 +1,28 @@
 // Grades a member of the family.
 
+import { chapter as chapter11 } from '../../../chapters/11-membership/chapter.ts';
+import { withFeatures } from '../../../chapters/features.ts';
 import { judge } from '../../../lib/grader/judge.ts';
-import { resultsOf } from '../../../lib/grader/results.ts';
+import { resultsOf, safetyTest } from '../../../lib/grader/results.ts';
 import { counts } from '../../../lib/report/report.ts';
 import type { Assignment } from '../../../lib/scenario/assignment.ts';
-import { designOf } from './design.ts';
+import type { Design } from './design.ts';
+import { slownessOf } from './design.ts';
 import { nodeWith } from './node.ts';
 
-/** The tests that the member of this seed fails, each with its verdict. It is graded with the same seed. */
-export const failuresOf = (seed: number, assignment: Assignment): string[] =>
-  resultsOf(assignment, judge(assignment, nodeWith(designOf(seed)), seed))
+/** What asks for all that a design has. Only chapter 11 asks for transfers. */
+export const assignmentFor = ({ features }: Design): Assignment =>
+  features.includes('transfers')
+    ? chapter11
+    : withFeatures(features.filter((name) => name !== 'transfers'));
+
+/** The tests that a member fails and must not, each with its verdict. A slow one has to pass only that of safety. */
+export const failuresOf = (
+  design: Design,
+  seed: number,
+  assignment = assignmentFor(design),
+): string[] =>
+  resultsOf(assignment, judge(assignment, nodeWith(design), seed))
     .filter((result) => !counts(result))
+    .filter(({ id }) => !slownessOf(design) || id.endsWith(`/${safetyTest.name}`))
     .map(({ id, verdict, details }) => `${id}: ${verdict} ${details}`);

@@ -1,101 +1,109 @@
-// A node of the family during one step: its state, its messages, and how it writes to disk.
+// A node of the family during one step: how it reads its log, counts voters, and writes to disk.
 
-import type { Effect, NodeId, TimerName } from '../../../lib/node/contract.ts';
-import type { Entry } from '../../../lib/node/log.ts';
-import type { Design } from './design.ts';
+import type { ClientCommand, Effect, NodeId, TimerName } from '../../../lib/node/contract.ts';
+import type { CompactedLog, Configuration, Entry } from '../../../lib/node/log.ts';
+import type { Design, Feature } from './design.ts';
+import type { State } from './state.ts';
 
-type ByNode<T> = Readonly<Record<NodeId, T>>;
+const compacted = ({ log }: State): CompactedLog =>
+  'lastIncludedIndex' in log ? log : { lastIncludedIndex: 0, lastIncludedTerm: 0, entries: log };
 
-/** The entries of an AppendEntries: those after `prev`, up to `last`. */
-export interface Span {
-  readonly prev: number;
-  readonly last: number;
-}
-
-export interface State {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  role: 'follower' | 'candidate' | 'leader';
-  currentTerm: number;
-  votedFor: NodeId | null;
-  log: readonly Entry[];
-  commitIndex: number;
-  lastApplied: number;
-  nextIndex: ByNode<number>;
-  matchIndex: ByNode<number>;
-  leader: NodeId | null;
-  /** What each node has answered this candidate. */
-  ballots: ByNode<boolean>;
-  /** The followers to which a leader that pipelines sends without waiting. */
-  streaming: ByNode<boolean>;
-  /** If replies name their request by a number: the latest number, and the latest requests to each follower. */
-  serial: number;
-  pending: ByNode<readonly (Span & { readonly serial: number })[]>;
-  events: number;
-}
-
-interface Rpc<Type> {
-  readonly type: Type;
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly term: number;
-}
-
-export interface RequestVote extends Rpc<'RequestVote'> {
-  readonly lastLogIndex: number;
-  readonly lastLogTerm: number;
-}
-
-export interface RequestVoteReply extends Rpc<'RequestVoteReply'> {
-  readonly voteGranted: boolean;
-}
-
-export interface AppendEntries extends Rpc<'AppendEntries'> {
-  readonly prevLogIndex: number;
-  readonly prevLogTerm: number;
-  readonly entries: readonly Entry[];
-  readonly leaderCommit: number;
-  readonly serial?: number;
-  /** It is empty because it is a heartbeat, even if the follower lacks entries. */
-  readonly isBeat?: true;
-}
-
-/** Which of the numbers it has depends on `replyNames` and `backoff`. */
-export interface AppendEntriesReply extends Rpc<'AppendEntriesReply'> {
-  readonly success: boolean;
-  readonly isBeat?: true;
-  readonly lastIndex: number;
-  readonly prevLogIndex: number;
-  readonly count: number;
-  readonly begin: number;
-  readonly end: number;
-  readonly serial: number;
-  readonly logLength: number;
-  readonly committed: number;
-  readonly conflictTerm: number | null;
-  readonly conflictIndex: number;
+function termAt(state: State, index: number): number {
+  const { lastIncludedIndex, lastIncludedTerm, entries } = compacted(state);
+  if (index === lastIncludedIndex) return lastIncludedTerm;
+  return entries[index - lastIncludedIndex - 1]?.term ?? 0;
 }
 
 export class Server {
   readonly design: Design;
   readonly me: State;
   readonly effects: Effect[] = [];
+  /** For a design with one write per step: what is on disk, and after how many effects. */
+  private written: { readonly state: State; readonly effects: number };
 
   constructor(design: Design, before: State) {
     this.design = design;
     this.me = { ...before };
+    this.written = { state: before, effects: 0 };
   }
 
-  get majority(): number {
-    return Math.floor((this.me.peers.length + 1) / 2) + 1;
+  has(feature: Feature): boolean {
+    return this.design.features.includes(feature);
   }
 
+  /** The index of the last entry that was discarded. */
+  get base(): number {
+    return compacted(this.me).lastIncludedIndex;
+  }
+
+  get lastIndex(): number {
+    return this.base + compacted(this.me).entries.length;
+  }
+
+  /** 0 if the log does not have it. */
   termAt(index: number): number {
-    return this.me.log[index - 1]?.term ?? 0;
+    return termAt(this.me, index);
+  }
+
+  /** Neither index may be below the base. */
+  entriesAfter(index: number, upTo = Infinity): Entry[] {
+    return compacted(this.me).entries.slice(index - this.base, upTo - this.base);
+  }
+
+  /** Whether it has committed an entry of its term, and so knows all that is committed (§8). */
+  get knowsCommitted(): boolean {
+    return this.termAt(this.me.commitIndex) === this.me.currentTerm;
+  }
+
+  get groups(): Configuration {
+    return this.me.configuration ?? this.everyone;
+  }
+
+  private get everyone(): Configuration {
+    return [[this.me.id, ...this.me.peers].sort()];
+  }
+
+  /** The latest configuration up to an index, and the index of its entry, or the base if that is discarded. */
+  configurationAt(upTo: number): { index: number; groups: Configuration } {
+    const { lastIncludedIndex: base, entries } = compacted(this.me);
+    for (let index = upTo; index > base; index--) {
+      const groups = entries[index - base - 1]?.configuration;
+      if (groups) return { index, groups };
+    }
+    return { index: base, groups: this.me.snapshot?.configuration ?? this.everyone };
+  }
+
+  /** A configuration counts as soon as it is in the log, and no longer once it is deleted (§6). */
+  refreshConfiguration(): void {
+    if (this.has('membership')) this.me.configuration = this.configurationAt(this.lastIndex).groups;
+  }
+
+  isVoter(id: NodeId): boolean {
+    return this.groups.some((group) => group.includes(id));
+  }
+
+  isQuorum(agrees: (id: NodeId) => boolean): boolean {
+    return this.groups.every((group) => 2 * group.filter(agrees).length > group.length);
+  }
+
+  refuse({ read: _, ...request }: ClientCommand): void {
+    const { role, leader } = this.me;
+    const leaderId = role === 'leader' ? null : leader;
+    this.effects.push({ type: 'answer', ...request, applied: false, leaderId });
+  }
+
+  answer({ read: _, ...request }: ClientCommand, outcome: { result?: string | null } = {}): void {
+    this.effects.push({
+      type: 'answer',
+      ...request,
+      applied: true,
+      leaderId: this.me.id,
+      ...outcome,
+    });
   }
 
   send(to: NodeId, body: { readonly type: string } & Record<string, unknown>): void {
-    const message = { ...body, from: this.me.id, to, term: this.me.currentTerm };
+    const message = { term: this.me.currentTerm, ...body, from: this.me.id, to };
     this.effects.push({ type: 'send', message });
   }
 
@@ -111,11 +119,19 @@ export class Server {
   follow(): void {
     const { me } = this;
     if (me.role === 'leader') {
+      me.leader = null;
       this.restart('election');
       this.leaveIdle('heartbeat');
       if (this.design.clearsProgress) Object.assign(me, { nextIndex: {}, matchIndex: {} });
     }
     me.role = 'follower';
+    me.poll = null;
+  }
+
+  adoptTerm(term: number): void {
+    if (term <= this.me.currentTerm) return;
+    this.follow();
+    this.enterTerm(term, null);
   }
 
   enterTerm(currentTerm: number, votedFor: NodeId | null): void {
@@ -131,25 +147,42 @@ export class Server {
 
   /** Replaces all entries after an index. */
   store(upTo: number, entries: readonly Entry[]): void {
-    const cut = upTo < this.me.log.length ? [{ log: { upTo } }] : [];
-    this.me.log = [...this.me.log.slice(0, upTo), ...entries];
+    const cut = upTo < this.lastIndex ? [{ log: { upTo } }] : [];
+    const { log } = this.me;
+    const all = [...this.entriesAfter(this.base, upTo), ...entries];
+    this.me.log = 'lastIncludedIndex' in log ? { ...log, entries: all } : all;
+    this.refreshConfiguration();
     const each = entries.map((entry, i) => ({ log: { from: upTo + 1 + i, entries: [entry] } }));
     this.write({ log: { upTo, from: upTo + 1, entries } }, [...cut, ...each]);
   }
 
   /** A design with one write per step puts it before all other effects. */
-  writeOnce(before: State): void {
+  writeOnce(): void {
     const { writes } = this.design;
     if (writes !== 'difference' && writes !== 'everything') return;
-    const { currentTerm, votedFor, log } = this.me;
+    const { base, me } = this;
+    const { currentTerm, votedFor } = me;
+    const before = this.written.state;
     const isAll = writes === 'everything';
-    const upTo = isAll ? 0 : log.findIndex((entry, i) => entry.term !== before.log[i]?.term);
+    const entries = this.entriesAfter(base);
+    const same = isAll
+      ? 0
+      : entries.findIndex(({ term }, i) => term !== termAt(before, base + 1 + i));
+    const upTo = base + same;
     const fields = {
       ...((isAll || currentTerm !== before.currentTerm) && { currentTerm }),
       ...((isAll || votedFor !== before.votedFor) && { votedFor }),
-      ...(upTo >= 0 && { log: { upTo, from: upTo + 1, entries: log.slice(upTo) } }),
+      ...(same >= 0 && { log: { upTo, from: upTo + 1, entries: entries.slice(same) } }),
     };
-    if (Object.keys(fields).length > 0) this.effects.unshift({ type: 'persist', fields });
+    if (Object.keys(fields).length > 0)
+      this.effects.splice(this.written.effects, 0, { type: 'persist', fields });
+    this.written = { state: { ...me }, effects: this.effects.length };
+  }
+
+  /** Writes at once, in any design. Call `writeOnce` before the state changes. */
+  writeApart(...writes: readonly object[]): void {
+    for (const fields of writes) this.effects.push({ type: 'persist', fields });
+    this.written = { state: { ...this.me }, effects: this.effects.length };
   }
 
   private write(whole: Fields, pieces: readonly Fields[]): void {
