@@ -70,13 +70,17 @@ export const changeTo = (
         refusals += 1;
         if (refusals > 2) run.runFor(afterRefusalMs);
       } else {
-        const isDeposed = () => wanted.includes(leader.id) && !stillLeads(run, leader);
+        const isLost = () => !stillLeads(run, leader) && allKnow(run, members);
+        const isDeposed = () =>
+          (wanted.includes(leader.id) && !stillLeads(run, leader)) || isLost();
         waitFor(
           run,
           patience.waitMs,
           () => areVoters(run, wanted) || isDeposed() || isFarEnough(run),
         );
         if (isFarEnough(run)) return;
+        // A new node may have deposed the leader with its term. If it ran on, it would be ahead of the next leader, too.
+        if (isLost()) stopOthers(run, members);
       }
       if (areVoters(run, voters)) return;
     }
