@@ -2,6 +2,7 @@
 
 import { assignmentNamed } from '../chapters/assignments.ts';
 import { milestones } from '../chapters/capstone/milestones.ts';
+import { inStages, isReached } from '../chapters/capstone/reached.ts';
 import { gradedChapters as chapters } from '../chapters/chapters.ts';
 import { featureNames, isFeatureName } from '../chapters/features.ts';
 import { pointsFor } from '../grading/points.ts';
@@ -9,6 +10,7 @@ import type { Property } from '../lib/checks/property.ts';
 import { assess } from '../lib/grader/assess.ts';
 import type { Solution } from '../lib/grader/waiting-run.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
+import type { Unscored } from '../lib/report/manifest.ts';
 import { settle } from '../lib/report/manifest.ts';
 import type { Report, Score } from '../lib/report/report.ts';
 import { counts, forStudent, scoreOf } from '../lib/report/report.ts';
@@ -61,15 +63,22 @@ const gradeOf = (report: Report): Grade => ({
   text: writeText(forStudent(report)),
 });
 
+const capstone = 'capstone';
+
+const stagesOf = (against: Against) =>
+  against === capstone ? milestones : [assignmentOf(against)];
+
 /** Grades a node that you trust, in this process. */
 export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grade {
-  const assignment = assignmentOf(against);
-  const { results } = assess(assignment, node, seed).explained({ traced: withPlaces(node) });
-  return gradeOf({
-    submission: 'the node',
-    seed,
-    tests: settle(pointsFor([assignment]), [assignment.name], results),
-  });
+  const stages = stagesOf(against);
+  const results: Unscored[] = [];
+  for (const stage of stages) {
+    results.push(...assess(stage, node, seed).explained({ traced: withPlaces(node) }).results);
+    if (!isReached(stage, results)) break;
+  }
+  const names = stages.map(({ name }) => name);
+  const report = { submission: 'the node', seed, tests: settle(pointsFor(stages), names, results) };
+  return gradeOf(against === capstone ? inStages(stages, report) : report);
 }
 
 interface FileOptions {
@@ -85,22 +94,23 @@ export async function gradeFile(
   against: Against,
   { seed, runs, course: folder }: FileOptions = {},
 ): Promise<Grade> {
-  const [grading, { courseAt }, { submissionAt }, { Workers }] = await Promise.all([
-    import('../grading/grade.ts'),
+  const [{ gradeHandedIn }, { courseAt }, { submissionAt }, { Workers }] = await Promise.all([
+    import('../grading/capstone.ts'),
     import('../grading/course.ts'),
     import('../grading/submissions.ts'),
     import('../grading/workers.ts'),
   ]);
-  const chapters = [assignmentOf(against)];
+  const asked = { chapters: stagesOf(against), isCapstone: against === capstone };
   const [course, submission] = [
-    await courseAt(folder, chapters, seed),
-    await submissionAt(path, { chapters }),
+    await courseAt(folder, asked.chapters, seed),
+    await submissionAt(path, asked),
   ];
   const workers = new Workers();
   const options = { course, workers, seed: course.seed ?? 1, skipTypes: false };
   return gradeOf(
-    await grading
-      .grade(submission, { ...options, runs: runs === undefined ? undefined : { folder: runs } })
-      .finally(() => workers.stop()),
+    await gradeHandedIn(submission, asked, {
+      ...options,
+      runs: runs === undefined ? undefined : { folder: runs },
+    }).finally(() => workers.stop()),
   );
 }

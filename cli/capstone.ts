@@ -4,20 +4,23 @@ import { randomInt } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { milestones } from '../chapters/capstone/milestones.ts';
-import type { Reached } from '../grading/capstone.ts';
+import { isFlawless, isReached, nextOf } from '../chapters/capstone/reached.ts';
 import { begunIn, gradeStages, stagesWith } from '../grading/capstone.ts';
 import { courseAt } from '../grading/course.ts';
 import type { ProgramFlags } from '../grading/programs.ts';
 import { Workers } from '../grading/workers.ts';
-import type { TestResult } from '../lib/report/report.ts';
-import { counts, forStudent, mainFailureOf } from '../lib/report/report.ts';
-import { writeText } from '../lib/report/text.ts';
+import { testsOf } from '../lib/grader/results.ts';
+import type { Report, TestResult } from '../lib/report/report.ts';
+import { counts, forStudent, mainFailureOf, scoreOf } from '../lib/report/report.ts';
+import { barred, writeFailure, writeText } from '../lib/report/text.ts';
 import type { RuleInfo } from '../lib/rules/rule.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
 import { ruleNamed } from '../lib/scenario/assignment.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { wrap } from '../lib/terminal/text.ts';
 import { pageCommand, quoted, typed } from '../lib/terminal/typed.ts';
+import { list } from '../lib/trace/words.ts';
+import { afterCapstone } from './choose-milestone.ts';
 import { inProject } from './project.ts';
 import { checkEachSave } from './saves.ts';
 import type { Screen } from './watch-screen.ts';
@@ -37,7 +40,28 @@ export function capstoneFolder(): string {
   throw new UsageError(`There is no folder ${folder}. Add it with: ${typed('init')} ${project}`);
 }
 
-const sayPassed = ({ title }: Assignment) => `✓ ${title}\n`;
+/** The milestones that were chosen, in order, or else all stages. */
+export function stagesFor(
+  chosen: readonly Assignment[],
+  features: Assignment | undefined,
+): readonly Assignment[] {
+  if (chosen.length === 0) return stagesWith(features);
+  if (features)
+    throw new UsageError('--features adds a step to the whole capstone, not to one milestone.');
+  return milestones.filter((each) => chosen.includes(each));
+}
+
+const testsIn = ({ name }: Assignment, report: Report): TestResult[] =>
+  forStudent(report).tests.filter(({ chapter }) => chapter === name);
+
+/** A stage that is reached, and what has cost points in it. */
+function sayStage(stage: Assignment, report: Report): string {
+  if (isFlawless(stage, report.tests)) return `✓ ${stage.title}\n`;
+  const tests = testsIn(stage, report);
+  const { points, maxPoints } = scoreOf(tests);
+  const head = `✓ ${stage.title}, but with ${points} of ${maxPoints} points`;
+  return [head, ...barred(mainFailureOf(tests)?.verdict ?? ''), ''].join('\n');
+}
 
 /** Says what a rule is, right below the last line that names it. */
 function explaining({ name, says }: RuleInfo, details: string): string {
@@ -47,48 +71,73 @@ function explaining({ name, says }: RuleInfo, details: string): string {
   return lines.toSpliced(below, 0, `What we call ${name} is this rule: ${says}`).join('\n');
 }
 
-/** The verdict on the last stage that was judged, and what to do next. */
-function sayVerdict({ passed, next, report }: Reached, color: boolean): string {
+/** The verdict names one of our rules, which the student's program does not have. */
+function withRule(test: TestResult, stage: Assignment): TestResult {
+  const rule = ruleNamed(stage, test.finding?.rule);
+  return rule ? { ...test, details: explaining(rule, test.details) } : test;
+}
+
+/** The first failure in a stage that is reached, if the verdict is about a later one. */
+function sayEarlier(stages: readonly Assignment[], report: Report, color: boolean): string[] {
+  const first = stages.find((stage) => !isFlawless(stage, report.tests));
+  if (!first || first === nextOf(stages, report.tests)) return [];
+  const main = mainFailureOf(testsIn(first, report));
+  return main ? ['', writeFailure(withRule(main, first), color).trimEnd()] : [];
+}
+
+/** The verdict on the stage to work on. */
+function sayVerdict(stages: readonly Assignment[], report: Report, color: boolean): string {
   const { tests } = forStudent(report);
+  const next = nextOf(stages, report.tests);
   const notes = [...new Set(tests.flatMap((test) => test.notes ?? []))];
   const lesson = `The lesson: ${pageCommand(capstone)}`;
   if (!next) {
-    const done = `${report.submission} passes every milestone. Now run it as a database.`;
+    const done = milestones.every((each) => stages.includes(each))
+      ? `${report.submission} passes every milestone. Now run it as a database.`
+      : `${report.submission} passes ${list(stages.map(({ title }) => title))}. No other milestone was checked.`;
     return ['', ...notes.flatMap((note) => wrap(`Note: ${note}`, 80)), done, lesson, ''].join('\n');
   }
-  const own: TestResult[] = tests
-    .filter(({ chapter }) => chapter === next.name)
-    .map((test, place) => ({ ...test, notes: place === 0 ? notes : [] }));
-  // The verdict names one of our rules, which the student's program does not have.
+  const own = tests.filter(({ chapter }) => chapter === next.name);
   const main = mainFailureOf(own);
-  const rule = ruleNamed(next, main?.finding?.rule);
-  if (main && rule) own[own.indexOf(main)] = { ...main, details: explaining(rule, main.details) };
-  const place = passed.length < milestones.length ? `Milestone ${passed.length + 1}, ` : '';
+  const shown = tests.map((test) => ({
+    ...(test === main ? withRule(test, next) : test),
+    notes: test === own[0] ? notes : [],
+  }));
+  const place = milestones.includes(next) ? `Milestone ${milestones.indexOf(next) + 1}, ` : '';
+  const about = isReached(next, report.tests) ? 'the first test that fails, in' : 'the next step,';
+  const isFirstLine = !stages.some((stage) => isReached(stage, report.tests));
   return [
-    ...(passed.length > 0 ? ['', `What follows is about the next step, ${next.title}.`, ''] : []),
+    ...sayEarlier(stages, report, color),
+    ...(isFirstLine ? [] : ['', `What follows is about ${about} ${next.title}.`, '']),
     // The failure fills a small screen, so it comes last.
     ...wrap(`${place}${next.title}: ${next.adds}`, 80),
     `The names to use: ${pageCommand('figure-2')}`,
     lesson,
     '',
-    writeText({ ...report, tests: own }, { color }).trimEnd(),
+    writeText({ ...report, tests: shown }, { color, only: next.name }).trimEnd(),
     '',
   ].join('\n');
 }
 
-/** A stage is passed without the course's own tests, so their failures are told apart. */
-function sayCourseFailures({ passed, report }: Reached, color: boolean): string {
-  const tests = forStudent(report).tests.filter(
-    (test) => !counts(test) && passed.some(({ name }) => name === test.chapter),
-  );
+/** The course's own tests decide nothing about a stage, so their failures are told apart. */
+function sayCourseFailures(stages: readonly Assignment[], report: Report, color: boolean): string {
+  const next = nextOf(stages, report.tests);
+  const told = stages.filter((stage) => stage !== next && isReached(stage, report.tests));
+  const ours = told.flatMap((stage) => testsOf(stage).map(({ name }) => `${stage.name}/${name}`));
+  const tests = told
+    .flatMap((stage) => testsIn(stage, report))
+    .filter((test) => !counts(test) && !ours.includes(test.id));
   if (tests.length === 0) return '';
   return `\nThese tests of the course fail:\n${writeText({ ...report, tests }, { color })}`;
 }
 
-export const sayReached = (reached: Reached, color: boolean): string =>
-  reached.passed.map(sayPassed).join('') +
-  sayCourseFailures(reached, color) +
-  sayVerdict(reached, color);
+export const sayReached = (stages: readonly Assignment[], report: Report, color: boolean): string =>
+  stages
+    .filter((stage) => isReached(stage, report.tests))
+    .map((stage) => sayStage(stage, report))
+    .join('') +
+  sayCourseFailures(stages, report, color) +
+  sayVerdict(stages, report, color);
 
 const ownGrading = async (stages: readonly Assignment[], workers: Workers) => ({
   course: await courseAt(undefined, stages),
@@ -106,20 +155,20 @@ export async function watchCapstone(
   given: string | undefined,
   { features, once, ...flags }: WatchFlags,
 ): Promise<void> {
-  const path = given ?? capstoneFolder();
+  const { path = capstoneFolder(), milestone } = afterCapstone(given);
   if (!existsSync(path)) throw new UsageError(`There is no file ${path}.`);
-  const stages = stagesWith(features);
+  const stages = stagesFor(milestone ? [milestone] : [], features);
   // One thread for the types, and one for the runs.
   const workers = new Workers(2);
   const grading = await ownGrading(stages, workers);
   const check = async (screen: Screen): Promise<boolean> => {
     const seed = randomInt(1_000_000);
     const options = { ...grading, ...screen.following, seed, skipTypes: false };
-    const reached = await gradeStages({ path, ...flags }, stages, options, (stage) =>
-      screen.add(sayPassed(stage)),
+    const report = await gradeStages({ path, ...flags }, stages, options, (stage, itsReport) =>
+      screen.add(sayStage(stage, itsReport)),
     );
-    screen.end(sayVerdict(reached, process.stdout.isTTY));
-    return reached.next === undefined;
+    screen.end(sayVerdict(stages, report, process.stdout.isTTY));
+    return nextOf(stages, report.tests) === undefined;
   };
   try {
     if (once) process.exitCode = (await check(plainScreen)) ? 0 : 1;
@@ -145,7 +194,12 @@ export async function capstoneProgress(path: string, workers: Workers): Promise<
   const watch = `${typed('watch')} ${capstone}${argument}`;
   if (begunIn(path) === undefined) return `Capstone: not begun. After chapter 8: ${watch}\n`;
   const grading = { ...(await ownGrading(milestones, workers)), seed: 1, skipTypes: true };
-  const { passed, next } = await gradeStages({ path }, milestones, grading);
-  const count = `Capstone: ${passed.length} of ${milestones.length} milestones`;
-  return next ? `${count}. For "${next.title}": ${watch}\n` : `${count} ✓ solved\n`;
+  const { tests } = await gradeStages({ path }, milestones, grading);
+  const reached = milestones.filter((stage) => isReached(stage, tests));
+  const next = nextOf(milestones, tests);
+  const count = `Capstone: ${reached.length} of ${milestones.length} milestones`;
+  if (!next) return `${count} ✓ solved\n`;
+  return reached.includes(next)
+    ? `${count}, but a test of "${next.title}" fails: ${watch}\n`
+    : `${count}. For "${next.title}": ${watch}\n`;
 }

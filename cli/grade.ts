@@ -23,29 +23,28 @@ import { writeWhole } from '../lib/trace/files.ts';
 import type { Report } from '../lib/report/report.ts';
 import { counts, forStudent } from '../lib/report/report.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
-import type { Chapter } from '../lib/scenario/scenario.ts';
 import { typed } from '../lib/terminal/typed.ts';
-import { nameMeantBy } from './chapter-names.ts';
+import type { Choice } from './grade-choice.ts';
+import { choiceOf } from './grade-choice.ts';
+import { milestoneNames } from './choose-milestone.ts';
 import { inProject, ownWork } from './project.ts';
 import { seedFrom, subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { aboutUnsandboxed, capstone, capstoneFolder, sayReached } from './capstone.ts';
-import { gradedChapterFrom, featuresFrom } from './choose-chapter.ts';
-import { gradeHandedIn, gradeStages, stagesWith } from '../grading/capstone.ts';
+import { featuresFrom } from './choose-chapter.ts';
+import { gradeHandedIn, gradeStages } from '../grading/capstone.ts';
 import { NotRun } from '../grading/confined.ts';
 import type { Outcome } from '../grading/grade-all.ts';
 import { gradeAll } from '../grading/grade-all.ts';
 import { courseAt, fileIn, settingsFile } from '../grading/course.ts';
 import { classAt } from '../grading/intake/class.ts';
 import { Refused } from '../grading/intake/items.ts';
-import { blankFiles } from '../grading/intake/own-program.ts';
 import type { ProgramFlags } from '../grading/programs.ts';
 import { commandsFrom, programAt } from '../grading/programs.ts';
-import type { Asked } from '../grading/submissions.ts';
 import { emptySubmission, shownPath, submissionAt } from '../grading/submissions.ts';
 import { Workers } from '../grading/workers.ts';
 
 interface Flags extends ProgramFlags {
-  readonly chapter?: readonly (Chapter | typeof capstone)[];
+  readonly chapter?: readonly string[];
   readonly allowUnsandboxed?: true;
   readonly features?: Assignment;
   readonly course?: string;
@@ -68,10 +67,11 @@ export const gradeCommand = (tell: (outcome: Outcome) => void) =>
       '[path]',
       'a chapter of your own, capstone, an exercise, a folder, a zip file, or with --all a folder or zip file of submissions; without it, all of your own',
     )
+    .argument('[what]', 'after capstone: the file to grade, or one milestone')
     .option(
       '--chapter <chapter>',
-      'grade only this chapter, or capstone; chapters may be repeated',
-      addChapter,
+      `grade only this chapter, the capstone, or this milestone of it (${milestoneNames.join(', ')}); may be repeated`,
+      (text, others: Flags['chapter'] = []) => [...others, text],
     )
     .addOption(
       new Option(
@@ -94,39 +94,15 @@ export const gradeCommand = (tell: (outcome: Outcome) => void) =>
     .option('--continue', 'with --all, keep the results of an interrupted grading')
     .option('--seed <number>', 'repeat a grading with the number in its result', seedFrom)
     .option('--skip-types', 'do not type-check')
-    .action(async (path: string | undefined, flags: Flags) => tell(await gradeAt(path, flags)));
+    .action(async (first: string | undefined, second: string | undefined, flags: Flags) =>
+      tell(await gradeAt(choiceOf(first, second, flags), flags)),
+    );
 
-const addChapter = (text: string, others: Flags['chapter'] = []): NonNullable<Flags['chapter']> => [
-  ...others,
-  text.toLowerCase() === capstone ? capstone : gradedChapterFrom(text),
-];
-
-function askedBy({ chapter = [], features, allowUnsandboxed: allowsUnsandboxed }: Flags): Asked {
-  const named = chapter.filter((each) => each !== capstone);
-  if (!chapter.includes(capstone)) {
-    const importsAs = features && named[0];
-    return { chapters: features ? [features] : named, importsAs, allowsUnsandboxed };
-  }
-  if (named.length > 0)
-    throw new UsageError('The capstone is graded by itself. Leave out the other --chapter.');
-  return { chapters: stagesWith(features), isCapstone: true, allowsUnsandboxed };
-}
-
-/** A course may have a folder of that name with exercises in it, which is graded like any other. */
-const isOtherFolder = (path: string) =>
-  existsSync(path) && !blankFiles().some(([name]) => existsSync(join(path, name)));
-
-async function gradeAt(given: string | undefined, flags: Flags): Promise<Outcome> {
-  if (given === capstone && !flags.all && !flags.chapter && !isOtherFolder(given))
-    return gradeCapstone(flags);
-  if (given !== undefined && !existsSync(given) && nameMeantBy(given)) {
-    return gradeAt(undefined, { ...flags, chapter: addChapter(given, flags.chapter) });
-  }
-  const asked = askedBy(flags);
-  if (asked.isCapstone && given === undefined) {
-    if (!flags.all) return gradeCapstone(flags);
+async function gradeAt(choice: Choice, flags: Flags): Promise<Outcome> {
+  const { path: given, asked, isOwn, isForAuthor } = choice;
+  if (isOwn) return gradeCapstone(choice, flags);
+  if (asked.isCapstone && given === undefined)
     throw new UsageError('Say which folder or zip file has the submissions.');
-  }
   const { features, exec, format, out, runs, skipTypes = false } = flags;
   if (features && given === undefined && exec === undefined) {
     throw new UsageError(`Say which file to grade: ${typed('grade')} FILE --features figure-2`);
@@ -177,17 +153,24 @@ async function gradeAt(given: string | undefined, flags: Flags): Promise<Outcome
     rmSync(scratch, { recursive: true, force: true });
     return workers.stop();
   });
-  return delivered(report, flags, runsFolder, (color) => writeText(forStudent(report), { color }));
+  return delivered(report, flags, runsFolder, (color) =>
+    isForAuthor && report.error === undefined
+      ? sayReached(asked.chapters, report, color)
+      : writeText(forStudent(report), { color }),
+  );
 }
 
-async function gradeCapstone(flags: Flags): Promise<Outcome> {
-  const { features, out, runs = join(usualRuns(flags), capstone), skipTypes = false } = flags;
-  const [work, stages] = [{ ...flags, path: capstoneFolder() }, stagesWith(features)];
+async function gradeCapstone(
+  { path = capstoneFolder(), asked }: Choice,
+  flags: Flags,
+): Promise<Outcome> {
+  const { out, runs = join(usualRuns(flags), capstone), skipTypes = false } = flags;
+  const [work, stages] = [{ ...flags, path }, asked.chapters];
   const course = await courseFor(flags, stages);
   if (out !== undefined) mustBeWritable(out);
   mustBeWritable(join(runs, 'index.html'));
   const workers = new Workers();
-  const reached = await gradeStages(work, stages, {
+  const report = await gradeStages(work, stages, {
     course,
     workers,
     seed: course.seed ?? randomInt(1_000_000),
@@ -195,7 +178,7 @@ async function gradeCapstone(flags: Flags): Promise<Outcome> {
     runs: { folder: runs },
     hasSpareThread: availableParallelism() > 1,
   }).finally(() => workers.stop());
-  return delivered(reached.report, flags, runs, (color) => sayReached(reached, color));
+  return delivered(report, flags, runs, (color) => sayReached(stages, report, color));
 }
 
 async function courseFor(flags: Flags, counting: readonly Assignment[]) {

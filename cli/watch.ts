@@ -34,7 +34,10 @@ export const command = subcommand(
   'Judges your exercise each time you save it, and says what to do next.',
 )
   .argument('<chapter>', `${aboutChapter}, or ${capstone}`)
-  .argument('[path]', "the exercise, if it is not the chapter's own, or the folder of a program")
+  .argument(
+    '[path]',
+    "the exercise, if it is not the chapter's own, the folder of a program, or one milestone of the capstone",
+  )
   .option('--exec <command>', 'watch a program in any language, which this starts in the folder')
   .option('--build <command>', 'compile the program first')
   .option('--bug', "watch the chapter's bug.ts, a node with one mistake for you to find")

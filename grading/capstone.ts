@@ -3,9 +3,8 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { milestones } from '../chapters/capstone/milestones.ts';
-import { testsOf } from '../lib/grader/results.ts';
-import type { Report, TestResult } from '../lib/report/report.ts';
-import { counts } from '../lib/report/report.ts';
+import { inStages, isReached } from '../chapters/capstone/reached.ts';
+import type { Report } from '../lib/report/report.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { quoted } from '../lib/terminal/typed.ts';
@@ -80,22 +79,16 @@ function submissionsOf({ path, ...flags }: Work): (stage: Assignment) => Promise
   };
 }
 
-export interface Reached {
-  /** The stages that it has passed. */
-  readonly passed: readonly Assignment[];
-  /** The first one that it has not. */
-  readonly next: Assignment | undefined;
-  /** The tests of all stages. Those after `next` never ran. */
-  readonly report: Report;
-}
+/** Hears of each stage that is reached, with the report on it alone. */
+type OnReached = (stage: Assignment, report: Report) => void;
 
 /** A student's own work. */
 export const gradeStages = async (
   work: Work,
   stages: readonly Assignment[],
   grading: Grading,
-  onPassed?: (stage: Assignment) => void,
-): Promise<Reached> => inOrder(submissionsOf(work), stages, grading, onPassed);
+  onReached?: OnReached,
+): Promise<Report> => inOrder(submissionsOf(work), stages, grading, onReached);
 
 /** The report on what was handed in. A capstone takes the same way as in its student's `grade capstone`. */
 export async function gradeHandedIn(
@@ -111,44 +104,35 @@ export async function gradeHandedIn(
   });
   try {
     if (!isCapstone || exercises.size === 0) return await grade(submission, grading);
-    return (await inOrder(only, chapters, grading)).report;
+    return await inOrder(only, chapters, grading);
   } finally {
     await close?.();
   }
 }
 
-/** Only our tests decide, so that a course's test, which a student may never have seen, costs no more than its own points. */
-const isPassed = (stage: Assignment, { tests }: Report): boolean =>
-  testsOf(stage).every(({ name }) =>
-    tests.some((test) => test.id === `${stage.name}/${name}` && counts(test)),
-  );
+/** The extensions may run on the same chapter as the last milestone, and their runs must not replace its. */
+const runsOf = (stage: Assignment, { runs }: Grading): Grading['runs'] =>
+  runs && !milestones.includes(stage) ? { folder: join(runs.folder, 'extensions') } : runs;
 
-/** Stops at the first stage that fails. */
+/** Stops at the first stage that is not reached. The report has the tests of all stages. */
 async function inOrder(
   submissionFor: (stage: Assignment) => Submission | Promise<Submission>,
   stages: readonly Assignment[],
   grading: Grading,
-  onPassed?: (stage: Assignment) => void,
-): Promise<Reached> {
-  const passed: Assignment[] = [];
+  onReached?: OnReached,
+): Promise<Report> {
   const reports: Report[] = [];
   for (const stage of stages) {
     // The types are the same for each stage.
-    const skipTypes = grading.skipTypes || passed.length > 0;
-    const report = await grade(await submissionFor(stage), { ...grading, skipTypes });
+    const skipTypes = grading.skipTypes || reports.length > 0;
+    const runs = runsOf(stage, grading);
+    const report = await grade(await submissionFor(stage), { ...grading, skipTypes, runs });
     reports.push(report);
-    if (!isPassed(stage, report)) break;
-    passed.push(stage);
-    onPassed?.(stage);
+    if (!isReached(stage, report.tests)) break;
+    onReached?.(stage, report);
   }
   const rest = { title: '', chapters: stages.slice(reports.length), exercises: new Map() };
-  const neverRan: readonly TestResult[] =
-    rest.chapters.length > 0 ? (await grade(rest, grading)).tests : [];
-  const next = stages[passed.length];
-  const tests = [
-    ...reports.flatMap((report) => report.tests),
-    ...neverRan.map((test) => ({ ...test, verdict: `never ran; ${next?.title} comes first` })),
-  ];
+  const tests = [...reports, await grade(rest, grading)].flatMap((report) => report.tests);
   const files = new Map(reports.flatMap((report) => [...(report.files ?? [])]));
-  return { passed, next, report: { submission: '', ...reports.at(-1), files, tests } };
+  return inStages(stages, { submission: '', ...reports.at(-1), files, tests });
 }

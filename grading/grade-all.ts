@@ -3,7 +3,7 @@
 import { randomInt } from 'node:crypto';
 import { accessSync, constants, existsSync, mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import type { FormatName } from '../lib/report/formats.ts';
 import { formats } from '../lib/report/formats.ts';
 import { readJson } from '../lib/terminal/json-file.ts';
@@ -125,7 +125,8 @@ async function rowFor(
         return emptySubmission(title, asked, error.message);
       throw error;
     });
-    const runs = { folder: join(out, 'runs', name), shownAs: `runs/${name}` };
+    // Students get these results, so the path starts at the course's folder, and not at the root of this computer.
+    const runs = { folder: relative('', join(out, 'runs', name)) };
     const report = await gradeHandedIn(submission, asked, {
       course,
       seed,

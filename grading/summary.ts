@@ -2,7 +2,7 @@
 
 import { oneLine } from '../lib/report/clean.ts';
 import type { Report } from '../lib/report/report.ts';
-import { counts, filesOf, mainFailureOf, scoreOf } from '../lib/report/report.ts';
+import { counts, filesOf, mainFailureIn, scoreOf } from '../lib/report/report.ts';
 import type { HandedIn } from './intake/class.ts';
 
 /** How one submission fared. */
@@ -31,7 +31,7 @@ export function rowOf(name: string, seed: number, report: Report, notes: readonl
   const { error, tests } = report;
   if (error !== undefined) return ungradedRow(name, seed, error);
   const failed = tests.filter((test) => !counts(test));
-  const problem = oneLine((mainFailureOf(tests) ?? failed[0])?.verdict ?? '', 200);
+  const problem = oneLine((mainFailureIn(report) ?? failed[0])?.verdict ?? '', 200);
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));
   return {
     name,

@@ -16,9 +16,8 @@ const stepsInPicture = { whole: 150, end: 40 };
 const maxCharactersInPage = 2_000_000;
 
 export interface Runs {
+  /** The commands in a result have it as it is written here. */
   readonly folder: string;
-  /** What a result calls the folder, if its reader is not on this computer. */
-  readonly shownAs?: string;
 }
 
 /**
@@ -27,7 +26,7 @@ export interface Runs {
  */
 export function writeRun(
   trace: Trace,
-  { folder, shownAs = folder }: Runs,
+  { folder }: Runs,
   step?: number,
 ): Pick<TestResult, 'command' | 'picture' | 'trace' | 'notes'> {
   const { chapter, scenario, steps } = trace.header;
@@ -42,8 +41,10 @@ export function writeRun(
   mkdirSync(join(folder, chapter), { recursive: true });
   writeWhole(join(folder, name), text);
   const at = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
+  // A path that begins with a dash would be taken for a flag.
+  const path = join(folder, name).replace(/^-/, './-');
   return {
-    command: `${typed('run')} ${quoted(join(shownAs, name))}${at}`,
+    command: `${typed('run')} ${quoted(path)}${at}`,
     ...(text.length <= maxCharactersInPage && { ...pictureOf(trace, step), trace: text }),
   };
 }

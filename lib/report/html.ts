@@ -1,7 +1,7 @@
-// The report as a page for a browser: every test, what is wrong, and a picture of the run that shows it.
+// The report as a page for a browser: every test that ran, what is wrong, and a picture of the run that shows it.
 
 import type { Report, TestResult } from './report.ts';
-import { byChapter, counts, filesOf, mainFailureOf, scoreOf } from './report.ts';
+import { byChapter, counts, filesOf, mainFailureOf, scoreOf, whatRan } from './report.ts';
 import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 import { escaped } from './junit.ts';
 import { topicOf } from './manifest.ts';
@@ -13,7 +13,10 @@ figure { margin: 0; max-height: 80vh; overflow: auto }
 svg { max-width: 100%; height: auto }`;
 
 export function writeHtml(report: Report): string {
-  const { submission, student = submission, seed, error, isUngraded, tests } = report;
+  const { submission, student = submission, seed, error, isUngraded, mainChapter, tests } = report;
+  const { ran, neverRan } = whatRan(report);
+  const urgency = (chapter: string, those: readonly TestResult[]) =>
+    Number(chapter === mainChapter) + Number(hasFailure(those));
   const chapters = [...byChapter(report)];
   const [[only] = []] = chapters.length === 1 ? chapters : [];
   const topic = only === undefined ? 'Raft' : escaped(oneLine(topicOf(only)));
@@ -30,12 +33,13 @@ export function writeHtml(report: Report): string {
     `<p>Submission: ${escaped(oneLine(student))}</p>`,
     ...(files.length > 0 ? [`<p>Graded: ${files.join(', ')}</p>`] : []),
     ...(error === undefined ? [] : [`<pre>${escaped(severalLines(error))}</pre>`]),
-    ...(isUngraded ? [] : chapters)
-      .toSorted(([, one], [, other]) => Number(hasFailure(other)) - Number(hasFailure(one)))
+    ...(isUngraded ? [] : ran)
+      .toSorted((one, other) => urgency(...other) - urgency(...one))
       .flatMap(([chapter, those]) => [
         `<h2>${only === undefined ? `${escaped(oneLine(chapter))}: ${scoreIn(those)}` : 'Tests'}</h2>`,
         ...chapterLines(those),
       ]),
+    ...(isUngraded ? [] : neverRan).map((line) => `<p>${escaped(oneLine(line, 1000))}</p>`),
     ...(seed === undefined || isUngraded
       ? []
       : [`<p>Graded with <code>--seed ${seed}</code>.</p>`]),

@@ -71,6 +71,8 @@ export interface Report {
   readonly error?: string;
   /** The file with the exercise of each chapter, where there is one. */
   readonly files?: ReadonlyMap<string, string>;
+  /** The chapter to look at first, if its failure matters more than those before it. */
+  readonly mainChapter?: string;
   readonly tests: readonly TestResult[];
 }
 
@@ -116,6 +118,31 @@ export const mainFailureOf = (tests: readonly TestResult[]): TestResult | undefi
   tests.find(({ isMain, finding }) => isMain ?? finding) ??
   tests.find(({ status }) => status === 'failed') ??
   tests.find(({ status, details }) => status === 'missing' && details !== '');
+
+/** The same, for a whole report. */
+export const mainFailureIn = ({ tests, mainChapter }: Report): TestResult | undefined =>
+  mainFailureOf(tests.filter(({ chapter }) => chapter === mainChapter)) ?? mainFailureOf(tests);
+
+/** The chapters in which something ran, and a line for the others: one for each reason. */
+export function whatRan(report: Report): {
+  readonly ran: readonly (readonly [chapter: string, tests: readonly TestResult[]])[];
+  readonly neverRan: readonly string[];
+} {
+  const chapters = [...byChapter(report)];
+  const reasons = chapters.map(([, tests]) =>
+    tests.every(({ status, details }) => status === 'missing' && details === '')
+      ? tests[0]?.verdict
+      : undefined,
+  );
+  const neverRan = [...new Set(reasons)].flatMap((reason) => {
+    if (reason === undefined) return [];
+    const names = chapters.flatMap(([name], place) => (reasons[place] === reason ? name : []));
+    const isRange = reasons.lastIndexOf(reason) - reasons.indexOf(reason) === names.length - 1;
+    const which = isRange && names.length > 2 ? `${names[0]} to ${names.at(-1)}` : names.join(', ');
+    return `${which}: ${reason}`;
+  });
+  return { ran: chapters.filter((_, place) => reasons[place] === undefined), neverRan };
+}
 
 /** The report in which each hidden test has nothing but its points. */
 export function forStudent(report: Report): Report {

@@ -1,9 +1,9 @@
-// The report for people, in a terminal: every test in a line, and then on one screen the main failure and the score.
+// The report for people, in a terminal: every test that ran in a line, and then on one screen the main failure and the score.
 
 import type { Style } from '../terminal/text.ts';
 import { plainText, styled, wrap } from '../terminal/text.ts';
 import type { Report, Status, TestResult } from './report.ts';
-import { byChapter, counts, filesOf, mainFailureOf, scoreOf } from './report.ts';
+import { counts, filesOf, mainFailureIn, scoreOf, whatRan } from './report.ts';
 import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 
 const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
@@ -12,12 +12,24 @@ const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
   missing: { mark: '?', style: 'bad' },
 };
 
+interface Options {
+  readonly color?: boolean;
+  /** The only chapter whose tests are shown. The score is still that of all. */
+  readonly only?: string;
+}
+
 /** Without escape sequences unless color is asked for, which means a terminal. What a submission says stands behind a bar. */
-export function writeText(report: Report, { color = false } = {}): string {
-  const { error, tests, submission } = report;
+export function writeText(report: Report, { color = false, only }: Options = {}): string {
+  const { error, submission } = report;
   if (report.isUngraded)
     return [oneLine(submission), '', 'It was not graded:', ...barred(error ?? ''), ''].join('\n');
-  const main = error === undefined ? mainFailureOf(tests) : undefined;
+  const main = error === undefined ? mainFailureIn(report) : undefined;
+  const { ran, neverRan } = whatRan(report);
+  const shown = ran.filter(([chapter]) => only === undefined || chapter === only);
+  // Nothing else explains a course's own tests.
+  const withRuns = shown
+    .flatMap(([, those]) => those)
+    .filter((test) => test !== main && test.command !== undefined);
   const said = new Set(main && [main.verdict]);
   const sections: string[][] = [
     [
@@ -26,23 +38,45 @@ export function writeText(report: Report, { color = false } = {}): string {
         .filter((file) => file !== submission)
         .map((file) => `Graded file: ${oneLine(file)}`),
     ],
-    ...[...byChapter(report)].map(([chapter, those]) => [
+    ...shown.map(([chapter, those]) => [
       styled('strong', `${oneLine(chapter)}: ${points(those)}`),
       ...those.flatMap((test) => testLines(test, said)),
       ...those.flatMap(notesOf).flatMap((note) => wrapped(note, '  │ ')),
     ]),
-    // Nothing else explains a course's own tests.
-    ...tests
-      .filter((test) => test !== main && test.command !== undefined)
+    ...withRuns
+      .filter(
+        (test, place) =>
+          ![main, ...withRuns.slice(0, place)].some(
+            (told) => told && isSameMistake(test, told, report),
+          ),
+      )
       .map((test) => inFull(test, color)),
     ...(main ? [inFull(main, color)] : []),
     ...(error === undefined ? [] : [[styled('bad', 'It could not run:'), ...barred(error)]]),
-    closing(report),
+    [...neverRan.flatMap(neverRanLines), ...closing(report)],
   ];
-  return sections
-    .map((lines) => lines.map((each) => `${color ? each : plainText(each)}\n`).join(''))
-    .join('\n');
+  return sections.map((lines) => written(lines, color)).join('\n');
 }
+
+const written = (lines: readonly string[], color: boolean) =>
+  lines.map((each) => `${color ? each : plainText(each)}\n`).join('');
+
+/** One failure, as the report explains its main one. */
+export const writeFailure = (test: TestResult, color: boolean): string =>
+  written(inFull(test, color), color);
+
+/** One program may show a mistake in every chapter by which it is judged. */
+const isSameMistake = (one: TestResult, other: TestResult, { files }: Report) =>
+  one.isMain &&
+  other.isMain &&
+  one.verdict === other.verdict &&
+  one.finding?.rule === other.finding?.rule &&
+  files?.get(one.chapter) === files?.get(other.chapter);
+
+const neverRanLines = (line: string): string[] =>
+  wrap(oneLine(line, 1000), columns - 2).map(
+    (row, place) => `${place === 0 ? styled(marks.missing.style, marks.missing.mark) : ' '} ${row}`,
+  );
 
 /** A verdict that was `said` for another test is not repeated. */
 function testLines(test: TestResult, said: Set<string>): string[] {
@@ -60,12 +94,14 @@ function inFull(test: TestResult, isTerminal: boolean): string[] {
   return [
     styled(style, `${mark} ${oneLine(test.name)}`),
     ...barred(explanation({ ...test, notes: [] })),
-    ...(test.command === undefined ? [] : commandLines(oneLine(test.command, 1000), isTerminal)),
+    ...(test.command === undefined ? [] : commandLines(test.command, isTerminal)),
   ];
 }
 
 /** A terminal would wrap a long command inside a word. So it is broken between words, as a shell reads it. */
-function commandLines(command: string, isTerminal: boolean): string[] {
+function commandLines(typed: string, isTerminal: boolean): string[] {
+  // Every space in a path has to stay as it is.
+  const command = severalLines(typed).replaceAll('\n', ' ');
   const label = 'See this run:';
   const whole = `${label} ${command}`;
   if (!isTerminal || whole.length <= columns) return [whole];

@@ -15,7 +15,7 @@ import type { Checked, TypeQuestion } from './types.ts';
 /** A student's rules, ready to run, and what the grader says about them. */
 export interface Tried extends Judged {
   readonly node: RaftNode;
-  /** The last one that they were judged against. */
+  /** What they were judged against. */
   readonly assignment: Assignment;
   /** Whether only the shortest runs were played, and the rest goes on. */
   readonly isFirstLook: boolean;
@@ -30,12 +30,19 @@ export type Verdict = { readonly mistakes: readonly Mistake[] } & (
   | { readonly kind: 'error'; readonly message: string }
   /** It is being judged, and nothing is known yet but its type errors. */
   | { readonly kind: 'checking' }
-  | { readonly kind: 'judged'; readonly tried: Tried; readonly isSolved: boolean }
+  | {
+      readonly kind: 'judged';
+      /** What the verdict is about. */
+      readonly tried: Tried;
+      /** Each milestone that was judged, in order. A chapter has one. */
+      readonly stages: readonly Tried[];
+      readonly isSolved: boolean;
+    }
 );
 
 export class Checker {
   readonly data: Promise<ExerciseData>;
-  /** Each asks for all that those before it do, so those that were passed once are left out. */
+  /** Each asks for all that those before it do, so those that have once passed every test are left out. */
   private ahead: readonly [Assignment, ...Assignment[]];
   private readonly types: Asked<TypeQuestion>;
   private readonly startRuns: () => Asked<Exercise>;
@@ -77,33 +84,57 @@ export class Checker {
     signal: AbortSignal,
     tell: (verdict: Verdict) => void,
   ): Promise<Verdict> {
-    const { mistakes, program, map } = checked;
+    const { mistakes, program } = checked;
     const todos = todosIn(text).size;
     if (program === '') return { kind: 'unreadable', mistakes };
-    const [assignment, next, ...later] = this.ahead;
+    const [assignment] = this.ahead;
     if (todos > 0 && todos >= gapsOf(assignment, text).length)
       return { kind: 'untouched', mistakes };
     tell({ kind: 'checking', mistakes });
+    const stages: Tried[] = [];
+    const verdictOn = (last: Tried): Verdict => {
+      // What holds back the later milestones comes before what only costs points.
+      const tried =
+        (last.isReached || !last.failed ? stages.find(({ failed }) => failed) : undefined) ?? last;
+      const isSolved = todos === 0 && !tried.failed && !last.isFirstLook;
+      return { kind: 'judged', mistakes, tried, stages: [...stages, last], isSolved };
+    };
+    const from = async (
+      stage: Assignment,
+      [next, ...later]: readonly Assignment[],
+    ): Promise<Verdict> => {
+      const last = await this.tried(stage, text, checked, signal, (first) =>
+        tell(verdictOn(first)),
+      );
+      if (!next || !last.isReached) return verdictOn(last);
+      stages.push(last);
+      if (!stages.some(({ failed }) => failed)) this.ahead = [next, ...later];
+      return from(next, later);
+    };
+    return from(assignment, this.ahead.slice(1));
+  }
+
+  private async tried(
+    assignment: Assignment,
+    text: string,
+    { program, map }: Checked,
+    signal: AbortSignal,
+    onFirstLook: (first: Tried) => void,
+  ): Promise<Tried> {
     const exercise = { chapter: assignment.name, program, map, text, seed: 1 };
     const look = await this.played<Judged | undefined>({ ...exercise, isFirstLook: true }, signal);
     const node = await Sandbox.load(program);
-    const first = look && { ...look, assignment, node, isFirstLook: true };
-    if (first) tell({ kind: 'judged', mistakes, tried: first, isSolved: false });
+    if (look) onFirstLook({ ...look, assignment, node, isFirstLook: true });
     const judged = await this.played<Judged>({ ...exercise, isFirstLook: false }, signal);
-    if (next && !judged.failed) {
-      this.ahead = [next, ...later];
-      return this.judge(text, checked, signal, tell);
-    }
     // A student who is stepping through the first failure keeps their place, if the verdict is about the same one.
-    const isSame = JSON.stringify(first?.failed) === JSON.stringify(judged.failed);
-    const tried = {
+    const isSame = JSON.stringify(look?.failed) === JSON.stringify(judged.failed);
+    return {
       ...judged,
       assignment,
       node,
       isFirstLook: false,
-      ...(isSame && { failed: first?.failed }),
+      ...(isSame && { failed: look?.failed }),
     };
-    return { kind: 'judged', mistakes, tried, isSolved: todos === 0 && !judged.failed };
   }
 
   private async played<Answer>(exercise: Exercise, signal: AbortSignal): Promise<Answer> {

@@ -1,6 +1,7 @@
 // A worker that judges an exercise as the grader does: in the same sandbox, with the same checks, in the same words.
 
 import { assignmentNamed } from '../../chapters/assignments.ts';
+import { isReached } from '../../chapters/capstone/reached.ts';
 import type { Violation } from '../../lib/checks/property.ts';
 import { harmPageOf } from '../../lib/checks/stakes.ts';
 import { Run } from '../../lib/cluster/run.ts';
@@ -50,6 +51,8 @@ export interface Failed {
 
 export interface Judged {
   readonly failed: Failed | undefined;
+  /** Whether the next milestone is judged, too. A first look can't tell. */
+  readonly isReached: boolean;
   readonly notes: readonly string[];
   /** The first lines that the rules wrote to the console: in the failing run, or else in any run. */
   readonly printed: readonly string[];
@@ -99,6 +102,7 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
           : undefined,
       run,
     },
+    isReached: !isFirstLook && isReached(chapter, results),
     notes: isFirstLook ? [] : results.flatMap(({ notes = [] }) => notes),
     printed: lines.length > 0 ? lines : inAnyRun,
   };

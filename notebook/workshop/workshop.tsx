@@ -50,6 +50,7 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
   // Whether the text has changed since the verdict.
   const [isOld, setOld] = useState(false);
   const [tried, setTried] = useState<Tried>();
+  const [stages, setStages] = useState<readonly Tried[]>([]);
   const [asked, setAsked] = useState<{
     readonly step: number;
     readonly run: FailingRun | undefined;
@@ -75,6 +76,7 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
     // In the middle of a line, the cluster stays as it is.
     if (next.kind === 'unreadable' || next.kind === 'checking') return;
     setTried(next.kind === 'judged' ? next.tried : undefined);
+    setStages(next.kind === 'judged' ? next.stages : []);
   };
   const follow = (line: number) => {
     const found = ruleAt(line, editor.current?.text ?? '', chapter);
@@ -164,12 +166,12 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
         {!gap && (
           <Milestones
             root={root}
-            passed={
-              tried
-                ? assignments.indexOf(tried.assignment) +
-                  Number(!tried.failed && !tried.isFirstLook)
-                : 0
-            }
+            stages={stages}
+            show={(stage) => {
+              if (verdict.kind === 'judged') setVerdict({ ...verdict, tried: stage });
+              setTried(stage);
+              setPane('Code');
+            }}
           />
         )}
         {gap && (

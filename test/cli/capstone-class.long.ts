@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { blankFiles } from '../../grading/intake/own-program.ts';
 import { root, textOf } from '../../lib/root.ts';
+import { quoted } from '../../lib/terminal/typed.ts';
 import { nodeAfter } from '../chapters/capstone/partial.ts';
 import { holding, zipped } from '../grading/handed-in.ts';
 
@@ -106,6 +107,24 @@ test("a course's test costs its own points, and no later milestone", (t) => {
   const { stdout } = typed(home, `grade raft.ts --chapter capstone --course ${course} --seed 1`);
   t.match(stdout, /✗ Hidden test 1[^]*the state needs the field log/);
   t.doesNotMatch(stdout, /secret/i);
+  t.end();
+});
+
+test("the commands in a student's result work from the course's folder", (t) => {
+  const home = holding({
+    "class/Zoë O'Neil $HOME.ts": programs.ts.replace('2 * count >', '2 * count >='),
+  });
+  const env = { ...process.env, npm_package_name: '' };
+  const npx = `npx() { shift; "${process.execPath}" "${join(root, 'bin/raft-notebook.js')}" "$@"; }`;
+  const shell = (line) => spawnSync('sh', ['-c', `${npx}; ${line}`], { cwd: home, env });
+  const out = `-week  1's "best"`;
+  shell(
+    `npx raft-notebook grade class --all --chapter elect --skip-types --out ${quoted(`./${out}`)}`,
+  );
+  const name = readdirSync(join(home, out)).find((each) => each.endsWith('.txt'));
+  const commands = readFileSync(join(home, out, name), 'utf8').match(/npx raft-notebook .*/g);
+  t.equal(commands.length, 2, 'the run, and the one that shows the harm');
+  for (const command of commands) t.equal(shell(`${command} --print`).status, 0, command);
   t.end();
 });
 

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
 import { root } from '../../lib/root.ts';
-import { nodeAfter } from '../chapters/capstone/partial.ts';
+import { forgettingTimer, nodeAfter } from '../chapters/capstone/partial.ts';
 
 const bin = join(root, 'bin/raft-notebook.js');
 const project = mkdtempSync(join(tmpdir(), 'raft-capstone-'));
@@ -66,6 +66,28 @@ test('grading stops at the first milestone that fails, with a run that the stepp
   t.doesNotMatch(stdout, /Restart/);
   const [, command = ''] = /See this run: npx raft-notebook (.*)/.exec(stdout) ?? [];
   t.match(typed(...command.split(' '), '--print').stdout, /leader/);
+  t.end();
+});
+
+test('a departure from the paper costs its points, and the next milestone is graded', (t) => {
+  write(forgettingTimer(nodeAfter(1)));
+  const { status, stdout } = typed('grade', 'capstone', 'capstone/raft.ts', '--skip-types');
+  t.equal(status, 1);
+  t.match(stdout, /^✓ Elect, but with 55 of 60 points\n[^]*See this run[^]*Milestone 2, Replicate/);
+  t.match(
+    stdout,
+    /\? capstone-repair to capstone-restart: never ran; Replicate comes first\n55 of/,
+  );
+  t.end();
+});
+
+test('one milestone is graded by itself', (t) => {
+  write(nodeAfter(1));
+  const first = typed('grade', 'capstone', 'elect', '--skip-types');
+  t.equal(first.status, 0);
+  t.match(first.stdout, /passes Elect\. No other milestone was checked/);
+  const later = typed('watch', 'capstone', 'repair', '--once').stdout;
+  t.match(later, /^Milestone 3, Repair[^]*needs the field log[^]* 0 never ran/);
   t.end();
 });
 

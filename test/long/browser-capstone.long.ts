@@ -1,7 +1,7 @@
 // The capstone in the workshop: a whole node, judged milestone by milestone.
 
 import { capstoneStarter } from '../../lib/scenario/files.ts';
-import { nodeAfter } from '../chapters/capstone/partial.ts';
+import { forgettingTimer, nodeAfter } from '../chapters/capstone/partial.ts';
 import { press, visit } from './in-browser.ts';
 
 visit(
@@ -16,6 +16,15 @@ visit(
     const current = page.locator('.milestones [aria-current=true] b');
     await page.locator('aside.fails').waitFor();
     t.equal(await current.innerText(), 'Elect');
+    await write(forgettingTimer(nodeAfter(1)));
+    await page.locator('aside h2', { hasText: 'needs the field log' }).waitFor();
+    t.equal(
+      await current.innerText(),
+      'Replicate',
+      'a departure from the paper holds nothing back',
+    );
+    await page.locator('.milestones').getByRole('button', { name: 'can wait forever' }).click();
+    await page.locator('aside h2', { hasText: 'can wait forever' }).waitFor();
     await write(nodeAfter(2));
     await page.getByText('2 of 5 milestones').waitFor();
     t.equal(await current.innerText(), 'Repair');

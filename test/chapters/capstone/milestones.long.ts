@@ -1,38 +1,46 @@
 // Each milestone asks for its own part of Figure 2, and for no later one.
 
-import { compileFunction } from 'node:vm';
-import { transformSync } from 'esbuild';
 import test from 'tape';
+import { grade } from '../../../api/grade.ts';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { milestones } from '../../../chapters/capstone/milestones.ts';
 import { withFeatures } from '../../../chapters/features.ts';
+import { isReached } from '../../../chapters/capstone/reached.ts';
 import { judge } from '../../../lib/grader/judge.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { play } from '../../../lib/grader/play.ts';
 import { resultsOf } from '../../../lib/grader/results.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
-import type { RaftNode } from '../../../lib/node/contract.ts';
 import { counts } from '../../../lib/report/report.ts';
 import figure2 from '../../plain/figure-2.ts';
-import { nodeAfter } from './partial.ts';
-
-function loaded(text: string): RaftNode {
-  const module = { exports: {} as { default: RaftNode } };
-  compileFunction(transformSync(text, { loader: 'ts', format: 'cjs' }).code, ['module'])(module);
-  return module.exports.default;
-}
+import { corruptingDisk, forgettingTimer, loaded, nodeAfter } from './partial.ts';
 
 for (const [place, { title }] of milestones.entries()) {
   test(`a node that is written up to "${title}" passes exactly the milestones up to there`, (t) => {
     const node = loaded(nodeAfter(place + 1));
-    const passes = milestones.map((each) => resultsOf(each, judge(each, node, 1)).every(counts));
+    const results = milestones.map((each) => resultsOf(each, judge(each, node, 1)));
+    const expected = milestones.map((_, other) => other <= place);
     t.deepEqual(
-      passes,
-      milestones.map((_, other) => other <= place),
+      results.map((those) => those.every(counts)),
+      expected,
+    );
+    t.deepEqual(
+      milestones.map((each) => isReached(each, results.flat())),
+      expected,
     );
     t.end();
   });
 }
+
+test('a node that forgets a timer ends above one that corrupts its log on disk', (t) => {
+  const harmless = grade(loaded(forgettingTimer(nodeAfter(5))), 'capstone');
+  const unsafe = grade(loaded(corruptingDisk(nodeAfter(5))), 'capstone');
+  const failedIn = ({ tests }) => tests.filter((each) => !counts(each)).map(({ id }) => id);
+  t.equal(failedIn(harmless)[0], 'capstone-elect/paper');
+  t.deepEqual(failedIn(unsafe), ['capstone-restart/paper', 'capstone-restart/safety']);
+  t.ok(harmless.points > unsafe.points, `${harmless.points} and ${unsafe.points}`);
+  t.end();
+});
 
 test('the last milestone is figure-2, and no other asks for more', (t) => {
   const { rubric } = withFeatures([]);

@@ -1,5 +1,8 @@
 // The plain node of Figure 2 with parts cut out, as a student has it after each milestone.
 
+import { compileFunction } from 'node:vm';
+import { transformSync } from 'esbuild';
+import type { RaftNode } from '../../../lib/node/contract.ts';
 import { textOf } from '../../../lib/root.ts';
 
 type Cut = readonly [part: RegExp, instead: string];
@@ -31,12 +34,27 @@ const cuts: readonly (readonly Cut[])[] = [
   ],
 ];
 
+function without(text: string, [part, instead]: Cut): string {
+  if (text.search(part) < 0) throw new Error(`figure-2.ts no longer has ${part}`);
+  return text.replace(part, instead);
+}
+
 /** The text of a node that has only what this many milestones need, from 1 to 5. */
 export const nodeAfter = (count: number): string =>
   cuts
     .slice(0, 5 - count)
     .flat()
-    .reduce((text, [part, instead]) => {
-      if (text.search(part) < 0) throw new Error(`figure-2.ts no longer has ${part}`);
-      return text.replace(part, instead);
-    }, textOf('test/plain/figure-2.ts'));
+    .reduce(without, textOf('test/plain/figure-2.ts'));
+
+/** A leader that steps down starts no election timer. That is safe. */
+export const forgettingTimer = (text: string): string =>
+  without(text, [/\n *\{ type: 'restartTimer', timer: 'election' \},/, '']);
+
+/** Entries that are deleted stay on the disk. */
+export const corruptingDisk = (text: string): string => without(text, [/upTo: index, /, '']);
+
+export function loaded(text: string): RaftNode {
+  const module = { exports: {} as { default: RaftNode } };
+  compileFunction(transformSync(text, { loader: 'ts', format: 'cjs' }).code, ['module'])(module);
+  return module.exports.default;
+}

@@ -2,11 +2,12 @@
 
 import test from 'tape';
 import { formatNames, formats } from '../../../lib/report/formats.ts';
+import { whatRan } from '../../../lib/report/report.ts';
 import { writeText } from '../../../lib/report/text.ts';
-import { allPassed, brokenSubmission, empty, honest } from './reports.ts';
+import { allPassed, brokenSubmission, empty, failed, honest } from './reports.ts';
 import { misread } from './same-verdict.ts';
 
-test('people see every test in a line, the first failure in full, and the score', (t) => {
+test('people see every test that ran in a line, the first failure in full, and the score', (t) => {
   t.equal(
     writeText(honest),
     `students/ada
@@ -17,9 +18,6 @@ Graded file: chapters/03-voting/exercise.ts
   ✓ Voting: split vote
   ✗ Voting: one vote a term
 
-04-replication: 0 of 3 points
-  ? Replication: first entry: never ran
-
 ✗ Voting: one vote a term
   │ it votes for two candidates in one term
   │
@@ -29,9 +27,34 @@ Graded file: chapters/03-voting/exercise.ts
   │ ...
   │ ok 1 - not a test
 
+? 04-replication: never ran
 3.3 of 8.3 points: 2 passed, 1 failed, 1 never ran.
 `,
   );
+  t.end();
+});
+
+const inChapter = (chapter: string, more = {}) => ({ ...failed, chapter, isMain: true, ...more });
+
+test('what never ran has one line below the verdict, for people, and each test for programs', (t) => {
+  const skipped = { status: 'missing', verdict: 'never ran; A comes first', details: '' };
+  const later = ['b', 'b', 'c', 'd'].map((chapter) => inChapter(chapter, skipped));
+  const report = { submission: 'ada', mainChapter: 'a', tests: [inChapter('a'), ...later] };
+  t.match(writeText(report), /not a test\n\n\? b to d: never ran; A comes first\n0 of 10 points/);
+  const times = (name) => formats[name].write(report).split('A comes first').length - 1;
+  t.deepEqual(['text', 'html', 'gradescope'].map(times), [1, 1, 4]);
+  t.end();
+});
+
+test('a mistake is explained once, and the one in the main chapter last', (t) => {
+  const tests = [
+    ...['a', 'b'].map((chapter) => inChapter(chapter, { command: `run ${chapter}` })),
+    inChapter('c', { command: 'run c', verdict: 'it loses its log' }),
+  ];
+  const told = (more) => writeText({ submission: 'ada', tests, ...more }).match(/(?<=: run )./g);
+  t.deepEqual(told({ mainChapter: 'c' }), ['a', 'c']);
+  const files = new Map(['a', 'b', 'c'].map((chapter) => [chapter, `${chapter}.ts`]));
+  t.deepEqual(told({ files }), ['b', 'c', 'a'], 'in different files, they are different mistakes');
   t.end();
 });
 
@@ -59,9 +82,10 @@ test('nothing that a submission says looks like a verdict or a score', (t) => {
     const lines = writeText(report).trimEnd().split('\n');
     const marked = (mark: RegExp) => lines.filter((each) => mark.test(each)).length;
     const [, points, maxPoints] = /^([\d.]+) of ([\d.]+) points: /.exec(lines.at(-1) ?? '') ?? [];
+    const unlisted = report.tests.length - whatRan(report).ran.flatMap(([, tests]) => tests).length;
     return {
       passed: marked(/^ {2}✓ /),
-      failed: marked(/^ {2}[✗?] /),
+      failed: marked(/^ {2}[✗?] /) + unlisted,
       points: Number(points),
       maxPoints: Number(maxPoints),
     };
