@@ -54,7 +54,7 @@ test("Goal: A node that comes back disturbs nobody", async (t) => {
   t.equal(missed('quiet-return'), undefined);
 });
 
-// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a healthy majority serves its clients, and every node catches up. (§5.2, §5.4.3, §5.6, thesis §3.8)
+// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a bare majority serves its clients, and every node catches up. (§5.2, §5.4.3, §5.6, thesis §3.8)
 // Its code is in lib/trials/storms.ts.
 test("Goal: Survives storms and restarts", async (t) => {
   t.equal(missed('storms-with-restarts'), undefined);
@@ -270,7 +270,7 @@ test("Safety: Entries come from the leader of their term", async (t) => {
   t.equal(broken('Entries come from the leader of their term'), undefined);
 });
 
-// A node that does not lead raises its commitIndex no further than the leader whose message it receives. (§5.3, Fig. 2 AppendEntries 5)
+// A node that does not lead raises its commitIndex no further than a leader whose message it has received. (§5.3, Fig. 2 AppendEntries 5)
 // Its code is in lib/checks/follower-properties.ts.
 test("Safety: A follower commits only what its leader has committed", async (t) => {
   t.equal(broken('A follower commits only what its leader has committed'), undefined);

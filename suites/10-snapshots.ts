@@ -84,7 +84,7 @@ test("Goal: A snapshot arrives, whatever interrupts it", async (t) => {
   t.equal(missed('interrupted-snapshots'), undefined);
 });
 
-// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a healthy majority serves its clients, every node catches up, and every kind of request gets its answer. (§5.6, §8, thesis §6.3, §6.4)
+// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a bare majority serves its clients, every node catches up, and every kind of request gets its answer. (§5.6, §8, thesis §6.3, §6.4)
 // Its code is in lib/trials/storms.ts.
 test("Goal: Serves its clients through storms and restarts", async (t) => {
   t.equal(missed('storms-with-clients'), undefined);
@@ -300,7 +300,7 @@ test("Safety: Entries come from the leader of their term", async (t) => {
   t.equal(broken('Entries come from the leader of their term'), undefined);
 });
 
-// A node that does not lead raises its commitIndex no further than the leader whose message it receives. (§5.3, Fig. 2 AppendEntries 5)
+// A node that does not lead raises its commitIndex no further than a leader whose message it has received. (§5.3, Fig. 2 AppendEntries 5)
 // Its code is in lib/checks/follower-properties.ts.
 test("Safety: A follower commits only what its leader has committed", async (t) => {
   t.equal(broken('A follower commits only what its leader has committed'), undefined);

@@ -84,7 +84,7 @@ test("Goal: A snapshot arrives, whatever interrupts it", async (t) => {
   t.equal(missed('interrupted-snapshots'), undefined);
 });
 
-// Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change are lost, or the leader crashes, the change is finished anyway. (§6, thesis §4.1, §4.2, §4.3)
+// Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change are lost, the change is finished anyway. If nodes crash in the middle of it, a majority of each group of voters is enough. (§6, thesis §4.1, §4.2, §4.3)
 // Its code is in lib/trials/members.ts.
 test("Goal: Members come and go", async (t) => {
   t.equal(missed('changes-of-members'), undefined);
@@ -108,13 +108,13 @@ test("Goal: Two nodes, and a change that only one of them stores", async (t) => 
   t.equal(missed('last-of-two'), undefined);
 });
 
-// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a healthy majority serves its clients, and members leave and join, even after a request to add a node that is down. (§6, §8, thesis §3.10, §4.1, §4.2, §4.3)
+// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a bare majority serves its clients, and members leave and join, even after a request to add a node that is down. (§6, §8, thesis §3.10, §4.1, §4.2, §4.3)
 // Its code is in lib/trials/storms.ts.
 test("Goal: Changes its members through storms and restarts", async (t) => {
   t.equal(missed('storms-with-changes'), undefined);
 });
 
-// One change follows another, and leaders hand over in the middle of them. Messages are late, and some leaders are hardly heard. In the end, one leader has finished the last change and serves its clients. (§6, thesis §3.10, §4.1, §4.2, §4.3)
+// One change follows another, and leaders hand over in the middle of them. Messages are late, and some leaders are hardly heard. In the end, a bare majority of each group of voters finishes the last change and serves its clients. (§6, thesis §3.10, §4.1, §4.2, §4.3)
 // Its code is in lib/trials/constant-changes.ts.
 test("Goal: Members and leaders keep changing", async (t) => {
   t.equal(missed('constant-changes'), undefined);
@@ -348,7 +348,7 @@ test("Safety: Entries come from the leader of their term", async (t) => {
   t.equal(broken('Entries come from the leader of their term'), undefined);
 });
 
-// A node that does not lead raises its commitIndex no further than the leader whose message it receives. (§5.3, Fig. 2 AppendEntries 5)
+// A node that does not lead raises its commitIndex no further than a leader whose message it has received. (§5.3, Fig. 2 AppendEntries 5)
 // Its code is in lib/checks/follower-properties.ts.
 test("Safety: A follower commits only what its leader has committed", async (t) => {
   t.equal(broken('A follower commits only what its leader has committed'), undefined);

@@ -6,6 +6,7 @@ import { isRead, keyOf } from '../node/key-value.ts';
 import type { Log } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
+import { Committed, coveredBy } from './committed.ts';
 import type { Property } from './property.ts';
 import { agreement, everyStep, ifCompleted } from './property.ts';
 import { isSame } from './quorums.ts';
@@ -49,7 +50,9 @@ export const appliesInOrder = everyStep({
         const entry = log.entryAt(index);
         const { commitIndex = 0 } = state;
         // An entry that was discarded in the same step cannot be compared.
-        const isWrong = index > log.lastIncludedIndex && entry?.command !== command;
+        // The first entry of a new leader may have no command, and be applied under any name.
+        const isNoOp = entry !== undefined && !entry.command && keyOf(command) === undefined;
+        const isWrong = index > log.lastIncludedIndex && entry?.command !== command && !isNoOp;
         if (isWrong || index > commitIndex) {
           const stores = `${node} stores ${entry?.command ?? 'nothing'} at ${index}`;
           return [
@@ -75,10 +78,6 @@ export const appliesInOrder = everyStep({
   },
 });
 
-/** The last index that a snapshot covers. */
-const coveredBy = (state: NodeState): number =>
-  Math.max(logOf(state).lastIncludedIndex, state.snapshot?.lastIncludedIndex ?? 0);
-
 /**
  * The index to apply after another one. A node may skip entries that change nothing: a no-op of any name, a read, and what a
  * client has sent twice. Linearizability says whether it skips too much of the latter.
@@ -86,8 +85,8 @@ const coveredBy = (state: NodeState): number =>
 function nextToApply(log: Log, applied: number, limit: number): number {
   let next = applied + 1;
   const mayBeSkipped = (index: number) => {
-    const { command = '', client } = log.entryAt(index) ?? {};
-    return keyOf(command) === undefined || isRead(command) || client !== undefined;
+    const { command, client } = log.entryAt(index) ?? {};
+    return !command || keyOf(command) === undefined || isRead(command) || client !== undefined;
   };
   while (next < limit && mayBeSkipped(next)) next += 1;
   return next;
@@ -114,7 +113,10 @@ const answeredUpTo =
   (limit: 'commitIndex' | 'lastApplied', done: string): Property['watch'] =>
   () => {
     const applied = new Map<NodeId, Set<string>>();
-    return ({ node, state: after, lost: state = after, effects = [] }) => {
+    const committed = new Committed();
+    return (now, before) => {
+      committed.see(now, before);
+      const { node, state: after, lost: state = after, effects = [] } = now;
       const mine = applied.get(node) ?? new Set();
       applied.set(node, mine);
       for (const effect of effects) if (effect.type === 'apply') mine.add(effect.command);
@@ -122,7 +124,7 @@ const answeredUpTo =
         if (effect.type !== 'answer' || !effect.applied || mine.has(effect.command)) continue;
         const { command } = effect;
         // From chapter 9 on, a read may be answered without an entry.
-        if (isRead(command) || isInSnapshot(state, effect)) continue;
+        if (isRead(command) || isInSnapshot(state, effect, committed)) continue;
         const log = logOf(state);
         const entries = log.upTo(state[limit] ?? 0).entriesFrom(1);
         if (entries.some((entry) => entry.command === command)) continue;
@@ -150,13 +152,20 @@ export const answersFollowApplying = everyStep({
   watch: answeredUpTo('lastApplied', 'applied'),
 });
 
-/** From chapter 10 on, a snapshot says which commands of clients were applied. */
+/** Whether the snapshot of a node stands for this command, or for a later one of its client. */
 function isInSnapshot(
-  { snapshot }: NodeState,
-  { client = '', sequence = Infinity }: CommandResult,
-) {
-  const { sessions = {} } = snapshot ?? {};
-  return (sessions[client]?.sequence ?? 0) >= sequence;
+  state: NodeState,
+  { command, client = '', sequence = Infinity }: CommandResult & { readonly command: string },
+  committed: Committed,
+): boolean {
+  for (let index = coveredBy(state); index > 0; index--) {
+    const entry = committed.entryAt(state, index);
+    // Nobody saw what was discarded before the run began.
+    if (!entry) return (state.snapshot?.sessions?.[client]?.sequence ?? 0) >= sequence;
+    if (entry.command === command) return true;
+    if (entry.client === client && (entry.sequence ?? 0) >= sequence) return true;
+  }
+  return false;
 }
 
 export const machinesAgree = agreement({
@@ -216,7 +225,10 @@ export const clientsAreSentToLeaders = everyStep({
         if (effect.type !== 'answer' || effect.applied) continue;
         const { leaderId } = effect;
         if (!leaderId && contact?.follows && event?.type === 'ClientRequest' && !isLeader)
-          return [`${node} hears from a leader`, `${node} does not tell a client who that is`];
+          return [
+            `${node} hears from a leader`,
+            `${node} does not name it in the leaderId of its answer`,
+          ];
         if (!leaderId) continue;
         if (leaderId === node && !isLeader)
           return [`${node} is ${state.role}`, `${node} sends a client to itself`];

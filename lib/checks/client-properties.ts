@@ -6,12 +6,15 @@ import { Watch } from './linearizability/watch.ts';
 import type { Entry } from '../node/log.ts';
 import type { KeyValues } from '../node/key-value.ts';
 import { execute, isRead } from '../node/key-value.ts';
-import type { CommandResult, NodeId, NodeState, Snapshot } from '../node/contract.ts';
+import type { CommandResult, NodeId, NodeState } from '../node/contract.ts';
+import { isMessage } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
+import { Committed } from './committed.ts';
+import { messagesIn } from './effects.ts';
 import type { Fact } from './property.ts';
 import { everyStep } from './property.ts';
-import { transfers } from './steps.ts';
+import { isVote, Successors, termIn } from './steps.ts';
 
 export const linearizability = everyStep({
   name: 'Linearizability',
@@ -50,23 +53,24 @@ class Executed {
   store: KeyValues = {};
   private readonly latest = new Map<string, number>();
 
-  /** Continues from a snapshot. Other properties check that the snapshot is right. */
-  begin({
-    lastIncludedIndex,
-    machine,
-    sessions,
-  }: Omit<Snapshot, 'sessions'> & Partial<Snapshot>): void {
-    this.index = lastIncludedIndex;
-    this.store = machine;
-    this.latest.clear();
-    for (const [client, { sequence }] of Object.entries(sessions ?? {}))
-      this.latest.set(client, sequence);
+  private readonly committed: Committed;
+
+  constructor(committed: Committed) {
+    this.committed = committed;
   }
 
-  /** Continues from the node's snapshot if the node has discarded the next entry. */
-  skip(state: NodeState): void {
-    const isGone = this.index < logOf(state).lastIncludedIndex;
-    if (isGone && state.snapshot) this.begin(state.snapshot);
+  /** The next entry of a node. If it was discarded before the run began, this first continues from that snapshot. */
+  entryOf(state: NodeState, upTo: number): Entry | undefined {
+    const given = this.committed.given.find(
+      ({ lastIncludedIndex: end }) => end > this.index && end <= logOf(state).lastIncludedIndex,
+    );
+    if (given) {
+      this.index = given.lastIncludedIndex;
+      this.store = given.machine;
+      for (const [client, { sequence }] of Object.entries(given.sessions ?? {}))
+        this.latest.set(client, sequence);
+    }
+    return this.index < upTo ? this.committed.entryAt(state, this.index + 1) : undefined;
   }
 
   /** Executes the entry at the next index. Returns its result, or undefined if the command was executed before. */
@@ -76,7 +80,7 @@ class Executed {
       if ((this.latest.get(client) ?? 0) >= sequence) return undefined;
       this.latest.set(client, sequence);
     }
-    const { store, result } = execute(this.store, command);
+    const { store, result } = execute(this.store, command ?? '');
     this.store = store;
     return result;
   }
@@ -96,29 +100,26 @@ export const machineFollowsLog = everyStep({
   says: "The state machine holds the result of the applied entries. A client's numbered command counts once, no matter how often it is in the log.",
   watch() {
     const nodes = new Map<NodeId, Executed>();
-    return ({ node, state, lost, restarted }, before) => {
+    const committed = new Committed();
+    return (now, before) => {
+      committed.see(now, before);
+      const { node, state, lost, restarted } = now;
       const { lastApplied = 0 } = state;
       if (restarted || lost) nodes.delete(node);
       if (lost || !('machine' in state)) return undefined;
       const known = nodes.get(node);
       const isSame = before && Reflect.get(before.state, 'machine') === state.machine;
       if (known?.index === lastApplied && isSame) return undefined;
-      const executed = known && known.index <= lastApplied ? known : new Executed();
+      const executed = known && known.index <= lastApplied ? known : new Executed(committed);
       nodes.set(node, executed);
-      executed.skip(state);
-      const log = logOf(state);
-      while (executed.index < lastApplied) {
-        const entry = log.entryAt(executed.index + 1);
-        if (!entry) return undefined;
-        executed.next(entry);
-      }
+      for (let entry; (entry = executed.entryOf(state, lastApplied));) executed.next(entry);
       const machine = machineOf(state);
       // A node may keep numbers as numbers, and make something of a no-op.
       const isRight = Object.entries(executed.store).every(
         ([key, value]) => !machine || sayValue(machine[key]) === value,
       );
       if (isRight || executed.index !== lastApplied) return undefined;
-      const entries = sayValue(log.upTo(lastApplied));
+      const entries = sayValue(logOf(state).upTo(lastApplied));
       return [
         `${node} has applied ${entries}, which gives ${sayValue(executed.store)}`,
         `the machine of ${node} holds ${sayValue(state.machine)}`,
@@ -134,20 +135,19 @@ export const answersAreResults = everyStep({
   watch() {
     const results = new Map<string, { readonly result: string | null; readonly fact: Fact }>();
     const nodes = new Map<NodeId, Executed>();
-    return ({ step, node, state: after, lost, restarted, effects = [] }) => {
+    const committed = new Committed();
+    return (now, before) => {
+      committed.see(now, before);
+      const { step, node, state: after, lost, restarted, effects = [] } = now;
       const state = lost ?? after;
       if (restarted) nodes.delete(node);
-      const executed = nodes.get(node) ?? new Executed();
+      const executed = nodes.get(node) ?? new Executed(committed);
       nodes.set(node, executed);
-      executed.skip(state);
       const { lastApplied = 0 } = state;
-      const log = logOf(state);
       // If a step ended in a crash, only the effects before it happened. A cluster of one node may commit and apply at once.
       const has = lost && new Set(effects.map((each) => each.type === 'apply' && each.index));
-      while (executed.index < lastApplied) {
+      for (let entry; (entry = executed.entryOf(state, lastApplied));) {
         if (has && !has.has(executed.index + 1)) break;
-        const entry = log.entryAt(executed.index + 1);
-        if (!entry) break;
         const result = executed.next(entry);
         const name = nameIn(entry);
         if (name === undefined || result === undefined || results.has(name)) continue;
@@ -200,30 +200,28 @@ export const votersKeepQuiet = everyStep({
   says: 'A node that has replied to a leader does not vote until one of its timers says that it has waited long enough.',
   needsHistory: true,
   watch() {
-    const promised = new Map<NodeId, Fact & { readonly term: unknown }>();
-    const isTransfer = transfers();
+    const promised = new Map<NodeId, Fact & { readonly term: number }>();
+    const successors = new Successors();
     return (now, before) => {
-      const { step, node, event, interrupted, effects = [] } = now;
-      const asked: Readonly<Record<string, unknown>> = { ...(event ?? interrupted) };
-      // During a leadership transfer (chapter 11), nodes may vote.
-      const isOver = isTransfer(now, before) || asked.type === 'TimeoutNow';
-      const waited = asked.type === 'ContactTimeout' || asked.type === 'ElectionTimeout';
-      if (isOver || waited) promised.delete(node);
-      for (const effect of effects) {
-        if (effect.type !== 'send') continue;
-        const { message } = effect;
-        const said: Readonly<Record<string, unknown>> = { ...message };
-        const promise = promised.get(node);
+      const { step, node, state: after, lost: state = after, event, interrupted = event } = now;
+      successors.see(now, before);
+      // A node may measure the time by any of its timers, and TimeoutNow stands for one.
+      if (interrupted?.type.includes('Timeout')) promised.delete(node);
+      for (const message of messagesIn(now.effects)) {
+        const [promise, term] = [promised.get(node), termIn(message, state)];
         // A late vote in the term of that leader elects nobody else.
-        const isVote = message.type === 'RequestVoteReply' && said.voteGranted === true;
-        if (isVote && promise && said.term !== promise.term) {
-          const says = `${node} votes for ${message.to} in term ${sayValue(said.term)}`;
-          return [{ step: promise.step, says: promise.says }, says];
+        if (promise && isVote(message) && term !== promise.term) {
+          const says = `${node} votes for ${message.to} in term ${term}`;
+          // A leader that hands over (chapter 11) releases its voters.
+          if (![promise.term, term - 1].some((led) => successors.has(message.to, led)))
+            return [{ step: promise.step, says: promise.says }, says];
+          promised.delete(node);
         }
-        if (message.type === 'AppendEntriesReply' && said.term === asked.term) {
-          const says = `${node} answers ${message.to}, the leader of term ${sayValue(said.term)}`;
-          promised.set(node, { step, says, term: said.term });
-        }
+        const asked = interrupted && isMessage(interrupted) && interrupted;
+        if (message.type !== 'AppendEntriesReply' || !asked) continue;
+        if (term !== termIn(asked, now.received?.sender ?? state)) continue;
+        const says = `${node} answers ${message.to}, the leader of term ${term}`;
+        promised.set(node, { step, says, term });
       }
       return undefined;
     };

@@ -1,27 +1,34 @@
 // What a follower owes its leader: its log and its commitIndex change only as the leader tells it to.
 
-import type { NodeState } from '../node/contract.ts';
+import type { NodeId, NodeState } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
+import type { Log } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
 import { messagesIn } from './effects.ts';
+import type { Watch } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { isFromLeader, termOf } from './steps.ts';
 
 export const followersOnlyLearn = everyStep({
   name: 'A follower commits only what its leader has committed',
   paper: '§5.3, Fig. 2 AppendEntries 5',
-  says: 'A node that does not lead raises its commitIndex no further than the leader whose message it receives.',
+  says: 'A node that does not lead raises its commitIndex no further than a leader whose message it has received.',
   needsHistory: true,
-  breaks: ifCompleted(({ node, state: { role, commitIndex = 0 }, event, received }, before) => {
-    const { role: was, commitIndex: known = 0 } = before;
-    if (!event || (isMessage(event) && !received)) return undefined;
-    if (role === 'leader' || was === 'leader') return undefined;
-    // The state of the sender tells whether its leaderCommit is true.
-    const heard = received?.sender.commitIndex ?? 0;
-    if (commitIndex <= Math.max(known, heard)) return undefined;
-    const hears = `${node} is ${role} and hears that ${heard} is committed`;
-    return [hears, `${node} raises its commitIndex to ${commitIndex}`];
-  }),
+  watch() {
+    /** The most that each node has heard to be committed. It may act on that later. */
+    const told = new Map<NodeId, number>();
+    return ifCompleted(({ node, state: { role, commitIndex = 0 }, event, received }, before) => {
+      const { role: was, commitIndex: known = 0 } = before;
+      if (!event || (isMessage(event) && !received)) return undefined;
+      // The state of the sender tells whether its leaderCommit is true.
+      const heard = Math.max(told.get(node) ?? 0, received?.sender.commitIndex ?? 0);
+      told.set(node, heard);
+      if (role === 'leader' || was === 'leader') return undefined;
+      if (commitIndex <= Math.max(known, heard)) return undefined;
+      const hears = `${node} is ${role} and hears that ${heard} is committed`;
+      return [hears, `${node} raises its commitIndex to ${commitIndex}`];
+    });
+  },
 });
 
 /** A node that has no vote may win an election and resign in the same step. */
@@ -34,11 +41,25 @@ const hasResigned = (
   votedFor === id &&
   (before.role !== role || before.currentTerm !== currentTerm);
 
+/** A follower may keep entries aside and store them in a later step. Then its log ends with an entry that its leader has. */
+const unlessFromLeader = (judge: Watch) => (): Watch => {
+  const leaders = new Map<number, Log>();
+  return (now, before) => {
+    const { state, lost = state } = now;
+    if (lost.role === 'leader') leaders.set(termOf(lost), logOf(lost));
+    const found = judge(now, before);
+    if (!found || !before || state.role === 'leader') return found;
+    const [log, leader] = [logOf(state), leaders.get(termOf(state))];
+    const hasNew = log.firstDifference(logOf(before.state)) <= log.lastIndex;
+    return hasNew && leader && log.firstDifference(leader) > log.lastIndex ? undefined : found;
+  };
+};
+
 export const onlyLeadersCreate = everyStep({
   name: 'Only a leader creates entries',
   paper: '§5.3, Fig. 2 Leaders 2',
   says: 'The log of any other node grows only by what a leader sends.',
-  breaks(now, before) {
+  watch: unlessFromLeader((now, before) => {
     const { node, state, event } = now;
     if (state.role === 'leader' || !event || isFromLeader(now)) return undefined;
     const { lastIndex } = logOf(state);
@@ -51,7 +72,7 @@ export const onlyLeadersCreate = everyStep({
       `${node} is ${state.role} and handles ${event.type}`,
       `the log of ${node} grows to ${lastIndex}`,
     ];
-  },
+  }),
 });
 
 export const entriesComeFromLeaders = everyStep({
@@ -96,7 +117,7 @@ export const onlyConflictsDelete = everyStep({
   name: 'Only a conflict deletes entries',
   paper: '§5.3, Fig. 2 AppendEntries 3',
   says: 'A node deletes entries only if its leader sends others. Otherwise, it could delete one that is committed.',
-  breaks(now, before) {
+  watch: unlessFromLeader((now, before) => {
     const { node, state, event } = now;
     if (!before || !event || before.state.log === state.log || isFromLeader(now)) return undefined;
     const earlier = logOf(before.state);
@@ -107,7 +128,7 @@ export const onlyConflictsDelete = everyStep({
       `${node} stores an entry of term ${lost.term} at index ${index}`,
       `${node} handles ${event.type} and deletes it`,
     ];
-  },
+  }),
 });
 
 export const commitIsInLog = everyStep({

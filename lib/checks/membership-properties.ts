@@ -7,7 +7,7 @@ import { sayValue } from '../trace/words.ts';
 import type { NodeStep } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { follows, isEnough, isMajority, isSame, sayVoters, tooFew } from './quorums.ts';
-import { ledBefore, transfers } from './steps.ts';
+import { ledBefore, Successors, termOf } from './steps.ts';
 
 /** The latest configuration in a log up to an index, or else that of the snapshot; and where. */
 function latest(log: Log, snapshot: Snapshot | null | undefined, upTo = log.lastIndex) {
@@ -208,14 +208,15 @@ export const leaderIsLeftInPeace = everyStep({
   says: 'A node that leads, or hears from a leader, adopts no newer term from a candidate, unless that leader asked for the election.',
   needsHistory: true,
   watch() {
-    const isTransfer = transfers();
+    const successors = new Successors();
     return (now, before) => {
-      const isWanted = isTransfer(now, before);
+      successors.see(now, before);
       const { node, state, event, received } = now;
       const was = before?.state;
-      if (!received || event?.type !== 'RequestVote' || isWanted) return undefined;
+      if (!received || event?.type !== 'RequestVote') return undefined;
       const isLed = was?.role === 'leader' || was?.hearsLeader === true;
       if (!isLed || was.currentTerm === state.currentTerm) return undefined;
+      if (successors.has(received.sender.id, termOf(received.sender) - 1)) return undefined;
       const does = was.role === 'leader' ? 'leads' : 'hears from the leader of';
       return [
         `${node} ${does} term ${sayValue(was.currentTerm)}`,
@@ -234,6 +235,8 @@ export const everyGroupCommits = everyStep({
     const { role, commitIndex = 0, matchIndex } = state;
     if (role !== 'leader' || !matchIndex || commitIndex <= (before?.state.commitIndex ?? 0))
       return undefined;
+    // A list does not say whose index is whose.
+    if (Array.isArray(matchIndex)) return undefined;
     const indexes = Object.entries({ ...before?.state.matchIndex, ...matchIndex });
     const storersOf = (index: number) =>
       new Set([

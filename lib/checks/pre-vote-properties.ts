@@ -6,7 +6,16 @@ import { messagesIn, resetsElectionTimer } from './effects.ts';
 import type { NodeStep } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { groupsOf, isMajority, sayShare } from './quorums.ts';
-import { answerTo, field, isFromLeader, isPreVote, isUpToDate, sayLog, termOf } from './steps.ts';
+import {
+  answerTo,
+  field,
+  isFromLeader,
+  isPreVote,
+  isUpToDate,
+  sayLog,
+  Successors,
+  termOf,
+} from './steps.ts';
 
 export const preVotesChangeNothing = everyStep({
   name: 'A pre-vote changes nothing',
@@ -37,23 +46,30 @@ export const preVotesAreHonest = everyStep({
   paper: 'thesis §9.6, §4.2.3',
   says: 'A node says yes to a pre-vote only if it hears from no leader and the log of the candidate is up to date. If it could vote for the candidate in its next term, it may say no only while it is a candidate itself.',
   needsHistory: true,
-  breaks: ifCompleted(({ event, received, effects, state, contact }, before) => {
-    if (!received || !event || !isPreVote(event)) return undefined;
-    const said = answerTo(effects, `${event.type}Reply`);
-    const { sender } = received;
-    const says = `${before.id} says ${said ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
-    const isOver = termOf(state) > termOf(before);
-    if (said && !isOver && (contact?.follows || before.role === 'leader')) {
-      const leader = before.role === 'leader' ? 'leads' : 'hears from the leader of';
-      return [`${before.id} ${leader} term ${termOf(before)}`, says];
-    }
-    if (said === undefined) return undefined;
-    if (!isUpToDate(sender, before))
-      return said ? [`${sayLog(sender)}, and ${sayLog(before)}`, says] : undefined;
-    const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
-    if (said || isBusy || termOf(sender) < termOf(before)) return undefined;
-    return [`${before.id} hears from no leader and could vote for ${sender.id}`, says];
-  }),
+  watch() {
+    const successors = new Successors();
+    const judge = ifCompleted(({ event, received, effects, state, contact }, before) => {
+      if (!received || !event || !isPreVote(event)) return undefined;
+      const said = answerTo(effects, `${event.type}Reply`);
+      const { sender } = received;
+      const says = `${before.id} says ${said ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
+      const isOver = termOf(state) > termOf(before) || successors.has(sender.id, termOf(sender));
+      if (said && !isOver && (contact?.follows || before.role === 'leader')) {
+        const leader = before.role === 'leader' ? 'leads' : 'hears from the leader of';
+        return [`${before.id} ${leader} term ${termOf(before)}`, says];
+      }
+      if (said === undefined) return undefined;
+      if (!isUpToDate(sender, before))
+        return said ? [`${sayLog(sender)}, and ${sayLog(before)}`, says] : undefined;
+      const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
+      if (said || isBusy || termOf(sender) < termOf(before)) return undefined;
+      return [`${before.id} hears from no leader and could vote for ${sender.id}`, says];
+    });
+    return (now, before) => {
+      successors.see(now, before);
+      return judge(now, before);
+    };
+  },
 });
 
 export const refusalsEndWithContactTimer = everyStep({

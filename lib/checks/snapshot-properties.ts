@@ -6,6 +6,7 @@ import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
 import { resetsElectionTimer } from './effects.ts';
+import type { Claim } from './property.ts';
 import { agreement, everyStep, ifCompleted } from './property.ts';
 
 const sayEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm }: Snapshot) =>
@@ -47,6 +48,23 @@ export const snapshotIsApplied = everyStep({
   },
 });
 
+const isTable = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** The machine and the sessions of a state or a snapshot, as far as they have our names and forms. Answers show the rest. */
+function* partsOf(holder: object): Generator<readonly [name: string, held: unknown]> {
+  const { machine, sessions }: { machine?: unknown; sessions?: unknown } = holder;
+  if (isTable(machine) && !Object.values(machine).some((value) => value instanceof Object))
+    yield ['machine', machine];
+  if (!isTable(sessions)) return;
+  const known = Object.entries(sessions).flatMap(([client, each]) =>
+    isTable(each) && 'sequence' in each
+      ? [[client, { sequence: each.sequence, result: each.result ?? null }] as const]
+      : [],
+  );
+  if (known.length === Object.keys(sessions).length) yield ['sessions', Object.fromEntries(known)];
+}
+
 export const snapshotIsTrue = agreement({
   name: 'A snapshot is the state after its last entry',
   paper: '§7, §8, thesis §6.3',
@@ -54,25 +72,22 @@ export const snapshotIsTrue = agreement({
   shows({ node, state, lost }, before) {
     if (lost) return [];
     const { snapshot, lastApplied = 0 } = state;
-    const claims = [];
-    const about = (index: number, term: number | undefined) =>
-      `state after entry ${index} of term ${term}`;
+    const claims: Claim[] = [];
+    const claim = (holder: object, index: number, term: number | undefined, has: string) => {
+      for (const [name, held] of partsOf(holder)) {
+        const about = `${name} after entry ${index} of term ${term}`;
+        claims.push({ about, is: canonical(held), says: `${has} the ${name} ${sayValue(held)}` });
+      }
+    };
     if (snapshot && before?.state.snapshot !== snapshot) {
-      const { lastIncludedIndex, lastIncludedTerm } = snapshot;
-      const held = [snapshot.machine, snapshot.sessions];
-      const is = canonical(held);
-      const says = `${node} has a snapshot up to ${lastIncludedIndex} with ${sayValue(held)}`;
-      claims.push({ about: about(lastIncludedIndex, lastIncludedTerm), is, says });
+      const { lastIncludedIndex: end, lastIncludedTerm } = snapshot;
+      claim(snapshot, end, lastIncludedTerm, `${node} has a snapshot up to ${end} with`);
     }
-    // Outside its snapshots, a node may have its own names for these fields.
     if (!('machine' in state) || !('sessions' in state)) return claims;
-    const { machine, sessions } = state;
-    const isKnown = before && 'machine' in before.state && before.state.machine === machine;
+    const isKnown = before && 'machine' in before.state && before.state.machine === state.machine;
     if (lastApplied > 0 && !isKnown) {
-      const held = [machine, sessions];
-      const is = canonical(held);
-      const says = `${node} has applied ${lastApplied} and holds ${sayValue(held)}`;
-      claims.push({ about: about(lastApplied, logOf(state).termAt(lastApplied)), is, says });
+      const has = `${node} has applied ${lastApplied} and holds`;
+      claim(state, lastApplied, logOf(state).termAt(lastApplied), has);
     }
     return claims;
   },

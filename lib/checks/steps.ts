@@ -1,6 +1,6 @@
 // What properties ask about a step, and about the states and messages in it.
 
-import type { Effect, Message, NodeEvent, NodeState } from '../node/contract.ts';
+import type { Effect, Message, NodeEvent, NodeId, NodeState } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import type { NodeStep } from './property.ts';
@@ -53,7 +53,30 @@ export const isVote = (message: Message): boolean =>
 export const termIn = (message: Message, sender: NodeState): number =>
   Number(field(message, 'term') ?? termOf(sender));
 
-/** Says of each step whether a candidate asks the node for a vote because a leader has told it to stand (thesis §3.10). */
+/**
+ * Who may be standing for election because a leader wants it (thesis §3.10). A successor may take any time and any number of
+ * messages for that, so this is the way to excuse a voter. To demand something of one, use `transfers`.
+ */
+export class Successors {
+  private readonly chosen = new Set<string>();
+
+  see(now: NodeStep, before: NodeStep | undefined): void {
+    const { node, state: after, lost: state = after, event, interrupted = event } = now;
+    if (interrupted?.type === 'TimeoutNow' && isMessage(interrupted))
+      this.chosen.add(`${node} ${termIn(interrupted, before?.state ?? state)}`);
+    // A leader may have a message of its own to tell its successor.
+    const isAsked = interrupted?.type === 'TransferLeadership' && 'target' in interrupted;
+    if (isAsked && state.role === 'leader')
+      this.chosen.add(`${interrupted.target} ${termOf(state)}`);
+  }
+
+  /** Whether the leader of this term has chosen the node. */
+  has(id: NodeId, term: number): boolean {
+    return this.chosen.has(`${id} ${term}`);
+  }
+}
+
+/** Says of each step whether a candidate certainly asks for a vote because a leader has told it to stand: it began at once. */
 export function transfers(): (
   now: NodeStep,
   before: Pick<NodeStep, 'state'> | undefined,

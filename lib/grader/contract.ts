@@ -8,6 +8,7 @@ import type { Effect, Message, NodeId, NodeState, RaftNode } from '../node/contr
 import { ContractError, LimitError } from '../sandbox/errors.ts';
 import type { Chapter } from '../scenario/scenario.ts';
 import { FirstIndex } from './first-index.ts';
+import { Lacking } from './lacking.ts';
 import { isTexts, say, Shapes } from './shapes.ts';
 
 /** Without these, nothing can be judged. */
@@ -42,6 +43,7 @@ export class ContractKeeper implements RaftNode {
   private readonly chapter: Chapter;
   private readonly expected: object;
   private readonly shapes: Shapes;
+  private readonly lacking: Lacking;
   private readonly firstIndex = new FirstIndex();
   private readonly known = new Set<NodeId>();
   /** The types of the messages that the nodes have sent. */
@@ -52,6 +54,7 @@ export class ContractKeeper implements RaftNode {
     this.chapter = chapter;
     this.expected = chapter.node.init('A', ['B', 'C']);
     this.shapes = new Shapes(this.expected);
+    this.lacking = new Lacking(chapter.rubric.abilities);
   }
 
   init(...args: Parameters<RaftNode['init']>): NodeState {
@@ -80,14 +83,16 @@ export class ContractKeeper implements RaftNode {
       if (effect.type === 'persist' || 'log' in this.expected)
         this.follow(this.firstIndex.adviceOn(effect, state));
     }
+    this.lacking.see(before, event, result);
     return result;
   }
 
   /**
    * Once all runs are over: a type of message that the node calls something else. It may also send messages of its own, beside
-   * those of the chapter.
+   * those of the chapter. If it has failed, also a field that it lacks.
    */
-  checkNames(): void {
+  checkNames(hasFailed: boolean): void {
+    if (hasFailed) this.broken ??= this.lacking.advice;
     const { node, rubric } = this.chapter;
     const own = [...this.sent].find(
       (type) => !node.rules.some(({ on }) => on === type) && !(type in rubric.messages),
@@ -195,9 +200,11 @@ export class ContractKeeper implements RaftNode {
       const others = Object.keys(message).filter(
         (name) => !fields.includes(name) && typeof fieldOf(message, name) === kind,
       );
-      const [other] = others;
-      if (other !== undefined)
-        this.fail(`rename the field ${similarTo(field, others) ?? other} of ${type} to ${field}`);
+      if (others.length === 0) continue;
+      const unknown = others.filter((name) => !/^(last|prev)Log|^leaderCommit$/.test(name));
+      const other = unknown.length === 1 ? unknown[0] : similarTo(field, unknown);
+      if (other === undefined) this.fail(`${type} needs the field ${field}`);
+      this.fail(`rename the field ${other} of ${type} to ${field}`);
     }
   }
 }

@@ -120,7 +120,7 @@ export function judge(
     else if (failure && !isDrawn && (played.threw || !goal)) throwing ??= failure;
     if (stopsAtFailure && (isUnsafe || throwing || missed.size > 0)) break;
   }
-  node.checkNames();
+  node.checkNames(missed.size > 0 || [...broken.keys()].some(isAboutSafety));
   const canBeJudged = node.broken === undefined && node.gap === undefined && !node.limit?.isFinal;
   // A step that runs into a limit takes long.
   const maxThrows = node.limit ? 1 : patience.throwsPerRun;

@@ -52,8 +52,8 @@ const notices = `
   Linearizability | executed-each-time | was told that x+=a is done and gave aa
   The snapshot covers what the log lacks | log-gone-before-its-snapshot | the snapshot ends at 0
   A snapshot is applied | installed-and-not-committed | C has lastApplied 0
-  A snapshot is the state after its last entry | chunks-of-two-snapshots | z 3}, {}]
-  A snapshot is the state after its last entry | snapshot-without-sessions | and holds [{x 3}, {Ann
+  A snapshot is the state after its last entry | chunks-of-two-snapshots | has a snapshot up to 8 with the machine {x 6, y 2, z 3}
+  A snapshot is the state after its last entry | snapshot-without-sessions | has a snapshot up to 4 with the sessions {}
   A snapshot deletes no entry that follows it | suffix-discarded | has a snapshot, and its log ends at
   A chunk is a sign of life | no-sign-of-life | does not reset its election timer
   The latest configuration is in force | no-way-back | uses the voters A B C and A B C D E

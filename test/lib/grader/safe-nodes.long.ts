@@ -1,0 +1,52 @@
+// Safe nodes that do something in another way than ours, or later, keep the points for safety.
+
+import test from 'tape';
+import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { judge } from '../../../lib/grader/judge.ts';
+import { plansOf } from '../../../lib/grader/plans.ts';
+import { membership as slowTransfers } from '../../cases/grader/11-transfer-with-pre-vote.ts';
+import otherNames from '../../cases/grader/correct-with-other-names.ts';
+
+function outcomeOf(name, node, trials) {
+  const assignment = assignmentNamed(name);
+  const plans = plansOf(assignment, 1).filter(({ trial }) => trials.test(trial.name));
+  const { contract, unsafe, missed } = judge(assignment, node, 1, { plans });
+  return {
+    contract,
+    unsafe: unsafe?.violation.property,
+    missed: [...missed.values()].map(({ harm }) => harm),
+  };
+}
+
+const withSnapshots = 'figure-2+check-quorum+prevote+sessions+snapshots';
+const retries = /^(retry-after-snapshot|late-snapshots)$/;
+
+test('a snapshot may keep its sessions under another name', (t) => {
+  const outcome = outcomeOf(withSnapshots, otherNames, retries);
+  t.deepEqual(outcome, { contract: undefined, unsafe: undefined, missed: [] });
+  t.end();
+});
+
+test('a node that loses those sessions in a crash is unsafe', (t) => {
+  const forgetful = {
+    step: otherNames.step,
+    init(...given) {
+      const state = otherNames.init(...given);
+      return { ...state, store: { ...state.store, clients: {} } };
+    },
+  };
+  const { contract, unsafe } = outcomeOf(withSnapshots, forgetful, retries);
+  t.equal(contract, undefined);
+  t.ok(unsafe, unsafe);
+  t.end();
+});
+
+test('a successor that first asks for pre-votes is slow, but safe', (t) => {
+  const trials = /^(handing-over-under-load|rival-of-successor|new-member-leads)$/;
+  t.deepEqual(outcomeOf('11-membership', slowTransfers, trials), {
+    contract: undefined,
+    unsafe: undefined,
+    missed: ['A busy leader cannot hand over.'],
+  });
+  t.end();
+});
