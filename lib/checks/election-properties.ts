@@ -3,7 +3,7 @@
 
 import type { NodeId } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
-import { resetsElectionTimer, startedTermOf } from './effects.ts';
+import { messagesIn, resetsElectionTimer, startedTermOf } from './effects.ts';
 import { agreement, everyStep, ifCompleted } from './property.ts';
 import { groupsOf, isMajority, sayShare } from './quorums.ts';
 import { field, inTerm, isPreVote, ledBefore, termOf, transfers } from './steps.ts';
@@ -168,9 +168,11 @@ export const refusalKeepsTimer = everyStep({
     if (!before || before.state.currentTerm !== currentTerm || !isAsked) return undefined;
     if (isReply(event)) return undefined;
     const votes = event.type === 'RequestVote' && 'from' in event && votedFor === event.from;
-    if (votes || !resetsElectionTimer(effects)) return undefined;
+    // What a node may do when it says yes is up to other properties.
+    const grants = messagesIn(effects).some((reply) => field(reply, 'voteGranted') === true);
+    if (votes || grants || !resetsElectionTimer(effects)) return undefined;
     return [
-      `${node} receives ${event.type} and does not vote`,
+      `${node} receives ${event.type} and does not grant it`,
       `${node} resets its election timer`,
     ];
   },

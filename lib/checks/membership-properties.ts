@@ -2,6 +2,7 @@
 
 import type { Configuration } from '../node/log.ts';
 import type { NodeId, NodeState, Snapshot } from '../node/contract.ts';
+import { isMessage } from '../node/contract.ts';
 import { Log, logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
 import type { NodeStep } from './property.ts';
@@ -238,9 +239,14 @@ export const everyGroupCommits = everyStep({
     // A list does not say whose index is whose.
     if (Array.isArray(matchIndex)) return undefined;
     const indexes = Object.entries({ ...before?.state.matchIndex, ...matchIndex });
+    // A leader may count a reply and forget its sender in the same step. Then nothing shows how much that one stores.
+    const { event } = now;
+    if (event && isMessage(event) && !(event.from in matchIndex))
+      indexes.push([event.from, Infinity]);
+    const stored = (index: number) => `the entry at ${index}, as far as ${node} knows`;
     const storersOf = (index: number) =>
       new Set([
-        ...indexes.flatMap(([id, stored]) => (stored >= index ? [id] : [])),
+        ...indexes.flatMap(([id, upTo]) => (upTo >= index ? [id] : [])),
         ...(logOf(state).lastIndex >= index ? [node] : []),
       ]);
     if (!before) return undefined;
@@ -248,10 +254,10 @@ export const everyGroupCommits = everyStep({
     // The step that commits a joint configuration may also end it, but both groups have to store it first.
     const joint = was.length > 1 ? latest(logOf(before.state), snapshot).index : 0;
     if (known < joint && joint <= commitIndex && !isMajority(was, storersOf(joint)))
-      return tooFew(storersOf(joint), before.state, `commits up to ${commitIndex}`);
+      return tooFew(storersOf(joint), before.state, stored(joint), `commits up to ${commitIndex}`);
     const storers = storersOf(commitIndex);
     return isEnough(storers, now, before)
       ? undefined
-      : tooFew(storers, state, `commits up to ${commitIndex}`);
+      : tooFew(storers, state, stored(commitIndex), `commits up to ${commitIndex}`);
   },
 });

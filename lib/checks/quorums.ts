@@ -2,6 +2,7 @@
 
 import type { Configuration } from '../node/log.ts';
 import type { NodeId, NodeState } from '../node/contract.ts';
+import { list } from '../trace/words.ts';
 import type { Contradiction, NodeStep } from './property.ts';
 
 /** The groups of voters of a node that knows a configuration; else all nodes are one group. */
@@ -51,11 +52,18 @@ export const isEnough = (
   before?: NodeStep,
 ): boolean => [state, before?.state ?? state].some((each) => isMajority(groupsOf(each), nodes));
 
-export const tooFew = (
+/** `of the voters A B C, only A has confirmed the read`. It names the first group that lacks a majority. */
+export function tooFew(
   nodes: ReadonlySet<NodeId>,
   state: NodeState,
+  have: string,
   does: string,
-): Contradiction => [
-  `${state.id} has heard from these voters: ${sayShare(groupsOf(state), 'nodes', nodes)}`,
-  `${state.id} ${does}`,
-];
+): Contradiction {
+  const group = groupsOf(state).find((each) => !isMajority([each], nodes)) ?? [];
+  const few = group.filter((voter) => nodes.has(voter));
+  const who = few.length === 0 ? 'none' : `only ${list(few)}`;
+  return [
+    `of the voters ${sayVoters([group])}, ${who} ${few.length > 1 ? 'have' : 'has'} ${have}`,
+    `${state.id} ${does}`,
+  ];
+}

@@ -62,7 +62,12 @@ export const readsAreConfirmed = everyStep({
           return [`${node} is ${state.role}`, `${node} answers ${effect.command} by lease`];
         const waiting = reads.get(`${node} ${nameOf(effect)}`);
         if (!waiting) continue;
-        return tooFew(confirming(waiting.since), state, `answers ${effect.command}`);
+        return tooFew(
+          confirming(waiting.since),
+          state,
+          'confirmed the read',
+          `answers ${effect.command}`,
+        );
       }
       return undefined;
     };

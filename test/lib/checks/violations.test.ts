@@ -10,7 +10,10 @@ import { acknowledgmentsMoveOn } from '../../../lib/checks/leader-properties.ts'
 import { repliesTellTheTerm } from '../../../lib/checks/message-properties.ts';
 import type { NodeStep, Property } from '../../../lib/checks/property.ts';
 import type { Effect, NodeState } from '../../../lib/node/contract.ts';
-import { leaderIsLeftInPeace } from '../../../lib/checks/membership-properties.ts';
+import {
+  everyGroupCommits,
+  leaderIsLeftInPeace,
+} from '../../../lib/checks/membership-properties.ts';
 import { readsAreConfirmed } from '../../../lib/checks/read-properties.ts';
 import type { KeyValues } from '../../../lib/node/key-value.ts';
 import type { Entry } from '../../../lib/node/log.ts';
@@ -63,7 +66,7 @@ const notices = `
   A leader stays until its removal is committed | removed-leader-goes-too-soon | steps down with commitIndex
   A snapshot holds the members of the cluster | later-members-in-the-snapshot | has a snapshot up to 4 with the voters
   A leader has a majority | majority-set-up-once | of 5 nodes, 2 voted for A in term 3
-  Every group of voters commits | strangers-count | of 3 nodes, 1 and of 5, 3
+  Every group of voters commits | strangers-count | has the entry at
   A new voter has caught up | a-vote-at-once | the log of D ends at 0, and A was asked to add it at 1
   A successor gets votes | transfer-disregarded | C does not vote for it
   A leader is not disturbed | disturbed-by-anybody | adopts term 2 from a candidate
@@ -115,6 +118,31 @@ test('a leader does not send again what was just acknowledged', (t) => {
   const is = { matchIndex: { B: 1, C: 0 } };
   t.equal(says(acknowledgmentsMoveOn, was, is), 'A still has nextIndex 1 for B');
   t.equal(says(acknowledgmentsMoveOn, was, { ...is, nextIndex: { B: 2, C: 1 } }), undefined);
+  t.end();
+});
+
+test('a leader that commits is not accused for a reply that it has counted and forgotten', (t) => {
+  const event = { type: 'AppendEntriesReply', from: 'B', to: 'A' };
+  const configuration = [['B', 'C']];
+  const log = Log.of([{ term: 1, command: 'voters B C', configuration }]);
+  const state = {
+    id: 'A',
+    peers: ['B', 'C'],
+    role: 'leader',
+    log,
+    configuration,
+    matchIndex: { B: 0, C: 1 },
+  };
+  const commitsWith = (matchIndex: object) =>
+    everyGroupCommits.watch()(
+      { step: 2, node: 'A', event, state: { ...state, commitIndex: 1, matchIndex } },
+      { step: 1, node: 'A', state },
+    );
+  t.equal(commitsWith({}), undefined);
+  t.deepEqual(commitsWith(state.matchIndex), [
+    'of the voters B C, only C has the entry at 1, as far as A knows',
+    'A commits up to 1',
+  ]);
   t.end();
 });
 
