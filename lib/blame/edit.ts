@@ -19,7 +19,7 @@ import type { Edit } from './small-edits.ts';
 import { editsOf } from './small-edits.ts';
 import { inTheirWords, sayEdit } from './their-words.ts';
 import { wrongStart } from './wrong-start.ts';
-import { wrongStep } from './wrong-step.ts';
+import { wrongSenderOf, wrongStep } from './wrong-step.ts';
 
 const limits = { actsPerSample: 150, stepsOfFailure: 400, editsToConfirm: 12 };
 
@@ -43,9 +43,14 @@ export function byEditing(
   const { reference, comparison, usual, steps } = compared;
   const causeIn = (step: ComparedStep, blamed: string | Edit): Cause | undefined => {
     const name = typeof blamed === 'string' ? blamed : blamed.rule;
-    const rule = ruleNamed(assignment, name);
+    // A node need not have a rule of a later milestone. But if it does that job, it can do it wrong.
+    const isAhead = step.fields.some(
+      (field) =>
+        !sameContent(Reflect.get(step.theirs.before, field), Reflect.get(step.theirs.state, field)),
+    );
+    const rule =
+      ruleNamed(assignment, name) ?? reference.rules.find((each) => isAhead && each.name === name);
     const original = failing[steps.findIndex(({ theirs }) => theirs === step.theirs)];
-    // Otherwise, the rule belongs to a later milestone.
     if (!rule || !original) return undefined;
     return {
       rule: name,
@@ -66,9 +71,14 @@ export function byEditing(
     );
   }
   // Where the code for several events looks wrong, only the step that fails says which of them matters.
-  const events = new Set(steps.flatMap((each) => (harmIn(each).length > 0 ? each.event.type : [])));
+  // What a node makes of a wrong message is only a consequence.
+  const events = new Set(
+    steps
+      .filter((each) => harmIn(each).length > 0 && !wrongSenderOf(steps, each))
+      .map(({ event }) => event.type),
+  );
   if (events.size > 1 && wrong.step !== steps.at(-1)) return undefined;
-  const blamed = onlyRuleFor(assignment, reference, comparison, wrong);
+  const blamed = onlyRuleFor(assignment, reference, comparison, wrong, [...usual, ...steps]);
   return blamed === undefined ? undefined : causeIn(wrong.step, blamed);
 }
 

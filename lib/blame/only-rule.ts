@@ -1,10 +1,12 @@
 // Names the rule behind a wrong step, unless another rule could be behind it just as well. A student who is sent to the wrong
 // place is worse off than one who has only the facts.
 
+import { isMessage } from '../node/contract.ts';
 import type { RuleNode } from '../rules/node.ts';
 import type { RuleExplanation } from '../rules/step.ts';
 import type { Chapter } from '../scenario/scenario.ts';
 import type { Comparison } from './comparison.ts';
+import type { ComparedStep } from './difference.ts';
 import { pick } from './fields.ts';
 import { outputOfField, outputsOfRule } from './harm.ts';
 import { editsOf, withValue } from './small-edits.ts';
@@ -16,13 +18,14 @@ export function onlyRuleFor(
   reference: RuleNode,
   comparison: Comparison,
   wrong: WrongStep,
+  seen: readonly ComparedStep[],
 ): string | undefined {
   const { step, what } = wrong;
   const explanations = comparison.explain(step);
   const writers = namesOf(
     explanations.filter((each) => outputsOfRule(each).includes(outputOfField(what))),
   );
-  const { rules, isComplete } = bestEdits(chapter, reference, comparison, wrong);
+  const { rules, isComplete } = bestEdits(chapter, reference, comparison, wrong, seen);
   // What the edit leaves unexplained may come from the other writer.
   if (rules.length > 0 && !isComplete && writers.length > 1) return undefined;
   if (rules.length > 0) return only(rules) ?? only(rules.filter((rule) => writers.includes(rule)));
@@ -45,8 +48,10 @@ function bestEdits(
   chapter: Chapter,
   reference: RuleNode,
   comparison: Comparison,
-  { step, what }: WrongStep,
+  wrong: WrongStep,
+  seen: readonly ComparedStep[],
 ) {
+  const { step, what } = wrong;
   const { ours, theirs, event } = step;
   const values = Object.entries({
     ...pick(theirs.state, step.fields),
@@ -58,6 +63,7 @@ function bestEdits(
       usualOutputs(chapter, rule.name, event.type).has(outputOfValue(field, value)));
   const edits = comparison
     .explain(step)
+    .filter((each) => !isRuledOut(each, comparison, wrong, seen))
     .flatMap((each) => [
       ...editsOf(reference, each),
       ...values
@@ -75,6 +81,23 @@ function bestEdits(
   const least = Math.min(...cures.map(({ left }) => left));
   const best = cures.filter(({ left }) => left === least);
   return { rules: [...new Set(best.map(({ rule }) => rule))], isComplete: least === 0 };
+}
+
+/**
+ * A rule for any message would do the same if it fired here. But then the node would go wrong after other types of messages, too.
+ * If it has handled those without this difference, the mistake is in the code for this one type.
+ */
+function isRuledOut(
+  { rule, fired }: RuleExplanation,
+  comparison: Comparison,
+  { step, what }: WrongStep,
+  seen: readonly ComparedStep[],
+): boolean {
+  if (fired || rule.on !== 'any message') return false;
+  const others = seen.filter(({ event }) => isMessage(event) && event.type !== step.event.type);
+  return (
+    others.length > 0 && others.every((each) => !comparison.differencesIn(each).includes(what))
+  );
 }
 
 const namesOf = (explanations: readonly RuleExplanation[]) => [

@@ -1,9 +1,12 @@
 // Picks the step in which a node went wrong, among all those in which it did something else than ours.
 
-import { sameContent } from '../node/canonical.ts';
+import { messagesIn } from '../checks/effects.ts';
+import { differences, sameContent } from '../node/canonical.ts';
+import { isMessage } from '../node/contract.ts';
 import type { Comparison } from './comparison.ts';
 import type { ComparedStep } from './difference.ts';
 import { sizeOf } from './difference.ts';
+import { counterpartOf, pick } from './fields.ts';
 import { harmIn, outputsOfEffects } from './harm.ts';
 import { withChanges } from './harmless.ts';
 
@@ -29,17 +32,34 @@ export function wrongStep(
         .slice(0, 1)
         .map((what) => ({ step, what })),
     );
-  const pick = (among: readonly ComparedStep[]) =>
+  const choose = (among: readonly ComparedStep[]) =>
     isViolation ? wrongs(among).at(-1) : mostFrequent(wrongs(among));
   const found =
     (isViolation ? wrongWrite(steps.at(-1)) : undefined) ??
-    pick(steps.filter((step) => harmIn(step).length > 0)) ??
-    pick(steps.filter((step) => sizeOf(step) > 0)) ??
-    pick(steps.filter((step) => comparison.newPrivateDifferences(step).length > 0));
+    choose(steps.filter((step) => harmIn(step).length > 0)) ??
+    choose(steps.filter((step) => sizeOf(step) > 0)) ??
+    choose(steps.filter((step) => comparison.newPrivateDifferences(step).length > 0));
   // Correct nodes differ in nextIndex all the time, so it explains only a check that fails in the same step.
   const isFree = found?.what === 'nextIndex' && harmIn(found.step).length === 0;
   if (isFree && isViolation && found.step !== steps.at(-1)) return undefined;
-  return found && (originOf(comparison, steps, found.step) ?? found);
+  if (!found) return undefined;
+  const sender = wrongSenderOf(steps, found.step);
+  return originOf(comparison, steps, (sender ?? found).step) ?? sender ?? found;
+}
+
+/** If a step handles a message that ours would not have sent, after a harmful difference: the step in which that began. */
+export function wrongSenderOf(
+  steps: readonly ComparedStep[],
+  { theirs: { event } }: ComparedStep,
+): WrongStep | undefined {
+  if (!isMessage(event)) return undefined;
+  const step = steps.find(({ theirs }) => messagesIn(theirs.effects).includes(event));
+  const [what] = step ? harmIn(step) : [];
+  if (!step || what === undefined) return undefined;
+  // The exact values count here: a -1 where ours says 0 is usually harmless, but not after such a step.
+  const ours = counterpartOf(event, step.ours.effects);
+  if (ours && differences(pick(ours, Object.keys(event)), event).length === 0) return undefined;
+  return wrongSenderOf(steps, step) ?? { step, what };
 }
 
 /** A crash can come between two writes, so it may matter how a node writes the same as ours. */

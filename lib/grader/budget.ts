@@ -47,6 +47,17 @@ export class Budget {
     }
   }
 
+  /** Does some work without charge. The answers that it gets are remembered, so they are cheap from then on. */
+  forFree<T>(work: () => T): T | undefined {
+    const { stepsLeft } = this;
+    this.stepsLeft = Infinity;
+    try {
+      return this.outcomeOf(work);
+    } finally {
+      this.stepsLeft = stepsLeft;
+    }
+  }
+
   submitted(node: RaftNode): RaftNode {
     return {
       init: (...given) => this.paid(cheapStep, () => node.init(...given)),

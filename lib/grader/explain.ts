@@ -1,7 +1,8 @@
 // Picks the failure that a student should look at first, shortens its run, and finds its cause.
 
 import { causeOf } from '../blame/cause.ts';
-import type { Cause } from '../blame/evidence.ts';
+import type { Cause, Evidence } from '../blame/evidence.ts';
+import { bySwapping } from '../blame/swap.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { ByRule } from '../rules/by-rule.ts';
 import { byRule } from '../rules/by-rule.ts';
@@ -49,35 +50,68 @@ export function explain(
     } catch (error) {
       if (!budget.isSpent()) throw error;
     }
-    const failure = shortest;
-    const causeBy = (...replays: ((other: RaftNode) => boolean)[]) =>
-      budget.outcomeOf(() => {
-        if (!budget.coversReplaysOf(failure.acts.length)) return undefined;
-        const theirs = rules();
-        const cause = causeOf(assignment, counted, theirs && budget.submittedRules(theirs), {
-          ...failure,
-          replays: replays.map((fails) => (other) => fails(budget.ours(other))),
-          samples: verdict.samples,
-        });
-        return { cause };
-      });
-    const again = (other: RaftNode) => failsAgain(other, failure);
-    budget.grant(shares.cause * steps);
-    const thorough = causeBy(again, (other) => failsInPlan(assignment, other, of));
-    // The run in which the failure was found may be too long to play it again and again.
-    budget.grant(shares.causeInShortRun * steps);
-    const { cause } = thorough ?? causeBy(again) ?? {};
+    const { cause, cut } = diagnosis(budget, assignment, counted, rules, { of, shortest }, verdict);
     // One more replay, whatever is left.
     budget.grant(Infinity);
     return {
       of,
-      shortest: budget.outcomeOf(() => withoutRepeats(counted, failure, cause)) ?? failure,
+      shortest: cut ?? budget.outcomeOf(() => withoutRepeats(counted, shortest, cause)) ?? shortest,
       ...(cause && { cause: withoutSpoiler(cause, assignment) }),
     };
   } catch (error) {
     if (budget.isSpent()) return { of, shortest };
     return { of, shortest, error: error instanceof Error ? error.message : String(error) };
   }
+}
+
+interface Diagnosis {
+  readonly cause?: Cause | undefined;
+  /** The failure without its repeats, if the cause was looked for in that. */
+  readonly cut?: Failure;
+}
+
+function diagnosis(
+  budget: Budget,
+  assignment: Assignment,
+  node: RaftNode,
+  rulesOf: () => ByRule | undefined,
+  { of, shortest }: Explanation,
+  { samples }: Verdict,
+): Diagnosis {
+  const steps = stepsToExplain(assignment);
+  const isCovered = () => budget.coversReplaysOf(shortest.acts.length);
+  const evidenceOf = (...replays: ((other: RaftNode) => boolean)[]): Evidence => ({
+    ...shortest,
+    replays: replays.map((fails) => (other) => fails(budget.ours(other))),
+    samples,
+  });
+  const again = (other: RaftNode) => failsAgain(other, shortest);
+  const inPlan = (other: RaftNode) => failsInPlan(assignment, other, of);
+  budget.grant(shares.cause * steps);
+  if (budget.isSpent()) return {};
+  const own = rulesOf();
+  const rules = own && budget.submittedRules(own);
+  const causeBy = (evidence: Evidence) =>
+    isCovered()
+      ? budget.outcomeOf(() => ({ cause: causeOf(assignment, node, rules, evidence) }))
+      : undefined;
+  const thorough = causeBy(evidenceOf(again, inPlan));
+  if (thorough) return thorough;
+  // The run in which the failure was found may be too long to play it again and again.
+  budget.grant(shares.causeInShortRun * steps);
+  if (isCovered()) return causeBy(evidenceOf(again)) ?? {};
+  if (!rules) return {};
+  // Even the shortest run is long. But swapping needs only its part before the repeats, and a replay with the right rule, which
+  // passes and so is soon over. That the node itself fails is known.
+  const cut = budget.forFree(() => {
+    if (shortest.violation) again(node);
+    return withoutRepeats(node, shortest, undefined);
+  });
+  if (!cut) return {};
+  const asItWas = shortest === of ? inPlan : again;
+  const replays = [(other: RaftNode) => other === node || asItWas(budget.ours(other))];
+  const evidence = { ...cut, replays, samples };
+  return { cut, cause: budget.outcomeOf(() => bySwapping(assignment.node, node, rules, evidence)) };
 }
 
 /** Explaining may take about as long as judging a correct node, which takes the longer the more goals there are. */

@@ -124,3 +124,21 @@ test('if two rules explain a step equally well, neither is named', (t) => {
   t.deepEqual([cause, error, shortest.check.stake], [undefined, undefined, 'guarantee']);
   t.end();
 });
+
+test('swapping names the cause of a flood, and of a wait that is too long to shorten', (t) => {
+  const flooding = chapterNamed('01-roles').node.without('become-leader', 'is a candidate');
+  const stuck = chapterNamed('06-partitions').node.edited('count-acknowledgment', (rule) => ({
+    ...rule,
+    conditions: [{ name: 'never', holds: () => false }],
+  }));
+  for (const [name, node, rule] of [
+    ['01-roles', flooding, 'become-leader'],
+    ['06-partitions', stuck, 'count-acknowledgment'],
+  ] as const) {
+    const chapter = chapterNamed(name);
+    const { of, cause } = explain(chapter, node, judge(chapter, node, 1, { stopsAtFailure: true }));
+    t.ok(of.acts.length > 5000, `${of.acts.length} acts`);
+    t.equal(cause?.rule, rule);
+  }
+  t.end();
+});
