@@ -6,7 +6,7 @@ import type { Assignment } from '../scenario/assignment.ts';
 import type { TraceHeader } from '../trace/trace.ts';
 import { hasHarmRun } from './harm-runs.ts';
 import type { Failure } from './judge.ts';
-import { sayFacts, sayRule, sayStep } from './words.ts';
+import { sayFacts, sayHarm, sayRule, sayStep } from './words.ts';
 
 /** `end` is the last step of the trace. */
 export function findingsOf(
@@ -15,8 +15,8 @@ export function findingsOf(
   end: number,
   cause?: Cause,
 ): Pick<TraceHeader, 'story' | 'shows' | 'violation' | 'findings'> {
-  const { harm, violation, check, plan } = failure;
-  const stake = `${harm.replace(/\.?$/, '.')} The grader has found this run, in which every node runs the code that was graded.`;
+  const { violation, check, plan } = failure;
+  const stake = `${sayHarm(failure).replace(/\.?$/, '.')} The grader has found this run, in which every node runs the code that was graded.`;
   const causes = cause
     ? [{ step: cause.step, title: 'This step shows the cause', says: sayCause(cause) }]
     : [];

@@ -11,7 +11,7 @@ import type { Explanation } from './explain.ts';
 import type { Failure, Verdict } from './judge.ts';
 import { placesOfThrow } from './thrown.ts';
 import type { Source } from './words.ts';
-import { placeOf, sayExplained, sayFacts, sayNote, sayThrown } from './words.ts';
+import { placeOf, sayExplained, sayFacts, sayHarm, sayNote, sayThrown } from './words.ts';
 
 /** Something that is worth points. */
 export interface Test {
@@ -141,11 +141,11 @@ function said(
   const thrownAt = traced ? placesOfThrow(traced, told) : [];
   if (explanation?.of !== failure) {
     const details = [...sayFacts(failure), ...sayThrown(thrownAt)].join('\n');
-    return { verdict: failure.harm, details, ...thrownAt[0] };
+    return { verdict: sayHarm(failure), details, ...thrownAt[0] };
   }
   const { shortest, cause } = explanation;
   return {
-    verdict: shortest.harm,
+    verdict: sayHarm(shortest),
     details: sayExplained(assignment, explanation, source, thrownAt, linksToHarm),
     isMain: true,
     ...shown,

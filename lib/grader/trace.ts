@@ -13,7 +13,7 @@ import { ContractKeeper } from './contract.ts';
 import { findingsOf } from './findings.ts';
 import type { Failure } from './judge.ts';
 import { paperTest, safetyTest } from './results.ts';
-import { sayFacts } from './words.ts';
+import { sayFacts, sayHarm } from './words.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
 
 /** Undefined if there is no run, because the node cannot even start, no longer answers, or returns what JSON cannot hold. */
@@ -31,7 +31,8 @@ function recorded(
   failure: Failure,
   cause?: Cause,
 ): Trace | undefined {
-  const { nodes, start, acts, harm, violation, check, plan, expectation, isCut } = failure;
+  const { nodes, start, acts, violation, check, plan, expectation, isCut } = failure;
+  const harm = sayHarm(failure);
   if (acts.length === 0) return undefined;
   const chapter = chapterOf(assignment);
   const { name, title } = check

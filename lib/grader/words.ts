@@ -11,8 +11,9 @@ import { isMessage } from '../node/contract.ts';
 import { changedFields } from '../rules/step.ts';
 import type { Place } from '../sandbox/errors.ts';
 import type { Assignment } from '../scenario/assignment.ts';
-import { sayEffect, sayFields, sayMessage, sayValue, sayValues } from '../trace/words.ts';
+import { sayEffect, sayFields, sayMessage, sayValues } from '../trace/words.ts';
 import type { Explanation } from './explain.ts';
+import { contrastOf, contrastOfParts } from './contrast.ts';
 import { hasHarmRun } from './harm-runs.ts';
 import type { Failure } from './judge.ts';
 
@@ -35,6 +36,12 @@ const shortened = (line: string) =>
 
 const rowsOf = (lines: readonly string[]) =>
   lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / screen.columns)), 0);
+
+/** The run of an `unsafe` check ends at the mistake, before any harm is done, so its verdict must not claim more. */
+export const sayHarm = ({ harm, check }: Failure): string =>
+  check?.stake === 'unsafe'
+    ? `A safeguard fails. Without it, ${harm.charAt(0).toLowerCase()}${harm.slice(1)}`
+    : harm;
 
 export function sayFacts({ violation, check, problem = '' }: Failure): string[] {
   if (!violation) return [shortened(`${problem.charAt(0).toUpperCase()}${problem.slice(1)}.`)];
@@ -126,10 +133,9 @@ export function sayStep({
           `${who} ${sayEffect(first, node)}${rest.length > 0 ? `, and has ${rest.length} more ${rest.length === 1 ? 'effect' : 'effects'}` : ''}`,
         ]
       : [];
-  const changes = fields.map(
-    ({ name, theirs, ours }) =>
-      `afterward, ${name} is ${sayValue(theirs, true)}; with ours, ${sayValue(ours, true)}`,
-  );
+  const changes = fields
+    .flatMap(({ name, theirs, ours }) => contrastOf(name, theirs, ours) ?? [])
+    .map(({ name, theirs, ours }) => `afterward, ${name} is ${theirs}; with ours, ${ours}`);
   return [
     `step ${step}: ${node} ${what}`,
     ...conditions.map((each) => {
@@ -140,10 +146,11 @@ export function sayStep({
       return `your '${each.name}' ${held}${values === '' ? '' : `: ${values}`}`;
     }),
     ...changes.slice(0, 1),
-    ...(sayOtherValues(extra, missing) ?? [
-      ...sayFirst('only yours', extra),
-      ...sayFirst('only ours', missing),
-    ]),
+    ...(sayOtherValues(extra, missing) ??
+      sayHiddenValues(extra, missing, node) ?? [
+        ...sayFirst('only yours', extra),
+        ...sayFirst('only ours', missing),
+      ]),
     ...changes.slice(1, 3),
   ];
 }
@@ -157,5 +164,13 @@ function sayOtherValues(extra: readonly Effect[], missing: readonly Effect[]) {
   );
   if (names.length === 0) return undefined;
   const [own, other] = [theirs, ours].map((message) => sayFields(pick(message, names)));
+  if (own === other) return undefined;
   return [`yours sends ${theirs.type} to ${theirs.to} with ${own}; ours, with ${other}`];
+}
+
+/** If two effects read the same: the part in which they differ. */
+function sayHiddenValues([theirs]: readonly Effect[], [ours]: readonly Effect[], node: string) {
+  if (!theirs || !ours || sayEffect(theirs, node) !== sayEffect(ours, node)) return undefined;
+  const part = contrastOfParts(theirs.type, theirs, ours);
+  return part ? [`in yours, ${part.name} is ${part.theirs}; in ours, ${part.ours}`] : [];
 }

@@ -10,7 +10,7 @@ import type { Explanation } from '../../lib/grader/explain.ts';
 import { firstLookAt, isTelling } from '../../lib/grader/first-look.ts';
 import { hasHarmRun } from '../../lib/grader/harm-runs.ts';
 import { hasThrown } from '../../lib/grader/thrown.ts';
-import { sayFacts } from '../../lib/grader/words.ts';
+import { sayFacts, sayHarm } from '../../lib/grader/words.ts';
 import type { SourceMap } from '../../lib/sandbox/places.ts';
 import { Sandbox } from '../../lib/sandbox/sandbox.ts';
 import { startingFrom } from '../../lib/scenario/start.ts';
@@ -109,14 +109,14 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
 }
 
 function runOf({ shortest, cause }: Explanation): FailingRun | undefined {
-  const { nodes, start, acts, harm, violation, isCut } = shortest;
+  const { nodes, start, acts, violation, isCut } = shortest;
   if (acts.length === 0) return undefined;
   return {
     nodes,
     acts,
     ...(start && { start }),
     ...(cause && { cause: { step: cause.step, rule: cause.rule } }),
-    title: harm,
+    title: sayHarm(shortest),
     violation,
     outcome: violation
       ? ''

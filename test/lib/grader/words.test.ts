@@ -39,7 +39,7 @@ function bugNamed(name: string) {
 
 test("a wrong condition is shown with the student's own value, and its line", (t) => {
   const { main, source } = bugNamed('half-elects');
-  t.equal(main?.verdict, 'Two nodes can lead the same term.');
+  t.equal(main?.verdict, 'A safeguard fails. Without it, two nodes can lead the same term.');
   t.match(
     main?.details ?? '',
     /your 'has votes from a majority' is true: votesGranted is \[\w, \w\]/,

@@ -1,0 +1,55 @@
+// Says two values so that a reader sees how they differ. The usual words for a value leave out some of its parts.
+
+import { sameContent } from '../node/canonical.ts';
+import { Log } from '../node/log.ts';
+import { sayValue } from '../trace/words.ts';
+
+interface Contrast {
+  /** `snapshot`, or the part of it that differs: `snapshot.machine`. */
+  readonly name: string;
+  readonly theirs: string;
+  readonly ours: string;
+}
+
+/** The two sides never read the same. Undefined if the values have the same content. */
+export function contrastOf(name: string, theirs: unknown, ours: unknown): Contrast | undefined {
+  if (sameContent(theirs, ours)) return undefined;
+  const said = { name, theirs: sayValue(theirs, true), ours: sayValue(ours, true) };
+  return said.theirs === said.ours ? contrastOfParts(name, theirs, ours) : said;
+}
+
+/** The same for values that are known to read the same: the first part in which they differ. */
+export function contrastOfParts(
+  name: string,
+  theirs: unknown,
+  ours: unknown,
+): Contrast | undefined {
+  const [own, other] = [partsOf(name, theirs), partsOf(name, ours)];
+  if (own && other) {
+    return [...own.keys(), ...other.keys()]
+      .map((part) => contrastOf(part, own.get(part), other.get(part)))
+      .find((each) => each !== undefined);
+  }
+  // Such as the number 1 and the text "1".
+  const exact = {
+    name,
+    theirs: JSON.stringify(theirs) ?? 'missing',
+    ours: JSON.stringify(ours) ?? 'missing',
+  };
+  return exact.theirs === exact.ours ? undefined : exact;
+}
+
+/** The parts of a value by their names. The entries of a log count from 1. */
+function partsOf(name: string, value: unknown): Map<string, unknown> | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  if (value instanceof Log) {
+    const first = value.lastIncludedIndex + 1;
+    const entries = value.entriesFrom(first);
+    return new Map<string, unknown>([
+      [`${name}.lastIncludedTerm`, value.termAt(first - 1)],
+      ...entries.map((entry, place) => [`${name}[${first + place}]`, entry] as const),
+    ]);
+  }
+  const nameOf = (key: string) => (Array.isArray(value) ? `${name}[${key}]` : `${name}.${key}`);
+  return new Map(Object.entries(value).map(([key, part]) => [nameOf(key), part]));
+}
