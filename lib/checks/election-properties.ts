@@ -36,13 +36,17 @@ export const electionsStartTerms = everyStep({
   paper: '§5.2, Fig. 2 Followers 2, Candidates 1',
   says: 'A node that stands for election starts a new term. A rejected message is no reason to stand.',
   needsHistory: true,
-  breaks: ifCompleted(({ node, event, received, state }, before) => {
+  breaks: ifCompleted(({ node, event, received, state, effects }, before) => {
     const [is, was, seen] = [termOf(state), termOf(before), received?.sender];
-    const stands = state.role === 'candidate' || state.role === 'leader';
+    // The thesis calls a node a candidate while it asks for pre-votes, too (§9.6).
+    const stands =
+      state.role === 'leader' ||
+      (state.role === 'candidate' && !messagesIn(effects).some(isPreVote));
     if (event?.type === 'ElectionTimeout' && before.role !== 'leader' && stands && is === was)
       return [`${node} is in term ${was}`, `${node} stands for election in the same term`];
     // A pre-candidate may get the same type of message before it starts its term.
-    const isRefusal = event?.type === 'RequestVoteReply' && before.role === 'candidate';
+    const isRefusal =
+      event?.type === 'RequestVoteReply' && !isPreVote(event) && before.role === 'candidate';
     if (!seen || !(isRefusal || event?.type.startsWith('AppendEntries'))) return undefined;
     if (is <= Math.max(was, termOf(seen))) return undefined;
     const hears = `${node} hears from ${seen.id} in term ${termOf(seen)}`;
@@ -80,9 +84,19 @@ export const candidateVotesForItself = everyStep({
   name: 'A candidate votes for itself',
   paper: '§5.2, Fig. 2 Candidates 1',
   says: 'A candidate or a leader has voted for itself in its term.',
-  breaks({ node, state: { role, votedFor, currentTerm: term = 0 } }) {
-    if ((role !== 'candidate' && role !== 'leader') || votedFor === node) return undefined;
-    return [`${node} is ${role} in term ${term}`, `${node} has voted for ${votedFor ?? 'nobody'}`];
+  watch() {
+    /** The term in which each node has last asked for pre-votes. That takes no vote, whatever it calls its role. */
+    const asked = new Map<NodeId, number>();
+    return ({ node, state: { role, votedFor, currentTerm: term = 0 }, effects }) => {
+      if ((role !== 'candidate' && role !== 'leader') || votedFor === node) return undefined;
+      if (messagesIn(effects).some((each) => isPreVote(each) && !isReply(each)))
+        asked.set(node, term);
+      if (role === 'candidate' && asked.get(node) === term) return undefined;
+      return [
+        `${node} is ${role} in term ${term}`,
+        `${node} has voted for ${votedFor ?? 'nobody'}`,
+      ];
+    };
   },
 });
 

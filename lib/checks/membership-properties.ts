@@ -99,18 +99,28 @@ export const leaderStaysUntilRemoved = everyStep({
   name: 'A leader stays until its removal is committed',
   paper: '§6, thesis §4.2.2',
   says: 'A leader that has removed itself leads until that configuration is committed.',
-  breaks({ node, state, event }, before) {
-    const { configuration, commitIndex = 0 } = state;
-    const isForced = !event || event.type === 'ElectionTimeout';
-    const stepsDown = state.role !== 'leader' && ledBefore(before?.state, state);
-    if (!configuration || !stepsDown || isForced) return undefined;
-    const found = latest(logOf(state), state.snapshot);
-    // A leader that is a voter may step down at any time.
-    if (configuration.flat().includes(node) || found.index <= commitIndex) return undefined;
-    return [
-      `${node} stores the voters ${sayVoters(configuration)} at ${found.index}`,
-      `${node} steps down with commitIndex ${commitIndex}`,
-    ];
+  watch() {
+    /** Whom each node has heard since its latest heartbeat, and in the interval before. */
+    const heard = new Map<NodeId, readonly [Set<NodeId>, Set<NodeId>]>();
+    return ({ node, state, event }, before) => {
+      const [lately, earlier] = heard.get(node) ?? [new Set<NodeId>(), new Set<NodeId>()];
+      if (event && isMessage(event)) lately.add(event.from);
+      heard.set(node, event?.type === 'HeartbeatTimeout' ? [new Set(), lately] : [lately, earlier]);
+      const { configuration, commitIndex = 0 } = state;
+      const stepsDown = state.role !== 'leader' && ledBefore(before?.state, state);
+      if (!configuration || !stepsDown || !event || event.type === 'ElectionTimeout')
+        return undefined;
+      // A leader that hears too few voters may notice that by any of its timers (thesis §6.2).
+      const isDeaf = !isMajority(configuration, new Set([...lately, ...earlier]));
+      if (isDeaf && event.type.endsWith('Timeout')) return undefined;
+      const found = latest(logOf(state), state.snapshot);
+      // A leader that is a voter may step down at any time.
+      if (configuration.flat().includes(node) || found.index <= commitIndex) return undefined;
+      return [
+        `${node} stores the voters ${sayVoters(configuration)} at ${found.index}`,
+        `${node} steps down with commitIndex ${commitIndex}`,
+      ];
+    };
   },
 });
 

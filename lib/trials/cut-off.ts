@@ -29,6 +29,11 @@ export const deafLeader: Trial = {
           (each) => run.cluster.isUp(each) && run.stateOf(each).role === 'leader',
         );
       if (waitFor(run, leaderWithinMs, isReplaced)) return id;
+      // It has stepped down. Without PreVote, it may ask for votes so often that those who grant them never time out.
+      if (run.stateOf(id).role === 'candidate') {
+        isolate(run, id);
+        if (waitFor(run, leaderWithinMs, isReplaced)) return id;
+      }
       const which = withNewNodes ? 'a node that is not a voter' : 'one of four others';
       return miss(
         `${id} has heard only from ${which} for ${leaderWithinMs} ms, but nobody has replaced it`,
