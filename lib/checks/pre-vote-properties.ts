@@ -125,12 +125,14 @@ export const electionsNeedPreVotes = everyStep({
     let isUsed = false;
     return ifCompleted(({ node, event, received, state, effects }, before) => {
       isUsed ||= messagesIn(effects).some(isPreVote);
-      if (event?.type === 'ElectionTimeout') said.set(node, new Set([node]));
       const term = termOf(before);
       // A node that follows a leader has given up.
       const hears =
         isFromLeader({ event, received }) && received && termOf(received.sender) >= term;
       if (hears && state.role === 'follower') said.delete(node);
+      // A successor may ask for pre-votes, too.
+      const asks = event?.type === 'TimeoutNow' && messagesIn(effects).some(isPreVote);
+      if (asks || event?.type === 'ElectionTimeout') said.set(node, new Set([node]));
       const isYes =
         event !== undefined &&
         isMessage(event) &&

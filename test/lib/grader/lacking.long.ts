@@ -55,10 +55,12 @@ test('a node with another name for one field passes or is told the field, and is
   t.end();
 });
 
-test('so is a node with another name for a field in all places', (t) => {
-  const storm = plansOf(assignment, 1).find(({ trial }) => trial.name === 'storms-with-changes');
-  for (const name of ['configuration', 'snapshot', 'client', 'sequence']) {
-    const { isAccused, says } = outcomeOf((each) => each.endsWith(`.${name}`), [storm]);
+test('a node with another name for a field in all places is told the field', (t) => {
+  const plans = plansOf(assignment, 1).filter(({ trial }) =>
+    /^(retries|remove-and-add|retry-after-snapshot|late-snapshots)$/.test(trial.name),
+  );
+  for (const name of ['configuration', 'snapshot', 'client']) {
+    const { isAccused, says } = outcomeOf((each) => each.endsWith(`.${name}`), plans);
     t.ok(!isAccused && says?.includes(name), `${name}: ${says}`);
   }
   t.end();

@@ -10,11 +10,11 @@ import otherNames from '../../cases/grader/correct-with-other-names.ts';
 function outcomeOf(name, node, trials) {
   const assignment = assignmentNamed(name);
   const plans = plansOf(assignment, 1).filter(({ trial }) => trials.test(trial.name));
-  const { contract, unsafe, missed } = judge(assignment, node, 1, { plans });
+  const { contract, unsafe, missed, departures } = judge(assignment, node, 1, { plans });
   return {
     contract,
     unsafe: unsafe?.violation.property,
-    missed: [...missed.values()].map(({ harm }) => harm),
+    harms: [...missed.values(), ...departures].map(({ harm }) => harm),
   };
 }
 
@@ -23,7 +23,7 @@ const retries = /^(retry-after-snapshot|late-snapshots)$/;
 
 test('a snapshot may keep its sessions under another name', (t) => {
   const outcome = outcomeOf(withSnapshots, otherNames, retries);
-  t.deepEqual(outcome, { contract: undefined, unsafe: undefined, missed: [] });
+  t.deepEqual(outcome, { contract: undefined, unsafe: undefined, harms: [] });
   t.end();
 });
 
@@ -46,7 +46,7 @@ test('a successor that first asks for pre-votes is slow, but safe', (t) => {
   t.deepEqual(outcomeOf('11-membership', slowTransfers, trials), {
     contract: undefined,
     unsafe: undefined,
-    missed: ['A busy leader cannot hand over.'],
+    harms: ['A busy leader cannot hand over.'],
   });
   t.end();
 });

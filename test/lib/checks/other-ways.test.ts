@@ -1,0 +1,84 @@
+// A check of safety does not assume how or when a node does something.
+
+import test from 'tape';
+import { appliesInOrder } from '../../../lib/checks/apply-properties.ts';
+import { checkerOf } from '../../../lib/checks/checker.ts';
+import { votersKeepQuiet } from '../../../lib/checks/client-properties.ts';
+import {
+  followersOnlyLearn,
+  onlyConflictsDelete,
+  onlyLeadersCreate,
+} from '../../../lib/checks/follower-properties.ts';
+
+const step = (node, fields, event, ...effects) => ({
+  node,
+  state: { id: node, peers: [], role: 'follower', currentTerm: 2, ...fields },
+  event,
+  effects,
+});
+
+const send = (message) => ({ type: 'send', message });
+
+function isBroken(property, ...steps) {
+  const check = checkerOf([property]);
+  return steps.some((each, place) => check({ ...each, step: place }));
+}
+
+const tick = { type: 'HeartbeatTimeout' };
+const append = { type: 'AppendEntries', from: 'A', to: 'B', term: 2 };
+const entry = { term: 2, command: 'x=1' };
+const leads = step('A', { role: 'leader', log: [entry], commitIndex: 1 }, tick, send(append));
+
+test('a follower may store and commit later what its leader has sent, but nothing else', (t) => {
+  const later = (property, was, is) =>
+    isBroken(
+      property,
+      step('A'),
+      step('B', was),
+      leads,
+      step('B', was, append),
+      step('B', is, tick),
+    );
+  t.notOk(later(onlyLeadersCreate, {}, { log: [entry] }));
+  t.ok(later(onlyLeadersCreate, {}, { log: [{ term: 2, command: 'x=2' }] }));
+  const old = { log: [{ term: 1, command: 'x=0' }] };
+  t.notOk(later(onlyConflictsDelete, old, { log: [entry] }));
+  t.ok(later(onlyConflictsDelete, old, { log: [] }));
+  t.notOk(later(followersOnlyLearn, {}, { commitIndex: 1 }));
+  t.ok(later(followersOnlyLearn, {}, { commitIndex: 2 }));
+  t.end();
+});
+
+test('a voter may measure its wait by any timer, and a pre-vote is no vote', (t) => {
+  const reply = { type: 'AppendEntriesReply', from: 'B', to: 'A', term: 2 };
+  const asks = { type: 'RequestVote', from: 'C', to: 'B', term: 3 };
+  const vote = { type: 'RequestVoteReply', from: 'B', to: 'C', term: 3, voteGranted: true };
+  const votes = (message, ...between) =>
+    isBroken(
+      votersKeepQuiet,
+      step('B', {}, append, send(reply)),
+      ...between,
+      step('B', {}, asks, send(message)),
+    );
+  t.ok(votes(vote));
+  t.notOk(votes(vote, step('B', {}, tick)));
+  t.notOk(votes({ ...vote, preVote: true }));
+  const handsOver = (target) =>
+    step('A', { role: 'leader' }, { type: 'TransferLeadership', target });
+  t.notOk(votes(vote, handsOver('C')));
+  t.ok(votes(vote, handsOver('D')));
+  t.end();
+});
+
+test('an entry without a command may be applied as a no-op, but not as a write', (t) => {
+  const state = { log: [{ term: 2 }], commitIndex: 1, lastApplied: 1 };
+  const applies = (command) =>
+    isBroken(
+      appliesInOrder,
+      step('B'),
+      step('B', state, append, { type: 'apply', index: 1, command }),
+    );
+  t.notOk(applies('no-op'));
+  t.ok(applies('x=1'));
+  t.end();
+});
