@@ -90,7 +90,11 @@ function withoutThoseThatMatter(live: LiveRun, newer: readonly Part[]): LiveRun 
   if (newer.length === 0) return live;
   const lacking = (parts: readonly Part[]) => ({ ...live, without: [...live.without, ...parts] });
   const happened = (parts: readonly Part[]) =>
-    play(lacking(parts)).trace.steps.map(({ act, after, effects }) => ({ act, after, effects }));
+    play(lacking(parts)).trace.steps.map(({ act, changed, effects }) => ({
+      act,
+      changed,
+      effects,
+    }));
   const asShared = happened(newer);
   let off = newer;
   for (const part of newer) {
