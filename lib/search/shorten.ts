@@ -129,7 +129,16 @@ class Shortening {
 
   /** Keeps the moves if they still violate the property. Returns whether they do. */
   private accept(setting: Setting, moves: readonly TracedAct[]): boolean {
-    if (this.isOver) return false;
+    try {
+      return !this.isOver && this.attempt(setting, moves);
+    } catch (error) {
+      // A node whose budget is spent cannot even start. What has been reached still holds.
+      if (setting.isSpent?.()) return false;
+      throw error;
+    }
+  }
+
+  private attempt(setting: Setting, moves: readonly TracedAct[]): boolean {
     this.acts += moves.length;
     // Most attempts fail, and that one property is checked in a third of the time that all of them take.
     const properties = setting.properties?.filter(({ name }) => name === this.property) ?? [];

@@ -2,12 +2,13 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { Budget } from '../../../lib/grader/budget.ts';
 import { explain } from '../../../lib/grader/explain.ts';
 import { judge } from '../../../lib/grader/judge.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { byRule } from '../../../lib/rules/by-rule.ts';
 import { LimitError } from '../../../lib/sandbox/errors.ts';
-import { runActs } from '../../../lib/search/shorten.ts';
+import { runActs, shorten } from '../../../lib/search/shorten.ts';
 import { together } from '../../bugs/together.ts';
 
 test('a wait of thousands of steps is not replayed rule by rule', (t) => {
@@ -40,5 +41,20 @@ test('a node that reaches its limit while its failure is explained is shown a ru
     const again = runActs({ node: faulty, nodes, properties: [check.property] }, acts);
     t.deepEqual([again.violation, cause, error], [violation, undefined, undefined], `${limit}`);
   }
+  t.end();
+});
+
+test('a run stays as short as it has become when the budget runs out', (t) => {
+  const assignment = assignmentNamed('03-voting');
+  const faulty = assignment.node.without('count-vote', 'the vote was granted');
+  const { nodes, acts, check } = judge(assignment, faulty, 1).unsafe;
+  const budget = new Budget();
+  budget.grant(acts.length + 8);
+  const setting = { nodes, properties: [check.property], isSpent: budget.isSpent };
+  const node = budget.submitted(faulty);
+  const shortest = shorten({ ...setting, node }, acts, check.property.name);
+  t.ok(budget.isSpent());
+  t.ok(shortest.acts.length < acts.length, `${shortest.acts.length} of ${acts.length}`);
+  t.equal(shortest.violation.property, check.property.name);
   t.end();
 });
