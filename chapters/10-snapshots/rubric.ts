@@ -15,7 +15,11 @@ import { departure, difference, unsafe } from '../../lib/checks/stakes.ts';
 import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';
 import { interrupted, leftBehind, shortLogs, unheard } from '../../lib/trials/falling-behind.ts';
-import { lateSnapshots, snapshotAgain } from '../../lib/trials/late-snapshots.ts';
+import {
+  lateSnapshots,
+  snapshotAgain,
+  voteAfterSnapshot,
+} from '../../lib/trials/late-snapshots.ts';
 import { stormsWithClients } from '../../lib/trials/storms.ts';
 import { rubric as before } from '../09-clients/rubric.ts';
 
@@ -31,7 +35,7 @@ export const snapshots: Feature = {
     difference(oneStreamOfChunks, 'Each heartbeat starts one more stream of chunks.'),
   ],
   goals: [leftBehind, unheard, interrupted],
-  shortRuns: [lateSnapshots, snapshotAgain],
+  shortRuns: [lateSnapshots, snapshotAgain, voteAfterSnapshot],
 };
 
 export const rubric = rubricOf([...before.features, snapshots], {

@@ -30,7 +30,7 @@ export interface Plan {
   readonly isHeavy?: true;
 }
 
-const seedsOf = ({ runs }: ShortRun) => Array.from({ length: runs }, (_, seed) => seed);
+const seedsOf = (runs: number) => Array.from({ length: runs }, (_, seed) => seed);
 
 export function plansOf(assignment: Assignment, seed: number): Plan[] {
   const { rubric, includes = [] } = assignment;
@@ -64,14 +64,18 @@ function ownPlans(assignment: Assignment, seed: number): Plan[] {
   const { goals, shortRuns, heavyRuns } = assignment.rubric;
   // The same for each trial, so that it does not depend on which others the rubric has.
   const drawn = randomFrom(seed).between(1000, 1_000_000);
+  const runsOf = ({ runs, runsBesideHeavy = runs }: ShortRun) =>
+    heavyRuns.length > 0 ? runsBesideHeavy : runs;
   return [
-    ...goals.flatMap((goal) => seedsOf(goal).map((seed) => ({ trial: goal, seed, goal }))),
+    ...goals.flatMap((goal) => seedsOf(goal.runs).map((seed) => ({ trial: goal, seed, goal }))),
     ...recordedPlans(assignment),
     ...(assignment.schedules ?? []).map((schedule) => replaying('found-by-search', schedule)),
-    ...shortRuns.flatMap((trial) => seedsOf(trial).map((seed) => ({ trial, seed }))),
-    ...shortRuns.map((trial): Plan => ({ trial, seed: drawn, isDrawn: true })),
+    ...shortRuns.flatMap((trial) => seedsOf(runsOf(trial)).map((seed) => ({ trial, seed }))),
+    ...shortRuns
+      .filter(({ isVaried }) => isVaried)
+      .map((trial): Plan => ({ trial, seed: drawn, isDrawn: true })),
     ...heavyRuns.flatMap((trial) =>
-      seedsOf(trial).map((seed): Plan => ({ trial, seed, isHeavy: true })),
+      seedsOf(trial.runs).map((seed): Plan => ({ trial, seed, isHeavy: true })),
     ),
   ];
 }

@@ -24,14 +24,23 @@ export interface Absence {
   readonly hasOrders?: true;
   /** Whether all messages of a long burst are under way at once. Otherwise, most are lost, and followers have to catch up. */
   readonly isFlood?: true;
+  /** Whether the leader is deposed once more, while it repairs the log of the first one. */
+  readonly isInterrupted?: true;
 }
 
 /** Those with fewer steps come first, because the first failure is the one that is explained. */
 export const absences: readonly [Absence, ...Absence[]] = [
   { agreed: 'many', lost: 'few', kept: 'few', unsent: ['none'] },
   { agreed: 'few', lost: 'many', kept: 'few', unsent: ['many'], isDown: true, hasOrders: true },
-  { agreed: 'few', lost: 'many', kept: 'many', unsent: ['few', 'none'], isRough: true },
-  { agreed: 'many', lost: 'many', kept: 'many', unsent: ['none'], isDown: true, isFlood: true },
+  {
+    agreed: 'few',
+    lost: 'many',
+    kept: 'many',
+    unsent: ['few', 'none'],
+    isRough: true,
+    isInterrupted: true,
+  },
+  { agreed: 'many', lost: 'many', kept: 'few', unsent: ['none'], isDown: true, isFlood: true },
   {
     agreed: 'many',
     lost: 'few',

@@ -147,6 +147,7 @@ class Bursts {
     for (const node of new Set([leader, first])) this.read(node);
     if (run.random.chance(0.5)) this.burst(leader, 'few');
     this.wait(heartbeatInterval);
+    if (this.absence.isInterrupted) this.depose(leader, 'few');
     this.wait(patienceMs, () => this.isSettled());
     const last = this.leader() ?? first;
     if (this.votersOf(last).includes(first)) return this.wait(heartbeatInterval);

@@ -81,7 +81,7 @@ function readAtOldLeader(run: Run, old: NodeId): void {
 
 export const readsAtOldLeader: ShortRun = {
   name: 'reads-at-old-leader',
-  runs: 4,
+  runs: 3,
   nodes: () => nodesNamed(3),
   timing: hastyElections,
   play(run) {
@@ -95,7 +95,7 @@ export const readsAtOldLeader: ShortRun = {
 /** The leader is cut off together with new nodes that have no vote yet. Their replies must not extend its lease. */
 export const leaseWithLearners: ShortRun = {
   name: 'lease-with-learners',
-  runs: 3,
+  runs: 2,
   nodes: () => nodesNamed(7),
   timing: hastyElections,
   play(run, seed, { clients }) {

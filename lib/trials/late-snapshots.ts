@@ -10,7 +10,7 @@ import { nodesNamed } from './trial.ts';
 
 export const lateSnapshots: ShortRun = {
   name: 'late-snapshots',
-  runs: 6,
+  runs: 4,
   nodes: (seed) => nodesNamed(seed % 4 === 3 ? 5 : 3),
   play: (run, seed, abilities) => delaySnapshots(run, run.random, abilities),
 };
@@ -103,4 +103,33 @@ function repeatSnapshot(run: Run): void {
   append();
   rounds(2);
   converse(run, nodes);
+}
+
+export const voteAfterSnapshot: ShortRun = {
+  name: 'vote-after-snapshot',
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play: askCompactedVoter,
+};
+
+/** C misses some entries, and asks B for its vote when all of them are in B's snapshot. */
+function askCompactedVoter(run: Run): void {
+  startElection(run, run.cluster.nodes, 'A');
+  converse(run, run.cluster.nodes);
+  run.partition(['A', 'B'], ['C']);
+  const isCompacted = () => {
+    const { lastIncludedIndex, lastIndex } = logOf(run.stateOf('B'));
+    return lastIncludedIndex === lastIndex && lastIndex > logOf(run.stateOf('C')).lastIndex;
+  };
+  for (let count = 0; count < 40 && !isCompacted() && !run.violation; count++) {
+    run.attempt({ type: 'request', node: 'A', command: `x=${count}` });
+    // B may get the entry with one heartbeat, and learn that it is committed with the next.
+    for (let beats = 0; beats < 2; beats++) {
+      beat(run, 'A');
+      converse(run, ['A', 'B']);
+    }
+  }
+  run.partition(['A'], ['B', 'C']);
+  startElection(run, ['B', 'C'], 'C');
+  converse(run, ['B', 'C']);
 }

@@ -10,7 +10,7 @@ import { nodesNamed } from './trial.ts';
 
 export const readsAfterElection: ShortRun = {
   name: 'reads-after-election',
-  runs: 6,
+  runs: 3,
   nodes: (seed) => nodesNamed(seed % 3 === 2 ? 5 : 3),
   play: (run) => readAfterElection(run, run.random),
 };

@@ -13,6 +13,8 @@ const stepsPerRun = 200;
 export const rough: ShortRun = {
   name: 'rough',
   runs: 12,
+  runsBesideHeavy: 8,
+  isVaried: true,
   nodes: (seed) => nodesNamed([3, 5, 4][seed % 3] ?? 3),
   timing: roughTiming,
   play(run, seed, abilities) {

@@ -23,10 +23,14 @@ const roundsOf = (name: string, size: number, runs: number): ShortRun => ({
   },
 });
 
-export const roundsOfThree = roundsOf('rounds-of-three', 3, 10);
+export const roundsOfThree: ShortRun = {
+  ...roundsOf('rounds-of-three', 3, 10),
+  runsBesideHeavy: 5,
+  isVaried: true,
+};
 
 /** Only in a larger cluster can a candidate collect votes in several elections. */
-export const roundsOfFive = roundsOf('rounds-of-five', 5, 6);
+export const roundsOfFive: ShortRun = { ...roundsOf('rounds-of-five', 5, 6), runsBesideHeavy: 3 };
 
 export const recovery: Trial = {
   name: 'recovery',

@@ -40,7 +40,12 @@ export interface Trial extends Pick<RunOptions, 'timing'> {
 }
 
 /** A run without a goal. It brings nodes into situations in which their mistakes break a property. */
-export type ShortRun = Pick<Trial, 'name' | 'runs' | 'nodes' | 'timing' | 'play'>;
+export interface ShortRun extends Pick<Trial, 'name' | 'runs' | 'nodes' | 'timing' | 'play'> {
+  /** How many of its runs are played if a rubric has heavy runs, which find much of the same. */
+  readonly runsBesideHeavy?: number;
+  /** Whether its runs differ so much that one with a drawn seed is new to a node that knows the others by heart. */
+  readonly isVaried?: true;
+}
 
 /** What a cluster must achieve from whatever state it is in. So the acts that led there can be shortened. */
 export interface Expectation {

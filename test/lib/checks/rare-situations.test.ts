@@ -49,6 +49,12 @@ test('an old snapshot really arrives again', (t) => {
   t.end();
 });
 
+test('a candidate that is behind really asks a voter whose log is all in its snapshot', (t) => {
+  const check = 'Only an up-to-date candidate gets a vote';
+  t.match(said(zoo('empty-log-is-old'), 'vote-after-snapshot', check), /B votes for C/);
+  t.end();
+});
+
 test('a follower really commits an entry that its leader lacks', (t) => {
   const check = 'Only entries that match the leader count';
   t.match(said(zoo('leader-commit-up-to-own-log'), 'sent-too-far-back', check), /C commits/);

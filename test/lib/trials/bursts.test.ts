@@ -88,7 +88,7 @@ test('a node that throws or uses up its limits only in the heavy runs keeps its 
   for (const error of errors) {
     let isGone = false;
     const step = (state, event) => {
-      isGone ||= state.log.lastIndex > 70;
+      isGone ||= state.log.lastIndex > 66;
       if (isGone) throw error;
       return repair.node.step(state, event);
     };
