@@ -86,13 +86,16 @@ export class Server {
     return this.groups.every((group) => 2 * group.filter(agrees).length > group.length);
   }
 
-  refuse({ read: _, ...request }: ClientCommand): void {
+  refuse({ read: _read, ...request }: ClientCommand): void {
     const { role, leader } = this.me;
     const leaderId = role === 'leader' ? null : leader;
     this.effects.push({ type: 'answer', ...request, applied: false, leaderId });
   }
 
-  answer({ read: _, ...request }: ClientCommand, outcome: { result?: string | null } = {}): void {
+  answer(
+    { read: _read, ...request }: ClientCommand,
+    outcome: { result?: string | null } = {},
+  ): void {
     this.effects.push({
       type: 'answer',
       ...request,
