@@ -12,28 +12,32 @@ import { withFewest } from './fewest.ts';
 import type { Abilities } from './trial.ts';
 import { expect, miss, others } from './trial.ts';
 
-export interface Interruption extends Pick<Outage, 'leader'> {
+interface Interruption extends Pick<Outage, 'leader'> {
   /** The new voters, by their places among all nodes: first the leader, then the other voters, then the rest. */
   readonly places: readonly number[];
-  /** Once the leader is asked, a majority of the old voters stores the first entry, or a majority of the new ones stores the last. */
-  readonly once: 'asked' | 'begun' | 'ending';
+  /** Once a majority of the old voters stores the first entry of the change, or a majority of the new ones stores its last. */
+  readonly once: 'begun' | 'ending';
 }
 
-/** For three voters among five nodes. */
-export const interruptions: readonly Interruption[] = [
+const interruptions: readonly Interruption[] = [
   // Two nodes are a majority of both groups, but only half of all voters.
   { places: [1, 2, 3], once: 'begun', leader: 'goes' },
   // No node that is left belongs to both groups.
   { places: [0, 3, 4], once: 'begun', leader: 'goes' },
-  // The old voters are no longer needed, although nobody knows that their removal is committed.
+  // The old voters are no longer needed, although the followers do not know that their removal is committed.
   { places: [2, 3, 4], once: 'ending', leader: 'goes' },
   // The same leader goes on, and has to forget the node that it removes.
   { places: [0, 1, 3], once: 'begun', leader: 'stays' },
-  // The new nodes never catch up.
-  { places: [0, 1, 2, 3, 4], once: 'asked', leader: 'stays' },
 ];
 
-export function interrupt(run: Run, interruption: Interruption, abilities: Abilities): void {
+/** Three of five nodes are the voters. They are replaced again and again, and each change is interrupted. */
+export function interruptChanges(run: Run, abilities: Abilities): void {
+  const { id } = currentLeader(run);
+  changeTo(run, [id, ...others(run, id).slice(0, 2)]);
+  for (const interruption of interruptions) interrupt(run, interruption, abilities);
+}
+
+function interrupt(run: Run, interruption: Interruption, abilities: Abilities): void {
   const { id } = currentLeader(run);
   const old = votersOf(run, id);
   const nodes = [...new Set([id, ...old, ...others(run, id)])];
@@ -44,7 +48,7 @@ export function interrupt(run: Run, interruption: Interruption, abilities: Abili
         nodes.filter((node) => isSame(run.stateOf(node).configuration ?? [], [group]) === has),
       );
     if (interruption.once === 'begun') return isMajority([old], having(old, false));
-    return interruption.once === 'asked' || isMajority([voters], having(voters, true));
+    return isMajority([voters], having(voters, true));
   });
   run.dropAll();
   goOnWithFewest(run, interruption.leader, abilities);
@@ -58,6 +62,7 @@ export function goOnWithFewest(run: Run, leader: Outage['leader'], abilities: Ab
   withFewest(run, { rest: 'down', leader }, (run, kept) => {
     const clients = new Clients(['Wes'], randomFrom(run.steps), {
       ...unhurried,
+      keys: ['w'],
       pause: 150,
       isAnonymous: true,
     });

@@ -15,7 +15,7 @@ import {
   stillLeads,
   waitFor,
 } from './expectations.ts';
-import { interrupt, interruptions } from './interruptions.ts';
+import { interruptChanges } from './interruptions.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, miss, nodesNamed, others, restartAll } from './trial.ts';
 
@@ -48,9 +48,10 @@ export const changesOfMembers: Trial = {
   says:
     'Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change ' +
     'are lost, the change is finished anyway. If nodes crash in the middle of it, a majority of each group of voters is enough.',
-  runs: 1,
+  runs: 2,
   nodes: () => nodesNamed(5),
   play(run, seed, abilities) {
+    if (seed % 2 === 1) return interruptChanges(run, abilities);
     changeTo(run, others(run, followers(run)[0] ?? ''));
     // The removed node still runs, and may not know that it was removed.
     keepLeader(run, 500);
@@ -60,7 +61,7 @@ export const changesOfMembers: Trial = {
     changeTo(run, followers(run).slice(0, 2));
     serve(run, 'x=2');
     changeTo(run, followers(run).slice(-3));
-    for (const interruption of interruptions) interrupt(run, interruption, abilities);
+    serve(run, 'x=3');
   },
 };
 

@@ -58,6 +58,7 @@ const allOf = (place: number) => (me: Me) =>
   me.configuration.length > 1 ? (me.configuration[place] ?? []).map((voter) => [voter]) : [];
 
 const lastCommitted = (me: Me) => latestConfiguration(me, me.commitIndex).configuration;
+const committedJoint = (me: Me) => (lastCommitted(me).length > 1 ? lastCommitted(me) : []);
 
 export const tooMany: readonly Bug[] = [
   {
@@ -97,11 +98,18 @@ export const tooMany: readonly Bug[] = [
     ...electedBy(lastCommitted),
   },
   {
-    name: 'commits-by-the-former-voters-too',
+    name: 'old-voters-commit-their-removal',
     chapter,
-    wrong: 'Until a configuration is committed, a commit also takes a majority of the one before.',
-    origin: '§6, thesis §4.1',
-    ...committedBy(lastCommitted),
+    wrong: 'The entry that ends a joint configuration also takes a majority of the old voters.',
+    origin: '§6, Fig. 11',
+    ...committedBy(committedJoint),
+  },
+  {
+    name: 'old-voters-elect-after-their-removal',
+    chapter,
+    wrong: 'Until the end of a joint configuration is committed, an election takes both groups.',
+    origin: '§6, Fig. 11',
+    ...electedBy(committedJoint),
   },
   {
     name: 'learners-raise-the-majority',
