@@ -16,7 +16,8 @@ visit(
     const current = page.locator('.milestones [aria-current=true] b');
     await page.locator('aside.fails').waitFor();
     t.equal(await current.innerText(), 'Elect');
-    await write(forgettingTimer(nodeAfter(1)));
+    // What is cut out leaves type errors, which would fold the verdict away.
+    await write(`// @ts-nocheck\n${forgettingTimer(nodeAfter(1))}`);
     await page.locator('aside h2', { hasText: 'needs the field log' }).waitFor();
     t.equal(
       await current.innerText(),
