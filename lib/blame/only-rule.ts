@@ -93,7 +93,8 @@ function isRuledOut(
   { step, what }: WrongStep,
   seen: readonly ComparedStep[],
 ): boolean {
-  if (fired || rule.on !== 'any message') return false;
+  // Several wrong fields at once are the mark of that rule, whatever the message.
+  if (fired || rule.on !== 'any message' || step.fields.length > 1) return false;
   const others = seen.filter(({ event }) => isMessage(event) && event.type !== step.event.type);
   return (
     others.length > 0 && others.every((each) => !comparison.differencesIn(each).includes(what))

@@ -142,3 +142,13 @@ test('swapping names the cause of a flood, and of a wait that is too long to sho
   }
   t.end();
 });
+
+test('a rule for any message is blamed after one type of them only if several of its fields are wrong', (t) => {
+  const blamedFor = (mistake: string) => {
+    const { chapter, node } = bugs.find(({ name }) => name === mistake);
+    return causeIn(chapter, hidden(node))?.rule;
+  };
+  t.equal(blamedFor('candidate-gives-up-its-vote'), 'follow-leader');
+  t.equal(blamedFor('deposed-by-any-rejection'), 'adopt-newer-term');
+  t.end();
+});
