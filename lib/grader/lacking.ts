@@ -154,6 +154,11 @@ export class Lacking {
         this.note(`persist.${name}`, false, advice);
       }
     }
+    if (fields.lastApplied && !('machine' in state)) {
+      const [name] = Object.entries(fields).find(([, value]) => isKeyValues(value)) ?? [];
+      const advice = `a state machine that is on disk must be called machine, not ${name}`;
+      if (name !== undefined) this.note('state.machine', false, advice);
+    }
     const log: unknown = fields.log;
     if (!log) return;
     const form = `in persist, log must say what changes, with the fields ${partsOfLogWrite.join(', ')}`;
@@ -167,6 +172,9 @@ export class Lacking {
     }
   }
 }
+
+const isKeyValues = (value: unknown): boolean =>
+  isRecord(value) && Object.keys(value).length > 0 && isTexts(Object.values(value));
 
 /** Whether a value lists nodes, in groups or not. */
 const isVoters = (value: unknown, { id, peers }: NodeState): boolean => {

@@ -6,6 +6,7 @@ import { plansOf } from '../../../lib/grader/plans.ts';
 import { usesLeases } from '../../../lib/trials/clients.ts';
 import { designOf, features } from '../../plain/family/design.ts';
 import { assignmentFor } from '../../plain/family/marks.ts';
+import { withOtherNames } from '../../plain/family/names.ts';
 import { nodeWith } from '../../plain/family/node.ts';
 
 /** What a design is accused of in the runs of some trials. */
@@ -73,5 +74,13 @@ test('without PreVote, a node that does not know of its removal can be added aga
     snapshotSessions: 'sessions',
   });
   t.deepEqual(accusations(design, /^storms-with-changes$/), []);
+  t.end();
+});
+
+test('a node that keeps its state machine on disk under another name is told so', (t) => {
+  const design = member(3, ['sessions'], { alsoSaves: 'machine', names: 'usual' });
+  t.deepEqual(accusations(design, /^power-failure$/), []);
+  const [first] = accusations(design, /^power-failure$/, withOtherNames(nodeWith(design), false));
+  t.equal(first, 'a state machine that is on disk must be called machine, not kv');
   t.end();
 });

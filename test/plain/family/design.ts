@@ -150,6 +150,12 @@ export const switches = {
   names: ['usual', 'other'],
   /** Where a snapshot has its sessions: a table under one of two names, or a list. */
   snapshotSessions: ['sessions', 'clients', 'rows'],
+
+  // With a state machine of its own
+  /** What is on disk besides Figure 2's state: commitIndex, as in etcd, or the state machine (thesis §3.8). */
+  alsoSaves: ['nothing', 'nothing', 'commitIndex', 'machine'],
+  /** A leader that steps down sends the clients with a session elsewhere, as in LogCabin, although their entries may yet commit. */
+  releasesClients: either,
 } as const;
 
 /** What a member may have beyond Figure 2. Reads come with `sessions`. */

@@ -1,12 +1,11 @@
 // Gives a node of the family other names for fields that ours have, too, but that the docs leave free.
 
-import type { NodeEvent, RaftNode } from '../../../lib/node/contract.ts';
+import type { Effect, NodeEvent, RaftNode } from '../../../lib/node/contract.ts';
 
 type Names = Readonly<Record<string, string>>;
 
-const ofState: Names = {
+const inState: Names = {
   hearsLeader: 'inTouch',
-  machine: 'kv',
   sessions: 'lastReplies',
   reads: 'readQueue',
   round: 'epoch',
@@ -25,19 +24,25 @@ function renamed<T extends object>(value: T, names: Names): T {
   return copy as T;
 }
 
-export function withOtherNames(node: RaftNode): RaftNode {
+function renamedEffect(effect: Effect, ofState: Names): Effect {
+  if (effect.type === 'send') return { ...effect, message: renamed(effect.message, ofMessages) };
+  return effect.type === 'persist'
+    ? { ...effect, fields: renamed(effect.fields, ofState) }
+    : effect;
+}
+
+/** A state machine that survives a crash has to be called `machine`. */
+export function withOtherNames(node: RaftNode, savesMachine: boolean): RaftNode {
+  const ofState = { ...inState, ...(!savesMachine && { machine: 'kv' }) };
   const [toState, toEvent] = [inverse(ofState), inverse(ofMessages)];
   return {
-    init: (...given) => renamed(node.init(...given), ofState),
+    init: (id, peers, saved) =>
+      renamed(node.init(id, peers, saved && renamed(saved, toState)), ofState),
     step(before, event: NodeEvent) {
       const { state, effects } = node.step(renamed(before, toState), renamed(event, toEvent));
       return {
         state: renamed(state, ofState),
-        effects: effects.map((effect) =>
-          effect.type === 'send'
-            ? { ...effect, message: renamed(effect.message, ofMessages) }
-            : effect,
-        ),
+        effects: effects.map((each) => renamedEffect(each, ofState)),
       };
     },
   };

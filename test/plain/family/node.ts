@@ -19,9 +19,10 @@ import {
 import type { Event, Message } from './messages.ts';
 import { withOtherNames } from './names.ts';
 import { askForPreVotes, isPreVote, onPreVote, onPreVoteReply } from './pre-vote.ts';
+import { resumeProgress, saveProgress } from './progress.ts';
 import { beginHeartbeatRound, noteRound, onProbe, settleReads } from './reads.ts';
 import { Server } from './server.ts';
-import { applyCommitted, onClientRequest } from './sessions.ts';
+import { applyCommitted, onClientRequest, releaseClients } from './sessions.ts';
 import {
   allowResending,
   compactIfDue,
@@ -43,9 +44,11 @@ import {
 export function nodeWith(design: Design): RaftNode {
   const node = {
     init: (id: NodeId, peers: readonly NodeId[], saved?: Saved) => init(design, id, peers, saved),
-    step: (before: State, event: Event) => step(new Server(design, before), event),
+    step: (before: State, event: Event) => step(design, before, event),
   } as RaftNode;
-  return design.names === 'other' && design.features.length > 0 ? withOtherNames(node) : node;
+  return design.names === 'other' && design.features.length > 0
+    ? withOtherNames(node, design.alsoSaves === 'machine')
+    : node;
 }
 
 function init(design: Design, id: NodeId, peers: readonly NodeId[], saved?: Saved): State {
@@ -87,13 +90,14 @@ function init(design: Design, id: NodeId, peers: readonly NodeId[], saved?: Save
       me.log = { lastIncludedIndex, lastIncludedTerm, entries };
     if (snapshot) startFrom(server, snapshot);
   }
+  resumeProgress(server, saved ?? {});
   server.refreshConfiguration();
   return me;
 }
 
-function step(server: Server, event: Event) {
-  const { me, design, effects } = server;
-  const { commitIndex } = me;
+function step(design: Design, before: State, event: Event) {
+  const server = new Server(design, before);
+  const { me, effects } = server;
   if (design.countsEvents) me.events += 1;
   discardStaleLog(server);
   handle(server, event);
@@ -109,13 +113,15 @@ function step(server: Server, event: Event) {
   if (
     design.sendsBeforeWriting &&
     event.type === 'ClientRequest' &&
-    me.commitIndex === commitIndex
+    me.commitIndex === before.commitIndex
   ) {
     effects.sort((a, b) => Number(b.type === 'send') - Number(a.type === 'send'));
   }
   applyCommitted(server);
   settleReads(server);
+  if (before.role === 'leader' && me.role !== 'leader') releaseClients(server, before);
   compactIfDue(server);
+  saveProgress(server, before);
   return { state: me, effects };
 }
 

@@ -5,7 +5,8 @@ import { execute, isRead } from '../../../lib/node/key-value.ts';
 import type { Entry } from '../../../lib/node/log.ts';
 import { noOpOf, propose } from './leader.ts';
 import { takeRead } from './reads.ts';
-import type { Server } from './server.ts';
+import { Server } from './server.ts';
+import type { State } from './state.ts';
 
 export function onClientRequest(server: Server, asked: ClientCommand): void {
   const { me, design } = server;
@@ -36,6 +37,15 @@ function takeRepeat(server: Server, request: ClientCommand): boolean {
     design.repeats === 'appendedOncePerTerm' &&
     server.entriesAfter(me.lastApplied).some(willBeAnswered)
   );
+}
+
+/** The node was the leader before this step. */
+export function releaseClients(server: Server, before: State): void {
+  if (!server.design.releasesClients) return;
+  for (const { term, ...request } of new Server(server.design, before).entriesAfter(
+    before.lastApplied,
+  ))
+    if (term === before.currentTerm && request.client !== undefined) server.refuse(request);
 }
 
 export function applyCommitted(server: Server): void {
