@@ -2,7 +2,7 @@
 
 import type { Configuration } from '../node/log.ts';
 import type { NodeId, NodeState, Snapshot } from '../node/contract.ts';
-import { isMessage } from '../node/contract.ts';
+import { isMessage, isReply } from '../node/contract.ts';
 import { Log, logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
 import type { NodeStep } from './property.ts';
@@ -100,11 +100,11 @@ export const leaderStaysUntilRemoved = everyStep({
   paper: '§6, thesis §4.2.2',
   says: 'A leader that has removed itself leads until that configuration is committed.',
   watch() {
-    /** Whom each node has heard since its latest heartbeat, and in the interval before. */
+    /** Who has replied to each node since its latest heartbeat, and in the interval before. */
     const heard = new Map<NodeId, readonly [Set<NodeId>, Set<NodeId>]>();
     return ({ node, state, event }, before) => {
       const [lately, earlier] = heard.get(node) ?? [new Set<NodeId>(), new Set<NodeId>()];
-      if (event && isMessage(event)) lately.add(event.from);
+      if (event && isMessage(event) && isReply(event)) lately.add(event.from);
       heard.set(node, event?.type === 'HeartbeatTimeout' ? [new Set(), lately] : [lately, earlier]);
       const { configuration, commitIndex = 0 } = state;
       const stepsDown = state.role !== 'leader' && ledBefore(before?.state, state);

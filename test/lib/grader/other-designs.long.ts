@@ -60,6 +60,7 @@ test('a node may call itself a candidate while it asks for pre-votes', (t) => {
 test('a leader that is removing itself may notice at a heartbeat that nobody replies', (t) => {
   const design = member(302, features, { checksQuorumAt: 'heartbeat' });
   t.deepEqual(accusations(design, /^rounds-of-five$/), []);
+  t.deepEqual(accusations(designOf(322), /^constant-changes$/), [], 'a candidate is no reply');
   t.end();
 });
 
