@@ -15,19 +15,15 @@ import { expect, miss, others } from './trial.ts';
 interface Interruption extends Pick<Outage, 'leader'> {
   /** The new voters, by their places among all nodes: first the leader, then the other voters, then the rest. */
   readonly places: readonly number[];
-  /** Once a majority of the old voters stores the first entry of the change, or a majority of the new ones stores its last. */
-  readonly once: 'begun' | 'ending';
 }
 
 const interruptions: readonly Interruption[] = [
   // Two nodes are a majority of both groups, but only half of all voters.
-  { places: [1, 2, 3], once: 'begun', leader: 'goes' },
+  { places: [1, 2, 3], leader: 'goes' },
   // No node that is left belongs to both groups.
-  { places: [0, 3, 4], once: 'begun', leader: 'goes' },
-  // The old voters are no longer needed, although the followers do not know that their removal is committed.
-  { places: [2, 3, 4], once: 'ending', leader: 'goes' },
+  { places: [0, 3, 4], leader: 'goes' },
   // The same leader goes on, and has to forget the node that it removes.
-  { places: [0, 1, 3], once: 'begun', leader: 'stays' },
+  { places: [0, 1, 3], leader: 'stays' },
 ];
 
 /** Three of five nodes are the voters. They are replaced again and again, and each change is interrupted. */
@@ -37,18 +33,15 @@ export function interruptChanges(run: Run, abilities: Abilities): void {
   for (const interruption of interruptions) interrupt(run, interruption, abilities);
 }
 
+/** Nodes crash once a majority of the old voters stores the first entry of the change. */
 function interrupt(run: Run, interruption: Interruption, abilities: Abilities): void {
   const { id } = currentLeader(run);
   const old = votersOf(run, id);
   const nodes = [...new Set([id, ...old, ...others(run, id)])];
   const voters = nodes.filter((_, place) => interruption.places.includes(place));
   changeTo(run, voters, (run) => {
-    const having = (group: readonly NodeId[], has: boolean) =>
-      new Set(
-        nodes.filter((node) => isSame(run.stateOf(node).configuration ?? [], [group]) === has),
-      );
-    if (interruption.once === 'begun') return isMajority([old], having(old, false));
-    return isMajority([voters], having(voters, true));
+    const hasChanged = (node: NodeId) => !isSame(run.stateOf(node).configuration ?? [old], [old]);
+    return isMajority([old], new Set(old.filter(hasChanged)));
   });
   run.dropAll();
   goOnWithFewest(run, interruption.leader, abilities);

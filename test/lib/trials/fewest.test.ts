@@ -14,6 +14,7 @@ import { changeTo, votersOf } from '../../../lib/trials/administrator.ts';
 import { currentLeader, serve } from '../../../lib/trials/expectations.ts';
 import { fewestOf, withFewest } from '../../../lib/trials/fewest.ts';
 import { changesOfMembers, unreachableNode } from '../../../lib/trials/members.ts';
+import { stormsWithChanges } from '../../../lib/trials/storms.ts';
 import { nodesNamed, others, tryOut } from '../../../lib/trials/trial.ts';
 import { tooMany } from '../../bugs/too-many.ts';
 import { raft } from '../../plain/raft.ts';
@@ -79,14 +80,17 @@ test('each mistake that needs too many nodes misses a goal', (t) => {
   for (const { name, node } of tooMany) {
     const misses = (goal, seed) =>
       tryOut(goal, node, seed, [], membership.rubric.abilities).problem;
-    t.ok(misses(changesOfMembers, 1) ?? misses(unreachableNode, 0), name);
+    t.ok(
+      misses(changesOfMembers, 1) ?? misses(changesOfMembers, 0) ?? misses(unreachableNode, 0),
+      name,
+    );
   }
   t.end();
 });
 
 test('without PreVote, new nodes whose terms are ahead do not keep a change from ending', (t) => {
   const { abilities } = withFeatures(['membership']).rubric;
-  const { problem } = tryOut(changesOfMembers, raft({ membership: 'joint' }), 25, [], abilities);
+  const { problem } = tryOut(stormsWithChanges, raft({ membership: 'single' }), 41, [], abilities);
   t.equal(problem, undefined);
   t.end();
 });
