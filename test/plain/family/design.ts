@@ -189,6 +189,8 @@ function featuresOf(seed: number): readonly Feature[] {
   if (seed < firstWithFeatures) return [];
   if (seed % 2 === 0) return features;
   const random = randomFrom(seed + 1_000_000);
+  // The first number is nearly the same for neighboring seeds.
+  random.chance(0.5);
   const drawn = features.filter((name) => name !== 'transfers' && random.chance(0.5));
   return drawn.length > 0 ? drawn : [random.pick(features.slice(0, -1))];
 }

@@ -8,15 +8,24 @@ import { failuresOf } from './marks.ts';
 const designsFrom = (first: number, length: number) =>
   Array.from({ length }, (_, place) => designOf(first + place));
 
-test('the first twenty members have every choice of every switch', (t) => {
-  const designs = designsFrom(0, 20);
-  for (const [name, choices] of Object.entries(switches)) {
-    t.deepEqual(
-      new Set(designs.map((design) => Reflect.get(design, name))).size,
-      new Set<unknown>(choices).size,
-      name,
-    );
-  }
+/** The switches of which these members lack a choice. */
+const incomplete = (designs: readonly object[]) =>
+  Object.entries(switches)
+    .filter(([name, choices]) =>
+      choices.some(
+        (choice: unknown) => !designs.some((design) => Reflect.get(design, name) === choice),
+      ),
+    )
+    .map(([name]) => name);
+
+test('the first twenty members have every choice of Figure 2, and those with features every choice', (t) => {
+  const names = Object.keys(switches);
+  const ofFigure2 = names.slice(0, names.indexOf('guardsLeader'));
+  t.deepEqual(
+    incomplete(designsFrom(0, 20)).filter((name) => ofFigure2.includes(name)),
+    [],
+  );
+  t.deepEqual(incomplete(designsFrom(firstWithFeatures, 100)), []);
   t.end();
 });
 
