@@ -9,6 +9,8 @@ import { nodeOf } from '../../../grading/load.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { root } from '../../../lib/root.ts';
+import { designOf } from '../../plain/family/design.ts';
+import { nodeWith } from '../../plain/family/node.ts';
 
 const folder = join(root, 'test/cases/grader');
 const skip = spawnSync('python3', ['--version']).status !== 0;
@@ -63,4 +65,22 @@ test('of two steps in which a rule differs from ours, the one that does the harm
     [cause?.rule, cause?.says, cause?.step],
     ['use-configuration', 'It does not fire, and must.', shortest.violation.later.step],
   );
+});
+
+test('a leader that only applies late is not blamed for what a follower makes of its message', (t) => {
+  const choices = { entriesPerMessage: 3, heartbeat: 'entries', backoff: 'conflictTerm' };
+  const member = nodeWith({ ...designOf(0), ...choices });
+  // It goes back to the first index of a term, and commits up to the end of its log.
+  const step = (before, event) => {
+    const seen = 'conflictTerm' in event ? { ...event, conflictTerm: -1 } : event;
+    const { state, effects } = member.step(before, seen);
+    if (!effects.some(({ message }) => message?.success)) return { state, effects };
+    const commitIndex = Math.max(state.commitIndex, Math.min(event.leaderCommit, state.log.length));
+    return { state: { ...state, commitIndex }, effects };
+  };
+  const assignment = assignmentNamed('capstone-repair');
+  const plans = plansOf(assignment, 1).filter(({ isHeavy }) => isHeavy);
+  const { explanation } = assess(assignment, { ...member, step }, 1, { plans }).explained();
+  t.equal(explanation?.cause?.rule, 'learn-commit-index');
+  t.end();
 });
