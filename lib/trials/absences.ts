@@ -1,7 +1,7 @@
 // The cases of the heavy runs (bursts.ts). Each step with a long log takes long to grade, so there are only a few.
 
-/** How many writes a burst has. Many are more than a batch of 32. */
-export const writes = { none: [0, 0], few: [1, 4], many: [34, 38] } as const;
+/** How many writes a burst has. Many are more than a batch of 32, and most go on beyond a snapshot of that many. */
+export const writes = { none: [0, 0], few: [1, 4], many: [34, 38], most: [76, 80] } as const;
 
 export type Amount = keyof typeof writes;
 
@@ -26,6 +26,8 @@ export interface Absence {
   readonly isFlood?: true;
   /** Whether the leader is deposed once more, while it repairs the log of the first one. */
   readonly isInterrupted?: true;
+  /** Whether nodes crash before their last write in each kind of step, while that log is repaired. */
+  readonly isTorn?: true;
 }
 
 /** Those with fewer steps come first, because the first failure is the one that is explained. */
@@ -34,11 +36,12 @@ export const absences: readonly [Absence, ...Absence[]] = [
   { agreed: 'few', lost: 'many', kept: 'few', unsent: ['many'], isDown: true, hasOrders: true },
   {
     agreed: 'few',
-    lost: 'many',
+    lost: 'most',
     kept: 'many',
     unsent: ['few', 'none'],
     isRough: true,
     isInterrupted: true,
+    isTorn: true,
   },
   { agreed: 'many', lost: 'many', kept: 'few', unsent: ['none'], isDown: true, isFlood: true },
   {

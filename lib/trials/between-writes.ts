@@ -52,12 +52,16 @@ export function crashBetweenWrites(run: Run, lost: number, kept: number): void {
   replicate(run, 'whole=1');
 }
 
-/** Returns a function that lets the cluster run for a while. A node that crashes restarts at once. */
-function crashingOnce(run: Run): (forMs: number) => void {
+/**
+ * Returns a function that lets the cluster run for a while. A node that crashes restarts at once. It may never take the same step
+ * again, so it matters which gap is tried first.
+ */
+export function crashingOnce(run: Run, from: 'first' | 'last' = 'first'): (forMs: number) => void {
   const { cluster } = run;
   const tried = new Set<string>();
   const handle = (act: NodeAct, node: NodeId, event: NodeEvent) => {
-    const gap = gapsBetweenWrites(cluster, node, event).find(({ kind }) => !tried.has(kind));
+    const gaps = gapsBetweenWrites(cluster, node, event).filter(({ kind }) => !tried.has(kind));
+    const gap = gaps.at(from === 'first' ? 0 : -1);
     run.act(gap ? { ...act, crashAfter: gap.crashAfter } : act);
     if (!gap) return;
     tried.add(gap.kind);

@@ -9,6 +9,7 @@ import type { ClientCommand, Message, NodeId } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import type { Absence, Amount } from './absences.ts';
 import { absences, writes } from './absences.ts';
+import { crashingOnce } from './between-writes.ts';
 import type { Abilities, ShortRun } from './trial.ts';
 import { nodesNamed, others, restartAll } from './trial.ts';
 
@@ -146,6 +147,7 @@ class Bursts {
     const leader = this.leader() ?? first;
     for (const node of new Set([leader, first])) this.read(node);
     if (run.random.chance(0.5)) this.burst(leader, 'few');
+    if (this.absence.isTorn && this.abilities.restarts) this.tear(first);
     this.wait(heartbeatInterval);
     if (this.absence.isInterrupted) this.depose(leader, 'few');
     this.wait(patienceMs, () => this.isSettled());
@@ -153,6 +155,19 @@ class Bursts {
     if (this.votersOf(last).includes(first)) return this.wait(heartbeatInterval);
     this.order(last, first);
     this.wait(patienceMs, () => this.votersOf(last).includes(first));
+  }
+
+  /** Nodes crash between their writes until the repair of this one's log has begun, with entries or with a snapshot. */
+  private tear(node: NodeId): void {
+    const { run } = this;
+    const advance = crashingOnce(run, 'last');
+    const extent = () => {
+      const { lastIncludedIndex, lastIndex } = logOf(run.stateOf(node));
+      return `${lastIncludedIndex} ${lastIndex}`;
+    };
+    const [before, end] = [extent(), run.cluster.now + patienceMs];
+    while (run.cluster.now < end && !this.isOver && extent() === before && !this.isSettled())
+      advance(5);
   }
 
   /** Requests come much faster than replies. Some are reads, and some writes are sent twice. */

@@ -14,6 +14,7 @@ import { ProcessNode } from '../../../lib/sandbox/process-node.ts';
 import { programOf } from '../../../lib/sandbox/program.ts';
 import { Sandbox } from '../../../lib/sandbox/sandbox.ts';
 import { graded } from '../../../tools/zoo.ts';
+import { bugs } from '../../bugs/bugs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-bursts-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
@@ -77,6 +78,15 @@ test('a follower that takes the commit index from the probe of a read is unsafe'
   t.equal(results.find(({ isMain }) => isMain).id, '09-clients/safety');
   t.equal(explanation.cause?.rule, 'confirm-read');
   t.ok(explanation.shortest.acts.length <= 25, `${explanation.shortest.acts.length} steps`);
+  t.end();
+});
+
+test('wrong entries that outlast a snapshot are found, also if only a crash leaves them there', (t) => {
+  for (const mistake of ['conflicting-suffix-kept', 'log-cut-after-the-snapshot']) {
+    const { chapter, node } = bugs.find(({ name }) => name === mistake);
+    const { unsafe } = underLoad(assignmentNamed(chapter), node).verdict;
+    t.equal(unsafe?.check.property.name, 'Log Matching', mistake);
+  }
   t.end();
 });
 
