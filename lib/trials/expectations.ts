@@ -84,7 +84,7 @@ export const elect = (run: Run, among?: readonly NodeId[], withinMs = leaderWith
         [leader, sinceMs] = [waitedMs > withinMs ? undefined : now, waitedMs];
       } else if (waitedMs - sinceMs >= settlesWithinMs) return leader;
     }
-    return miss(`after ${withinMs} ms without faults, ${sayRoles(run, among)}`);
+    return miss(`after ${withinMs} ms without a new fault, ${sayRoles(run, among)}`);
   });
 
 /** The leader that the nodes follow now, or else the next one. */

@@ -19,6 +19,7 @@ import { snapshots } from './snapshots.ts';
 import { stalls } from './stalls.ts';
 import { timers } from './timers.ts';
 import { together } from './together.ts';
+import { tooMany } from './too-many.ts';
 import { voting } from './voting.ts';
 
 export const bugs: readonly Bug[] = [
@@ -37,6 +38,7 @@ export const bugs: readonly Bug[] = [
   ...snapshots,
   ...members,
   ...majorities,
+  ...tooMany,
   ...leftOut,
   ...stalls,
   ...together,
