@@ -120,7 +120,7 @@ test("Goal: Members and leaders keep changing", async (t) => {
   t.equal(missed('constant-changes'), undefined);
 });
 
-// The chosen node leads soon, no matter how many commands arrive in the meantime. If it crashes instead, or never hears that it should start an election, the cluster serves its clients again. It also does after administrators have repeated their requests and got in each other's way. (thesis §3.10, §4.2.3, §6.4.1)
+// The chosen node leads soon, no matter how many commands arrive in the meantime. If it is too far behind to catch up in time, the leader may give up, and is asked again later. If the node crashes instead, or never hears that it should start an election, the cluster serves its clients again. It also does after administrators have repeated their requests and got in each other's way. (thesis §3.10, §4.2.3, §6.4.1)
 // Its code is in lib/trials/transfers.ts.
 test("Goal: Leadership is handed over under load", async (t) => {
   t.equal(missed('handing-over-under-load'), undefined);

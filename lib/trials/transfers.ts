@@ -4,6 +4,7 @@ import type { Random } from '../cluster/random.ts';
 import { randomFrom } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
+import { logOf } from '../node/log.ts';
 import { votersOf } from './administrator.ts';
 import { currentLeader, elect, leaderOf, serve, stillLeads, waitFor } from './expectations.ts';
 import type { Abilities, Trial } from './trial.ts';
@@ -13,7 +14,7 @@ export const underLoad: Trial = {
   name: 'handing-over-under-load',
   title: 'Leadership is handed over under load',
   paper: 'thesis §3.10, §4.2.3, §6.4.1',
-  says: "The chosen node leads soon, no matter how many commands arrive in the meantime. If it crashes instead, or never hears that it should start an election, the cluster serves its clients again. It also does after administrators have repeated their requests and got in each other's way.",
+  says: "The chosen node leads soon, no matter how many commands arrive in the meantime. If it is too far behind to catch up in time, the leader may give up, and is asked again later. If the node crashes instead, or never hears that it should start an election, the cluster serves its clients again. It also does after administrators have repeated their requests and got in each other's way.",
   runs: 2,
   nodes: (seed) => nodesNamed(seed % 2 === 0 ? 3 : 5),
   play(run, seed, abilities) {
@@ -30,6 +31,9 @@ export const underLoad: Trial = {
   },
 };
 
+/** Enough for the 110 commands of an attempt, if each takes a heartbeat. */
+const catchUpMs = 6000;
+
 const handOver = (run: Run) =>
   expect(run, 'A busy leader cannot hand over.', (run) => {
     const leader = elect(run);
@@ -40,13 +44,26 @@ const handOver = (run: Run) =>
         run.runFor(3);
       }
     };
+    const lastIndexOf = (id: NodeId) => logOf(run.stateOf(id)).lastIndex;
+    const hasTakenOver = () =>
+      waitFor(run, stillLeads(run, leader) ? 0 : 100, () => run.stateOf(target).role === 'leader');
     ask(10);
     run.transfer(leader.id, target);
-    ask(100);
-    if (
-      waitFor(run, stillLeads(run, leader) ? 0 : 100, () => run.stateOf(target).role === 'leader')
-    )
-      return;
+    const backlog = lastIndexOf(leader.id);
+    // These take two heartbeat intervals, which leaves little of an election timeout.
+    ask(33);
+    const isCatchingUp = lastIndexOf(leader.id) === backlog && lastIndexOf(target) < backlog;
+    ask(67);
+    if (hasTakenOver()) return;
+    // A leader that stops taking commands, and gives up on a target that takes too long to catch up, does what it should
+    // (thesis §3.10). So it is asked again when the target is only one entry behind.
+    if (isCatchingUp && stillLeads(run, leader)) {
+      waitFor(run, catchUpMs, () => lastIndexOf(target) === lastIndexOf(leader.id));
+      ask(1);
+      run.attempt({ type: 'transfer', node: leader.id, target });
+      ask(100);
+      if (hasTakenOver()) return;
+    }
     miss(`${leader.id} was asked to hand over to ${target}, but ${target} does not lead`);
   });
 
