@@ -8,7 +8,7 @@ import type { Envelope } from '../cluster/step.ts';
 import type { ClientCommand, Message, NodeId } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import type { Absence, Amount } from './absences.ts';
-import { absences, writes } from './absences.ts';
+import { absences, fates, LateMessages, writes } from './absences.ts';
 import { crashingOnce } from './between-writes.ts';
 import type { Abilities, ShortRun } from './trial.ts';
 import { nodesNamed, others, restartAll } from './trial.ts';
@@ -20,6 +20,7 @@ const patienceMs = 3000;
 const mostSteps = 1500;
 
 const absenceOf = (seed: number): Absence => absences[seed % absences.length] ?? absences[0];
+const fateOf = (seed: number) => fates[seed - absences.length];
 
 /** The copy of a message arrives after the next heartbeats. In a rough run, one message in ten may be later still. */
 function timingOf(random: Random, { isRough }: Absence): Timing {
@@ -38,10 +39,14 @@ const entriesIn = ({ message }: Envelope): number =>
 
 export const bursts: ShortRun = {
   name: 'bursts',
-  runs: absences.length,
-  nodes: (seed) => nodesNamed(absenceOf(seed).second ? 5 : 3),
+  runs: absences.length + fates.length,
+  nodes: (seed) => nodesNamed(!fateOf(seed) && absenceOf(seed).second ? 5 : 3),
   timing: (random, seed) => timingOf(random, absenceOf(seed)),
-  play: (run, seed, abilities) => new Bursts(run, absenceOf(seed), abilities).play(),
+  play(run, seed, abilities) {
+    const fate = fateOf(seed);
+    if (fate) new LateMessages(run, abilities).play(fate);
+    else new Bursts(run, absenceOf(seed), abilities).play();
+  },
 };
 
 class Bursts {
@@ -77,6 +82,8 @@ class Bursts {
       this.depose(leader, amount);
       leader = this.lead('few');
     }
+    // Only what is applied gets into a snapshot, and some nodes apply one entry at a time.
+    if (this.absence.isTorn) this.wait(patienceMs, () => this.hasApplied());
     this.comeBack(first);
   }
 
@@ -250,6 +257,13 @@ class Bursts {
     };
     const isCommitted = state.commitIndex === lastIndex || lastTerm !== state.currentTerm;
     return isCommitted && this.votersOf(leader).every(hasAll);
+  }
+
+  private hasApplied(): boolean {
+    const leader = this.leader();
+    if (leader === undefined) return true;
+    const { commitIndex = 0, lastApplied = commitIndex } = this.run.stateOf(leader);
+    return lastApplied >= commitIndex;
   }
 
   private wait(mostMs: number, isDone = () => false): void {

@@ -8,6 +8,7 @@ import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { submittedText } from '../../../grading/intake/imports.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
+import { logOf } from '../../../lib/node/log.ts';
 import { textOf } from '../../../lib/root.ts';
 import { LimitError } from '../../../lib/sandbox/errors.ts';
 import { ProcessNode } from '../../../lib/sandbox/process-node.ts';
@@ -15,6 +16,9 @@ import { programOf } from '../../../lib/sandbox/program.ts';
 import { Sandbox } from '../../../lib/sandbox/sandbox.ts';
 import { graded } from '../../../tools/zoo.ts';
 import { bugs } from '../../bugs/bugs.ts';
+import { designOf } from '../../plain/family/design.ts';
+import { assignmentFor } from '../../plain/family/marks.ts';
+import { nodeWith } from '../../plain/family/node.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-bursts-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
@@ -89,6 +93,35 @@ test('wrong entries that outlast a snapshot are found, also if only a crash leav
   }
   t.end();
 });
+
+/** Expects a member of the family to be safe, and unsafe once `mistake` takes its steps. */
+function isFoundIn(t, seed, mistake) {
+  const design = { ...designOf(seed), names: 'usual' };
+  const { init, step } = nodeWith(design);
+  const unsafeIn = (node) => underLoad(assignmentFor(design), node).verdict.unsafe;
+  t.equal(unsafeIn({ init, step }), undefined);
+  t.ok(unsafeIn({ init, step: (state, event) => mistake(step, state, event) }));
+  t.end();
+}
+
+test('a vote for any log in a transfer is found, when TimeoutNow arrives after the leader gave up', (t) =>
+  isFoundIn(t, 344, (step, state, event) =>
+    step(state, event.isTransfer ? { ...event, lastLogTerm: event.term } : event),
+  ));
+
+test('an old acknowledgment that counts is found, when it arrives after a restart and a reelection', (t) =>
+  isFoundIn(t, 320, (step, state, event) => {
+    const isOld = event.type === 'AppendEntriesReply' && event.term < state.currentTerm;
+    return step(state, isOld ? { ...event, term: state.currentTerm } : event);
+  }));
+
+test('wrong entries that outlast a snapshot are found, also if the leader is slow to apply', (t) =>
+  isFoundIn(t, 592, (step, state, event) => {
+    const result = step(state, event);
+    if (event.type !== 'InstallSnapshot') return result;
+    const entries = logOf(state).entriesFrom(logOf(result.state).lastIncludedIndex + 1);
+    return { ...result, state: { ...result.state, log: { ...result.state.log, entries } } };
+  }));
 
 test('a node that throws or uses up its limits only in the heavy runs keeps its points', (t) => {
   const errors = [
