@@ -7,6 +7,8 @@ import { nextAct } from '../cluster/schedule.ts';
 import type { NodeAct } from '../cluster/step.ts';
 import type { NodeEvent, NodeId } from '../node/contract.ts';
 import { timeoutEvent } from '../node/contract.ts';
+import { sameContent } from '../node/canonical.ts';
+import { afterWrites } from '../node/disk.ts';
 import { currentLeader, replicate } from './expectations.ts';
 import { isolate, others } from './trial.ts';
 
@@ -61,7 +63,13 @@ export function crashingOnce(run: Run, from: 'first' | 'last' = 'first'): (forMs
   const tried = new Set<string>();
   const handle = (act: NodeAct, node: NodeId, event: NodeEvent) => {
     const gaps = gapsBetweenWrites(cluster, node, event).filter(({ kind }) => !tried.has(kind));
-    const gap = gaps.at(from === 'first' ? 0 : -1);
+    // A node may end a step with a write that changes nothing, and a crash before that one shows nothing.
+    const losesSomething = ({ crashAfter }: Gap) => {
+      const { effects = [] } = cluster.ask(cluster.stateOf(node), event) ?? {};
+      const diskAfter = (some: typeof effects) => afterWrites(cluster.diskOf(node), some);
+      return !sameContent(diskAfter(effects.slice(0, crashAfter)), diskAfter(effects));
+    };
+    const gap = from === 'first' ? gaps[0] : gaps.findLast(losesSomething);
     run.act(gap ? { ...act, crashAfter: gap.crashAfter } : act);
     if (!gap) return;
     tried.add(gap.kind);

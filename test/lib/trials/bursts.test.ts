@@ -123,6 +123,18 @@ test('wrong entries that outlast a snapshot are found, also if the leader is slo
     return { ...result, state: { ...result.state, log: { ...result.state.log, entries } } };
   }));
 
+test('a log that is cut in a write of its own is found, also if a write that changes nothing follows', (t) =>
+  isFoundIn(t, 530, (step, state, event) => {
+    const result = step(state, event);
+    const apart = (effect) => {
+      const { upTo, ...rest } = effect.fields?.log ?? {};
+      if (upTo === undefined || rest.lastIncludedIndex === undefined) return effect;
+      const cut = { ...effect, fields: { log: { upTo } } };
+      return [{ ...effect, fields: { ...effect.fields, log: rest } }, cut];
+    };
+    return { ...result, effects: result.effects.flatMap(apart) };
+  }));
+
 test('a node that throws or uses up its limits only in the heavy runs keeps its points', (t) => {
   const errors = [
     new Error('the log is full'),

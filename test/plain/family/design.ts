@@ -202,5 +202,9 @@ export function slownessOf(design: Design): string | undefined {
     return 'the target of a transfer has to catch up with a log that keeps growing';
   if (has('transfers') && has('prevote') && design.successor === 'asksFirst')
     return 'the target of a transfer asks for pre-votes, and a heartbeat makes it start over';
+  const sendsTwoPerHeartbeat =
+    design.entriesPerMessage === 2 && design.catchUp === 'nextHeartbeat' && !design.sendsAtOnce;
+  if (has('membership') && design.learners === 'rounds' && sendsTwoPerHeartbeat)
+    return 'a new node gets entries hardly faster than clients write them, so no catch-up round is short';
   return undefined;
 }
