@@ -52,6 +52,8 @@ export function isSame(field: keyof NodeState, ours: NodeState, theirs: NodeStat
   if (field === 'snapshot') {
     const { lastIncludedIndex: end = 0, lastIncludedTerm: term } = theirs.snapshot ?? {};
     const isOther = end !== (ours.snapshot?.lastIncludedIndex ?? 0);
+    // Before the first entry, a snapshot only holds the first voters, and a node may keep those elsewhere.
+    if (end === 0 && !isOther) return true;
     const isApplied = end <= (theirs.lastApplied ?? 0);
     return (isOther && isApplied && logOf(ours).mayHold(end, term)) || sameContent(mine, other);
   }
