@@ -81,7 +81,7 @@ visit(
     await says(page, 'The cause is in grant-vote');
     t.match(
       await said(),
-      /^Checking… This is from before[^]*Checking the rest…[^]*The cause is in[^]*\nTwo nodes can lead/,
+      /^Checking… This is from before[^]*Checking the rest…[^]*The cause is in[^]*\nA safeguard fails/,
     );
 
     await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
