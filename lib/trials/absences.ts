@@ -1,13 +1,21 @@
 // The cases of the heavy runs (bursts.ts). Each step with a long log takes long to grade, so there are only a few.
 
 /** How many writes a burst has. Many are more than a batch of 32, and most go on beyond a snapshot of that many. */
-export const writes = { none: [0, 0], few: [1, 4], many: [34, 38], most: [76, 80] } as const;
+export const writes = {
+  none: [0, 0],
+  one: [1, 1],
+  few: [1, 4],
+  many: [34, 38],
+  most: [76, 80],
+} as const;
 
 export type Amount = keyof typeof writes;
 
 export interface Absence {
   /** What the first leader commits. */
   readonly agreed: Amount;
+  /** What it appends while it hears no replies. The others get as much of that as it sends without one, and it never learns so. */
+  readonly unheard?: Amount;
   /** What it appends once it is cut off. */
   readonly lost: Amount;
   /** What the next leader commits in its place. */
@@ -53,4 +61,6 @@ export const absences: readonly [Absence, ...Absence[]] = [
     hasOrders: true,
   },
   { agreed: 'few', lost: 'few', kept: 'many', unsent: [], second: 'misses all', isRough: true },
+  // The others have short logs here, so that no snapshot takes the place of a repair.
+  { agreed: 'none', unheard: 'many', lost: 'one', kept: 'one', unsent: ['none'] },
 ];

@@ -66,11 +66,16 @@ class Bursts {
 
   play(): void {
     const { run } = this;
-    const { agreed, lost, kept, unsent, second, isDown } = this.absence;
+    const { agreed, unheard, lost, kept, unsent, second, isDown } = this.absence;
     if (second === 'misses all') this.leave(run.random.pick(run.cluster.nodes));
     const first = this.lead(agreed);
     if (first === undefined) return;
     const follower = run.random.pick(others(run, first, ...this.away));
+    if (unheard) {
+      for (const id of others(run, first)) this.act(() => run.cut(id, first));
+      this.burst(first, unheard);
+      this.wait(heartbeatInterval);
+    }
     this.leave(first, ...(second === 'follows it' ? [follower] : this.away));
     this.order(first, follower);
     this.burst(first, lost);
@@ -81,7 +86,7 @@ class Bursts {
       if (leader === undefined) break;
       this.order(leader, first);
       this.depose(leader, amount);
-      leader = this.lead('few');
+      leader = this.lead(kept === 'one' ? kept : 'few');
     }
     // Only what is applied gets into a snapshot, and some nodes apply one entry at a time.
     if (this.absence.isTorn) this.wait(patienceMs, () => this.hasApplied());
@@ -98,7 +103,7 @@ class Bursts {
       this.burst(leader, amount);
       this.split();
     }
-    this.burst(leader, this.absence.isFlood ? amount : 'few');
+    this.burst(leader, amount !== 'many' || this.absence.isFlood ? amount : 'few');
     if (amount === 'many') this.settleWithCopies();
     else this.wait(patienceMs, () => this.isSettled());
     return this.leader();

@@ -95,8 +95,8 @@ test('wrong entries that outlast a snapshot are found, also if only a crash leav
 });
 
 /** Expects a member of the family to be safe, and unsafe once `mistake` takes its steps. */
-function isFoundIn(t, seed, mistake) {
-  const design = { ...designOf(seed), names: 'usual' };
+function isFoundIn(t, seed, mistake, choices = {}) {
+  const design = { ...designOf(seed), names: 'usual', ...choices };
   const { init, step } = nodeWith(design);
   const unsafeIn = (node) => underLoad(assignmentFor(design), node).verdict.unsafe;
   t.equal(unsafeIn({ init, step }), undefined);
@@ -134,6 +134,30 @@ test('a log that is cut in a write of its own is found, also if a write that cha
     };
     return { ...result, effects: result.effects.flatMap(apart) };
   }));
+
+test('a commit past the batch is found, also if the node compacts its log early', (t) => {
+  const choices = {
+    entriesPerMessage: 3,
+    entriesPerSnapshot: 10,
+    trailingEntries: 0,
+    backoff: 'commitIndex',
+  };
+  isFoundIn(
+    t,
+    320,
+    (step, state, event) => {
+      const result = step(state, event);
+      if (event.type !== 'AppendEntries' || !result.effects.some(({ message }) => message?.success))
+        return result;
+      const known = Math.min(event.leaderCommit, logOf(result.state).lastIndex);
+      return {
+        ...result,
+        state: { ...result.state, commitIndex: Math.max(result.state.commitIndex, known) },
+      };
+    },
+    { ...choices, heartbeat: 'entries', pipelines: false, alsoSaves: 'nothing' },
+  );
+});
 
 test('a node that throws or uses up its limits only in the heavy runs keeps its points', (t) => {
   const errors = [
