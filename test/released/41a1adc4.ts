@@ -6,6 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import type { Test } from 'tape';
 import { Run, solution } from '../../api/index.ts';
 import { nodeIn } from '../../lib/node/exports.ts';
+import { hasPart, lacking } from '../../lib/rules/node.ts';
 import { loadTrusted } from '../../lib/sandbox/trusted.ts';
 import { releasedFolder } from '../host/folders.ts';
 import type { StoredRun } from './steps.ts';
@@ -42,8 +43,12 @@ export function solutionAsReleased(chapter: string) {
   return newer.reduce((left, { name }) => left.without(name), node);
 }
 
-/** Expects a node to take the stored steps of a chapter, in its first runs or in all of them. */
-export function takesSameSteps(t: Test, chapter: string, node, count = Infinity): void {
+/** "Upgrade" lists this correction. It also spares one message after a late rejection, which some stored runs have. */
+const correction = { rule: 'catch-up', condition: 'it would not repeat a rejected attempt' };
+
+/** Expects a node to take the stored steps of a chapter, in its first runs or in all of them, apart from the correction. */
+export function takesSameSteps(t: Test, chapter: string, given, count = Infinity): void {
+  const node = hasPart(given, correction) ? lacking(given, correction) : given;
   for (const run of stepsOf(chapter).runs.slice(0, count)) {
     const difference = differenceFrom(run, new Run(node, { nodes: run.nodes }));
     t.ok(difference === undefined, `${chapter}: ${difference ?? run.name}`);
