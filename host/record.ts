@@ -12,7 +12,7 @@ import { writeAll } from './files.ts';
 export const maxRecordBytes = 100_000_000;
 
 /** The same number as in share links. */
-const rulesRevision = 4;
+export const rulesRevision = 4;
 
 /** Names a message: the time when its sender started, and its number since then. */
 export type Sent = readonly [life: number, number: number];

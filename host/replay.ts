@@ -10,7 +10,7 @@ import { isMessage, timeoutEvent } from '../lib/node/contract.ts';
 import type { Happening, Records } from './read-records.ts';
 import { keyOf, receivedIn } from './read-records.ts';
 import type { StartRecord, StepRecord } from './record.ts';
-import { foundBy } from './record.ts';
+import { foundBy, rulesRevision } from './record.ts';
 
 /** The records say when everything happened, so nothing takes any time by itself. */
 export const recordedTiming = (): Timing => ({
@@ -147,7 +147,9 @@ export class Replay {
         `${node} ran your own node, so replay needs --node or --exec with the same program`,
       );
     if (!ranOwnNode && this.runsOwnNode) throw new Gap(`${node} ran without --node or --exec`);
-    this.isOld ||= (version ?? 0) < firstExactVersion;
+    // An own node may import our rules, and then it gets their corrections.
+    const isCorrected = ranOwnNode && (start.rules ?? 0) < rulesRevision;
+    this.isOld ||= (version ?? 0) < firstExactVersion || isCorrected;
     this.onStart(node, start);
     const isFirst = !this.senders.has(node);
     this.senders.set(node, { life, sent: 0 });

@@ -4,7 +4,8 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { replayRecords } from '../../cli/replay.ts';
-import { maxRecordBytes, Recorder } from '../../host/record.ts';
+import { limitedDatabase } from '../../host/limits.ts';
+import { maxRecordBytes, Recorder, rulesRevision } from '../../host/record.ts';
 import { emptyFolder, releasedFolder } from './folders.ts';
 
 const recordOf = (data: string, node: string) => join(data, node, 'record.jsonl');
@@ -31,6 +32,25 @@ test('a record from before a rule was added is replayed to its end without that 
     /the rules have others/,
     'its reads waited, and ours do not',
   );
+  t.end();
+});
+
+test('an own node is not accused if our rules have been corrected since it wrote its record', (t) => {
+  const data = releasedFolder(t, '6ed37a5d/single-node');
+  const text = fs.readFileSync(recordOf(data, 'A'), 'utf8');
+  // Today's rules act differently from those of this record.
+  const replayedAs = (rules) => {
+    const start = `"version":2,"rules":${rules},"isOwn":true`;
+    fs.writeFileSync(
+      recordOf(data, 'A'),
+      text.replace(/,"isOwn":false/g, '').replaceAll('"version":2', start),
+    );
+    return replayRecords(data, undefined, { ...limitedDatabase });
+  };
+  const { problem, gap } = replayedAs(3);
+  t.equal(problem, undefined);
+  t.match(gap ?? '', /an earlier version wrote the record/);
+  t.match(replayedAs(rulesRevision).problem ?? '', /the rules have others/);
   t.end();
 });
 
