@@ -1,5 +1,6 @@
 // Puts a moment of the playground into the address of the page, and finds it there again.
 
+import { sameContent } from '../lib/node/canonical.ts';
 import { chapters } from '../chapters/chapters.ts';
 import type { Part } from '../lib/rules/node.ts';
 import { partName } from '../lib/rules/node.ts';
@@ -78,11 +79,17 @@ export function open(address: string): Opened {
   if (fields.has('without') && (known.length === 0 || known.length < parts.length)) return damaged;
   const newer = partsSince(revision, chapter);
   const once = new Map([...known, ...newer].map((part) => [partName(part), part]));
-  const options = { chapter, size, without: [...once.values()] };
   const made = moves.flatMap(madeIn);
   const isInOrder = made.every((each, place) => each.step < (made[place + 1]?.step ?? step));
   if (made.length < moves.length || !isInOrder) return damaged;
-  const living = new LivingRun(setupOf(options), made).at(step);
+  const played = (without: Options['without']) => {
+    const options = { chapter, size, without };
+    return { options, living: new LivingRun(setupOf(options), made).at(step) };
+  };
+  const asShared = played([...once.values()]);
+  // What is newer than the link stays switched on if it has made no difference so far.
+  const today = newer.length > 0 ? played(known) : asShared;
+  const { options, living } = isSameRun(today.living, asShared.living) ? today : asShared;
   const { cluster } = living.run;
   if (living.steps < step || cluster.now > timeMs) return damaged;
   cluster.advanceTo(timeMs);
@@ -93,6 +100,15 @@ export function open(address: string): Opened {
       warning: `The rule ${corrected} has been corrected since this link was made, so the run may differ from the one that was shared.`,
     }),
   };
+}
+
+function isSameRun(one: LivingRun, other: LivingRun): boolean {
+  const summaryOf = ({ run }: LivingRun) => [
+    run.acts,
+    run.cluster.inFlight,
+    run.cluster.nodes.map((id) => run.stateOf(id)),
+  ];
+  return one === other || sameContent(summaryOf(one), summaryOf(other));
 }
 
 function madeIn(text: string): Made[] {

@@ -11,6 +11,7 @@ import { insist } from '../../lib/trials/transfers.ts';
 import { nodesNamed, others } from '../../lib/trials/trial.ts';
 import { addressOf, correctionIn, placeIn } from '../../notebook/address.ts';
 import { play } from '../../notebook/live-run.ts';
+import { open } from '../../notebook/playground-address.ts';
 import { chapterNamed } from '../support.ts';
 
 const chapters = ['11-membership', '13-database'].map(chapterNamed);
@@ -146,5 +147,16 @@ test('a link from before catch-up got its second condition opens without it, if 
     t.deepEqual(placeIn(link + revision, chapter).live.without, [], 'a run without a lost disk');
     t.deepEqual(placeIn(`${link}&moves=${moves}&rules=4`, chapter).live.without, [], 'a new link');
   }
+  t.end();
+});
+
+test('an old link to the playground has the newer condition switched off only if that changes the run', (t) => {
+  const withoutIn = (moves) =>
+    open(`chapter=08-persistence&nodes=3${moves}&step=300&time=100000&rules=3`).shared.options
+      .without;
+  t.deepEqual(withoutIn(''), []);
+  t.deepEqual(withoutIn('&moves=60.900.crash+A_61.900.wipe+A'), [
+    { rule: 'catch-up', condition: 'it would not repeat a rejected attempt' },
+  ]);
   t.end();
 });
