@@ -48,7 +48,7 @@ export function wrongStep(
 }
 
 /** A node may apply entries later than ours, and that changes no message. */
-const ofStateMachine = ['lastApplied', 'apply', 'answer'];
+const ofApplying = ['lastApplied', 'apply', 'answer'];
 
 /** If a step handles a message that ours would not have sent, after a harmful difference: the step in which that began. */
 export function wrongSenderOf(
@@ -57,7 +57,7 @@ export function wrongSenderOf(
 ): WrongStep | undefined {
   if (!isMessage(event)) return undefined;
   const step = steps.find(({ theirs }) => messagesIn(theirs.effects).includes(event));
-  const what = step && harmIn(step).find((each) => !ofStateMachine.includes(each));
+  const what = step && harmIn(step).find((each) => !ofApplying.includes(each));
   if (!step || what === undefined) return undefined;
   // The exact values count here: a -1 where ours says 0 is usually harmless, but not after such a step.
   const ours = counterpartOf(event, step.ours.effects);
