@@ -65,3 +65,12 @@ export function checkFlagsOfRun(flags: Flags): void {
       "is for our own scenario. With --tests, each of the course's tests decides that.",
     );
 }
+
+/** A lab that builds on Raft has only the course's tests. Throws UsageError. */
+export function checkFlagsOfService(flags: Flags, raft: string): void {
+  refuse(
+    flags,
+    ['nodes', 'seconds', 'faults', 'realTime', 'firstNode'],
+    `is for our own scenario, which tests only Raft. For that, name ${raft}.`,
+  );
+}

@@ -37,11 +37,11 @@ export async function runCourseTests(
     const built = await buildTests(lab, build.path, flags.tests ?? '');
     // A mistake in --out must not cost a long search.
     if (flags.out !== undefined) newRecording(flags.out, true);
-    const title = `${lab.raft} (in virtual time)`;
+    const title = `${lab.service ?? lab.raft} (in virtual time)`;
     const firsts: TestJob[] = [];
     for (const test of built.tests) {
       const job = { program: built.program, title, names, test, seed };
-      firsts.push({ ...job, servers: await serversOf(job, signal) });
+      firsts.push({ ...job, servers: lab.service ? 1 : await serversOf(job, signal) });
     }
     const isSingle = runs * firsts.length === 1;
     const tally = isSingle ? undefined : await count(firsts, runs, progress, signal);
@@ -97,6 +97,6 @@ async function count(
 /** It works from any folder. */
 const repeatCommand = (lab: Lab, { names }: Flags, { test, seed }: TestJob) =>
   [
-    `${typed('stress')} ${quoted(lab.raft)} --tests ${quoted(`^${test}$`)} --seed ${seed}`,
+    `${typed('stress')} ${quoted(lab.service ?? lab.raft)} --tests ${quoted(`^${test}$`)} --seed ${seed}`,
     ...(names === undefined ? [] : [`--names ${quoted(resolve(names))}`]),
   ].join(' ');

@@ -14,7 +14,14 @@ import { findLab, sayChoice } from '../stress/lab/find.ts';
 import { NoVirtualTime } from '../stress/virtual/toolchain.ts';
 import { sourceOf } from './log-files.ts';
 import type { Flags } from './stress-flags.ts';
-import { checkFlagsOfRun, refuse, usualNodes, usualRuns, usualSeconds } from './stress-flags.ts';
+import {
+  checkFlagsOfRun,
+  checkFlagsOfService,
+  refuse,
+  usualNodes,
+  usualRuns,
+  usualSeconds,
+} from './stress-flags.ts';
 import { inRealTime } from './stress-real.ts';
 import { report } from './stress-results.ts';
 import { runCourseTests } from './stress-tests.ts';
@@ -106,6 +113,8 @@ async function run(folder: string | undefined, flags: Flags, names: unknown): Pr
     throw new UsageError('stress needs Linux or macOS. On Windows, use WSL.');
   checkFlagsOfRun(flags);
   const lab = folder === undefined ? undefined : findLab(folder);
+  if (lab?.service !== undefined) checkFlagsOfService(flags, lab.raft);
+  const runsTests = flags.tests !== undefined || lab?.service !== undefined;
   if (lab) console.log(`${sayChoice(lab)}\n`);
   const interruption = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'])
@@ -118,13 +127,13 @@ async function run(folder: string | undefined, flags: Flags, names: unknown): Pr
   };
   if (flags.firstNode === 0) return instead('Virtual time names the nodes from n1.');
   try {
-    await (flags.tests === undefined ? inVirtualTime : runCourseTests)(lab, flags, names, signal);
+    await (runsTests ? runCourseTests : inVirtualTime)(lab, flags, names, signal);
   } catch (error) {
     // Ctrl-C also ends Go, which then seems to have failed.
     if (signal.aborted && (error instanceof NoVirtualTime || error instanceof UsageError))
       throw new UsageError('The build was interrupted.');
     if (!(error instanceof NoVirtualTime)) throw error;
-    if (flags.tests !== undefined)
+    if (runsTests)
       throw new UsageError(`${error.message} Without it, use go test for the course's tests.`);
     await instead(error.message);
   }

@@ -5,6 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { root } from '../../lib/root.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { Lab } from './find.ts';
+import { folderOf, withImports } from './imports.ts';
 import type { GoFile } from './source.ts';
 import { goFilesIn, hasPersister, isFolder, isHarness } from './source.ts';
 
@@ -30,47 +31,23 @@ export const virtualTimeImports = (labrpc: string): Imports => ({
   first: 'lab/adapter/virtual/sim',
 });
 
-/** Fills the empty folder `into` with a module for Go 1.`minor`. Returns the path by which to import Raft. Throws UsageError. */
+/** Fills the empty folder `into` with a module for Go 1.`minor`. Returns the path by which to import the service, or else Raft. Throws UsageError. */
 export function copyLab(lab: Lab, into: string, minor: number, imports = realTimeImports): string {
   cpSync(join(root, 'stress/adapter'), join(into, 'adapter'), {
     recursive: true,
     filter: (path) => basename(path) !== 'go.mod',
   });
-  const { raftImport, needsLibraries } = copyPackages(lab, into, imports);
+  const { labImport, needsLibraries } = copyPackages(lab, into, imports);
   writeGoMod(into, minor, needsLibraries ? lab.goMod : undefined);
-  return raftImport;
+  return labImport;
 }
 
-/** The student's folder that an import means, unless it is a library. */
-export function folderOf(
-  path: string,
-  from: string,
-  { raft, goMod, module }: Lab,
-): string | undefined {
-  if (path.startsWith('.')) return resolve(from, path);
-  if (goMod && module && `${path}/`.startsWith(`${module}/`)) {
-    return join(dirname(goMod.path), path.slice(module.length));
-  }
-  // A lab from the days of GOPATH, or one that has lost its go.mod.
-  const name = /^(?:6\.\d+\/(?:src\/)?|(?=labgob$))(.+)/.exec(path)?.[1];
-  return name === undefined ? undefined : join(dirname(raft), name);
-}
-
-const importDeclaration = /^import\s*(?:\((?:\/\/.*|\/\*[^]*?\*\/|[^)])*\)|.*)/gm;
-
-const withImports = (text: string, change: (path: string) => string): string =>
-  text.replace(importDeclaration, (declaration) =>
-    declaration.replace(/\/\/.*|\/\*[^]*?\*\/|"([^"]+)"/g, (comment, path?: string) =>
-      path === undefined ? comment : `"${change(path)}"`,
-    ),
-  );
-
-/** Copies Raft and the packages that it imports, and no others: later labs may not compile yet. */
+/** Copies the lab and the packages that it imports, and no others: later labs may not compile yet. */
 function copyPackages(
   lab: Lab,
   into: string,
   imports: Imports,
-): { raftImport: string; needsLibraries: boolean } {
+): { labImport: string; needsLibraries: boolean } {
   const copied = new Map<string, string>();
   let needsLibraries = false;
 
@@ -91,10 +68,11 @@ function copyPackages(
     const place = `student/${copied.size}/${basename(folder).replace(/\W/g, '_')}`;
     copied.set(folder, `lab/${place}`);
     mkdirSync(join(into, place), { recursive: true });
-    const isTester = basename(folder) === 'tester1';
+    const kept = imports.course?.filter(({ path }) => dirname(path) === folder) ?? [];
+    const isTester =
+      basename(folder) === 'tester1' && !kept.some(({ path }) => path.endsWith('annotation.go'));
     if (isTester)
       cpSync(join(root, 'stress/adapter/tester'), join(into, place), { recursive: true });
-    const kept = imports.course?.filter(({ path }) => dirname(path) === folder) ?? [];
     for (const file of kept) {
       writeFileSync(
         join(into, place, basename(file.path).replace(/_test\.go$/, '_tests.go')),
@@ -115,8 +93,8 @@ function copyPackages(
     return `lab/${place}`;
   };
 
-  const raftImport = copy(lab.raft);
-  return { raftImport, needsLibraries };
+  const labImport = copy(lab.service ?? lab.raft);
+  return { labImport, needsLibraries };
 }
 
 /** Lets the adapter load and store the two fields that the persister has had in every year. */

@@ -1,17 +1,18 @@
-// Finds the Raft for MIT 6.5840 in a student's folder. Of several, it prefers the most complete.
+// Finds the Raft for MIT 6.5840 in a student's folder. Of several, it prefers the most complete. In the folder of a later lab, it finds the one that is imported.
 
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { UsageError } from '../../lib/terminal/flags.ts';
+import type { Module } from './imports.ts';
+import { packagesOf } from './imports.ts';
 import type { GoFile } from './source.ts';
-import { goFilesIn, isFolder, isHarness } from './source.ts';
+import { clusterTestsIn, goFilesIn, hasRaft, isFolder, isHarness } from './source.ts';
 
-export interface Lab {
+export interface Lab extends Module {
   /** The folder of the package with `Make`. */
   readonly raft: string;
-  /** The student's go.mod. Until 2020, there was none. */
-  readonly goMod: GoFile | undefined;
-  readonly module: string | undefined;
+  /** Only if a lab that builds on Raft was named, such as kvraft: the folder with its tests. */
+  readonly service?: string;
   /** The folders of the Rafts that were not chosen, the most complete first. */
   readonly others: readonly string[];
 }
@@ -31,18 +32,44 @@ const signsOfParts = [
 export function findLab(folder: string): Lab {
   if (!isFolder(folder)) throw new UsageError(`There is no folder ${folder}.`);
   const top = realpathSync(folder);
+  const named = serviceIn(top);
+  if (named) return named;
   const [raft, ...others] = bestFirst(raftsIn(top, maxDepth), top);
   if (raft === undefined) {
+    // Since 2025, shardctrler and shardgrp are parts of shardkv1, which has their tests.
+    const around = serviceIn(dirname(top));
+    if (around) return around;
     throw new UsageError(
-      `There is no Raft for 6.5840 in ${folder}: no Go file has func Make(peers []*labrpc.ClientEnd, …). Name the folder with src/raft or src/raft1.`,
+      `There is no Raft for 6.5840 in ${folder}: no Go file has func Make(peers []*labrpc.ClientEnd, …). Name the folder with src/raft or src/raft1, or that of a later lab with the course's tests, such as src/kvraft.`,
     );
   }
-  const goMod = goModAbove(raft);
-  return { raft, others, goMod, module: /^module\s+"?([^\s"]+)/m.exec(goMod?.text ?? '')?.[1] };
+  return { raft, others, ...moduleOf(raft) };
+}
+
+/** A later lab has tests that start a cluster, and a Raft that is elsewhere. */
+function serviceIn(service: string): Lab | undefined {
+  try {
+    const [own, tests] = [goFilesIn(service), clusterTestsIn(service)];
+    if (tests.length === 0 || own.some(hasRaft)) return undefined;
+    const module = moduleOf(service);
+    const raft = packagesOf([...own, ...tests], module).find((each) =>
+      goFilesIn(each).some(hasRaft),
+    );
+    return raft === undefined ? undefined : { raft, service, others: [], ...module };
+  } catch {
+    // A folder that we may not read is not the lab.
+    return undefined;
+  }
+}
+
+function moduleOf(folder: string): Module {
+  const goMod = goModAbove(folder);
+  return { goMod, module: /^module\s+"?([^\s"]+)/m.exec(goMod?.text ?? '')?.[1] };
 }
 
 /** Says which Raft is tested, and how to test another. */
-export function sayChoice({ raft, others }: Lab): string {
+export function sayChoice({ raft, service, others }: Lab): string {
+  if (service !== undefined) return `Testing the service in ${service}\non the Raft in ${raft}`;
   if (others.length === 0) return `Testing the Raft in ${raft}`;
   return [
     `Testing the Raft in ${raft}`,
@@ -53,9 +80,7 @@ export function sayChoice({ raft, others }: Lab): string {
 
 function raftsIn(folder: string, depth: number): string[] {
   try {
-    const isRaft = goFilesIn(folder).some(({ text }) =>
-      /^func Make\([^)]*\bClientEnd\b/m.test(text),
-    );
+    const isRaft = goFilesIn(folder).some(hasRaft);
     const below = readdirSync(folder, { withFileTypes: true })
       .filter(
         (each) => depth > 0 && each.isDirectory() && !/^(\.|node_modules$|vendor$)/.test(each.name),

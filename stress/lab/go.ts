@@ -38,7 +38,7 @@ export async function compile(
         ? `\nIts go.mod asks for Go 1.${wanted}, but this is Go 1.${installed}.`
         : '';
     throw new UsageError(
-      `The Raft in ${lab.raft} does not compile:\n${firstLines(built.output, into)}${advice}`,
+      `${lab.service ? `The service in ${lab.service}` : `The Raft in ${lab.raft}`} does not compile:\n${firstLines(built.output, into)}${advice}`,
     );
   }
   if (wanted >= 22 && installed < 22) await refuseSharedLoopVariables(into, installed);

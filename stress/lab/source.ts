@@ -10,7 +10,7 @@ export interface GoFile {
 
 export const goFilesIn = (folder: string): GoFile[] => filesIn(folder, /^[^._].*(?<!_test)\.go$/);
 
-export const testFilesIn = (folder: string): GoFile[] => filesIn(folder, /^[^._].*_test\.go$/);
+const testFilesIn = (folder: string): GoFile[] => filesIn(folder, /^[^._].*_test\.go$/);
 
 const filesIn = (folder: string, names: RegExp): GoFile[] =>
   readdirSync(folder)
@@ -24,6 +24,15 @@ export const isFolder = (path: string): boolean => existsSync(path) && statSync(
 /** The course's tests keep these files in the student's package, without `_test` in their names. */
 export const isHarness = ({ path, text }: GoFile): boolean =>
   /^(config|test|server|proxy)\.go$/.test(basename(path)) &&
-  /^(func make_?[cC]onfig\(|func makeTest\(|type (rfsrv|Rfproxy) struct)/m.test(text);
+  /^(func make_?[cC]onfig\(|func [mM]akeTest\(|type (rfsrv|Rfproxy|rsmSrv) struct)/m.test(text);
 
 export const hasPersister = ({ text }: GoFile): boolean => /^type Persister struct/m.test(text);
+
+export const hasRaft = ({ text }: GoFile): boolean => /^func Make\([^)]*\bClientEnd\b/m.test(text);
+
+export const codeOf = (files: readonly GoFile[]): string =>
+  files.map(({ text }) => text.replace(/\/\/.*|\/\*[^]*?\*\//g, '')).join('\n');
+
+/** The student's own unit tests may need libraries, and have no cluster to watch. */
+export const clusterTestsIn = (folder: string): GoFile[] =>
+  testFilesIn(folder).filter((file) => /\b(make_?[cC]onfig|[mM]akeTest\w*)\(/.test(codeOf([file])));

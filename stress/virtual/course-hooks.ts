@@ -119,6 +119,8 @@ export interface CourseFiles {
   readonly persister: readonly GoFile[];
   /** Those that start a Raft and read its applyCh. */
   readonly tester: readonly GoFile[];
+  /** In a later lab, the student's service does that, and the tester starts the service. */
+  readonly isService: boolean;
 }
 
 export interface Hooks {
@@ -128,12 +130,12 @@ export interface Hooks {
 }
 
 /** Throws UsageError. */
-export function hooksFor({ network, persister, tester }: CourseFiles): Hooks {
-  const applies = applyHooks(tester);
+export function hooksFor({ network, persister, tester, isService }: CourseFiles): Hooks {
+  const applies = isService ? [] : applyHooks(tester);
   const parts = [
     [network, required(networkHooks, network)],
     [persister, required(persisterHooks, persister)],
-    [tester, [...required(testerHooks, tester), ...applies]],
+    [tester, isService ? [] : [...required(testerHooks, tester), ...applies]],
   ] as const;
   const addTo = ({ path, text }: GoFile) => {
     const own = parts.flatMap(([files, hooks]) =>

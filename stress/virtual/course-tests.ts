@@ -3,12 +3,22 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UsageError } from '../../lib/terminal/flags.ts';
-import { copyLab, folderOf, virtualTimeImports } from '../lab/copy.ts';
+import { copyLab, virtualTimeImports } from '../lab/copy.ts';
 import type { Lab } from '../lab/find.ts';
 import { compile } from '../lab/go.ts';
+import { folderOf, importsOf } from '../lab/imports.ts';
 import type { GoFile } from '../lab/source.ts';
-import { goFilesIn, hasPersister, isFolder, isHarness, testFilesIn } from '../lab/source.ts';
+import {
+  clusterTestsIn,
+  codeOf,
+  goFilesIn,
+  hasPersister,
+  isFolder,
+  isHarness,
+} from '../lab/source.ts';
 import { hooksFor } from './course-hooks.ts';
+import type { TesterFiles } from './service-files.ts';
+import { fitted, serviceFiles } from './service-files.ts';
 import { virtualToolchain } from './toolchain.ts';
 
 export interface BuiltTests {
@@ -21,48 +31,60 @@ export interface BuiltTests {
 
 const ownScenario = 'Leave out --tests to run our own scenario.';
 
-const codeOf = (files: readonly GoFile[]) =>
-  files.map(({ text }) => text.replace(/\/\/.*|\/\*[^]*?\*\//g, '')).join('\n');
-
 /** Builds in the empty folder `into`. `pattern` is a regular expression, as for `go test -run`. Throws UsageError or NoVirtualTime. */
 export async function buildTests(lab: Lab, into: string, pattern: string): Promise<BuiltTests> {
-  const own = goFilesIn(lab.raft);
-  const tester = own.filter(isHarness);
-  if (tester.some(({ path }) => basename(path) === 'proxy.go')) {
+  const { service } = lab;
+  const folder = service ?? lab.raft;
+  const advice = service === undefined ? ` ${ownScenario}` : '';
+  const tester = goFilesIn(folder).filter(isHarness);
+  if (
+    goFilesIn(lab.raft)
+      .filter(isHarness)
+      .some(({ path }) => basename(path) === 'proxy.go')
+  ) {
     throw new UsageError(
       `The tester of 2026 starts each Raft as a process, so its tests can't run in virtual time. Only our own scenario is available: leave out --tests.`,
     );
   }
-  // The student's own unit tests may need libraries, and have no cluster to watch.
-  const testFiles = testFilesIn(lab.raft).filter((file) =>
-    /\b(make_?[cC]onfig|makeTest)\(/.test(codeOf([file])),
-  );
+  const testFiles = clusterTestsIn(folder);
   const all = codeOf(testFiles).match(/(?<=^func )Test\w*(?=\(\w+ \*testing\.T\))/gm) ?? [];
   if (tester.length === 0 || all.length === 0)
-    throw new UsageError(`The course's tests are not in ${lab.raft}. ${ownScenario}`);
+    throw new UsageError(`The course's tests are not in ${folder}.${advice}`);
   const tests = matching(all, pattern);
 
-  const network = importedBy(tester, 'labrpc', lab);
+  const { network, persister, shared } =
+    service === undefined ? raftFiles(lab, tester) : serviceFiles(lab, service, testFiles);
   if (network.length === 0)
-    throw new UsageError(`The course's labrpc is not beside ${lab.raft}. ${ownScenario}`);
+    throw new UsageError(`The course's labrpc is not beside ${folder}.${advice}`);
+  const isService = service !== undefined;
+  const { addTo, watchesApplyCh } = hooksFor({ network, persister, tester, isService });
+  const files = [...network, ...shared, ...persister, ...tester, ...testFiles];
+  const course = [...new Map(files.map((file) => [file.path, file])).values()].map((file) => ({
+    path: file.path,
+    text: isService ? fitted(addTo(file)) : addTo(file),
+  }));
+
+  const { versions, flags } = await virtualToolchain(lab, into);
+  const labImport = copyLab(lab, into, Math.min(versions.wanted, versions.installed), {
+    ...virtualTimeImports('labrpc'),
+    course,
+  });
+  const settings = {
+    WatchesApplyCh: watchesApplyCh,
+    RejectsRepeats: codeOf(tester).includes('expected index'),
+    IsService: isService,
+  };
+  writeFileSync(join(into, 'main.go'), mainFor(labImport, all, settings));
+  return { program: await compile(lab, into, versions, flags), tests, watchesApplyCh };
+}
+
+function raftFiles(lab: Lab, tester: readonly GoFile[]): TesterFiles {
   // Ours takes the place of annotation.go, which needs a library to draw a timeline.
   const shared = importedBy(tester, 'tester1', lab).filter(
     ({ path }) => basename(path) !== 'annotation.go',
   );
-  const persister = [...own, ...shared].filter(hasPersister);
-  const { addTo, watchesApplyCh } = hooksFor({ network, persister, tester });
-  const course = [...new Set([...network, ...shared, ...persister, ...tester, ...testFiles])].map(
-    (file) => ({ path: file.path, text: addTo(file) }),
-  );
-
-  const { versions, flags } = await virtualToolchain(lab, into);
-  const raftImport = copyLab(lab, into, Math.min(versions.wanted, versions.installed), {
-    ...virtualTimeImports('labrpc'),
-    course,
-  });
-  const rejectsRepeats = codeOf(tester).includes('expected index');
-  writeFileSync(join(into, 'main.go'), mainFor(raftImport, all, watchesApplyCh, rejectsRepeats));
-  return { program: await compile(lab, into, versions, flags), tests, watchesApplyCh };
+  const persister = [...goFilesIn(lab.raft), ...shared].filter(hasPersister);
+  return { network: importedBy(tester, 'labrpc', lab), persister, shared };
 }
 
 function matching(all: readonly string[], pattern: string): string[] {
@@ -79,31 +101,30 @@ function matching(all: readonly string[], pattern: string): string[] {
 
 /** The files of the package with that name, or none if it isn't imported or isn't there. */
 function importedBy(files: readonly GoFile[], name: string, lab: Lab): GoFile[] {
-  const path = new RegExp(`"([^"\\s]*/${name})"`).exec(codeOf(files))?.[1];
+  const path = files.flatMap(importsOf).find((each) => basename(each) === name);
   const folder = path === undefined ? undefined : folderOf(path, lab.raft, lab);
   return folder !== undefined && isFolder(folder) ? goFilesIn(folder) : [];
 }
 
 /** It has all tests, so that the pattern can't change what a seed does. */
 const mainFor = (
-  raftImport: string,
+  labImport: string,
   tests: readonly string[],
-  watchesApplyCh: boolean,
-  rejectsRepeats: boolean,
+  tester: Readonly<Record<string, boolean | number>>,
 ) => `package main
 
 import (
 	"lab/adapter/virtual/course"
 	"lab/adapter/virtual/testing"
-	raft "${raftImport}"
+	lab "${labImport}"
 )
 
 var tests = map[string]func(*testing.T){
-${tests.map((name) => `\t"${name}": raft.${name},`).join('\n')}
+${tests.map((name) => `\t"${name}": lab.${name},`).join('\n')}
 }
 
 func main() {
-	tester := course.Tester{WatchesApplyCh: ${watchesApplyCh}, RejectsRepeats: ${rejectsRepeats}}
+	tester := course.Tester${JSON.stringify(tester).replaceAll('"', '')}
 	course.Run(tester, func() { tests[course.TestName()](&testing.T{}) })
 }
 `;

@@ -47,6 +47,9 @@ func Send(end any, name string, args any) *Call {
 func (c *Call) Handle(rf, reply any, handler func()) {
 	s := owners[rf]
 	if c == nil {
+		if tester.IsService {
+			time.Sleep(time.Duration(1 + callsRandom.Int63n(int64(longestCall))))
+		}
 		s.within(handler)
 		return
 	}

@@ -20,6 +20,8 @@ type Tester struct {
 	// WatchesApplyCh is false if the hooks for that don't fit.
 	WatchesApplyCh bool
 	RejectsRepeats bool
+	// IsService is true for a lab that builds on Raft.
+	IsService bool
 }
 
 // The course's tester only looks at the clock when a test ends. This is the limit of `go test`.
