@@ -20,7 +20,7 @@ import { namesIn } from './names.ts';
 import { Numbering } from './numbering.ts';
 import { Progress } from './progress.ts';
 import type { Body, Ending, Header, Recorded } from './recording.ts';
-import { isReport, readRecording } from './recording.ts';
+import { isFault, readRecording } from './recording.ts';
 import { Slowness } from './slowness/slowness.ts';
 import type { Proof } from './checks.ts';
 import { Vocabulary } from './vocabulary.ts';
@@ -113,28 +113,58 @@ export class Judge {
   }
 
   private judge(event: Recorded, line: number): Proof | undefined {
-    const { type } = event;
-    if (type === 'send') return this.send(event, line);
-    if (isReport(event)) return this.finding ? undefined : this.applies.see({ ...event, line });
-    if (type !== 'deliver' && type !== 'stderr' && !this.finding)
+    const { type, ms } = event;
+    if ((isFault(event) || type === 'copy' || type === 'drop') && !this.finding)
       this.faults.set(type, (this.faults.get(type) ?? 0) + 1);
-    if (type === 'give-up') this.history.giveUp(event.sent);
-    if (type === 'calm') this.progress.calm(event.ms);
-    if (type === 'restart') this.restarts.set(event.node, { line, ms: event.ms });
-    if (type === 'pause' || type === 'resume' || type === 'kill' || type === 'restart')
-      this.slowness.interrupt(event.node);
-    if (type === 'kill')
-      for (const part of [
-        this.exchanges,
-        this.elections,
-        this.followers,
-        this.progress,
-        this.applies,
-      ])
-        part.kill(event.node);
-    if (type === 'end' && event.reason === 'no-service') return this.progress.judge(event.ms);
-    if (type === 'end') return proofOfCrash(event);
-    if (type !== 'copy' && type !== 'deliver' && type !== 'drop') return undefined;
+    switch (type) {
+      case 'send':
+        return this.send(event, line);
+      case 'copy':
+      case 'deliver':
+      case 'drop':
+        return this.move(event, line);
+      case 'boot':
+      case 'apply':
+      case 'install':
+      case 'compact':
+        return this.finding ? undefined : this.applies.see({ ...event, line });
+      case 'end':
+        return event.reason === 'no-service' ? this.progress.judge(ms) : proofOfCrash(event);
+      case 'give-up':
+        this.history.giveUp(event.sent);
+        break;
+      case 'calm':
+        this.progress.calm(ms);
+        break;
+      case 'kill':
+        this.kill(event.node);
+        break;
+      case 'restart':
+        this.restarts.set(event.node, { line, ms });
+        this.slowness.interrupt(event.node);
+        break;
+      case 'pause':
+      case 'resume':
+        this.slowness.interrupt(event.node);
+        break;
+      case 'stderr':
+      case 'partition':
+      case 'heal':
+        break;
+      default:
+        return type satisfies never;
+    }
+    return undefined;
+  }
+
+  private kill(node: NodeId): void {
+    const { exchanges, elections, followers, progress, applies } = this;
+    this.slowness.interrupt(node);
+    for (const part of [exchanges, elections, followers, progress, applies]) part.kill(node);
+  }
+
+  private move(event: Extract<Recorded, { sent: number }>, line: number): Proof | undefined {
+    const { type } = event;
     const flying = this.flying.get(event.sent);
     if (!flying) return undefined;
     flying.copies += type === 'copy' ? 1 : -1;

@@ -27,18 +27,23 @@ export interface Header {
   readonly test?: string;
 }
 
+/** Every event there is. Add one here, and the compiler names each place that has to know it. */
 export type Happening =
   /** `from` is the process that printed the message, whatever its `src` says, or a client. */
   | { readonly type: 'send'; readonly from: string; readonly to: string; readonly body: Body }
   /** `sent` is the line of the message. Each copy of it is delivered or dropped. A client may stop waiting for the answer. */
   | { readonly type: 'copy' | 'deliver' | 'drop' | 'give-up'; readonly sent: number }
   | { readonly type: 'stderr'; readonly node: NodeId; readonly text: string }
+  | FaultEvent
+  | Report
+  | Ending;
+
+/** A fault that lasts for a while begins or ends. */
+export type FaultEvent =
   | { readonly type: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
   | { readonly type: 'pause' | 'resume' | 'kill' | 'restart'; readonly node: NodeId }
   /** After `calm`, there are no faults until a write has succeeded. */
-  | { readonly type: 'heal' | 'calm' }
-  | Report
-  | Ending;
+  | { readonly type: 'heal' | 'calm' };
 
 /**
  * What passes between a node's Raft and its service, in the order in which the service sees it. Each life of a node begins with `boot`.
@@ -132,16 +137,6 @@ const isHeader = (value: unknown): value is Header =>
   isTexts(value.nodes) &&
   isTexts(value.faults);
 
-export function isReport(value: unknown): value is Report {
-  if (!isBody(value) || !isText(value.node)) return false;
-  const { type, index, takenAt } = value;
-  const hasTakenAt = takenAt === null || Number.isInteger(takenAt);
-  if (type === 'boot') return hasTakenAt && typeof value.isStrict === 'boolean';
-  if (!Number.isInteger(index)) return false;
-  if (type === 'apply') return isText(value.command);
-  return type === 'install' ? hasTakenAt : type === 'compact';
-}
-
 const isAll = (value: unknown, isOne: (each: unknown) => boolean) =>
   Array.isArray(value) && value.every(isOne);
 
@@ -151,39 +146,74 @@ const isFrame = (value: unknown) =>
 const isStack = (value: unknown) =>
   isBody(value) && isText(value.node ?? '') && isText(value.says) && isAll(value.frames, isFrame);
 
-const isFailure = (value: unknown) =>
-  value === undefined || (isBody(value) && isText(value.words) && isText(value.lines));
+const isFailure = (value: unknown) => isBody(value) && isText(value.words) && isText(value.lines);
 
-export function isRecorded(value: unknown): value is Recorded {
-  if (!isBody(value) || typeof value.ms !== 'number') return false;
-  switch (value.type) {
-    case 'send':
-      return isText(value.from) && isText(value.to) && isBody(value.body);
-    case 'copy':
-    case 'deliver':
-    case 'drop':
-    case 'give-up':
-      return typeof value.sent === 'number';
-    case 'stderr':
-      return isText(value.node) && isText(value.text);
-    case 'partition':
-      return Array.isArray(value.groups) && value.groups.every(isTexts);
-    case 'pause':
-    case 'resume':
-    case 'kill':
-    case 'restart':
-      return isText(value.node);
-    case 'end':
-      return (
-        isText(value.reason) &&
-        isText(value.says ?? '') &&
-        isAll(value.stacks ?? [], isStack) &&
-        isFailure(value.failure)
-      );
-    default:
-      return value.type === 'heal' || value.type === 'calm' || isReport(value);
-  }
-}
+type Test = (value: unknown) => boolean;
+
+type FieldOf<Event, Type> = Event extends { readonly type: infer Own }
+  ? Type extends Own
+    ? Exclude<keyof Event, 'type'>
+    : never
+  : never;
+
+/** A test for each field of each event, so that neither can be left out. */
+type Shapes<Event extends Happening> = {
+  readonly [Type in Event['type']]: Readonly<Record<FieldOf<Event, Type>, Test>>;
+};
+
+const optional = (test: Test) => (value: unknown) => value === undefined || test(value);
+const isNumber = (value: unknown) => typeof value === 'number';
+const isIndexOrNull = (value: unknown) => value === null || Number.isInteger(value);
+
+const faultShapes: Shapes<FaultEvent> = {
+  partition: { groups: (value) => isAll(value, isTexts) },
+  heal: {},
+  calm: {},
+  pause: { node: isText },
+  resume: { node: isText },
+  kill: { node: isText },
+  restart: { node: isText },
+};
+
+const reportShapes: Shapes<Report> = {
+  boot: { node: isText, takenAt: isIndexOrNull, isStrict: (value) => typeof value === 'boolean' },
+  apply: { node: isText, index: Number.isInteger, command: isText },
+  install: { node: isText, index: Number.isInteger, takenAt: isIndexOrNull },
+  compact: { node: isText, index: Number.isInteger },
+};
+
+const shapes: Shapes<Happening> = {
+  send: { from: isText, to: isText, body: isBody },
+  copy: { sent: isNumber },
+  deliver: { sent: isNumber },
+  drop: { sent: isNumber },
+  'give-up': { sent: isNumber },
+  stderr: { node: isText, text: isText },
+  ...faultShapes,
+  ...reportShapes,
+  end: {
+    reason: isText,
+    says: optional(isText),
+    failure: optional(isFailure),
+    stacks: optional((value) => isAll(value, isStack)),
+  },
+};
+
+const fieldsByType = new Map<unknown, readonly (readonly [string, Test])[]>(
+  Object.entries(shapes).map(([type, shape]) => [type, Object.entries<Test>(shape)]),
+);
+
+const isHappening = (value: unknown): value is Happening & Body =>
+  isBody(value) && !!fieldsByType.get(value.type)?.every(([name, test]) => test(value[name]));
+
+export const isRecorded = (value: unknown): value is Recorded =>
+  isHappening(value) && isNumber(value.ms);
+
+export const isReport = (value: unknown): value is Report =>
+  isHappening(value) && value.type in reportShapes;
+
+export const isFault = (event: Recorded): event is Recorded & FaultEvent =>
+  event.type in faultShapes;
 
 /**
  * Reads what follows the header, until `see` returns false. The last line may be cut off, because a run can be killed. Any other

@@ -6,8 +6,7 @@ import type { Sent } from '../judge/message.ts';
 import { termLedIn } from '../judge/message.ts';
 import type { Decode } from './moment-messages.ts';
 import { isRoutine } from './moment-messages.ts';
-import type { Recorded } from '../judge/recording.ts';
-import { readRecording } from '../judge/recording.ts';
+import { isFault, readRecording } from '../judge/recording.ts';
 
 /** Older messages are no context. */
 export const contextMs = 1000;
@@ -24,13 +23,6 @@ export interface Choice {
 }
 
 type Place = Pick<Sent, 'line' | 'ms'>;
-
-export type Fault = Recorded & {
-  readonly type: 'partition' | 'heal' | 'calm' | 'pause' | 'resume' | 'kill' | 'restart';
-};
-
-export const isFault = (event: Recorded): event is Fault =>
-  ['partition', 'heal', 'calm', 'pause', 'resume', 'kill', 'restart'].includes(event.type);
 
 const answers = (reply: Sent, request: Sent) =>
   (request.id ?? null) !== null &&

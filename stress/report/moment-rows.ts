@@ -4,11 +4,10 @@ import type { NodeId } from '../../lib/node/contract.ts';
 import { isHanded } from '../judge/applies.ts';
 import type { Sent } from '../judge/message.ts';
 import { sayFields } from '../judge/message.ts';
-import type { Fault } from './moment-choice.ts';
-import { isFault } from './moment-choice.ts';
 import type { Seen } from './moment-messages.ts';
 import { cutShort, foldOf, folds, jsonOf, seenIn } from './moment-messages.ts';
-import type { Body, Recorded } from '../judge/recording.ts';
+import type { Body, FaultEvent, Recorded } from '../judge/recording.ts';
+import { isFault } from '../judge/recording.ts';
 import type { Exhibit } from '../judge/checks.ts';
 
 export interface DrawnMessage {
@@ -69,23 +68,31 @@ export const sayFaults = (faults: Faults): string =>
   ].join(' ') ||
   'No partition, and no node is paused or down. A message can still be lost or late.';
 
-function sayFault(fault: Fault): string {
-  if ('groups' in fault) return `The network splits: ${sayGroups(fault)}.`;
-  if (!('node' in fault)) return fault.type === 'heal' ? 'The network heals.' : 'The faults stop.';
-  const words = { pause: 'is paused', resume: 'resumes', kill: 'is killed', restart: 'restarts' };
-  return `${fault.node} ${words[fault.type]}.`;
-}
+const without = (nodes: readonly NodeId[], node: NodeId) => nodes.filter((each) => each !== node);
 
-function after(faults: Faults, fault: Fault): Faults {
-  if ('groups' in fault) return { ...faults, groups: fault.groups };
-  if (!('node' in fault)) return { ...faults, groups: [] };
-  const { type, node } = fault;
-  const set = (nodes: readonly NodeId[], isIn: boolean) => [
-    ...nodes.filter((each) => each !== node),
-    ...(isIn ? [node] : []),
-  ];
-  const down = type === 'kill' || type === 'restart' ? set(faults.down, type === 'kill') : null;
-  return { ...faults, paused: set(faults.paused, type === 'pause'), down: down ?? faults.down };
+/** What a row says about the event, and what it changes in the faults in force. */
+function effectOf(event: FaultEvent, { paused, down }: Faults): [string, Partial<Faults>] {
+  switch (event.type) {
+    case 'partition':
+      return [`The network splits: ${sayGroups(event)}.`, { groups: event.groups }];
+    case 'heal':
+      return ['The network heals.', { groups: [] }];
+    case 'calm':
+      return ['The faults stop.', { groups: [] }];
+    case 'pause':
+      return [`${event.node} is paused.`, { paused: [...without(paused, event.node), event.node] }];
+    case 'resume':
+      return [`${event.node} resumes.`, { paused: without(paused, event.node) }];
+    case 'kill':
+    case 'restart': {
+      const { type, node } = event;
+      const now = { paused: without(paused, node), down: without(down, node) };
+      if (type === 'restart') return [`${node} restarts.`, now];
+      return [`${node} is killed.`, { ...now, down: [...now.down, node] }];
+    }
+    default:
+      return event satisfies never;
+  }
 }
 
 export class Rows {
@@ -127,27 +134,26 @@ export class Rows {
   }
 
   see(event: Recorded, line: number): void {
-    const { type, ms } = event;
     this.line = line;
-    if (type === 'stderr') this.write(event);
-    else if (isFault(event)) {
-      const isChosen = this.chosen.has(line);
-      if (isChosen) this.foldBefore(ms);
-      this.faults = after(this.faults, event);
-      if (event.type === 'kill') this.seen.delete(event.node);
-      if (isChosen) this.add('fault', ms, sayFault(event));
-      else this.count('fault');
-    } else if (type === 'copy' || type === 'deliver' || type === 'drop') {
-      const message = this.shown.get(event.sent);
-      if (!message) return;
-      const { from, to, type: name } = message;
-      const says = {
-        copy: `The network duplicates ${name} from ${from} to ${to}.`,
-        deliver: `${to} gets ${name} from ${from}.`,
-        drop: `The network loses ${name} from ${from} to ${to}.`,
-      }[type];
-      this.foldBefore(ms);
-      this.add(type, ms, says, message);
+    if (isFault(event)) return this.fault(event, line);
+    switch (event.type) {
+      case 'stderr':
+        return this.write(event);
+      case 'copy':
+      case 'deliver':
+      case 'drop':
+        return this.move(event.type, event.sent, event.ms);
+      // These have no row, or get it from `send`.
+      case 'send':
+      case 'give-up':
+      case 'boot':
+      case 'apply':
+      case 'install':
+      case 'compact':
+      case 'end':
+        return undefined;
+      default:
+        return event satisfies never;
     }
   }
 
@@ -156,6 +162,29 @@ export class Rows {
     const rest = this.counts.size > 0 ? ` Also folded above: ${this.sayCounts()}.` : '';
     this.add('end', ms, says + rest);
     return this.rows;
+  }
+
+  private fault(event: Recorded & FaultEvent, line: number): void {
+    const isChosen = this.chosen.has(line);
+    if (isChosen) this.foldBefore(event.ms);
+    const [says, changes] = effectOf(event, this.faults);
+    this.faults = { ...this.faults, ...changes };
+    if (event.type === 'kill') this.seen.delete(event.node);
+    if (isChosen) this.add('fault', event.ms, says);
+    else this.count('fault');
+  }
+
+  private move(kind: 'copy' | 'deliver' | 'drop', sent: number, ms: number): void {
+    const message = this.shown.get(sent);
+    if (!message) return;
+    const { from, to, type } = message;
+    const says = {
+      copy: `The network duplicates ${type} from ${from} to ${to}.`,
+      deliver: `${to} gets ${type} from ${from}.`,
+      drop: `The network loses ${type} from ${from} to ${to}.`,
+    }[kind];
+    this.foldBefore(ms);
+    this.add(kind, ms, says, message);
   }
 
   private add(kind: Row['kind'], ms: number, says: string, message?: DrawnMessage): void {

@@ -5,7 +5,7 @@ import { isHanded } from '../judge/applies.ts';
 import type { Accusation, Judge } from '../judge/judge.ts';
 import type { Sent } from '../judge/message.ts';
 import { sayFields } from '../judge/message.ts';
-import type { Recorded } from '../judge/recording.ts';
+import type { FaultEvent, Recorded } from '../judge/recording.ts';
 import type { Exhibit } from '../judge/checks.ts';
 import type { Topic } from './lessons.ts';
 import { slownessSections } from './slowness.ts';
@@ -132,16 +132,19 @@ function cleanSection(judge: Judge): Section {
 function runSection(judge: Judge): Section {
   const { header, elections, history, faults, messages, ms } = judge;
   const count = (type: Recorded['type']) => faults.get(type) ?? 0;
-  const counts = (
-    [
-      [count('partition'), 'partition'],
-      [count('pause'), 'pause'],
-      [count('restart'), 'restart'],
-      [count('kill') - count('restart'), 'kill'],
-      [count('drop'), 'lost message'],
-      [count('copy'), 'duplicate'],
-    ] as const
-  ).flatMap(([times, name]) => (times > 0 ? some(times, name) : []));
+  const tally: Record<FaultEvent['type'] | 'drop' | 'copy', readonly [number, string] | undefined> =
+    {
+      partition: [count('partition'), 'partition'],
+      pause: [count('pause'), 'pause'],
+      restart: [count('restart'), 'restart'],
+      kill: [count('kill') - count('restart'), 'kill'],
+      drop: [count('drop'), 'lost message'],
+      copy: [count('copy'), 'duplicate'],
+      heal: undefined,
+      resume: undefined,
+      calm: undefined,
+    };
+  const counts = Object.values(tally).flatMap((each) => (each && each[0] > 0 ? some(...each) : []));
   const { terms, leaders } = elections;
   const isFew = verdictOf(judge) === 'holds' && terms.size > 0 && leaders.size < fewLeaders;
   const advice =

@@ -70,7 +70,7 @@ test('the correct lab is clean, with any number of servers', withNewGo, async (t
 test('a run has only the faults that were asked for', withNewGo, async (t) => {
   const typesWith = async (faults) => {
     const types = [...(await run({ faults, seconds: 10 })).faults.keys()];
-    return types.filter((type) => !['calm', 'end', 'give-up'].includes(type)).sort();
+    return types.filter((type) => type !== 'calm').sort();
   };
   t.deepEqual(await typesWith([]), []);
   t.deepEqual(await typesWith(['pause']), ['pause', 'resume']);
