@@ -8,7 +8,7 @@ import type { BuildOptions } from 'esbuild';
 import { context } from 'esbuild';
 import { lessonOnSite } from '../stress/report/lessons.ts';
 import { UnusableLog } from '../lib/lines.ts';
-import { judgeRecording } from '../stress/judge/judge.ts';
+import { judgeRecording } from '../stress/judge/groups.ts';
 import type { StressMoment } from '../stress/report/moment.ts';
 import { momentIn } from '../stress/report/moment.ts';
 import { namesIn } from '../stress/judge/names.ts';

@@ -41,7 +41,7 @@ export async function runCourseTests(
     const firsts: TestJob[] = [];
     for (const test of built.tests) {
       const job = { program: built.program, title, names, test, seed };
-      firsts.push({ ...job, servers: lab.service ? 1 : await serversOf(job, signal) });
+      firsts.push({ ...job, servers: lab.service ? 0 : await serversOf(job, signal) });
     }
     const isSingle = runs * firsts.length === 1;
     const tally = isSingle ? undefined : await count(firsts, runs, progress, signal);

@@ -7,7 +7,7 @@ import { subcommand, UsageError, wholeNumber } from '../lib/terminal/flags.ts';
 import { readJson } from '../lib/terminal/json-file.ts';
 import { pageCommand } from '../lib/terminal/typed.ts';
 import { allFaults } from '../stress/faults.ts';
-import { judgeRecording } from '../stress/judge/judge.ts';
+import { judgeRecording } from '../stress/judge/groups.ts';
 import { namesIn } from '../stress/judge/names.ts';
 import { headerOf } from '../stress/judge/recording.ts';
 import { findLab, sayChoice } from '../stress/lab/find.ts';

@@ -3,7 +3,7 @@
 
 import { render } from 'preact';
 import { lessonOnSite } from '../stress/report/lessons.ts';
-import { judgeRecording } from '../stress/judge/judge.ts';
+import { judgeRecording } from '../stress/judge/groups.ts';
 import type { StressMoment } from '../stress/report/moment.ts';
 import { momentIn } from '../stress/report/moment.ts';
 import { headerOf } from '../stress/judge/recording.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sourceOf } from '../cli/log-files.ts';
-import type * as Judging from '../stress/judge/judge.ts';
+import type * as Judging from '../stress/judge/groups.ts';
 import type * as Recording from '../stress/judge/recording.ts';
 import { root } from '../lib/root.ts';
 import { quoted } from '../lib/terminal/typed.ts';
@@ -24,7 +24,7 @@ const median = (all: readonly number[]) => all.toSorted((a, b) => a - b)[all.len
 export async function benchStress(): Promise<void> {
   // The command runs the compiled files, which are faster than what tsx makes of the sources.
   require('../bin/refresh.js');
-  const { judgeRecording } = require('../dist/stress/judge/judge.js') as typeof Judging;
+  const { judgeRecording } = require('../dist/stress/judge/groups.js') as typeof Judging;
   const { readRecording } = require('../dist/stress/judge/recording.js') as typeof Recording;
   const folder = mkdtempSync(join(tmpdir(), 'bench-stress-'));
   try {

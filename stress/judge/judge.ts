@@ -1,7 +1,6 @@
-// Judges a stress run event by event, while it runs or from its recording, up to the first proof that something is broken.
+// Judges a stress run event by event, up to the first proof that something is broken.
 
 import type { NodeId } from '../../lib/node/contract.ts';
-import type { Source } from '../../lib/lines.ts';
 import { Applies } from './applies.ts';
 import type { Stored } from './commits.ts';
 import { Commits } from './commits.ts';
@@ -20,7 +19,7 @@ import { namesIn } from './names.ts';
 import { Numbering } from './numbering.ts';
 import { Progress } from './progress.ts';
 import type { Body, Ending, Header, Recorded } from './recording.ts';
-import { isFault, readRecording } from './recording.ts';
+import { isFault } from './recording.ts';
 import { Slowness } from './slowness/slowness.ts';
 import type { Proof } from './checks.ts';
 import { Vocabulary } from './vocabulary.ts';
@@ -62,6 +61,8 @@ export class Judge {
   readonly faults = new Map<Recorded['type'], number>();
   finding: Accusation | undefined;
   ending: Ending | undefined;
+  /** In a test of a later lab, the judges of all groups, in the order of their start. Only the one that is shown knows them. */
+  groups: readonly Judge[] = [];
   messages = 0;
   ms = 0;
   private readonly nodes: ReadonlySet<string>;
@@ -147,6 +148,7 @@ export class Judge {
       case 'resume':
         this.slowness.interrupt(event.node);
         break;
+      case 'group':
       case 'stderr':
       case 'partition':
       case 'heal':
@@ -249,18 +251,4 @@ export class Judge {
     const exhibits = [...cause.exhibits, ...wrong.exhibits];
     return { ...cause, says: `${cause.says} Later, ${wrong.says}`, exhibits };
   }
-}
-
-/** Judges a recording again. Throws UnusableLog. */
-export async function judgeRecording(
-  source: Source,
-  header: Header,
-  names?: Names,
-): Promise<Judge> {
-  const judge = new Judge(header, names);
-  await readRecording(source, (event, line) => {
-    judge.see(event, line);
-    return !judge.finding;
-  });
-  return judge;
 }

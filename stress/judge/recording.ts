@@ -6,16 +6,17 @@ import { UnusableLog } from '../../lib/lines.ts';
 
 export const recordingFormat = 'raft-notebook-stress';
 
-/** Version 2 added the reports of what a node applies, and how a lab has crashed. */
-export const recordingVersion = 2;
+/** Version 2 added the reports of what a node applies, and how a lab has crashed. Version 3 added groups. */
+export const recordingVersion = 3;
 
 export type Body = Readonly<Record<string, unknown>>;
 
 export interface Header {
   readonly format: typeof recordingFormat;
-  readonly version: 1 | typeof recordingVersion;
+  readonly version: 1 | 2 | typeof recordingVersion;
   /** The command, or the folder of a lab. */
   readonly program: string;
+  /** None in a test of a later lab, whose groups appear during the run. */
   readonly nodes: readonly NodeId[];
   readonly seed: number;
   readonly faults: readonly string[];
@@ -25,6 +26,8 @@ export interface Header {
   readonly firstServer?: number | undefined;
   /** Only if one of the course's tests made the run: its name. Then there are no clients, and no calm. */
   readonly test?: string;
+  /** Not in a file. The judge of one group gets the header with the name and the nodes of that group. */
+  readonly group?: string | undefined;
 }
 
 /** Every event there is. Add one here, and the compiler names each place that has to know it. */
@@ -34,6 +37,8 @@ export type Happening =
   /** `sent` is the line of the message. Each copy of it is delivered or dropped. A client may stop waiting for the answer. */
   | { readonly type: 'copy' | 'deliver' | 'drop' | 'give-up'; readonly sent: number }
   | { readonly type: 'stderr'; readonly node: NodeId; readonly text: string }
+  /** A Raft group starts, with nodes of its own. Its name is in all of its events, and no other group has it. */
+  | { readonly type: 'group'; readonly group: string; readonly nodes: readonly NodeId[] }
   | FaultEvent
   | Report
   | Ending;
@@ -84,6 +89,7 @@ export type Crash = 'panic' | 'deadlock' | 'spin';
 /** Goroutines of one server that do the same at the same place. */
 export interface Stack {
   readonly node?: NodeId | undefined;
+  readonly group?: string | undefined;
   /** Such as `3 goroutines wait for a lock`. */
   readonly says: string;
   /** Only the student's own, the innermost first. */
@@ -97,7 +103,7 @@ export interface Frame {
 }
 
 /** `ms` counts from the start of the run. */
-export type Recorded = Happening & { readonly ms: number };
+export type Recorded = Happening & { readonly ms: number; readonly group?: string };
 
 export const isBody = (value: unknown): value is Body =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -120,7 +126,7 @@ export async function headerOf(source: Source): Promise<Header | undefined> {
     if (first === undefined) continue;
     const header = jsonIn(first);
     if (!isBody(header) || header.format !== recordingFormat) return undefined;
-    if (header.version !== 1 && header.version !== recordingVersion)
+    if (![1, 2, recordingVersion].some((each) => each === header.version))
       throw new UnusableLog(`${source.name} is from a newer raft-notebook. Update yours.`);
     if (isHeader(header)) return header;
     throw new UnusableLog(`The first line of ${source.name} is damaged.`);
@@ -134,6 +140,7 @@ const isHeader = (value: unknown): value is Header =>
   typeof value.seed === 'number' &&
   (value.firstServer === undefined || Number.isInteger(value.firstServer)) &&
   isText(value.test ?? '') &&
+  value.group === undefined &&
   isTexts(value.nodes) &&
   isTexts(value.faults);
 
@@ -144,7 +151,11 @@ const isFrame = (value: unknown) =>
   isBody(value) && isText(value.name) && isText(value.file) && Number.isInteger(value.line);
 
 const isStack = (value: unknown) =>
-  isBody(value) && isText(value.node ?? '') && isText(value.says) && isAll(value.frames, isFrame);
+  isBody(value) &&
+  isText(value.node ?? '') &&
+  isText(value.group ?? '') &&
+  isText(value.says) &&
+  isAll(value.frames, isFrame);
 
 const isFailure = (value: unknown) => isBody(value) && isText(value.words) && isText(value.lines);
 
@@ -189,6 +200,7 @@ const shapes: Shapes<Happening> = {
   drop: { sent: isNumber },
   'give-up': { sent: isNumber },
   stderr: { node: isText, text: isText },
+  group: { group: isText, nodes: isTexts },
   ...faultShapes,
   ...reportShapes,
   end: {
@@ -207,7 +219,7 @@ const isHappening = (value: unknown): value is Happening & Body =>
   isBody(value) && !!fieldsByType.get(value.type)?.every(([name, test]) => test(value[name]));
 
 export const isRecorded = (value: unknown): value is Recorded =>
-  isHappening(value) && isNumber(value.ms);
+  isHappening(value) && isNumber(value.ms) && isText(value.group ?? '');
 
 export const isReport = (value: unknown): value is Report =>
   isHappening(value) && value.type in reportShapes;
@@ -217,11 +229,12 @@ export const isFault = (event: Recorded): event is Recorded & FaultEvent =>
 
 /**
  * Reads what follows the header, until `see` returns false. The last line may be cut off, because a run can be killed. Any other
- * damage throws UnusableLog: without one of the messages, a correct node could look wrong.
+ * damage throws UnusableLog: without one of the messages, a correct node could look wrong. With `group`, the events of other groups are left out.
  */
 export async function readRecording(
   source: Source,
   see: (event: Recorded, line: number) => boolean,
+  group?: string,
 ): Promise<void> {
   let line = 0;
   let damaged: number | undefined;
@@ -232,6 +245,7 @@ export async function readRecording(
       if (damaged !== undefined && text.trim() !== '')
         throw new UnusableLog(`Line ${damaged} of ${source.name} is damaged.`);
       if (!isRecorded(event)) damaged ??= line;
+      else if (group !== undefined && event.group !== group && event.type !== 'end') continue;
       else if (!see(event, line)) return;
     }
   }

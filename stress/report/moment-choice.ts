@@ -68,20 +68,24 @@ export async function choose(source: Source, judge: Judge, decode: Decode): Prom
     if (flying.size > 1000) flying.delete(oldest);
   };
 
-  await readRecording(source, (event, line) => {
-    const { ms } = event;
-    if (ms < firstMs - contextMs) return true;
-    if (event.type === 'send') send(decode(event, line));
-    else if (proof.has(line)) keepRecent(ms);
-    else if (event.type === 'deliver') {
-      const sent = flying.get(event.sent);
-      if (sent && judge.header.nodes.includes(sent.to)) note(`to ${sent.to}`, sent);
-    } else if (isFault(event) && ms >= firstMs) {
-      const isSuspects = 'node' in event && event.node === suspect;
-      note(isSuspects ? event.type : 'fault', { line, ms }, isSuspects ? 1 : maxFaults);
-    }
-    return line !== finding?.line;
-  });
+  await readRecording(
+    source,
+    (event, line) => {
+      const { ms } = event;
+      if (ms < firstMs - contextMs) return true;
+      if (event.type === 'send') send(decode(event, line));
+      else if (proof.has(line)) keepRecent(ms);
+      else if (event.type === 'deliver') {
+        const sent = flying.get(event.sent);
+        if (sent && judge.header.nodes.includes(sent.to)) note(`to ${sent.to}`, sent);
+      } else if (isFault(event) && ms >= firstMs) {
+        const isSuspects = 'node' in event && event.node === suspect;
+        note(isSuspects ? event.type : 'fault', { line, ms }, isSuspects ? 1 : maxFaults);
+      }
+      return line !== finding?.line;
+    },
+    judge.header.group,
+  );
   keepRecent(judge.ms);
   chosen.push(...requests.values());
   return {

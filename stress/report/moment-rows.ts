@@ -146,6 +146,7 @@ export class Rows {
       // These have no row, or get it from `send`.
       case 'send':
       case 'give-up':
+      case 'group':
       case 'boot':
       case 'apply':
       case 'install':

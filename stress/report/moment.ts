@@ -49,21 +49,25 @@ export async function momentIn(
   const logs = finding?.indexes && isAligned ? new KnownLogs(finding, judge.numbering) : undefined;
   // Only a judge that has seen everything knows which request a reply certainly answers.
   const again = new Judge(header, names);
-  const read = readRecording(source, (event, line) => {
-    if (logs && finding && line <= finding.line) {
-      again.see(event, line);
-      const flying = again.flying.get(line);
-      if (flying) logs.send(flying);
-      if (event.type === 'kill') logs.kill(event.node);
-    }
-    if (finding && line > finding.line) {
-      if (event.ms > finding.ms + lateMs) return false;
-      if (event.type === 'stderr') rows.see(event, line);
-    } else if (isReport(event) && lines.has(line)) rows.send(handedIn(event, line), event);
-    else if (event.type !== 'send') rows.see(event, line);
-    else if (event.ms >= fromMs - contextMs) rows.send(decode(event, line), event.body);
-    return true;
-  });
+  const read = readRecording(
+    source,
+    (event, line) => {
+      if (logs && finding && line <= finding.line) {
+        again.see(event, line);
+        const flying = again.flying.get(line);
+        if (flying) logs.send(flying);
+        if (event.type === 'kill') logs.kill(event.node);
+      }
+      if (finding && line > finding.line) {
+        if (event.ms > finding.ms + lateMs) return false;
+        if (event.type === 'stderr') rows.see(event, line);
+      } else if (isReport(event) && lines.has(line)) rows.send(handedIn(event, line), event);
+      else if (event.type !== 'send') rows.see(event, line);
+      else if (event.ms >= fromMs - contextMs) rows.send(decode(event, line), event.body);
+      return true;
+    },
+    header.group,
+  );
   // The judge has not read beyond its proof, so damage there changes nothing.
   await read.catch((error: unknown) => {
     if (!finding || rows.line < finding.line) throw error;
@@ -74,7 +78,7 @@ export async function momentIn(
       ? 'The run ends.'
       : 'The recording stops.';
   return {
-    program,
+    program: judge.groups.length > 1 ? `${program}: ${header.group}` : program,
     nodes,
     firstServer,
     summary: summaryOf(judge, lessonOf),

@@ -5,11 +5,13 @@ import type { Accusation, Judge } from '../judge/judge.ts';
 import { isCrash } from '../judge/crashes.ts';
 import { serverOf } from './servers.ts';
 
-function stackLines({ header, ending }: Judge): Line[] {
-  return (ending?.stacks ?? []).map(({ node = '', says, frames }) => {
-    const server = serverOf(header, node);
+function stackLines({ header, ending, groups }: Judge): Line[] {
+  return (ending?.stacks ?? []).map(({ node = '', group, says, frames }) => {
+    const own = groups.find((each) => each.header.group === group)?.header;
+    const server = serverOf(own ?? header, node);
+    const where = own && groups.length > 1 ? ` in ${group}` : '';
     const places = frames.map(({ name, file, line }) => `  ${file}:${line} in ${name}`);
-    return [server ? `${node}, ${server}` : node || 'where', [says, ...places].join('\n')];
+    return [server ? `${node}, ${server}${where}` : node || 'where', [says, ...places].join('\n')];
   });
 }
 

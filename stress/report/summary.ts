@@ -11,6 +11,7 @@ import type { Topic } from './lessons.ts';
 import { slownessSections } from './slowness.ts';
 import { messageRules, sayCoverage } from './coverage.ts';
 import { saySuspect, suspectsOf } from './names-draft.ts';
+import { groupSections, inGroup, silenceLines } from './groups.ts';
 import { sayLesson } from './lessons.ts';
 import { serverLines } from './servers.ts';
 import { crashSection, stackSections } from './stacks.ts';
@@ -74,6 +75,7 @@ export function summaryOf(judge: Judge, lessonOf: LessonOf): Section[] {
   const result = finding ? findingSection(judge, finding, lessonOf) : cleanSection(judge);
   const rest = [
     ...stackSections(judge),
+    ...groupSections(judge),
     ...slownessSections(judge, (topic) => lessonLine(topic, lessonOf), exhibitLine),
     runSection(judge),
     ...messageSections(judge),
@@ -98,7 +100,7 @@ function findingSection(judge: Judge, finding: Accusation, lessonOf: LessonOf): 
   const { rule, says, exhibits, promiser, restartMs } = finding;
   const restart = `${promiser} was restarted in between, at ${saySeconds(restartMs ?? 0)}. Check that it writes its term, its vote, and its log before it replies, and reads them back (Fig. 2 Persistent state).`;
   return {
-    heading: `Broken: ${rule.wrong}`,
+    heading: `Broken${inGroup(judge)}: ${rule.wrong}`,
     isBad: true,
     lines: [
       ['rule', rule.name],
@@ -122,7 +124,10 @@ function cleanSection(judge: Judge): Section {
     return { heading: 'Could not judge', isBad: true, lines };
   }
   if (judge.header.test !== undefined)
-    return { heading: sayCoverage(judge, 'The judge has found no broken rule'), lines: [] };
+    return {
+      heading: sayCoverage(judge, 'The judge has found no broken rule'),
+      lines: silenceLines(judge),
+    };
   return {
     heading: sayCoverage(judge, 'Nothing is broken in this run'),
     lines: [['', 'The answers are linearizable, and the cluster serves at the end.']],

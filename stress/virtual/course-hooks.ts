@@ -50,6 +50,36 @@ const testerHooks = [
   ),
 ];
 
+/** In a later lab, these tell the groups apart, and which server a handler belongs to. */
+const groupNetworkHooks = [
+  hook(
+    'rn.connections[endname] = servername',
+    /\brn\.connections\[endname\] = servername\b/,
+    '$&; course.Connect(rn.ends[endname], servername)',
+  ),
+  hook('func MakeService', /^func MakeService\((\w+) .*Service \{/, '$& course.Serve($1);'),
+];
+
+/** A server whose persister is no copy belongs to a new group, even if it has an old name. */
+const copyHook = hook(
+  'the method Copy',
+  /^(func \((\w+) \*Persister\) Copy\(\)) \*Persister \{/,
+  '$1 (courseCopy *Persister) { defer course.Copied($2, &courseCopy);',
+);
+
+const serviceHooks = [
+  hook(
+    'call that starts a server',
+    /^([ \t]*)([\w.[\]]+ :?=) ((?:\w+\.)?Start\w*Server|sg\.mks)\((?=ends, |srv\.clntEnds, )/,
+    '$1courseStart := $3; course.Watch(&courseStart); $2 courseStart(',
+  ),
+  hook(
+    'method cleanup',
+    /^func \(\w+ \*[cC]onfig\) [cC]leanup\(\) \{/,
+    '$& course.StopWatching();',
+  ),
+];
+
 /** The tester's own goroutine reports what it has received, so nothing new stands between Raft and the tester. */
 const commandHook = hook(
   'loop over applyCh',
@@ -113,6 +143,8 @@ const commonHooks = [
   hook('GOMAXPROCS', /\bruntime\.GOMAXPROCS\(\d+\)/, 'runtime.GOMAXPROCS(0)'),
 ];
 
+type Part = readonly [files: readonly GoFile[], hooks: readonly Hook[]];
+
 /** The course's files, by their part in a test. */
 export interface CourseFiles {
   readonly network: readonly GoFile[];
@@ -132,11 +164,21 @@ export interface Hooks {
 /** Throws UsageError. */
 export function hooksFor({ network, persister, tester, isService }: CourseFiles): Hooks {
   const applies = isService ? [] : applyHooks(tester);
-  const parts = [
+  const groupParts: readonly Part[] = [
+    [network, groupNetworkHooks],
+    [persister, [copyHook]],
+    [tester, serviceHooks],
+  ];
+  // All or none: with one of them missing, a correct Raft could look wrong.
+  const watchesGroups = groupParts.every(([files, hooks]) =>
+    hooks.every((each) => fits(each, files)),
+  );
+  const parts: readonly Part[] = [
     [network, required(networkHooks, network)],
     [persister, required(persisterHooks, persister)],
+    ...(isService && watchesGroups ? groupParts : []),
     [tester, isService ? [] : [...required(testerHooks, tester), ...applies]],
-  ] as const;
+  ];
   const addTo = ({ path, text }: GoFile) => {
     const own = parts.flatMap(([files, hooks]) =>
       files.some((each) => each.path === path) ? hooks : [],

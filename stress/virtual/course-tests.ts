@@ -27,6 +27,8 @@ export interface BuiltTests {
   /** Those that match the pattern, in the order of their file. */
   readonly tests: readonly string[];
   readonly watchesApplyCh: boolean;
+  /** True for a lab that builds on Raft. */
+  readonly isService: boolean;
 }
 
 const ownScenario = 'Leave out --tests to run our own scenario.';
@@ -57,7 +59,12 @@ export async function buildTests(lab: Lab, into: string, pattern: string): Promi
   if (network.length === 0)
     throw new UsageError(`The course's labrpc is not beside ${folder}.${advice}`);
   const isService = service !== undefined;
-  const { addTo, watchesApplyCh } = hooksFor({ network, persister, tester, isService });
+  const { addTo, watchesApplyCh } = hooksFor({
+    network,
+    persister,
+    tester: isService ? [...tester, ...shared] : tester,
+    isService,
+  });
   const files = [...network, ...shared, ...persister, ...tester, ...testFiles];
   const course = [...new Map(files.map((file) => [file.path, file])).values()].map((file) => ({
     path: file.path,
@@ -75,7 +82,7 @@ export async function buildTests(lab: Lab, into: string, pattern: string): Promi
     IsService: isService,
   };
   writeFileSync(join(into, 'main.go'), mainFor(labImport, all, settings));
-  return { program: await compile(lab, into, versions, flags), tests, watchesApplyCh };
+  return { program: await compile(lab, into, versions, flags), tests, watchesApplyCh, isService };
 }
 
 function raftFiles(lab: Lab, tester: readonly GoFile[]): TesterFiles {

@@ -4,7 +4,8 @@ import { createWriteStream, openSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { linesOf } from '../../lib/lines.ts';
-import { Judge } from '../judge/judge.ts';
+import { Groups } from '../judge/groups.ts';
+import type { Judge } from '../judge/judge.ts';
 import type { Ending, Header, Recorded } from '../judge/recording.ts';
 import { isRecorded, jsonIn } from '../judge/recording.ts';
 import type { RunResult } from '../report/summary.ts';
@@ -25,7 +26,7 @@ export interface Job extends Launch {
 }
 
 export interface Run {
-  /** It always has an `ending`. */
+  /** It always has an `ending`. Of several groups, it is the judge of the one that matters. */
   readonly judge: Judge;
   /** Null if the program was stopped. */
   readonly exitCode: number | null;
@@ -71,7 +72,8 @@ const lastWordsMs = 50;
 /** Resolves when the process is gone, its folder is removed, and the recording is written. Rejects only if that can't be written. */
 export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
   const file = job.recording === undefined ? undefined : openSync(job.recording, 'w');
-  const judge = new Judge(job.header);
+  const groups = new Groups(job.header);
+  const judge = groups.main;
   let line = 1;
   let ms = 0;
   /** The program's own last event. It waits for the stacks, which come through another pipe. */
@@ -94,7 +96,8 @@ export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
     signal?.removeEventListener('abort', interrupt);
     await lab.remove();
   }
-  return { judge, exitCode: stopped || lab.alarm ? null : lab.exitCode, output: lab.output.text };
+  const exitCode = stopped || lab.alarm ? null : lab.exitCode;
+  return { judge: groups.shown, exitCode, output: lab.output.text };
 
   /** Judges as it goes. While the disk or the judge is behind, the pipe fills, and the program waits. */
   async function* recording(): AsyncGenerator<string> {
@@ -105,7 +108,7 @@ export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
     }
     await lab.closed;
     const end = lastEvent();
-    judge.see(end, ++line);
+    groups.see(end, ++line);
     yield `${JSON.stringify(end)}\n`;
   }
 
@@ -125,7 +128,7 @@ export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
     }
     ms = event.ms;
     if (event.type === 'end') last = event;
-    else judge.see(event, ++line);
+    else groups.see(event, ++line);
     return !last;
   }
 

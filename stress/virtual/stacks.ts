@@ -57,16 +57,22 @@ function waitOf({ state, frames, awaited }: Goroutine): string {
 const sayMs = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
 
 export function stackOf(goroutine: Goroutine, says: string): Stack {
-  const { node, isDead, frames } = goroutine;
+  const { node, group, isDead, frames } = goroutine;
   const when = isDead ? ', after the tester had killed this server' : '';
-  return { node, says: `${says}${when}`, frames: shown(frames) };
+  return { node, ...(group && { group }), says: `${says}${when}`, frames: shown(frames) };
 }
 
 /** Those of one server that wait for the same at the same place. The largest group comes first. */
 function groupsOf(goroutines: readonly Goroutine[]): Goroutine[][] {
   const groups = new Map<string, Goroutine[]>();
   for (const each of goroutines.filter(runsStudentsCode)) {
-    const key = JSON.stringify([each.node, each.isDead, waitOf(each), shown(each.frames)]);
+    const key = JSON.stringify([
+      each.node,
+      each.group,
+      each.isDead,
+      waitOf(each),
+      shown(each.frames),
+    ]);
     const group = groups.get(key) ?? [];
     groups.set(key, group);
     group.push(each);
@@ -116,10 +122,10 @@ export function waitingStacks(goroutines: readonly Goroutine[], isWhole: boolean
   ];
 }
 
-function holderStacks(lock: Lock, { node }: Goroutine, all: readonly Goroutine[]): Stack[] {
+function holderStacks(lock: Lock, { node, group }: Goroutine, all: readonly Goroutine[]): Stack[] {
   const frames = shown(lock.frames);
   const taken = `a lock was taken ${frames.length > 0 ? 'here ' : ''}${sayMs(lock.heldMs)} ago, and has not been released`;
-  const stacks = [{ node, says: taken, frames }];
+  const stacks = [{ node, ...(group && { group }), says: taken, frames }];
   const holder = all.find(({ id }) => id === lock.holder);
   if (!holder || !runsStudentsCode(holder)) return stacks;
   const isOwn = holder.awaited?.holder === holder.id && holder.awaited.heldMs === lock.heldMs;

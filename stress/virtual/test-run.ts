@@ -3,6 +3,7 @@
 import { isCrash } from '../judge/crashes.ts';
 import { recordingFormat, recordingVersion } from '../judge/recording.ts';
 import { messageRules } from '../report/coverage.ts';
+import { inGroup } from '../report/groups.ts';
 import type { Task } from './pool.ts';
 import type { Outcome, Run } from './run-once.ts';
 import { outcomeOf, runOnce } from './run-once.ts';
@@ -15,7 +16,7 @@ export interface TestJob {
   /** What a names file says. */
   readonly names?: unknown;
   readonly test: string;
-  /** How many the test starts. With 0, the program only says that number. */
+  /** How many the test starts. With 0, a test of Raft only says that number. A later lab has 0, and groups instead. */
   readonly servers: number;
   readonly seed: number;
 }
@@ -26,6 +27,8 @@ export interface TestOutcome extends Outcome {
   /** A crash is no rule of Raft. */
   readonly breaksRule: boolean;
   readonly hasAdvice: boolean;
+  /** ` in gid 100`, if the run has several groups. */
+  readonly where: string;
 }
 
 /** A run with a recording also keeps what the lab prints. */
@@ -69,6 +72,7 @@ export const task: Task<TestJob, TestOutcome> = {
       ...outcomeOf(run),
       rules: messageRules.filter((rule) => vocabulary.lacks(rule).length === 0).length,
       breaksRule: finding !== undefined && !isCrash(finding.rule),
+      where: inGroup(run.judge),
       hasAdvice: !finding && slowness.advice(false).length > 0,
     };
   },

@@ -2,6 +2,7 @@
 
 import type { Line, Section } from '../../lib/terminal/section.ts';
 import { messageRules } from '../report/coverage.ts';
+import { notCleared } from '../report/groups.ts';
 import type { RunResult } from '../report/summary.ts';
 import { some } from '../report/summary.ts';
 import type { BuiltTests } from './course-tests.ts';
@@ -80,7 +81,10 @@ export class TestTally {
   }
 
   /** `repeat` gives the command for one run. */
-  sections({ tests, watchesApplyCh }: BuiltTests, repeat: (job: TestJob) => string): Section[] {
+  sections(
+    { tests, watchesApplyCh, isService }: BuiltTests,
+    repeat: (job: TestJob) => string,
+  ): Section[] {
     const { groups } = this;
     const byTest = tests.map(
       (test) => [test, groups.filter(({ job }) => job.test === test)] as const,
@@ -106,7 +110,7 @@ export class TestTally {
           'messages',
           `up to ${this.rules} of the ${messageRules.length} rules could be checked in a run`,
         ],
-        ['applyCh', applies],
+        isService ? ['', notCleared] : ['applyCh', applies],
       ],
     };
     return [overview, ...details, watched];
@@ -130,8 +134,9 @@ function sayCounts(groups: readonly Group[]): string {
 function linesOf({ outcome, runs }: Group, command: string): Line[] {
   const words = wordsOf(outcome);
   const shown = words.length > shownCharacters ? `${words.slice(0, shownCharacters)}…` : words;
+  const where = outcome.where && ` (with this seed,${outcome.where})`;
   return [
-    [some(runs, 'run'), isAccused(outcome) ? `${shown}\njudge: ${outcome.wrong}` : shown],
+    [some(runs, 'run'), isAccused(outcome) ? `${shown}\njudge: ${outcome.wrong}${where}` : shown],
     ['', command],
   ];
 }

@@ -7,6 +7,7 @@ export interface Goroutine {
   /** Go's word for it, such as `running` or `chan send`. */
   readonly state: string;
   readonly node: string | undefined;
+  readonly group: string | undefined;
   /** Its server has been killed, but the course's tester lets it run on. */
   readonly isDead: boolean;
   /** The virtual time since its last turn. */
@@ -66,6 +67,7 @@ function goroutineIn(text: string): Goroutine | undefined {
     id: Number(header[1]),
     state: header[2] ?? '',
     node: label.get('node') ?? undefined,
+    group: label.get('group') ?? undefined,
     isDead: label.get('isDead') === 'true',
     idleMs: Number(label.get('idleNs')) / nsPerMs,
     frames: framesIn(stack),

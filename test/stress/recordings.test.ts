@@ -7,7 +7,7 @@ import GithubSlugger from 'github-slugger';
 import test from 'tape';
 import { placeOf } from '../../stress/report/lessons.ts';
 import { sourceOf } from '../../cli/log-files.ts';
-import { judgeRecording } from '../../stress/judge/judge.ts';
+import { judgeRecording } from '../../stress/judge/groups.ts';
 import { headerOf } from '../../stress/judge/recording.ts';
 import { checks } from '../../stress/judge/checks.ts';
 import { root, textOf } from '../../lib/root.ts';

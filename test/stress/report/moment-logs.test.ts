@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { sourceOf } from '../../../cli/log-files.ts';
-import { judgeRecording } from '../../../stress/judge/judge.ts';
+import { judgeRecording } from '../../../stress/judge/groups.ts';
 import { headerOf } from '../../../stress/judge/recording.ts';
 import { momentIn } from '../../../stress/report/moment.ts';
 import { momentPage } from '../../../stress/report/page.ts';

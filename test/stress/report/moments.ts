@@ -1,7 +1,7 @@
 // Small recordings for the tests of a moment.
 
 import type { Source } from '../../../lib/lines.ts';
-import { judgeRecording } from '../../../stress/judge/judge.ts';
+import { judgeRecording } from '../../../stress/judge/groups.ts';
 import { momentIn } from '../../../stress/report/moment.ts';
 import type { Body, Happening } from '../../../stress/judge/recording.ts';
 import { headerOf, recordingFormat } from '../../../stress/judge/recording.ts';

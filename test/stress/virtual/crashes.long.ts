@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import test from 'tape';
 import { sourceOf } from '../../../cli/log-files.ts';
 import { root } from '../../../lib/root.ts';
-import { judgeRecording } from '../../../stress/judge/judge.ts';
+import { judgeRecording } from '../../../stress/judge/groups.ts';
 import { recordingFormat, recordingVersion } from '../../../stress/judge/recording.ts';
 import { findLab } from '../../../stress/lab/find.ts';
 import { momentIn } from '../../../stress/report/moment.ts';

@@ -5,6 +5,7 @@
 package course
 
 import (
+	"reflect"
 	"strings"
 	"time"
 
@@ -14,7 +15,7 @@ import (
 // On a reliable network, a call takes no time at all. A lab that retries at once would hardly move the clock.
 const longestCall = 500 * time.Microsecond
 
-// Call is nil if it is not between servers that are watched.
+// Call is nil if it is not between Rafts that are watched.
 type Call struct {
 	link
 	method string
@@ -27,28 +28,44 @@ type Call struct {
 var (
 	lastID      int
 	callsRandom = sim.NewRandom("calls")
+	raftPackage string
 )
+
+func packageOf(value any) string {
+	t := reflect.TypeOf(value)
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	return t.PkgPath()
+}
+
+// A service may call its peers, too. And a Raft may send a snapshot by way of their services.
+func isOfRaft(name string, args any) bool {
+	return !tester.IsService || strings.HasPrefix(name, "Raft.") || raftPackage != "" && packageOf(args) == raftPackage
+}
 
 // Send is called when the arguments have been encoded.
 func Send(end any, name string, args any) *Call {
 	link, isKnown := links[end]
-	if !isKnown || !isWatching {
+	if !isKnown || !link.from.group.isWatched() || !isOfRaft(name, args) {
 		return nil
 	}
 	lastID++
 	c := &Call{link: link, method: name[strings.LastIndex(name, ".")+1:], id: lastID}
 	if c.from.isWatched() {
-		c.request = sim.Record("send", "from", c.from.Node, "to", c.to, "body", sim.Object{"type", c.method, "msg_id", c.id, "", args})
+		c.request = c.from.Record("send", "from", c.from.Node, "to", c.to, "body", sim.Object{"type", c.method, "msg_id", c.id, "", args})
 	}
 	return c
 }
 
-// Handle runs the handler of a Raft.
-func (c *Call) Handle(rf, reply any, handler func()) {
-	s := owners[rf]
+func travel() { time.Sleep(time.Duration(1 + callsRandom.Int63n(int64(longestCall)))) }
+
+// Handle runs the handler of a Raft or a service.
+func (c *Call) Handle(receiver, reply any, handler func()) {
+	s := owners[receiver]
 	if c == nil {
 		if tester.IsService {
-			time.Sleep(time.Duration(1 + callsRandom.Int63n(int64(longestCall))))
+			travel()
 		}
 		s.within(handler)
 		return
@@ -59,31 +76,34 @@ func (c *Call) Handle(rf, reply any, handler func()) {
 	}
 	// The caller may give up while the handler is still to run. That is no loss of the request.
 	c.hasArrived = true
-	time.Sleep(time.Duration(1 + callsRandom.Int63n(int64(longestCall))))
-	record(s.isWatched(), c.request)
+	travel()
+	c.record(s.isWatched(), c.request)
 	s.within(handler)
 	if s.isWatched() {
-		c.reply = sim.Record("send", "from", c.to, "to", c.from.Node, "body", sim.Object{"type", c.method + "Reply", "in_reply_to", c.id, "", reply})
+		c.reply = s.Record("send", "from", c.to, "to", c.from.Node, "body", sim.Object{"type", c.method + "Reply", "in_reply_to", c.id, "", reply})
 	}
 }
 
 // Return takes whether the network has brought a reply, and says whether the caller gets it.
 func (c *Call) Return(ok bool) bool {
-	if c == nil || !isWatching {
+	if c == nil {
 		return ok
 	}
+	if !c.from.group.isWatched() {
+		return ok && c.request != 0
+	}
 	if c.reply != 0 {
-		record(ok && c.from.isWatched(), c.reply)
+		c.record(ok && c.from.isWatched(), c.reply)
 	} else if c.request != 0 && !c.hasArrived {
-		record(false, c.request)
+		c.record(false, c.request)
 	}
 	return ok && c.reply != 0
 }
 
-func record(isDelivered bool, line int) {
+func (c *Call) record(isDelivered bool, line int) {
 	if isDelivered {
-		sim.Record("deliver", "sent", line)
-	} else if isWatching {
-		sim.Record("drop", "sent", line)
+		c.from.Record("deliver", "sent", line)
+	} else if c.from.group.isWatched() {
+		c.from.Record("drop", "sent", line)
 	}
 }

@@ -41,7 +41,7 @@ func TestName() string { return os.Args[1] }
 // Run runs a test, and ends the program. It leaves stalls off: the tests have deadlines, which a
 // correct lab would then miss now and then.
 func Run(own Tester, test func()) {
-	tester = own
+	tester, sim.OmitsCommands = own, own.IsService
 	time.AfterFunc(timeout, func() {
 		sim.EndIfDeadlocked(lockPatience)
 		Fatalf("test timed out after %v", timeout)

@@ -6,15 +6,15 @@ package course
 
 import (
 	"fmt"
-	"os"
 	"reflect"
 
 	"lab/adapter/virtual/sim"
 )
 
-// A server from one call of Make to its crash. The tester lets it run on after that, but unheard.
+// A server from its start to its crash. The tester lets it run on after that, but unheard.
 type server struct {
 	*sim.Life
+	group     *group
 	persister persister
 	// The index at which it has last taken or installed each snapshot, also in earlier lives.
 	snapshots map[string]int
@@ -28,18 +28,27 @@ type link struct {
 }
 
 var (
-	// By its Raft, its persister, and its applyCh.
+	// By its life, its Raft, its service, its persister, and its applyCh.
 	owners = map[any]*server{}
-	// By *labrpc.ClientEnd.
-	links  = map[any]link{}
-	latest = map[string]*server{}
+	// By *labrpc.ClientEnd. Only those to a server's peers are here.
+	links = map[any]link{}
+	// The persisters that the tester has made from those of earlier lives.
+	copies = map[any]bool{}
+	// The one whose constructor has returned last.
+	newest *server
 )
 
 func nodeOf(me int) string { return fmt.Sprint("n", me+1) }
 
-func (s *server) isWatched() bool { return isWatching && s != nil && !s.Dead }
+func (g *group) isWatched() bool { return isWatching && !g.isLost }
 
-// Watch replaces the Make in a variable with one that starts a life.
+func (s *server) isWatched() bool { return s != nil && s.group.isWatched() && !s.Dead }
+
+// serverNow returns the server of the calling goroutine, or nil.
+func serverNow() *server { return owners[sim.Current()] }
+
+// Watch replaces the function in a variable with one that starts a life. That function is Raft's
+// Make, or the constructor of a service. Its first int is the server's number.
 func Watch(variable any) {
 	held := reflect.ValueOf(variable).Elem()
 	original := reflect.ValueOf(held.Interface())
@@ -48,10 +57,11 @@ func Watch(variable any) {
 		call = original.CallSlice
 	}
 	held.Set(reflect.MakeFunc(held.Type(), func(args []reflect.Value) (results []reflect.Value) {
-		s := start(args[0], int(args[1].Int()), args[2].Interface().(persister))
-		owners[channelOf(args[3].Interface())] = s
+		s := start(args)
 		s.Run(func() { results = call(args) })
-		owners[results[0].Interface()] = s
+		if newest = s; !tester.IsService {
+			owners[results[0].Interface()] = s
+		}
 		return results
 	}))
 }
@@ -59,32 +69,76 @@ func Watch(variable any) {
 // One channel can have several types, which differ in their direction.
 func channelOf(applyCh any) any { return reflect.ValueOf(applyCh).UnsafePointer() }
 
-func start(peers reflect.Value, me int, saved persister) *server {
-	// The header of a recording needs this number before the run, so each test is begun once just to ask.
-	if os.Getenv("RAFT_NODES") == "0" {
-		sim.End("done", fmt.Sprint(peers.Len()))
+func start(args []reflect.Value) *server {
+	peers, me := args[0], -1
+	var saved persister
+	for _, arg := range args {
+		if each, is := arg.Interface().(persister); is && saved == nil {
+			saved = each
+		} else if each, is := arg.Interface().(int); is && me < 0 {
+			me = each
+		}
 	}
-	s := &server{sim.NewLife(nodeOf(me)), saved, map[string]int{}}
-	if earlier := latest[s.Node]; earlier.isWatched() {
-		// This is a second cluster, whose terms and logs have nothing to do with the first one's.
-		StopWatching()
-	} else if earlier != nil && isWatching {
-		s.snapshots = earlier.snapshots
-		sim.Record("restart", "node", s.Node)
+	s := serverNow()
+	if s == nil {
+		names := make([]string, peers.Len())
+		for i := range names {
+			names[i] = fmt.Sprint(targets[peers.Index(i).Interface()])
+		}
+		s = launch(names, me, copies[saved])
 	}
-	latest[s.Node], owners[saved] = s, s
-	for peer := range peers.Len() {
-		links[peers.Index(peer).Interface()] = link{s, nodeOf(peer)}
+	s.persister, owners[saved] = saved, s
+	s.connect(peers)
+	if !tester.IsService {
+		owners[channelOf(args[3].Interface())] = s
+		s.boot()
 	}
-	s.boot()
 	return s
 }
 
+// launch begins a life of one of the servers with these names. In a restart, it gets the state of an earlier one.
+func launch(names []string, me int, isRestart bool) *server {
+	g := groupFor(names, me, isRestart)
+	s := &server{Life: sim.NewLifeIn(g.name, nodeOf(me)), group: g, snapshots: map[string]int{}}
+	if earlier := g.servers[me]; earlier != nil && g.isWatched() {
+		earlier.crash()
+		s.snapshots = earlier.snapshots
+		s.Record("restart", "node", s.Node)
+	}
+	g.servers[me], owners[s.Life] = s, s
+	return s
+}
+
+func (s *server) connect(peers reflect.Value) {
+	for peer := range peers.Len() {
+		links[peers.Index(peer).Interface()] = link{s, nodeOf(peer)}
+	}
+}
+
+// Serve is called when the tester gives the network a Raft or a service, right after it has made that.
+func Serve(receiver any) {
+	if owners[receiver] = serverNow(); owners[receiver] == nil {
+		owners[receiver] = newest
+	}
+	if _, isRaft := reflect.TypeOf(receiver).MethodByName("RequestVote"); isRaft {
+		raftPackage = packageOf(receiver)
+	}
+}
+
 // Crash is called when the tester copies a persister.
-func Crash(saved any) {
-	if s := owners[saved]; s.isWatched() {
+func Crash(saved any) { owners[saved].crash() }
+
+// Copied is called with a pointer to that copy.
+func Copied(saved, variable any) {
+	copies[reflect.ValueOf(variable).Elem().Interface()] = owners[saved] != nil || copies[saved]
+}
+
+func (s *server) crash() {
+	if s.isWatched() {
+		s.Record("kill", "node", s.Node)
+	}
+	if s != nil && isWatching {
 		s.Dead = true
-		sim.Record("kill", "node", s.Node)
 	}
 }
 

@@ -17,6 +17,13 @@ import (
 // Snapshots are long, and the judge doesn't read them.
 const shownBytes = 24
 
+// OmitsCommands writes only the type of an entry's command. A service's commands can hold whole
+// shards, and a leader sends them again and again. Nothing says that they stay the same, either.
+var OmitsCommands bool
+
+// How many lists the value that is being written is in.
+var listDepth int
+
 // Object is a JSON object: a name, its value, a name, its value, and so on. The name "" stands for
 // all fields of its value, which is a struct or points to one. Anything else gets the name Value.
 type Object []any
@@ -102,9 +109,11 @@ func appendList(out []byte, v reflect.Value) []byte {
 		return append(out, '"')
 	}
 	out = append(out, '[')
+	listDepth++
 	for i := range v.Len() {
 		out = appendValue(comma(out), v.Index(i))
 	}
+	listDepth--
 	return append(out, ']')
 }
 
@@ -125,8 +134,15 @@ func appendFields(out []byte, v reflect.Value) []byte {
 		return appendPairs(out, v.Interface().(Viewer).AdapterView())
 	}
 	for _, field := range layout.fields {
-		if value, err := v.FieldByIndexErr(field.index); err == nil {
-			out = appendValue(append(comma(out), field.label...), value)
+		value, err := v.FieldByIndexErr(field.index)
+		if err != nil {
+			continue
+		}
+		out = append(comma(out), field.label...)
+		if OmitsCommands && listDepth > 0 && value.Kind() == reflect.Interface && !value.IsNil() {
+			out = appendString(out, value.Elem().Type().String())
+		} else {
+			out = appendValue(out, value)
 		}
 	}
 	return out

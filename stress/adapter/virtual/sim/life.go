@@ -4,13 +4,18 @@
 
 package sim
 
-import "runtime"
+import (
+	"runtime"
+	"strings"
+)
 
 // Life is a server from one start to the next crash. A goroutine belongs to the life of the one
 // that started it, also by way of time.AfterFunc.
 type Life struct {
 	// Node is the server's name in the recording.
 	Node string
+	// Group is empty unless a run can have several Raft groups. Each has its own n1.
+	Group string
 	// Dead drops its prints. It may be set without Stop, where a crashed server keeps running.
 	Dead bool
 
@@ -19,11 +24,20 @@ type Life struct {
 }
 
 // NewLife records nothing.
-func NewLife(node string) *Life {
-	life := &Life{Node: node}
-	life.scheduled = runtime.SimLife{Owner: life, Node: node, Dead: &life.Dead}
+func NewLife(node string) *Life { return NewLifeIn("", node) }
+
+// NewLifeIn is NewLife for a server of a group.
+func NewLifeIn(group, node string) *Life {
+	life, label := &Life{Node: node, Group: group}, node
+	if group != "" {
+		label += " group=" + strings.ReplaceAll(group, " ", "+")
+	}
+	life.scheduled = runtime.SimLife{Owner: life, Node: label, Dead: &life.Dead}
 	return life
 }
+
+// Record writes an event of this life's group.
+func (life *Life) Record(kind string, fields ...any) int { return record(life.Group, kind, fields) }
 
 // Current returns the life of the calling goroutine, or nil.
 func Current() *Life {

@@ -43,7 +43,7 @@ func printed(text []byte) bool {
 		if isWhole {
 			p.last, p.unfinished = p.unfinished, p.last[:0]
 			if recordsPrints && !life.Dead {
-				p.recordLast(life.Node)
+				p.recordLast(life)
 			}
 		}
 		text = rest
@@ -51,19 +51,19 @@ func printed(text []byte) bool {
 	return true
 }
 
-func (p *prints) recordLast(node string) {
+func (p *prints) recordLast(life *Life) {
 	if second := Now().Truncate(time.Second); second != p.second {
 		p.second, p.bytesInSecond = second, 0
 	}
 	if p.bytesInSecond > maxBytesPerSecond || bytesInRun > maxBytesPerRun {
 		return
 	}
-	Record("stderr", "node", node, "text", string(p.last))
+	life.Record("stderr", "node", life.Node, "text", string(p.last))
 	p.bytesInSecond += eventBytes + len(p.last)
 	bytesInRun += eventBytes + len(p.last)
 	if bytesInRun > maxBytesPerRun {
-		Record("stderr", "node", node, "text", "(Too many prints. The rest of this run's are left out.)")
+		life.Record("stderr", "node", life.Node, "text", "(Too many prints. The rest of this run's are left out.)")
 	} else if p.bytesInSecond > maxBytesPerSecond {
-		Record("stderr", "node", node, "text", "(Too many prints. The rest of this second's are left out.)")
+		life.Record("stderr", "node", life.Node, "text", "(Too many prints. The rest of this second's are left out.)")
 	}
 }

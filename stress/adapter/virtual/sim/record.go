@@ -32,11 +32,16 @@ var (
 //
 //	line := Record("send", "from", "n1", "to", "n2", "body", Object{"type", name, "msg_id", id, "", args})
 //	Record("deliver", "sent", line)
-func Record(kind string, fields ...any) int {
+func Record(kind string, fields ...any) int { return record("", kind, fields) }
+
+func record(group, kind string, fields []any) int {
 	us := Now().Microseconds()
 	out := strconv.AppendInt(append(unwritten, `{"ms":`...), us/1000, 10)
 	out = append(out, '.', byte('0'+us/100%10), byte('0'+us/10%10), byte('0'+us%10))
 	out = appendString(append(out, `,"type":`...), kind)
+	if group != "" {
+		out = appendString(append(out, `,"group":`...), group)
+	}
 	unwritten = append(appendPairs(out, fields), "}\n"...)
 	if flushesAlways || len(unwritten) >= flushBytes || us >= flushedUs+flushUs {
 		flushedUs = us

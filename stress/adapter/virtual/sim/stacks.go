@@ -40,7 +40,11 @@ func EndIfDeadlocked(patience time.Duration) {
 	})
 	if stuck != nil {
 		seconds := strconv.FormatFloat(longest.Seconds(), 'f', 1, 64)
-		EndWithStacks("deadlock", "A goroutine of "+stuck.Node+" has waited for a lock for "+seconds+" s.", stuck)
+		server := stuck.Node
+		if stuck.Group != "" {
+			server += " in " + stuck.Group
+		}
+		EndWithStacks("deadlock", "A goroutine of "+server+" has waited for a lock for "+seconds+" s.", stuck)
 	}
 }
 
