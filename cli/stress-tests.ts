@@ -1,18 +1,21 @@
 // `stress --tests`: runs the course's own tests in virtual time, counts their failures, and shows the run that tells most.
 
-import { resolve } from 'node:path';
+import { closeSync, existsSync, openSync, rmSync, writeSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { ProgressLine } from '../lib/terminal/progress-line.ts';
+import type { Line } from '../lib/terminal/section.ts';
 import { quoted, typed } from '../lib/terminal/typed.ts';
 import type { Lab } from '../stress/lab/find.ts';
+import { readPrints } from '../stress/report/prints.ts';
 import { some, summaryOf, verdictOf } from '../stress/report/summary.ts';
 import { buildTests } from '../stress/virtual/course-tests.ts';
 import { guardedFolder } from '../stress/virtual/guard.ts';
 import { Pool } from '../stress/virtual/pool.ts';
 import type { TestJob } from '../stress/virtual/test-run.ts';
-import { runTest, serversOf, task } from '../stress/virtual/test-run.ts';
+import { drawingBeside, runTest, serversOf, task } from '../stress/virtual/test-run.ts';
 import { TestTally } from '../stress/virtual/test-tally.ts';
-import { printSummary } from './log-files.ts';
+import { printSummary, sourceOf } from './log-files.ts';
 import type { Flags } from './stress-flags.ts';
 import { planOf } from './stress-flags.ts';
 import { exitCodes, lessonCommand, lookCloser, newRecording } from './stress-results.ts';
@@ -53,8 +56,13 @@ export async function runCourseTests(
       console.log(signal.aborted ? '\nThe other runs were interrupted.\n' : '');
     }
     const recording = newRecording(flags.out, true);
+    const drawing = drawingBeside(recording);
+    // That of an earlier run would pass for this one's.
+    if (lab.service) rmSync(drawing, { force: true });
+    progress.show(`Recording ${chosen.test} with seed ${chosen.seed}, and your prints`);
     // Ctrl-C must not cost a failure that has been found. A second one ends the command.
     const { judge } = await runTest(chosen, tally ? undefined : signal, recording);
+    progress.clear();
     printSummary({
       title: tally ? `One of these runs: ${chosen.test}, seed ${chosen.seed}` : title,
       summary: summaryOf(judge, lessonCommand),
@@ -62,12 +70,29 @@ export async function runCourseTests(
     const verdicts = [tally?.verdict, verdictOf(judge), signal.aborted && 'undecided'];
     const worst = (['broken', 'undecided'] as const).find((each) => verdicts.includes(each));
     process.exitCode = exitCodes[worst ?? 'holds'];
-    const commands = [['repeat', repeat(chosen)] as const];
+    const commands: Line[] = [
+      ...(lab.service && existsSync(drawing) ? [['Porcupine', drawing] as const] : []),
+      ...(await writePrints(recording)),
+      ['repeat', repeat(chosen)],
+    ];
     printSummary({ summary: [await lookCloser(judge, recording, flags, commands)] });
   } finally {
     progress.clear();
     build.remove();
   }
+}
+
+/** The diagram has only the prints of one moment and one group. */
+async function writePrints(recording: string): Promise<Line[]> {
+  const path = join(dirname(recording), 'prints.txt');
+  const source = await sourceOf(recording, basename(recording));
+  const file = openSync(path, 'w');
+  try {
+    await readPrints(source, (line) => writeSync(file, line));
+  } finally {
+    closeSync(file);
+  }
+  return [['prints', path]];
 }
 
 async function count(
@@ -84,6 +109,8 @@ async function count(
   const tally = new TestTally();
   const pool = new Pool();
   try {
+    progress.clear();
+    progress.show(`Starting ${some(runs * firsts.length, 'run')}. Ctrl-C reports what has ended.`);
     for await (const [job, outcome] of pool.results(task, jobs(), signal)) {
       tally.add(job, outcome);
       progress.show(`Of ${some(runs * firsts.length, 'run')}, so far: ${tally.counts}`);

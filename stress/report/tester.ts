@@ -6,6 +6,16 @@ import type { Judge } from '../judge/judge.ts';
 const beside =
   'The rule below was broken in the same run. That does not show that it made the test fail.';
 
+const maxLines = 12;
+
+/** A tester may quote values of many kilobytes. They tend to differ at their ends. */
+function shortened(words: string): string {
+  const lines = words
+    .split('\n')
+    .map((line) => line.replace(/^(.{100}).{20,}(.{120})$/, '$1 … $2'));
+  return [...lines.slice(0, maxLines), ...(lines.length > maxLines ? ['…'] : [])].join('\n');
+}
+
 /** There is none if the run is no test of the course, or ends before the tester's verdict. */
 export function testerSections({ header: { test }, ending, finding }: Judge): Section[] {
   if (test === undefined || ending?.reason !== 'done') return [];
@@ -13,8 +23,9 @@ export function testerSections({ header: { test }, ending, finding }: Judge): Se
   if (!failure)
     return [{ heading: `${test} passed${finding ? ', but a rule is broken' : ''}`, lines: [] }];
   const lines: Section['lines'] = [
-    ['tester', failure.words],
+    ['tester', shortened(failure.words)],
     ...(failure.lines === '' ? [] : [['at', failure.lines] as const]),
+    ...(ending.says === undefined ? [] : [['calls', ending.says] as const]),
     ...(finding ? [['', beside] as const] : []),
   ];
   return [{ heading: `${test} failed`, isBad: true, lines }];

@@ -18,7 +18,7 @@ import {
 } from '../lab/source.ts';
 import { hooksFor } from './course-hooks.ts';
 import type { TesterFiles } from './service-files.ts';
-import { fitted, serviceFiles } from './service-files.ts';
+import { fitted, limitSecondsIn, serviceFiles } from './service-files.ts';
 import { virtualToolchain } from './toolchain.ts';
 
 export interface BuiltTests {
@@ -31,6 +31,7 @@ export interface BuiltTests {
   readonly isService: boolean;
 }
 
+const laterLabs = ' For the tests of a later lab, name its folder, such as src/kvraft.';
 const ownScenario = 'Leave out --tests to run our own scenario.';
 
 /** Builds in the empty folder `into`. `pattern` is a regular expression, as for `go test -run`. Throws UsageError or NoVirtualTime. */
@@ -52,7 +53,7 @@ export async function buildTests(lab: Lab, into: string, pattern: string): Promi
   const all = codeOf(testFiles).match(/(?<=^func )Test\w*(?=\(\w+ \*testing\.T\))/gm) ?? [];
   if (tester.length === 0 || all.length === 0)
     throw new UsageError(`The course's tests are not in ${folder}.${advice}`);
-  const tests = matching(all, pattern);
+  const tests = matching(all, pattern, service === undefined ? laterLabs : '');
 
   const { network, persister, shared } =
     service === undefined ? raftFiles(lab, tester) : serviceFiles(lab, service, testFiles);
@@ -80,6 +81,7 @@ export async function buildTests(lab: Lab, into: string, pattern: string): Promi
     WatchesApplyCh: watchesApplyCh,
     RejectsRepeats: codeOf(tester).includes('expected index'),
     IsService: isService,
+    LimitSeconds: limitSecondsIn([...tester, ...shared]),
   };
   writeFileSync(join(into, 'main.go'), mainFor(labImport, all, settings));
   return { program: await compile(lab, into, versions, flags), tests, watchesApplyCh, isService };
@@ -94,7 +96,7 @@ function raftFiles(lab: Lab, tester: readonly GoFile[]): TesterFiles {
   return { network: importedBy(tester, 'labrpc', lab), persister, shared };
 }
 
-function matching(all: readonly string[], pattern: string): string[] {
+function matching(all: readonly string[], pattern: string, advice: string): string[] {
   let expression: RegExp;
   try {
     expression = new RegExp(pattern);
@@ -103,7 +105,7 @@ function matching(all: readonly string[], pattern: string): string[] {
   }
   const tests = all.filter((name) => expression.test(name));
   if (tests.length > 0) return tests;
-  throw new UsageError(`No test matches '${pattern}'. The lab has ${all.join(', ')}.`);
+  throw new UsageError(`No test matches '${pattern}'. The lab has ${all.join(', ')}.${advice}`);
 }
 
 /** The files of the package with that name, or none if it isn't imported or isn't there. */
@@ -132,6 +134,6 @@ ${tests.map((name) => `\t"${name}": lab.${name},`).join('\n')}
 
 func main() {
 	tester := course.Tester${JSON.stringify(tester).replaceAll('"', '')}
-	course.Run(tester, func() { tests[course.TestName()](&testing.T{}) })
+	course.Run(tester, func() { new(testing.T).Run("", tests[course.TestName()]) })
 }
 `;

@@ -14,6 +14,7 @@ import { endingOfAlarm, endingOfCrash, trouble } from './endings.ts';
 import type { Launch } from './lab-process.ts';
 import { LabProcess } from './lab-process.ts';
 import { waitingStacks } from './stacks.ts';
+import { stuckStacks } from './stuck-stacks.ts';
 import { tracebackIn } from './traceback.ts';
 
 /** Plain data, so it can cross threads. */
@@ -136,10 +137,11 @@ export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
     if (judge.finding && !job.runsOn) return { ms, type: 'end', reason: 'proof' };
     if (stopped) return { ms, ...stopped };
     const traceback = tracebackIn(lab.output.text);
-    if (last)
-      return traceback
-        ? { ...last, stacks: waitingStacks(traceback.goroutines, traceback.isWhole) }
-        : last;
+    if (last) {
+      if (!traceback || lab.alarm) return last;
+      const choose = last.failure ? stuckStacks : waitingStacks;
+      return { ...last, stacks: choose(traceback.goroutines, traceback.isWhole) };
+    }
     const ending = lab.alarm
       ? endingOfAlarm(lab.alarm, traceback)
       : traceback

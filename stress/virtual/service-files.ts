@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import type { Lab } from '../lab/find.ts';
 import { importsOf, packagesOf } from '../lab/imports.ts';
 import type { GoFile } from '../lab/source.ts';
-import { goFilesIn, hasPersister, isHarness } from '../lab/source.ts';
+import { codeOf, goFilesIn, hasPersister, isHarness } from '../lab/source.ts';
 
 export interface TesterFiles {
   readonly network: readonly GoFile[];
@@ -32,7 +32,32 @@ export function serviceFiles(lab: Lab, service: string, tests: readonly GoFile[]
   };
 }
 
-/** No line moves. */
-export const fitted = (text: string): string =>
+/** Each applies where it fits. No line moves. */
+const fittings: readonly (readonly [RegExp, string])[] = [
   // Waiting for Ctrl-C would take a thread outside of virtual time.
-  text.replace(/^([ \t]*)(signal\.Notify\(.*\))$/gm, '$1if false { $2 }');
+  [/^([ \t]*)(signal\.Notify\(.*\))/gm, '$1if false { $2 }'],
+  // See stuck.go.
+  [/\bcfg\.start = time\.Now\(\)/g, '$&; courseRun.BeginLimit()'],
+  [
+    /^(func \(\w+ \*ClientEnd\) Call\((\w+) string, .*, (\w+) \S+\)) bool \{/gm,
+    '$1 (courseOK bool) { defer courseRun.Called($2, $3, &courseOK);',
+  ],
+  // See porcupine.go.
+  [/^\s*Step: func\(.*\) \{(?=\s*$)/gm, '$& courseRun.Step();'],
+  [
+    /\b\w+\.Visualize\([\w.]+, \w+, (\w+)\)/g,
+    'courseRun.DrawLater(func($1 courseRun.Writer) error { return $& })',
+  ],
+  [/(wrote [\w ]*visualization to %s\\n", )(\w+)\.Name\(\)/g, '$1courseRun.DrawingName($2)'],
+];
+
+/** The text of one of the course's files, as a later lab needs it. */
+export function fitted(text: string): string {
+  const changed = fittings.reduce((now, [at, becomes]) => now.replace(at, becomes), text);
+  if (!codeOf([{ path: '', text: changed }]).includes('courseRun.')) return changed;
+  return changed.replace(/^package \w+/m, '$&; import courseRun "lab/adapter/virtual/course"');
+}
+
+/** How long the tester lets a test take. If it doesn't say, this is the limit of `go test`. */
+export const limitSecondsIn = (files: readonly GoFile[]): number =>
+  Number(/time\.Since\(cfg\.start\) > (\d+) ?\* ?time\.Second/.exec(codeOf(files))?.[1] ?? 600);

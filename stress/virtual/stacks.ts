@@ -7,15 +7,15 @@ import type { Goroutine, Lock } from './traceback.ts';
 const maxFrames = 6;
 const maxStacks = 10;
 
-/** The packages of the course that Raft calls. A line in them tells a student nothing. */
-const courseLibrary = /^lab\/.*\/(labrpc|labgob)\./;
+/** The packages of the course that a lab calls, or that check it. A line in them tells a student nothing. */
+const courseLibrary = /^lab\/.*\/(labrpc|labgob|porcupine|models1?)\./;
 
 /** The compiler makes such a function of a `go` or `defer` statement. */
 const wrapper = /\.(go|defer)wrap\d+$/;
 
 export const isOurs = ({ name }: Frame): boolean => /^(lab\/adapter\/|main\.)/.test(name);
 
-const isStudents = (frame: Frame) =>
+export const isStudents = (frame: Frame) =>
   frame.name.startsWith('lab/') && !isOurs(frame) && !courseLibrary.test(frame.name);
 
 /** `lab/student/0/raft.(*Raft).ticker` becomes `(*Raft).ticker`. A recursion is shown once. */
@@ -45,7 +45,7 @@ const waits: readonly (readonly [RegExp, string])[] = [
   [/^runnable/, 'only for a turn to run'],
 ];
 
-function waitOf({ state, frames, awaited }: Goroutine): string {
+export function waitOf({ state, frames, awaited }: Goroutine): string {
   if (awaited) return 'for a lock';
   const inner = frames.slice(0, frames.findIndex(isStudents));
   if (inner.some(({ name }) => name.endsWith('(*ClientEnd).Call'))) return 'for an RPC to return';
@@ -81,7 +81,7 @@ function groupsOf(goroutines: readonly Goroutine[]): Goroutine[][] {
 }
 
 /** Go may have printed only some of the goroutines. */
-function stacksOfGroups(groups: readonly Goroutine[][], isWhole: boolean): Stack[] {
+export function stacksOfGroups(groups: readonly Goroutine[][], isWhole: boolean): Stack[] {
   const stacks = groups.slice(0, maxStacks).flatMap((group) => {
     const [first] = group;
     if (!first) return [];

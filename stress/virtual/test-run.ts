@@ -1,5 +1,6 @@
 // One run of one of the course's tests, as a job for the pool.
 
+import { dirname, resolve } from 'node:path';
 import { isCrash } from '../judge/crashes.ts';
 import { recordingFormat, recordingVersion } from '../judge/recording.ts';
 import { messageRules } from '../report/coverage.ts';
@@ -31,6 +32,9 @@ export interface TestOutcome extends Outcome {
   readonly where: string;
 }
 
+/** Where a run keeps Porcupine's page, if the tester draws one. */
+export const drawingBeside = (recording: string) => resolve(dirname(recording), 'porcupine.html');
+
 /** A run with a recording also keeps what the lab prints. */
 export function runTest(job: TestJob, signal?: AbortSignal, recording?: string): Promise<Run> {
   const { program, title, names, test, servers, seed } = job;
@@ -53,6 +57,7 @@ export function runTest(job: TestJob, signal?: AbortSignal, recording?: string):
     RAFT_NODES: String(servers),
     RAFT_PRINTS: isKept,
     RAFT_FLUSH: isKept,
+    RAFT_DRAWING: recording === undefined ? '' : drawingBeside(recording),
   };
   return runOnce({ program, args: [test], env, header, recording, runsOn: true }, signal);
 }

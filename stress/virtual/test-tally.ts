@@ -1,5 +1,6 @@
 // Counts how the runs of the course's tests have ended, and says so for each test.
 
+import { basename } from 'node:path';
 import type { Line, Section } from '../../lib/terminal/section.ts';
 import { messageRules } from '../report/coverage.ts';
 import { notCleared } from '../report/groups.ts';
@@ -32,10 +33,22 @@ function wordsOf({ ending, wrong }: TestOutcome): string {
   return ending?.says ?? wrong ?? 'The run was stopped.';
 }
 
+/** The line at which the tester gave up, or the lab crashed. */
+function placeOf({ ending }: TestOutcome): string {
+  const frame = ending?.reason === 'panic' ? ending.stacks?.[0]?.frames[0] : undefined;
+  return frame
+    ? `${basename(frame.file)}:${frame.line}`
+    : (ending?.failure?.lines.split(', ')[0] ?? '');
+}
+
+/** After its first words, a tester quotes keys and values, which differ in each run. */
+const gistOf = (outcome: TestOutcome) =>
+  wordsOf(outcome).replace(/-?\d+/g, '0').replace(/\n.*/s, '').slice(0, 48);
+
 const runsIn = (groups: readonly Group[], has: (outcome: TestOutcome) => boolean = () => true) =>
   groups.reduce((sum, { outcome, runs }) => sum + (has(outcome) ? runs : 0), 0);
 
-/** A tester may quote a whole log. The command that repeats the run shows all of it. */
+/** A tester may quote a whole log. The command that repeats the run shows more. */
 const shownCharacters = 160;
 
 export class TestTally {
@@ -46,8 +59,7 @@ export class TestTally {
   add(job: TestJob, outcome: TestOutcome): void {
     this.last = job;
     this.rules = Math.max(this.rules, outcome.rules);
-    const words = wordsOf(outcome).replace(/-?\d+/g, '0');
-    const kind = [job.test, words, outcome.rule].join('\n');
+    const kind = [job.test, gistOf(outcome), placeOf(outcome), outcome.rule].join('\n');
     const known = this.byKind.get(kind);
     const isBetter = !known || (outcome.hasAdvice && !known.outcome.hasAdvice);
     this.byKind.set(kind, {
@@ -132,8 +144,10 @@ function sayCounts(groups: readonly Group[]): string {
 }
 
 function linesOf({ outcome, runs }: Group, command: string): Line[] {
-  const words = wordsOf(outcome);
-  const shown = words.length > shownCharacters ? `${words.slice(0, shownCharacters)}…` : words;
+  const words = wordsOf(outcome).replace(/\s+/g, ' ');
+  const cut = words.length > shownCharacters ? `${words.slice(0, shownCharacters)}…` : words;
+  const place = placeOf(outcome);
+  const shown = place === '' ? cut : `${cut} (${place})`;
   const where = outcome.where && ` (with this seed,${outcome.where})`;
   return [
     [some(runs, 'run'), isAccused(outcome) ? `${shown}\njudge: ${outcome.wrong}${where}` : shown],

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"syscall"
 	"time"
 
 	"lab/adapter/virtual/sim"
@@ -22,6 +23,8 @@ type Tester struct {
 	RejectsRepeats bool
 	// IsService is true for a lab that builds on Raft.
 	IsService bool
+	// LimitSeconds is how long the tester of such a lab lets a test take.
+	LimitSeconds int
 }
 
 // The course's tester only looks at the clock when a test ends. This is the limit of `go test`.
@@ -33,6 +36,7 @@ const lockPatience = 5 * time.Minute
 var (
 	tester     Tester
 	isWatching = true
+	hasEnded   bool
 )
 
 // TestName is the program's first argument.
@@ -42,11 +46,17 @@ func TestName() string { return os.Args[1] }
 // correct lab would then miss now and then.
 func Run(own Tester, test func()) {
 	tester, sim.OmitsCommands = own, own.IsService
-	time.AfterFunc(timeout, func() {
-		sim.EndIfDeadlocked(lockPatience)
-		Fatalf("test timed out after %v", timeout)
-	})
-	test()
+	if tester.IsService {
+		BeginLimit()
+		// The tests call the student's clerks, whose prints and stacks must not be lost.
+		sim.NewLife("tester").Run(test)
+	} else {
+		time.AfterFunc(timeout, func() {
+			sim.EndIfDeadlocked(lockPatience)
+			Fatalf("test timed out after %v", timeout)
+		})
+		test()
+	}
 	sim.End("done", "")
 }
 
@@ -56,9 +66,18 @@ func StopWatching() { isWatching = false }
 // Fatalf ends the run with the tester's words.
 func Fatalf(format string, args ...any) {
 	words := strings.TrimSpace(fmt.Sprintf(format, args...))
-	sim.Record("end", "reason", "done", "failure", sim.Object{"words", words, "lines", callers()})
+	end("failure", sim.Object{"words", words, "lines", callers()})
+}
+
+// Skip ends the run without a verdict.
+func Skip(why string) { sim.End("trouble", strings.TrimSpace("The test has skipped itself. "+why)) }
+
+func end(fields ...any) {
+	hasEnded = true
+	sim.Record("end", append([]any{"reason", "done"}, fields...)...)
 	sim.Flush()
-	os.Exit(0)
+	keepDrawing()
+	syscall.Exit(0)
 }
 
 // InsteadOf takes the place of log.Fatalf, which stays in the file so that its import is still used.

@@ -60,6 +60,11 @@ func EndWithStacks(reason, says string, life *Life) {
 	End(reason, says)
 }
 
+// PrintLivingStacks leaves out only the servers that have been killed.
+func PrintLivingStacks() {
+	printStacks("", func(each *runtime.SimLocal) bool { return each.Life != nil && !*each.Life.Dead })
+}
+
 func printStacks(heading string, isWanted func(*runtime.SimLocal) bool) {
 	text := make([]byte, maxStacksBytes)
 	rest := append([]byte("\n"+heading), text[:runtime.SimStacks(text, isWanted)]...)

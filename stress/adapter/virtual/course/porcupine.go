@@ -1,0 +1,58 @@
+//go:build faketime && go1.22
+
+// Fits the student's copy of Porcupine to virtual time, and keeps its drawing of a history.
+
+package course
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"time"
+)
+
+// Computing takes no virtual time, so the tester's timeout would never end a search that is too hard.
+const (
+	stepTime      = 2 * time.Microsecond
+	stepsPerSleep = 1000
+)
+
+var (
+	steps int
+	// Porcupine has a goroutine for each key. They share one processor.
+	busyUntil time.Time
+	draw      func(Writer) error
+)
+
+// Writer spares the course's files an import.
+type Writer = io.Writer
+
+// Step is called for each operation that Porcupine tries on the model.
+func Step() {
+	if steps++; steps%stepsPerSleep != 0 || hasEnded {
+		return
+	}
+	if now := time.Now(); busyUntil.Before(now) {
+		busyUntil = now
+	}
+	busyUntil = busyUntil.Add(stepsPerSleep * stepTime)
+	time.Sleep(time.Until(busyUntil))
+}
+
+// DrawLater takes the place of a call of Visualize. That can need more time and memory than a run
+// may have, so it waits until the verdict is written.
+func DrawLater(visualize func(Writer) error) error {
+	draw = visualize
+	return nil
+}
+
+// DrawingName is what the tester prints in place of its temporary file.
+func DrawingName(*os.File) string { return "porcupine.html" }
+
+// Only the run that is reported has a place for it.
+func keepDrawing() {
+	var page bytes.Buffer
+	if path := os.Getenv("RAFT_DRAWING"); path != "" && draw != nil && draw(&page) == nil {
+		os.WriteFile(path, page.Bytes(), 0o666)
+	}
+}
