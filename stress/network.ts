@@ -58,8 +58,8 @@ export class Network {
 
   /** Returns the line of the message in the recording. */
   send(printed: Printed): number {
-    const { from, to, body } = printed;
-    const line = (this.lastLine = this.recorder.record({ type: 'send', from, to, body }));
+    const { from, to, body, code } = printed;
+    const line = (this.lastLine = this.recorder.record({ type: 'send', from, to, body, code }));
     const { sent, request } = this.recorder.judge.flying.get(line) ?? {};
     if (!sent || this.recorder.isOver) return line;
     if (!this.nodes.all.has(to)) {

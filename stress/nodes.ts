@@ -2,8 +2,8 @@
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Body } from './judge/recording.ts';
-import { isBody, isReport, jsonIn } from './judge/recording.ts';
+import type { Body, Place } from './judge/recording.ts';
+import { isBody, isCode, isReport, jsonIn } from './judge/recording.ts';
 import type { NodeId } from '../lib/node/contract.ts';
 import { Program } from './program.ts';
 import type { Recorder } from './recorder.ts';
@@ -15,6 +15,7 @@ export interface Printed {
   readonly body: Body;
   readonly text: string;
   readonly hasId?: boolean;
+  readonly code?: readonly Place[] | undefined;
 }
 
 export const printedBy = (from: string, to: string, body: Body): Printed => ({
@@ -164,6 +165,7 @@ export class Nodes {
       return;
     }
     const { dest: to, body } = message;
+    const code = isCode(message.code) ? message.code : undefined;
     const report = to === reportsTo && { ...body, node: node.id };
     if (isReport(report)) {
       // A node that applies its whole log again does not flood the network.
@@ -182,7 +184,7 @@ export class Nodes {
         `${node.id} sent a message to ${name}, which is neither a node nor a client. ${advice}`,
       );
     } else if (to !== starter)
-      this.onMessage({ from: node.id, to, body, text, hasId: 'id' in message });
+      this.onMessage({ from: node.id, to, body, text, hasId: 'id' in message, code });
     else if (body.type === 'error')
       this.fail(node, `answered init with ${text.slice(0, 2 * shownCharacters)}`);
     else if (node.state === 'starting') {

@@ -88,6 +88,7 @@ export function Stepper({ moment, close }: Props) {
               {says}
               {kind === 'send' && message?.fields && `: ${message.fields}`}
             </p>
+            {kind === 'send' && message?.code && <samp>{message.code}</samp>}
           </div>
           <div class="controls">
             <button type="button" onClick={() => go(step - 1)}>

@@ -169,6 +169,9 @@ function adviceFor({ index, last, isRestarted }: Service): string {
     : 'Send each entry once, from a single goroutine, and with CommandValid even if it is a no-op.';
 }
 
+const replayAssumption =
+  "The service keeps nothing but snapshots, and gets the rest of its state back through applyCh, as in the course's key-value lab. If yours replays Raft's log by itself after a restart, this is no bug. Then leave restart out of --faults to check the rest.";
+
 function outOfOrder(service: Service, report: Placed<'apply'>): Proof {
   const [{ node }, { last }, next] = [report, service, service.index + 1];
   const isGap = report.index > next;
@@ -182,6 +185,7 @@ function outOfOrder(service: Service, report: Placed<'apply'>): Proof {
         isGap ? `this skips entry ${next}` : `its service already has entry ${report.index}`,
       ),
     ],
+    ...(isGap && last.type === 'boot' && service.isRestarted && { assumes: replayAssumption }),
   };
 }
 
@@ -201,7 +205,8 @@ export const isHanded = (sent: Sent): sent is Handed => 'deed' in sent;
 
 export function handedIn(report: Report & { readonly ms: number }, line: number): Handed {
   const { ms, node, type } = report;
-  const sent = sentOf({ type: 'send', ms, from: node, to: node, body: { type } }, line);
+  const code = report.type === 'compact' ? report.code : undefined;
+  const sent = sentOf({ type: 'send', ms, from: node, to: node, body: { type }, code }, line);
   return { ...sent, deed: `${node} ${sayReport(report)}` };
 }
 

@@ -155,4 +155,11 @@ export interface Proof {
   readonly indexes?: readonly number[];
   /** The node that has broken its word, if it could have done so by forgetting it in a restart. */
   readonly promiser?: NodeId;
+  /** A heading that says more than the rule's. */
+  readonly wrong?: string;
+  /** Only if the run has shown the cause. It takes the place of the rule's lesson. */
+  readonly remedy?: string;
+  readonly isAboutSnapshot?: true;
+  /** What the rule takes for granted, if a working program may do without it. */
+  readonly assumes?: string;
 }

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../lib/node/contract.ts';
 import { Applies } from './applies.ts';
+import { Backstory } from './backstory/backstory.ts';
 import type { Stored } from './commits.ts';
 import { Commits } from './commits.ts';
 import { proofOfCrash } from './crashes.ts';
@@ -73,6 +74,7 @@ export class Judge {
   );
   private readonly leaders: LeaderLogs;
   private readonly followers: FollowerLogs;
+  private readonly backstory: Backstory;
   /** The latest term that each node has led. */
   private readonly led = new Map<NodeId, number>();
   private readonly restarts = new Map<NodeId, { readonly line: number; readonly ms: number }>();
@@ -82,6 +84,7 @@ export class Judge {
     this.header = header;
     this.nodes = new Set(nodes);
     this.finder = new FieldFinder(names);
+    this.backstory = new Backstory(this.finder);
     this.elections = new Elections(nodes.length);
     this.electionsOnly = new ElectionsOnly(header);
     this.leaders = new LeaderLogs(this.numbering, this.elections);
@@ -105,8 +108,7 @@ export class Judge {
       restart &&
       exhibits.some(([sent]) => sent.from === proof.promiser && sent.line < restart.line);
     this.finding = {
-      ...proof,
-      exhibits,
+      ...this.backstory.addTo({ ...proof, exhibits }),
       line,
       ms: event.ms,
       restartMs: isBetween ? restart.ms : undefined,
@@ -128,6 +130,7 @@ export class Judge {
       case 'apply':
       case 'install':
       case 'compact':
+        this.backstory.report(event, line);
         return this.finding ? undefined : this.applies.see({ ...event, line });
       case 'end':
         return event.reason === 'no-service' ? this.progress.judge(ms) : proofOfCrash(event);
@@ -199,6 +202,7 @@ export class Judge {
     this.flying.set(line, { sent, request: asked?.request, stored, copies: 1 });
     if (this.finding) return undefined;
     this.messages++;
+    this.backstory.send(sent, event, asked?.request);
     this.electionsOnly.send(sent, body);
     this.progress.send(sent);
     this.slowness.send(sent, asked?.request);
@@ -237,6 +241,7 @@ export class Judge {
     if (is(sent, 'Unknown')) this.exchanges.deliverUnread(sent);
     this.elections.deliver(sent, request);
     this.followers.deliver(sent);
+    this.backstory.deliver(sent);
     if (is(sent, 'AppendEntries')) this.applies.deliver(sent);
     if (stored) this.commits.deliver(sent, stored);
     return undefined;

@@ -3,7 +3,7 @@
 import type { FieldFinder, Fields } from './fields.ts';
 import type { Request } from './names.ts';
 import { answerIn, plain } from './names.ts';
-import type { Body, Recorded } from './recording.ts';
+import type { Body, Place, Recorded } from './recording.ts';
 import { isBody } from './recording.ts';
 
 /** Entries of one term, from an index up to the next part. */
@@ -82,17 +82,18 @@ export interface Sent<Says extends Message = Message> {
   readonly says: Says;
   readonly id: unknown;
   readonly inReplyTo: unknown;
+  readonly code?: readonly Place[] | undefined;
 }
 
 const ofClient: Message = { kind: 'Client', term: undefined };
 
 /** Without `type` and `says`, it is a message from or to a client. */
 export const sentOf = (
-  { ms, from, to, body }: Recorded & { readonly type: 'send' },
+  { ms, from, to, body, code }: Recorded & { readonly type: 'send' },
   line: number,
   type = typeof body.type === 'string' ? body.type : '',
   says: Message = ofClient,
-): Sent => ({ line, ms, from, to, type, says, id: body.msg_id, inReplyTo: body.in_reply_to });
+): Sent => ({ line, ms, from, to, type, says, id: body.msg_id, inReplyTo: body.in_reply_to, code });
 
 export const is = <Name extends Message['kind']>(
   sent: Sent,

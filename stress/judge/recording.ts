@@ -33,7 +33,15 @@ export interface Header {
 /** Every event there is. Add one here, and the compiler names each place that has to know it. */
 export type Happening =
   /** `from` is the process that printed the message, whatever its `src` says, or a client. */
-  | { readonly type: 'send'; readonly from: string; readonly to: string; readonly body: Body }
+  | {
+      readonly type: 'send';
+      readonly from: string;
+      readonly to: string;
+      readonly body: Body;
+      /** Only in a lab: the calls that sent a request, the innermost first, or where the handler of a reply returned. */
+      readonly code?: readonly Place[] | undefined;
+      readonly changed?: Changed;
+    }
   /** `sent` is the line of the message. Each copy of it is delivered or dropped. A client may stop waiting for the answer. */
   | { readonly type: 'copy' | 'deliver' | 'drop' | 'give-up'; readonly sent: number }
   | { readonly type: 'stderr'; readonly node: NodeId; readonly text: string }
@@ -68,8 +76,8 @@ export type Report = { readonly node: NodeId } &
     | { readonly type: 'apply'; readonly index: number; readonly command: string }
     /** An ApplyMsg with SnapshotValid and this SnapshotIndex, unless CondInstallSnapshot has refused it. */
     | { readonly type: 'install'; readonly index: number; readonly takenAt: number | null }
-    /** The service has called Snapshot with this index, and the persister now has a snapshot. */
-    | { readonly type: 'compact'; readonly index: number }
+    /** The service has called Snapshot with this index, and the persister now has a snapshot. `code` is where it returned. */
+    | { readonly type: 'compact'; readonly index: number; readonly code?: readonly Place[] }
   );
 
 /** `no-service`: no write has succeeded since the calm. `trouble`: the run could not go on. */
@@ -100,6 +108,22 @@ export interface Frame {
   readonly name: string;
   readonly file: string;
   readonly line: number;
+}
+
+/** A line of a lab. It has a call or a go statement, a return, or the brace at the end of a function. */
+export interface Place extends Frame {
+  readonly does: (typeof deeds)[number];
+}
+
+const deeds = ['call', 'return', 'end'] as const;
+
+/** A field of a request is a slice that was cut at `place` and `ms`, and some of its entries are no longer what they were then. */
+export interface Changed {
+  readonly field: string;
+  readonly ms: number;
+  readonly place: Place;
+  /** Those entries, by their position in the slice. */
+  readonly was: Body;
 }
 
 /** `ms` counts from the start of the run. */
@@ -150,6 +174,18 @@ const isAll = (value: unknown, isOne: (each: unknown) => boolean) =>
 const isFrame = (value: unknown) =>
   isBody(value) && isText(value.name) && isText(value.file) && Number.isInteger(value.line);
 
+const isPlace = (value: unknown) =>
+  isBody(value) && isFrame(value) && deeds.some((each) => each === value.does);
+
+export const isCode = (value: unknown): value is Place[] => isAll(value, isPlace);
+
+const isChanged = (value: unknown) =>
+  isBody(value) &&
+  isText(value.field) &&
+  isNumber(value.ms) &&
+  isPlace(value.place) &&
+  isBody(value.was);
+
 const isStack = (value: unknown) =>
   isBody(value) &&
   isText(value.node ?? '') &&
@@ -190,11 +226,17 @@ const reportShapes: Shapes<Report> = {
   boot: { node: isText, takenAt: isIndexOrNull, isStrict: (value) => typeof value === 'boolean' },
   apply: { node: isText, index: Number.isInteger, command: isText },
   install: { node: isText, index: Number.isInteger, takenAt: isIndexOrNull },
-  compact: { node: isText, index: Number.isInteger },
+  compact: { node: isText, index: Number.isInteger, code: optional(isCode) },
 };
 
 const shapes: Shapes<Happening> = {
-  send: { from: isText, to: isText, body: isBody },
+  send: {
+    from: isText,
+    to: isText,
+    body: isBody,
+    code: optional(isCode),
+    changed: optional(isChanged),
+  },
   copy: { sent: isNumber },
   deliver: { sent: isNumber },
   drop: { sent: isNumber },

@@ -6,6 +6,7 @@ import { root } from '../../lib/root.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { Lab } from './find.ts';
 import { folderOf, withImports } from './imports.ts';
+import { withMarks } from './marks.ts';
 import type { GoFile } from './source.ts';
 import { goFilesIn, hasPersister, isFolder, isHarness } from './source.ts';
 
@@ -15,6 +16,8 @@ export interface Imports {
   readonly sync: string;
   /** Go starts an imported package first, so this one has taken standard output before anyone prints. */
   readonly first: string;
+  /** Whether to note where the student's code cuts a slice. */
+  readonly marksCuts?: true;
   /** Only for the course's tests: those of its files that are kept, with the text that they get. Then the network is the course's, too. */
   readonly course?: readonly GoFile[];
 }
@@ -29,7 +32,11 @@ export const virtualTimeImports = (labrpc: string): Imports => ({
   labrpc,
   sync: 'lab/adapter/virtual/sync',
   first: 'lab/adapter/virtual/sim',
+  marksCuts: true,
 });
+
+/** Our marks need them. Code for an earlier Go means the same in this one. */
+const firstWithGenerics = 18;
 
 /** Fills the empty folder `into` with a module for Go 1.`minor`. Returns the path by which to import the service, or else Raft. Throws UsageError. */
 export function copyLab(lab: Lab, into: string, minor: number, imports = realTimeImports): string {
@@ -38,7 +45,8 @@ export function copyLab(lab: Lab, into: string, minor: number, imports = realTim
     filter: (path) => basename(path) !== 'go.mod',
   });
   const { labImport, needsLibraries } = copyPackages(lab, into, imports);
-  writeGoMod(into, minor, needsLibraries ? lab.goMod : undefined);
+  const language = imports.marksCuts ? Math.max(minor, firstWithGenerics) : minor;
+  writeGoMod(into, language, needsLibraries ? lab.goMod : undefined);
   return labImport;
 }
 
@@ -87,7 +95,10 @@ function copyPackages(
         join(into, place, basename(file.path)),
         isHarness(file)
           ? restOfHarness(file)
-          : adapted(file, imports, (path) => newImport(path, file.path)),
+          : withMarks(
+              adapted(file, imports, (path) => newImport(path, file.path)),
+              imports.marksCuts ?? false,
+            ),
       );
     }
     return `lab/${place}`;

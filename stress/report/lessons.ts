@@ -4,8 +4,8 @@ import type { Check } from '../judge/checks.ts';
 import { checks } from '../judge/checks.ts';
 import type { Delay } from '../judge/slowness/advice.ts';
 
-/** A rule, a kind of slowness, or what a restart must not lose. */
-export type Topic = Check | Delay | 'restart';
+/** A rule, a kind of slowness, or what a restart or a snapshot must not lose. */
+export type Topic = Check | Delay | 'restart' | 'snapshot';
 
 /** A chapter, and a heading of its lesson. */
 export type Place = readonly [chapter: string, anchor: string];
@@ -34,6 +34,7 @@ const places = new Map<Topic, Place>([
   ['elections', ['03-voting', 'split-votes']],
   ['timer', ['03-voting', 'vote']],
   ['commands', ['04-replication', 'step-1-store-the-entries']],
+  ['snapshot', ['10-snapshots', 'step-1-compact-the-log']],
   ['restart', ['08-persistence', 'the-idea']],
 ]);
 

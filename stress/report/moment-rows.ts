@@ -4,6 +4,7 @@ import type { NodeId } from '../../lib/node/contract.ts';
 import { isHanded } from '../judge/applies.ts';
 import type { Sent } from '../judge/message.ts';
 import { sayFields } from '../judge/message.ts';
+import { sayCode } from './code.ts';
 import type { Seen } from './moment-messages.ts';
 import { cutShort, foldOf, folds, jsonOf, seenIn } from './moment-messages.ts';
 import type { Body, FaultEvent, Recorded } from '../judge/recording.ts';
@@ -19,6 +20,8 @@ export interface DrawnMessage {
   /** In the words of Figure 2. */
   readonly fields: string;
   readonly json: string;
+  /** The lines of a lab that are behind it, in words. */
+  readonly code: string | undefined;
   /** True for what a node hands to its own service. It has no arrow. */
   readonly isHanded: boolean;
   /** Its number in the proof, from 1, and what it shows. */
@@ -126,6 +129,7 @@ export class Rows {
       ...{ line, from, to, type, term: decoded.says.term },
       fields: sayFields(decoded.says),
       json: jsonOf(body),
+      code: sayCode(decoded.code),
       isHanded: isHanded(decoded),
       exhibit: mine.length > 0 ? { number: lines.indexOf(line) + 1, shows } : undefined,
     };

@@ -65,11 +65,14 @@ function rowOf(row: Row, place: number, lanes: readonly string[]): string {
 
 function sending(
   says: string,
-  { fields, json, line, exhibit }: DrawnMessage,
+  { fields, json, code, line, exhibit }: DrawnMessage,
   number: string,
 ): string {
   const shows = exhibit ? `<p>${number}<b>${markup(exhibit.shows)}</b></p>` : '';
-  return `${shows}<details><summary>${markup(says)}${fields && `: ${markup(fields)}`}</summary><code>${markup(json)}</code><span class="quiet">Line ${line} of the recording</span></details>`;
+  const places = code ? `<samp>${markup(code)}</samp>` : '';
+  // The lines of the context would bury those of the proof.
+  const [folded, open] = exhibit ? ['', places] : [places, ''];
+  return `${shows}<details><summary>${markup(says)}${fields && `: ${markup(fields)}`}</summary>${folded}<code>${markup(json)}</code><span class="quiet">Line ${line} of the recording</span></details>${open}`;
 }
 
 /** A node's lines, with the place where some are left out. */

@@ -17,6 +17,7 @@ import { serverLines } from './servers.ts';
 import { crashSection, stackSections } from './stacks.ts';
 import { isCrash } from '../judge/crashes.ts';
 import { testerSections } from './tester.ts';
+import { sayCode } from './code.ts';
 import { sayApplied } from './applied.ts';
 import { electionsOnlySection, lacksOnlyEntries } from './elections-only.ts';
 
@@ -45,7 +46,10 @@ function saySent(sent: Sent): string {
 }
 
 export const exhibitLine = ([sent, shows]: Exhibit) =>
-  [saySeconds(sent.ms), `${saySent(sent)}\n  ${shows}`] as const;
+  [
+    saySeconds(sent.ms),
+    [saySent(sent), shows, sayCode(sent.code) ?? []].flat().join('\n  '),
+  ] as const;
 
 /** Why the run can't be called clean, although nothing is proven. */
 function doubtOf({ header, ending, history }: Judge): string | undefined {
@@ -97,10 +101,10 @@ export const lessonLine = (topic: Topic, lessonOf: LessonOf): Line => [
 function findingSection(judge: Judge, finding: Accusation, lessonOf: LessonOf): Section {
   if (isCrash(finding.rule)) return crashSection(judge, finding, saySeconds(finding.ms));
   const { header } = judge;
-  const { rule, says, exhibits, promiser, restartMs } = finding;
+  const { rule, says, exhibits, promiser, restartMs, remedy, assumes } = finding;
   const restart = `${promiser} was restarted in between, at ${saySeconds(restartMs ?? 0)}. Check that it writes its term, its vote, and its log before it replies, and reads them back (Fig. 2 Persistent state).`;
   return {
-    heading: `Broken${inGroup(judge)}: ${rule.wrong}`,
+    heading: `Broken${inGroup(judge)}: ${finding.wrong ?? rule.wrong}`,
     isBad: true,
     lines: [
       ['rule', rule.name],
@@ -108,8 +112,13 @@ function findingSection(judge: Judge, finding: Accusation, lessonOf: LessonOf): 
       ...exhibits.map((exhibit): Line => [...exhibitLine(exhibit), { isDrawn: true }]),
       ...serverLines(header),
       ...(restartMs === undefined ? [] : [['restart', restart] as const]),
-      ['paper', rule.paper],
-      lessonLine(rule, lessonOf),
+      ...(assumes === undefined ? [] : [['assumes', assumes] as const]),
+      ...(remedy === undefined
+        ? [
+            ['paper', rule.paper] as const,
+            lessonLine(finding.isAboutSnapshot ? 'snapshot' : rule, lessonOf),
+          ]
+        : [['remedy', remedy] as const]),
       ...(restartMs === undefined ? [] : [lessonLine('restart', lessonOf)]),
     ],
   };

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"lab/adapter/lines"
 	"lab/adapter/rpc"
 	"lab/adapter/wire"
 )
@@ -62,14 +63,17 @@ func callNode(peer, method string, args, reply interface{}) bool {
 	request := encode(method, args)
 	answer := make(chan []byte, 1)
 	if peer == wire.Self {
-		go func() { answer <- encode(method, handle(method, request)) }()
+		go func() {
+			reply, _ := handle(method, request)
+			answer <- encode(method, reply)
+		}()
 	} else {
 		id := wire.NextID()
 		waiting.Store(id, answer)
 		defer waiting.Delete(id)
 		body := bodyOf(method, request, reflect.TypeOf(args))
 		body["msg_id"] = id
-		wire.Send(peer, body)
+		wire.Send(peer, body, lines.Fields(lines.Callers())...)
 	}
 	timeout := time.NewTimer(patience())
 	defer timeout.Stop()
@@ -90,14 +94,14 @@ func Receive(m wire.Message) {
 		return
 	}
 	if !m.Get("in_reply_to", &id) {
-		reply := handle(m.Type(), data)
-		m.Reply(bodyOf(m.Type()+"Reply", encode(m.Type(), reply), reflect.TypeOf(reply)))
+		reply, exit := handle(m.Type(), data)
+		m.Reply(bodyOf(m.Type()+"Reply", encode(m.Type(), reply), reflect.TypeOf(reply)), lines.Fields(exit)...)
 	} else if answer, ok := waiting.LoadAndDelete(id); ok {
 		answer.(chan []byte) <- data
 	}
 }
 
-func handle(method string, request []byte) (reply interface{}) {
+func handle(method string, request []byte) (reply interface{}, exit []lines.Place) {
 	<-serving
 	return rpc.Handle(rpc.HandlerOf(raft, method), func(args interface{}) { decode(method, request, args) })
 }

@@ -10,6 +10,7 @@ import (
 
 	"lab/adapter/disk"
 	"lab/adapter/labrpc"
+	"lab/adapter/lines"
 	"lab/adapter/service"
 	"lab/adapter/wire"
 )
@@ -18,6 +19,7 @@ const snapshotInterval = 30
 
 // Run serves until standard input closes.
 func Run(lab service.Lab) {
+	lines.IsOn = true
 	store := service.New(lab, service.Host{
 		// Like a message, a report leaves only when the persister is on disk. Otherwise, a kill could
 		// make a correct Raft lose an entry that it has applied.

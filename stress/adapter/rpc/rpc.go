@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"strings"
 
+	"lab/adapter/lines"
 	"lab/adapter/wire"
 )
 
@@ -23,11 +24,11 @@ func HandlerOf(raft reflect.Value, method string) reflect.Value {
 }
 
 // Handle calls a handler, after fill has written the arguments through a pointer.
-func Handle(handler reflect.Value, fill func(args interface{})) (reply interface{}) {
+func Handle(handler reflect.Value, fill func(args interface{})) (reply interface{}, exit []lines.Place) {
 	args, result := reflect.New(handler.Type().In(0)), reflect.New(handler.Type().In(1).Elem())
 	fill(args.Interface())
-	handler.Call([]reflect.Value{args.Elem(), result})
-	return result.Interface()
+	reply = result.Interface()
+	return reply, lines.Leaving(reply, func() { handler.Call([]reflect.Value{args.Elem(), result}) })
 }
 
 // CannotBe ends the run because of an error of gob. done is "encoded" or "decoded".

@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
+
+	"lab/adapter/lines"
 )
 
 type snapshotter interface {
@@ -80,13 +82,14 @@ func (s *Service) apply(m applyMsg) bool {
 
 // Like the course's tester, this doesn't read applyCh while Snapshot runs.
 func (s *Service) takeSnapshot() {
+	var exit []lines.Place
 	if rf, ok := s.Raft().(snapshotter); ok {
 		// A struct of integers always encodes.
 		data, _ := json.Marshal(s.state)
-		rf.Snapshot(s.state.Index, data)
+		exit = lines.Leaving(rf, func() { rf.Snapshot(s.state.Index, data) })
 	}
 	if s.host.HasSnapshot() {
-		s.host.Report("compact", "index", s.state.Index)
+		s.host.Report("compact", append(lines.Fields(exit), "index", s.state.Index)...)
 	}
 }
 

@@ -68,14 +68,14 @@ func (m Message) Type() (name string) {
 }
 
 // Reply answers the message.
-func (m Message) Reply(body Body) {
+func (m Message) Reply(body Body, beside ...interface{}) {
 	body["in_reply_to"] = m.Body["msg_id"]
-	Send(m.Src, body)
+	Send(m.Src, body, beside...)
 }
 
-// Send writes a message, once everything that Raft has saved is on disk.
-func Send(dest string, body Body) {
-	line, err := json.Marshal(Body{"src": Self, "dest": dest, "body": body})
+// Send writes a message, once everything that Raft has saved is on disk. Names and values may go beside its body.
+func Send(dest string, body Body, beside ...interface{}) {
+	line, err := json.Marshal(BodyOf(append(beside, "src", Self, "dest", dest, "body", body)))
 	if err != nil {
 		Fail("Could not encode a message: %v", err)
 	}

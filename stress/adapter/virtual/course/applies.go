@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"hash/crc32"
 
+	"lab/adapter/lines"
 	"lab/adapter/virtual/sim"
 )
 
@@ -69,8 +70,17 @@ func Snapshot(applyCh any, index int, snapshot []byte, call func()) {
 	if s.isWatched() {
 		s.snapshots[string(snapshot)] = index
 	}
-	s.within(call)
+	var exit []lines.Place
+	s.within(func() { exit = lines.Leaving(raftOf(s), call) })
 	if s.isWatched() && len(s.persister.ReadSnapshot()) > 0 {
-		s.report("compact", "index", index)
+		s.report("compact", append(lines.Fields(exit), "index", index)...)
 	}
+}
+
+// raftOf returns nil until Make has returned.
+func raftOf(s *server) any {
+	if s == nil {
+		return nil
+	}
+	return s.raft
 }

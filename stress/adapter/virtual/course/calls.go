@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"lab/adapter/lines"
 	"lab/adapter/virtual/sim"
 )
 
@@ -53,7 +54,8 @@ func Send(end any, name string, args any) *Call {
 	lastID++
 	c := &Call{link: link, method: name[strings.LastIndex(name, ".")+1:], id: lastID}
 	if c.from.isWatched() {
-		c.request = c.from.Record("send", "from", c.from.Node, "to", c.to, "body", sim.Object{"type", c.method, "msg_id", c.id, "", args})
+		body := sim.Object{"type", c.method, "msg_id", c.id, "", args}
+		c.request = c.from.Record("send", append([]any{"from", c.from.Node, "to", c.to, "body", body}, lines.OfRequest(args)...)...)
 	}
 	return c
 }
@@ -78,9 +80,10 @@ func (c *Call) Handle(receiver, reply any, handler func()) {
 	c.hasArrived = true
 	travel()
 	c.record(s.isWatched(), c.request)
-	s.within(handler)
+	exit := lines.Leaving(reply, func() { s.within(handler) })
 	if s.isWatched() {
-		c.reply = s.Record("send", "from", c.to, "to", c.from.Node, "body", sim.Object{"type", c.method + "Reply", "in_reply_to", c.id, "", reply})
+		body := sim.Object{"type", c.method + "Reply", "in_reply_to", c.id, "", reply}
+		c.reply = s.Record("send", append([]any{"from", c.to, "to", c.from.Node, "body", body}, lines.Fields(exit)...)...)
 	}
 }
 

@@ -16,6 +16,7 @@ type server struct {
 	*sim.Life
 	group     *group
 	persister persister
+	raft      any
 	// The index at which it has last taken or installed each snapshot, also in earlier lives.
 	snapshots map[string]int
 }
@@ -60,7 +61,8 @@ func Watch(variable any) {
 		s := start(args)
 		s.Run(func() { results = call(args) })
 		if newest = s; !tester.IsService {
-			owners[results[0].Interface()] = s
+			s.raft = results[0].Interface()
+			owners[s.raft] = s
 		}
 		return results
 	}))

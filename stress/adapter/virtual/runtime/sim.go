@@ -43,11 +43,15 @@ type SimLocal struct {
 	isGone      bool     // The collector ignores its stack.
 	Awaited     *SimHold // The lock that it waits for.
 	turnNs      int64    // When it last had a turn.
+
+	Origin [12]uintptr // The stack at its go statement, if SimNotesOrigins.
 }
 
 var (
 	SimPrint func(text []byte) bool // Sees what is printed, and says whether it has taken it.
 	SimExit  func(code int)         // Runs before os.Exit.
+
+	SimNotesOrigins bool
 
 	simOn         bool
 	simChoices    uint64 // The state of the random numbers for the scheduler and select,
@@ -116,6 +120,9 @@ func simBorn(gp, parent *g) {
 	if !isSystemGoroutine(gp, false) {
 		simLastID++
 		gp.sim = SimLocal{Life: parent.sim.Life, id: simLastID, turnNs: faketime}
+		if SimNotesOrigins && parent.sim.id != 0 {
+			gcallers(parent, 0, gp.sim.Origin[:])
+		}
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"time"
 
+	"lab/adapter/lines"
 	"lab/adapter/rpc"
 	"lab/adapter/virtual/sim"
 )
@@ -43,6 +44,8 @@ type packet struct {
 	says says
 	// What it answers, or nil if it is a request.
 	request *packet
+	// The fields of its event that name lines of the student's code.
+	code []any
 }
 
 type filter func(*packet) bool
@@ -64,7 +67,7 @@ func (f filter) matches(p *packet) bool { return f != nil && p.line != 0 && f(p)
 
 func (r *run) call(caller *life, to *server, method string, args, reply any) bool {
 	c := &call{id: r.clients.nextID(), method: method, caller: caller, outcome: make(chan any, 1), copies: 1}
-	r.send(&packet{call: c, sender: caller, to: to, value: copyOf(args, method)})
+	r.send(&packet{call: c, sender: caller, to: to, value: copyOf(args, method), code: lines.OfRequest(args)})
 	answer := <-c.outcome
 	if answer != nil {
 		copyInto(reply, answer, method)
@@ -102,11 +105,11 @@ func (r *run) recordSend(p *packet) {
 		name, idField = p.method+"Reply", "in_reply_to"
 	}
 	p.says = read(p.method, p.value)
-	p.line = recordMessage(p.from().name, p.to.name, sim.Object{"type", name, idField, p.id, "", p.value})
+	p.line = recordMessage(p.from().name, p.to.name, sim.Object{"type", name, idField, p.id, "", p.value}, p.code...)
 }
 
-func recordMessage(from, to string, body any) (line int) {
-	return sim.Record("send", "from", from, "to", to, "body", body)
+func recordMessage(from, to string, body any, code ...any) (line int) {
+	return sim.Record("send", append([]any{"from", from, "to", to, "body", body}, code...)...)
 }
 
 // Short delays reorder neighbors, and long ones carry a message into a later term.
@@ -162,10 +165,10 @@ func (r *run) deliver(p *packet) {
 
 func (r *run) handle(receiver *life, request *packet) {
 	method := request.method
-	reply := rpc.Handle(receiver.handlerOf(method), func(args any) { copyInto(args, request.value, method) })
+	reply, exit := rpc.Handle(receiver.handlerOf(method), func(args any) { copyInto(args, request.value, method) })
 	place := slices.Index(receiver.handling, request)
 	receiver.handling = slices.Delete(receiver.handling, place, place+1)
-	r.send(&packet{call: request.call, sender: receiver, to: request.from(), value: copyOf(reply, method), request: request})
+	r.send(&packet{call: request.call, sender: receiver, to: request.from(), value: copyOf(reply, method), request: request, code: lines.Fields(exit)})
 }
 
 func (r *run) drop(p *packet) {

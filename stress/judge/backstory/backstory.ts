@@ -1,0 +1,58 @@
+// Adds to a lab's proof what came before it: a request that changed after it was made, or a snapshot. It never decides a verdict.
+
+import type { Exhibit, Proof } from '../checks.ts';
+import type { FieldFinder } from '../fields.ts';
+import type { Sent } from '../message.ts';
+import { is } from '../message.ts';
+import type { Recorded, Report } from '../recording.ts';
+import { Carried } from './carried.ts';
+import { ChangedRequests } from './changed-requests.ts';
+import { SnapshotEdges } from './snapshot-edges.ts';
+
+export class Backstory {
+  /** Only a run that names lines is shown to anybody. A search should not pay for this. */
+  private isOn = false;
+  private readonly carried = new Carried();
+  private readonly edges = new SnapshotEdges(this.carried);
+  private readonly changes: ChangedRequests;
+
+  constructor(finder: FieldFinder) {
+    this.changes = new ChangedRequests(finder, this.carried);
+  }
+
+  /** `request` is what it certainly answers. */
+  send(sent: Sent, { body, changed }: Recorded & { readonly type: 'send' }, request?: Sent): void {
+    this.isOn ||= sent.code !== undefined;
+    if (!this.isOn) return;
+    if (request) return this.edges.reply(sent, request);
+    this.edges.request(sent, body);
+    if (!is(sent, 'AppendEntries')) return;
+    if (changed) this.changes.send(sent, changed);
+    else this.carried.add(sent.from, sent);
+  }
+
+  deliver(sent: Sent): void {
+    if (!this.isOn || !is(sent, 'AppendEntries')) return;
+    this.carried.add(sent.to, sent);
+    this.changes.deliver(sent);
+  }
+
+  report(report: Report & { readonly ms: number }, line: number): void {
+    if (this.isOn) this.edges.report(report, line);
+  }
+
+  addTo(proof: Proof): Proof {
+    const told = this.changes.addTo(proof) ?? this.edges.addTo(proof);
+    return told ? { ...told, exhibits: merged(told.exhibits) } : proof;
+  }
+}
+
+/** Each message once, in the order of the run, with all that it shows. */
+function merged(exhibits: readonly Exhibit[]): Exhibit[] {
+  const byLine = new Map<number, Exhibit>();
+  for (const [sent, shows] of exhibits) {
+    const [, earlier] = byLine.get(sent.line) ?? [];
+    byLine.set(sent.line, [sent, earlier === undefined ? shows : `${earlier}; ${shows}`]);
+  }
+  return [...byLine.values()].sort(([a], [b]) => a.line - b.line);
+}
