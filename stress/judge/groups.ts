@@ -4,7 +4,7 @@ import type { Source } from '../../lib/lines.ts';
 import { isCrash } from './crashes.ts';
 import { Judge } from './judge.ts';
 import type { Names } from './names.ts';
-import type { Ending, Header, Recorded } from './recording.ts';
+import type { Header, Recorded } from './recording.ts';
 import { readRecording } from './recording.ts';
 
 const highest = (judges: readonly Judge[], score: (judge: Judge) => number) =>
@@ -38,15 +38,17 @@ export class Groups {
     const slow = all.filter(({ slowness }) => slowness.advice(false).length > 0);
     const shown =
       highest(accused, ({ finding }) => -(finding?.line ?? 0)) ??
-      this.crashedIn(this.main.ending) ??
+      this.crashed ??
       highest(slow.length > 0 ? slow : all, ({ messages }) => messages) ??
       this.main;
     shown.groups = all;
     return shown;
   }
 
-  private crashedIn(ending: Ending | undefined): Judge | undefined {
-    return this.byName.get(ending?.stacks?.[0]?.group ?? '');
+  /** Every judge takes a crash for its own. The stacks say whose it is. */
+  private get crashed(): Judge | undefined {
+    const { finding, ending } = this.main;
+    return finding && this.byName.get(ending?.stacks?.[0]?.group ?? '');
   }
 }
 

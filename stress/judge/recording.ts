@@ -287,7 +287,7 @@ export async function readRecording(
       if (damaged !== undefined && text.trim() !== '')
         throw new UnusableLog(`Line ${damaged} of ${source.name} is damaged.`);
       if (!isRecorded(event)) damaged ??= line;
-      else if (group !== undefined && event.group !== group && event.type !== 'end') continue;
+      else if (group !== undefined && (event.group ?? group) !== group) continue;
       else if (!see(event, line)) return;
     }
   }

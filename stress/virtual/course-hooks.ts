@@ -132,6 +132,11 @@ const commonHooks = [
     /(?<![\w.])(rf|cfg\.rafts\[[^\]]+\]|ts\.srvs\[[^\]]+\]\.Raft\(\))\.Start\(/,
     'course.Start($1, ',
   ),
+  hook(
+    'call of Submit in 2025',
+    /(?<![\w.])((?:s|ts\.srvs\[\w+\])\.rsm)\.Submit\(/,
+    'course.Submit($1.Raft(), $1.Submit)(',
+  ),
   // These two keep the words of a failure.
   hook('log.Fatalf', /\blog\.Fatalf\(/, 'course.InsteadOf(log.Fatalf)('),
   hook(

@@ -154,6 +154,14 @@ func Start(rf, command any) (index, term int, isLeader bool) {
 	return int(results[0].Int()), int(results[1].Int()), results[2].Bool()
 }
 
+// Submit wraps the method with which a test of rsm reaches a server without the network.
+func Submit[Request, Err, Reply any](rf any, submit func(Request) (Err, Reply)) func(Request) (Err, Reply) {
+	return func(request Request) (err Err, reply Reply) {
+		owners[rf].within(func() { err, reply = submit(request) })
+		return err, reply
+	}
+}
+
 func (s *server) within(f func()) {
 	if s == nil {
 		f()
