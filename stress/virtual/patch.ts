@@ -63,6 +63,27 @@ const edits: readonly Edit[] = [
   // The goroutine that returns memory to the system stays asleep, because it would set timers.
   ['runtime/mgcscavenge.go', startOf('\\(s \\*scavengerState\\) wake'), '$& if true { return };'],
 
+  // Most of a lab's CPU time goes into gob, with which it sends and saves. sim/load.go needs to know how much.
+  [
+    'encoding/gob/encoder.go',
+    /^const maxLength = \d+/m,
+    'var SimTypes, SimValues, SimBytes int64; $&',
+  ],
+  [
+    'encoding/gob/encoder.go',
+    startOf('\\(enc \\*Encoder\\) writeMessage'),
+    '$& SimValues++; SimBytes += int64(b.Len());',
+  ],
+  ['encoding/gob/encoder.go', /^\tenc\.sent\[ut\.base\] = info\.id$/m, '$&; SimTypes++'],
+  // Each call has two new decoders, and each would work out again how to read the description of a type.
+  // They can share that, once it no longer refers to the decoder that has worked it out.
+  ['encoding/gob/decode.go', /\tdec\.(?=decodeStruct\(\*enginePtr, )/, '\tstate.dec.'],
+  [
+    'encoding/gob/decode.go',
+    startOf('\\(dec \\*Decoder\\) getDecEnginePtr'),
+    'var simShared **decEngine; $& if remoteId == tWireType && ut == wireTypeUserInfo { if simShared != nil { return simShared, nil }; defer func() { simShared = enginePtr }() };',
+  ],
+
   // All prints come by here. Those that package sim leaves alone go out without faketime's binary header.
   [
     'runtime/time_fake.go',

@@ -60,16 +60,19 @@ func Send(end any, name string, args any) *Call {
 	return c
 }
 
-func travel() { time.Sleep(time.Duration(1 + callsRandom.Int63n(int64(longestCall)))) }
+func upTo(longest time.Duration) time.Duration {
+	return time.Duration(1 + callsRandom.Int63n(int64(longest)))
+}
 
 // Handle runs the handler of a Raft or a service.
 func (c *Call) Handle(receiver, reply any, handler func()) {
 	s := owners[receiver]
 	if c == nil {
 		if tester.IsService {
-			travel()
+			asClerk(func() { s.within(handler) })
+		} else {
+			s.within(handler)
 		}
-		s.within(handler)
 		return
 	}
 	// The tester cuts off a server before it crashes it. Should a call get through, no judge could explain its effect.
@@ -78,7 +81,7 @@ func (c *Call) Handle(receiver, reply any, handler func()) {
 	}
 	// The caller may give up while the handler is still to run. That is no loss of the request.
 	c.hasArrived = true
-	travel()
+	time.Sleep(upTo(longestCall + raftWait()))
 	c.record(s.isWatched(), c.request)
 	exit := lines.Leaving(reply, func() { s.within(handler) })
 	if s.isWatched() {

@@ -1,0 +1,38 @@
+// Tests with clients that never pause, for load.long.ts. Each says its figure by failing.
+
+package kvraft
+
+import (
+	"encoding/gob"
+	"io"
+	"testing"
+	"time"
+
+	"6.5840/labrpc"
+)
+
+// Echo answers at once, so only the network and the load set the pace.
+type Echo struct{}
+
+func (*Echo) Say(args *Reply, reply *Reply) { *reply = *args }
+
+// Says how many calls the clerks make together in 2 s. Before each, they encode that many bytes.
+func countCalls(t *testing.T, clerks, bytes int) {
+	cfg, _ := MakeTest(t)
+	cfg.Net.Servers["echo"] = []*labrpc.Service{labrpc.MakeService(&Echo{})}
+	count, state := 0, make([]byte, bytes)
+	for i := 0; i < clerks; i++ {
+		go func() {
+			for end := cfg.Net.EndTo("echo"); ; count++ {
+				gob.NewEncoder(io.Discard).Encode(state)
+				end.Call("Echo.Say", &Reply{}, &Reply{})
+			}
+		}()
+	}
+	time.Sleep(2 * time.Second)
+	t.Fatalf("%d", count)
+}
+
+func TestOneClerk(t *testing.T)      { countCalls(t, 1, 0) }
+func TestManyClerks(t *testing.T)    { countCalls(t, 60, 0) }
+func TestOneHeavyClerk(t *testing.T) { countCalls(t, 1, 5<<20) }
