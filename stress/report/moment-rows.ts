@@ -33,6 +33,8 @@ export interface Faults {
   readonly groups: readonly (readonly NodeId[])[];
   readonly paused: readonly NodeId[];
   readonly down: readonly NodeId[];
+  /** The partitions of the course's tester are not recorded, only the messages that they cost. */
+  readonly mayBeSplit: boolean;
 }
 
 /** What one node wrote to standard error. Of many lines, the first and the last are kept. */
@@ -69,7 +71,9 @@ export const sayFaults = (faults: Faults): string =>
     ...faults.paused.map((node) => `${node} is paused.`),
     ...faults.down.map((node) => `${node} is down.`),
   ].join(' ') ||
-  'No partition, and no node is paused or down. A message can still be lost or late.';
+  (faults.mayBeSplit
+    ? 'No node is down. The tester may have split the network.'
+    : 'No partition, and no node is paused or down. A message can still be lost or late.');
 
 const without = (nodes: readonly NodeId[], node: NodeId) => nodes.filter((each) => each !== node);
 
@@ -106,12 +110,13 @@ export class Rows {
   private readonly exhibits: readonly Exhibit[];
   private readonly shown = new Map<number, DrawnMessage>();
   private readonly seen = new Map<NodeId, Seen | undefined>();
-  private faults: Faults = { groups: [], paused: [], down: [] };
+  private faults: Faults;
   /** What the next fold will hold. */
   private readonly counts = new Map<string, number>();
   private stderr: Output[] = [];
 
-  constructor(chosen: ReadonlySet<number>, exhibits: readonly Exhibit[]) {
+  constructor(chosen: ReadonlySet<number>, exhibits: readonly Exhibit[], mayBeSplit: boolean) {
+    this.faults = { groups: [], paused: [], down: [], mayBeSplit };
     [this.chosen, this.exhibits] = [chosen, exhibits];
   }
 

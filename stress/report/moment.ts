@@ -42,7 +42,7 @@ export async function momentIn(
   const { program, nodes, firstServer } = header;
   const decode = decoderOf(nodes, names);
   const { lines, fromMs } = await choose(source, judge, decode);
-  const rows = new Rows(lines, finding?.exhibits ?? []);
+  const rows = new Rows(lines, finding?.exhibits ?? [], header.test !== undefined);
   // A service counts from 1. If the messages don't, the table would frame the wrong entry.
   const isAligned =
     judge.numbering.startsAtOne || !finding?.exhibits.some(([sent]) => isHanded(sent));

@@ -56,6 +56,7 @@ test('the moment shows the first group that broke a rule, and nothing of the oth
   t.match(page, /said by gid 101/);
   t.match(page, /said by undefined/, 'the clerks belong to no group');
   t.doesNotMatch(page, /said by gid 100|is killed/);
+  t.doesNotMatch(page, /No partition/, "the tester's are not recorded");
 });
 
 test('a panic shows its own group, but the stacks of a test that hangs choose none', async (t) => {
@@ -69,4 +70,10 @@ test('a panic shows its own group, but the stacks of a test that hangs choose no
   t.match(panic.program, /gid 101$/);
   t.match(JSON.stringify(panic.summary), /n2, server 1 in gid 101/);
   t.match((await shown('done')).program, /gid 100$/);
+});
+
+test('a run in which no group has started has a page, too', async (t) => {
+  const page = momentPage(await new GroupTape().ended());
+  t.match(page, /No server was seen to start/);
+  t.doesNotMatch(page, /NaN|Infinity|undefined/);
 });
