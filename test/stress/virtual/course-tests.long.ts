@@ -28,7 +28,9 @@ const recordingOf = ({ cwd }: { cwd: string }) => join(cwd, 'out/recording.jsonl
 const eventsOf = (run: { cwd: string }) => String(gunzipSync(readFileSync(recordingOf(run))));
 
 test('a correct lab passes, and the judge has seen what it applies', withNewGo, async (t) => {
-  const { says, code } = await stress(t, labWithTester(t), '--tests 3C --runs 5 --seed 1');
+  // As in the days of GOPATH.
+  const lab = labWithTester(t, (text) => text.replace('"6.5840/labrpc"', '"labrpc"'));
+  const { says, code } = await stress(t, lab, '--tests 3C --runs 5 --seed 1');
   t.match(says, /TestRestarts3C 5 runs passed/);
   t.match(says, /no broken rule, and all 13 rules for messages were checked/);
   t.match(says, /[1-9]\d+ entries checked .* and [1-9]\d* snapshots/);

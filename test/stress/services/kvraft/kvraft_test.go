@@ -8,6 +8,7 @@ func TestRestarts4A(t *testing.T) {
 	cfg, makeClerk := MakeTest(t)
 	defer cfg.Cleanup()
 	cfg.CheckAppends(makeClerk, "a", "b")
+	cfg.CheckHistory()
 }
 
 func TestUnreliable4B(t *testing.T) {
