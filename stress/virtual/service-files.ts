@@ -43,7 +43,7 @@ const fittings: readonly (readonly [RegExp, string])[] = [
     '$1 (courseOK bool) { defer courseRun.Called($2, $3, &courseOK);',
   ],
   // See porcupine.go.
-  [/^\s*Step: func\(.*\) \{(?=\s*$)/gm, '$& courseRun.Step();'],
+  [/^\s*Step: func\(.*\{(?=\s*$)/gm, '$& courseRun.Step();'],
   [
     /\b\w+\.Visualize\([\w.]+, \w+, (\w+)\)/g,
     'courseRun.DrawLater(func($1 courseRun.Writer) error { return $& })',

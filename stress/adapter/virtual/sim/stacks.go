@@ -19,6 +19,8 @@ const (
 	maxStackBytes = 16 << 20
 )
 
+var mainGoroutine = runtime.SimSelf()
+
 func init() {
 	runtime.SimUnwritten = &unwritten
 	debug.SetMaxStack(maxStackBytes)
@@ -60,9 +62,11 @@ func EndWithStacks(reason, says string, life *Life) {
 	End(reason, says)
 }
 
-// PrintLivingStacks leaves out only the servers that have been killed.
+// PrintLivingStacks leaves out the servers that have been killed, unless the main goroutine is in a call of one.
 func PrintLivingStacks() {
-	printStacks("", func(each *runtime.SimLocal) bool { return each.Life != nil && !*each.Life.Dead })
+	printStacks("", func(each *runtime.SimLocal) bool {
+		return each == mainGoroutine || each.Life != nil && !*each.Life.Dead
+	})
 }
 
 func printStacks(heading string, isWanted func(*runtime.SimLocal) bool) {

@@ -62,7 +62,7 @@ func (kv *KVServer) Append(op *Op, reply *Reply) {
 	if _, _, isLeader := kv.Raft.Start(*op); !isLeader {
 		return
 	}
-	if bug == "service-never-answers" && op.Number == 15 {
+	if bug == "service-never-answers" && op.Number >= 3 {
 		<-make(chan bool)
 	}
 	for try := 0; try < 30 && reply.Err != "OK"; try++ {

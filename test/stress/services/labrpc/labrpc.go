@@ -66,7 +66,18 @@ func (e *ClientEnd) Call(svcMeth string, args interface{}, reply interface{}) bo
 	if svc != nil {
 		gob.NewDecoder(&qb).Decode(argsv.Interface())
 		function := svc.rcvr.MethodByName(svcMeth[strings.Index(svcMeth, ".")+1:])
-		function.Call([]reflect.Value{argsv.Elem(), replyv})
+		done := make(chan bool, 1)
+		go func() {
+			function.Call([]reflect.Value{argsv.Elem(), replyv})
+			done <- true
+		}()
+		// The caller doesn't wait for a server that has crashed.
+		for isDone := false; !isDone && svc == e.serviceFor(svcMeth); {
+			select {
+			case isDone = <-done:
+			case <-time.After(100 * time.Millisecond):
+			}
+		}
 	}
 	isLost := e.rn.LosesReplies && rand.Intn(5) == 0
 	rep := struct{ ok bool }{svc != nil && svc == e.serviceFor(svcMeth) && !isLost}
