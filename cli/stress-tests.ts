@@ -22,6 +22,8 @@ import { exitCodes, lessonCommand, lookCloser, newRecording } from './stress-res
 
 /** A pass of all tests takes several seconds, so this is a minute or two. */
 const usualRunsOfTest = 20;
+/** In a later lab, one pass takes about a minute of one core. */
+const usualRunsOfService = 5;
 
 /** Throws UsageError or NoVirtualTime. */
 export async function runCourseTests(
@@ -30,7 +32,8 @@ export async function runCourseTests(
   names: unknown,
   signal: AbortSignal,
 ): Promise<void> {
-  const { runs = flags.seed === undefined ? usualRunsOfTest : 1 } = flags;
+  const usualRuns = lab.service ? usualRunsOfService : usualRunsOfTest;
+  const { runs = flags.seed === undefined ? usualRuns : 1 } = flags;
   const { seed } = planOf(flags, []);
   const build = guardedFolder('raft-lab-');
   const progress = new ProgressLine();

@@ -38,7 +38,10 @@ export const command = subcommand(
     'A lab runs in virtual time, with many seeds, and each failure repeats. ' +
     'The program runs with your rights. Exit code 0 if nothing is broken, 1 if something is, and 2 if it could not judge.',
 )
-  .argument('[path]', 'the folder of a 6.5840 lab, or a recording to judge again')
+  .argument(
+    '[path]',
+    'the folder of a 6.5840 lab, that of a later lab such as src/kvraft, or a recording to judge again',
+  )
   .option('--exec <command>', "starts one node, such as 'ruby raft.rb'")
   .option('--nodes <number>', `how many nodes (default: ${usualNodes})`, wholeNumber(9))
   .option('--first-node <name>', 'n0 to name the nodes from n0 (default: n1)', firstNodeIn)
@@ -49,7 +52,7 @@ export const command = subcommand(
   )
   .option(
     '--runs <number>',
-    `how many seeds to try on a lab (default: ${usualRuns}, or 1 with --seed)`,
+    `how many seeds to try on a lab (default: ${usualRuns}, fewer for the course's tests, or 1 with --seed)`,
     wholeNumber(1_000_000),
   )
   .option(

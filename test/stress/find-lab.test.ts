@@ -77,7 +77,8 @@ test('the folder of a later lab is a service on the Raft that it imports', (t) =
     const { service, raft } = findLab(join(top, named));
     t.deepEqual([service, raft], [join(top, 'src/shardkv1'), join(top, 'src/mine')], named);
   }
-  for (const named of ['', 'src', 'src/raft']) t.equal(findLab(join(top, named)).service, undefined);
+  for (const named of ['', 'src', 'src/raft'])
+    t.equal(findLab(join(top, named)).service, undefined);
   t.throws(() => findLab(join(top, 'src/kvsrv')), /There is no Raft/);
   t.end();
 });

@@ -20,7 +20,7 @@ async function built(t: Test, src: string) {
   const { program } = await buildTests(findLab(join(src, 'shardkv')), scratchFolder(t), '.');
   return async (name: string, env: Record<string, string> = {}) => {
     const recording = join(scratchFolder(t), 'recording.jsonl.gz');
-    const job = { program, title: 'lab', test: name, servers: 0, seed: 1 };
+    const job = { program, title: 'lab', test: name, servers: 0, seed: 2 };
     Object.assign(process.env, env);
     const running = runTest(job, undefined, recording);
     for (const variable of Object.keys(env)) delete process.env[variable];

@@ -30,23 +30,35 @@ async function runSharded(t, bug = '', seed = 1) {
   return { recording, says: words.join(' ').replace(/\s+/g, ' ') };
 }
 
-test('naming a service runs its tests, and a failure repeats with its prints', withNewGo, async (t) => {
-  const kvraft = join(labWithServices(t), 'kvraft');
-  const env = { BUG: 'service-repeats', PRINTS: '1' };
-  const first = await runStress(t, [kvraft, '--seed', '1', '--runs', '4', '--out', 'out'], env);
-  t.match(first.says, /Testing the service in \S+kvraft on the Raft in \S+raft /);
-  t.match(first.says, /TestUnreliable4B 4 of 4 runs failed/);
-  t.match(first.says, /TestUnreliable4B [2-4] runs tester: wrong value of .*? \(config\.go:\d+\)/);
-  t.equal(first.code, 1);
+test(
+  'naming a service runs its tests, and a failure repeats with its prints',
+  withNewGo,
+  async (t) => {
+    const kvraft = join(labWithServices(t), 'kvraft');
+    const env = { BUG: 'service-repeats', PRINTS: '1' };
+    const first = await runStress(t, [kvraft, '--seed', '1', '--runs', '4', '--out', 'out'], env);
+    t.match(first.says, /Testing the service in \S+kvraft on the Raft in \S+raft /);
+    t.match(first.says, /TestUnreliable4B 4 of 4 runs failed/);
+    t.match(
+      first.says,
+      /TestUnreliable4B [2-4] runs tester: wrong value of .*? \(config\.go:\d+\)/,
+    );
+    t.equal(first.code, 1);
 
-  const command = /repeat npx \S+ stress (\S+ --tests \S+ --seed \d+)/.exec(first.says)?.[1] ?? '';
-  const again = await runStress(t, [...command.replaceAll("'", '').split(' '), '--out', 'out'], env);
-  const [prints, printsAgain] = [first, again].map(({ cwd }) =>
-    readFileSync(join(cwd, 'out/prints.txt'), 'utf8'),
-  );
-  t.match(prints, /s {2}tester: the clerk appends 0;\n[^]*tester: wrong value of /);
-  t.equal(printsAgain, prints);
-});
+    const command =
+      /repeat npx \S+ stress (\S+ --tests \S+ --seed \d+)/.exec(first.says)?.[1] ?? '';
+    const again = await runStress(
+      t,
+      [...command.replaceAll("'", '').split(' '), '--out', 'out'],
+      env,
+    );
+    const [prints, printsAgain] = [first, again].map(({ cwd }) =>
+      readFileSync(join(cwd, 'out/prints.txt'), 'utf8'),
+    );
+    t.match(prints, /s {2}tester: the clerk appends 0;\n[^]*tester: wrong value of /);
+    t.equal(printsAgain, prints);
+  },
+);
 
 test("Porcupine's timeout ends its search, and its page is kept", withNewGo, async (t) => {
   const env = { ILLEGAL_HISTORY: 'get(a) -> 1', PRINTS: '1' };
@@ -73,8 +85,13 @@ test('ten runs of one seed have the same messages, although they compete', withN
 
 test("a crash or a hang names the lines in the service's files", withNewGo, async (t) => {
   const cases = {
-    'service-panics': [/nil map .* in gid 10\d it happened here \S+server\.go:\d+ in \(\*KVServer\)\.apply/],
-    'service-keeps-lock': [/A server hangs/, /a lock was taken here [^/]*\S+server\.go:\d+ in \(\*KVServer\)\.Append/],
+    'service-panics': [
+      /nil map .* in gid 10\d it happened here \S+server\.go:\d+ in \(\*KVServer\)\.apply/,
+    ],
+    'service-keeps-lock': [
+      /A server hangs/,
+      /a lock was taken here [^/]*\S+server\.go:\d+ in \(\*KVServer\)\.Append/,
+    ],
     'asks-wrong-group': [
       /had not ended after 30 s of virtual time, and may take only 20 s/,
       /\d+ × clients → KVServer\.Append: Err = ErrWrongGroup/,
