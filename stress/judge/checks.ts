@@ -137,6 +137,10 @@ export const checks = {
     { name: 'A leader backs up after a refusal', paper: '§5.3, Fig. 2 Leaders 3' },
     'A leader kept repeating a request that was refused',
   ),
+  catchesUp: rule(
+    { name: 'A follower catches up', paper: '§5.3, §7, Fig. 2 Leaders 3' },
+    'A leader and a follower go around in circles',
+  ),
   progress: rule(
     { name: 'The cluster serves again', paper: '§2, §5.6' },
     'The cluster did not serve again',
@@ -145,6 +149,9 @@ export const checks = {
 
 /** A message, and what it proves. */
 export type Exhibit = readonly [message: Sent, shows: string];
+
+/** Lessons that fit some circles better than the one of their rule. */
+export type Lesson = 'circle' | 'install' | 'discarded';
 
 export interface Proof {
   readonly rule: Check;
@@ -157,8 +164,10 @@ export interface Proof {
   readonly promiser?: NodeId;
   /** A heading that says more than the rule's. */
   readonly wrong?: string;
-  /** Only if the run has shown the cause. It takes the place of the rule's lesson. */
+  /** Only if the run shows where to look. It takes the place of the rule's lesson. */
   readonly remedy?: string;
+  /** One that teaches the remedy. */
+  readonly lesson?: Lesson;
   readonly isAboutSnapshot?: true;
   /** What the rule takes for granted, if a working program may do without it. */
   readonly assumes?: string;

@@ -131,9 +131,13 @@ export class Judge {
       case 'install':
       case 'compact':
         this.backstory.report(event, line);
+        this.slowness.report(event, line);
         return this.finding ? undefined : this.applies.see({ ...event, line });
       case 'end':
-        return event.reason === 'no-service' ? this.progress.judge(ms) : proofOfCrash(event);
+        return (
+          this.slowness.end(event, ms) ??
+          (event.reason === 'no-service' ? this.progress.judge(ms) : proofOfCrash(event))
+        );
       case 'give-up':
         this.history.giveUp(event.sent);
         break;
@@ -205,7 +209,7 @@ export class Judge {
     this.backstory.send(sent, event, asked?.request);
     this.electionsOnly.send(sent, body);
     this.progress.send(sent);
-    this.slowness.send(sent, asked?.request);
+    this.slowness.send(sent, asked?.request, body);
     this.vocabulary.see(sent, fields, asked?.request);
     return proof;
   }

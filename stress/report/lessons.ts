@@ -1,11 +1,11 @@
 // Where the lessons teach each rule that `stress` checks.
 
-import type { Check } from '../judge/checks.ts';
+import type { Check, Lesson } from '../judge/checks.ts';
 import { checks } from '../judge/checks.ts';
 import type { Delay } from '../judge/slowness/advice.ts';
 
 /** A rule, a kind of slowness, or what a restart or a snapshot must not lose. */
-export type Topic = Check | Delay | 'restart' | 'snapshot';
+export type Topic = Check | Delay | Lesson | 'restart' | 'snapshot';
 
 /** A chapter, and a heading of its lesson. */
 export type Place = readonly [chapter: string, anchor: string];
@@ -30,6 +30,10 @@ const places = new Map<Topic, Place>([
   [checks.linearizability, ['09-clients', 'linearizability']],
   [checks.progress, ['03-voting', 'safety-and-liveness']],
   [checks.backsUp, ['05-conflict-backoff', 'the-idea']],
+  [checks.catchesUp, ['05-conflict-backoff', 'the-idea']],
+  ['circle', ['05-conflict-backoff', 'the-idea']],
+  ['install', ['10-snapshots', 'send-a-snapshot']],
+  ['discarded', ['10-snapshots', 'optional-entries-that-the-follower-has-discarded']],
   ['catch-up', ['05-conflict-backoff', 'skip-a-whole-term-at-a-time']],
   ['elections', ['03-voting', 'split-votes']],
   ['timer', ['03-voting', 'vote']],

@@ -3,25 +3,32 @@
 import type { Line, Section } from '../../lib/terminal/section.ts';
 import type { Exhibit } from '../judge/checks.ts';
 import { checks } from '../judge/checks.ts';
+import { crashes } from '../judge/crashes.ts';
 import type { Judge } from '../judge/judge.ts';
-import type { Advice, Delay } from '../judge/slowness/advice.ts';
+import type { Advice } from '../judge/slowness/advice.ts';
+import type { Topic } from './lessons.ts';
 import { serverLines } from './servers.ts';
 
 /** There is no section for a healthy program, and none beside a proof, which matters more. */
 export function slownessSections(
   judge: Judge,
-  lessonLine: (topic: Delay) => Line,
+  lessonLine: (topic: Topic) => Line,
   exhibitLine: (exhibit: Exhibit) => Line,
 ): Section[] {
   const { finding, slowness } = judge;
-  if (finding && finding.rule !== checks.progress) return [];
-  return adviceSections(slowness.advice(finding !== undefined), judge, lessonLine, exhibitLine);
+  const isDown = finding?.rule === checks.progress;
+  if (finding && !isDown && finding.rule !== crashes.spin) return [];
+  // Of all advice, only a circle can keep a lab busy.
+  const advice = slowness
+    .advice(isDown)
+    .filter(({ topic }) => topic === 'circle' || finding?.rule !== crashes.spin);
+  return adviceSections(advice, judge, lessonLine, exhibitLine);
 }
 
 export function adviceSections(
   advice: readonly Advice[],
   { finding, header }: Judge,
-  lessonLine: (topic: Delay) => Line,
+  lessonLine: (topic: Topic) => Line,
   exhibitLine: (exhibit: Exhibit) => Line,
 ): Section[] {
   const lines = advice.flatMap(({ topic, says, exhibits, remedy, lesson = topic }): Line[] => [

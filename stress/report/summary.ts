@@ -102,6 +102,8 @@ function findingSection(judge: Judge, finding: Accusation, lessonOf: LessonOf): 
   if (isCrash(finding.rule)) return crashSection(judge, finding, saySeconds(finding.ms));
   const { header } = judge;
   const { rule, says, exhibits, promiser, restartMs, remedy, assumes } = finding;
+  const usual = finding.isAboutSnapshot ? 'snapshot' : rule;
+  const topic = remedy === undefined ? usual : finding.lesson;
   const restart = `${promiser} was restarted in between, at ${saySeconds(restartMs ?? 0)}. Check that it writes its term, its vote, and its log before it replies, and reads them back (Fig. 2 Persistent state).`;
   return {
     heading: `Broken${inGroup(judge)}: ${finding.wrong ?? rule.wrong}`,
@@ -113,12 +115,8 @@ function findingSection(judge: Judge, finding: Accusation, lessonOf: LessonOf): 
       ...serverLines(header),
       ...(restartMs === undefined ? [] : [['restart', restart] as const]),
       ...(assumes === undefined ? [] : [['assumes', assumes] as const]),
-      ...(remedy === undefined
-        ? [
-            ['paper', rule.paper] as const,
-            lessonLine(finding.isAboutSnapshot ? 'snapshot' : rule, lessonOf),
-          ]
-        : [['remedy', remedy] as const]),
+      ...(remedy === undefined ? [] : [['remedy', remedy] as const]),
+      ...(topic ? [['paper', rule.paper] as const, lessonLine(topic, lessonOf)] : []),
       ...(restartMs === undefined ? [] : [lessonLine('restart', lessonOf)]),
     ],
   };

@@ -13,6 +13,9 @@ const startMessages = 500;
 /** One simplification that doesn't work must leave something for the others. */
 const seedsPerAttempt = 16;
 
+/** A cluster that goes around in circles can fail sooner, and yet send far more. Up to here, more messages don't matter. */
+const fewMessages = 10_000;
+
 /** The smallest cluster that survives the loss of a node. */
 const fewNodes = 3;
 
@@ -38,7 +41,8 @@ export async function shorten(
   async function attempt(change: Partial<Plan>, ms = best.ms): Promise<boolean> {
     if (leftMessages <= 0) return false;
     for await (const tried of tryPlans(seedsFrom({ ...cut(best), ...change }, seedsPerAttempt))) {
-      const isBetter = tried.rule === found.rule && tried.ms <= ms;
+      const isSmall = tried.messages <= Math.max(fewMessages, best.messages);
+      const isBetter = tried.rule === found.rule && tried.ms <= ms && isSmall;
       if (isBetter) best = tried;
       leftMessages -= isCostly(tried) ? budgetMessages / 2 : startMessages + tried.messages;
       onProgress?.(best);

@@ -64,8 +64,9 @@ export const labOnly = {
   keepapplied: [checks.appliesInOrder],
 };
 
-/** These act on what they read before they released a lock. It takes virtual time to get in between. */
+/** It takes virtual time to find these. The stale ones act on what they read before they released a lock. */
 export const virtualOnly = {
+  'ping-pong': [checks.catchesUp],
   'stale-vote': [checks.oneVote],
   'stale-role': [checks.electionSafety, checks.majority],
 };

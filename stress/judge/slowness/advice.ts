@@ -1,8 +1,8 @@
 // What the judge says about a slow program. It is no proof, and doesn't change the verdict.
 
-import type { Exhibit } from '../checks.ts';
+import type { Exhibit, Lesson } from '../checks.ts';
 
-export type Delay = 'catch-up' | 'elections' | 'timer' | 'commands';
+export type Delay = 'circle' | 'catch-up' | 'elections' | 'timer' | 'commands';
 
 export interface Advice {
   readonly topic: Delay;
@@ -12,7 +12,7 @@ export interface Advice {
   /** What usually helps, unless the messages point to nothing in the program. */
   readonly remedy: string | undefined;
   /** The topic whose lesson teaches the remedy, if it is another one. */
-  readonly lesson?: Delay;
+  readonly lesson?: Delay | Lesson;
 }
 
 export const sayMs = (ms: number): string => `${Math.round(ms).toLocaleString('en-US')} ms`;

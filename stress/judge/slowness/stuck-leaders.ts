@@ -8,9 +8,9 @@ import { is, termLedIn } from '../message.ts';
 import { sayMs } from './advice.ts';
 
 /** A leader may handle a refusal late, while its heartbeats go on. But not this many of them, for this long. */
-const patience = { rounds: 30, ms: 2000 };
+export const patience = { rounds: 30, ms: 2000 };
 /** How long a leader may wait for a lost reply, or a follower may install a snapshot. A lost call of labrpc takes up to 7 s. */
-const maxWaitMs = 10_000;
+export const maxWaitMs = 10_000;
 /** A leader that has more requests open than this is not judged until they are too old to matter. */
 const maxOpen = 1000;
 

@@ -178,6 +178,7 @@ test('a broken rule is named, with one sentence and the messages that prove it',
       'snapshotIsIntact',
       'linearizability',
       'backsUp',
+      'catchesUp',
       'progress',
     ],
   );

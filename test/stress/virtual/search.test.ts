@@ -131,3 +131,12 @@ test('a seed that gives another run the second time is reported with both', (t) 
   t.match(lines.join(' '), /Two leaders, after 0\.500 s.*n1 and n2 lead.*Nothing was broken/);
   t.end();
 });
+
+test('a run that fails sooner is not simpler if it has far more messages', async (t) => {
+  const found = tried(plan, broken('A', 20_000));
+  const flooding = trying(({ nodes }) => ({
+    ...broken('A', nodes === 3 ? 5000 : 20_000),
+    messages: nodes === 3 ? 100_000 : 8000,
+  }));
+  t.ok((await shorten(flooding, found)).messages <= 8000);
+});

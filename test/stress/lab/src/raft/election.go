@@ -75,6 +75,10 @@ func (rf *Raft) becomeLeader() {
 	rf.nextIndex, rf.matchIndex = make([]int, len(rf.peers)), make([]int, len(rf.peers))
 	for peer := range rf.peers {
 		rf.nextIndex[peer] = rf.lastIndex() + 1
+		// This is safe, but it meets followers whose snapshots are ahead.
+		if bug == "ping-pong" {
+			rf.nextIndex[peer] = rf.base + 1
+		}
 	}
 	rf.broadcast()
 }

@@ -36,6 +36,10 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
 	rf.resetElectionTimer()
 
 	prev := args.PrevLogIndex
+	if prev < rf.base && bug == "ping-pong" {
+		reply.ConflictIndex = 1
+		return
+	}
 	if prev > rf.lastIndex() {
 		reply.ConflictIndex = rf.lastIndex() + 1
 		return

@@ -1,0 +1,87 @@
+// Tells one turn of a circle, how often it repeats, and what to check. It doesn't say which of the two nodes is wrong.
+
+import type { Handed } from '../applies.ts';
+import type { Exhibit, Lesson } from '../checks.ts';
+import type { Circle, Step } from './circle-trail.ts';
+
+export interface Told {
+  readonly says: string;
+  readonly exhibits: readonly Exhibit[];
+  readonly remedy: string;
+  readonly lesson: Lesson;
+}
+
+/** Of a longer turn, the middle is left out. */
+const maxShownSteps = 3;
+
+const remedies = {
+  discarded:
+    "Check what AppendEntries does with a prevLogIndex that the follower's own snapshot covers. Those entries are committed, so they match the leader's, and the answer must not send the leader further back.",
+  install:
+    'Check that the answer to a snapshot moves nextIndex and matchIndex past it. Check the follower, too: it must accept a prevLogIndex at the end of its snapshot, where the term is lastIncludedTerm, and must not send the leader further back for one inside it.',
+  circle:
+    "Check that each refusal lowers nextIndex, whatever the follower's hint says, and that only entries that the follower has accepted raise it again.",
+} as const;
+
+/** What the follower did. */
+function sayStep({ request: { says }, answer, place }: Step): string {
+  if (says.kind === 'InstallSnapshot') return `answered a snapshot up to entry ${says.index}`;
+  return `${answer === 'refusal' ? 'refused' : 'accepted'} prevLogIndex ${place}`;
+}
+
+function exhibitsOf(step: Step, at: number): Exhibit[] {
+  const { request, reply, answer, place } = step;
+  const { from: leader, to: follower } = request;
+  const asks =
+    answer === 'snapshot' ? 'sends its snapshot' : `asks whether ${follower} has entry ${place}`;
+  const answers = {
+    refusal: 'refuses in the same term',
+    snapshot: 'answers',
+    'nothing-new': 'accepts, but no more than it had accepted before',
+  }[answer];
+  return [
+    [request, `${at === 0 ? 'a turn begins:' : 'then'} ${leader} ${asks}`],
+    [reply, `${follower} ${answers}, and this reaches ${leader}`],
+  ];
+}
+
+/** `saved` is the follower's latest snapshot, if a lab has reported one. */
+export function tell(
+  { steps, again, turns, firstMs, lastMs }: Circle,
+  saved: readonly [report: Handed, index: number] | undefined,
+): Told {
+  const { from: leader, to: follower, says } = again;
+  const left = steps.length - maxShownSteps;
+  const shown = left > 0 ? steps.toSpliced(maxShownSteps - 1, left) : steps;
+  const parts = shown.map(sayStep);
+  if (left > 0) parts.splice(-1, 0, `answered ${left} more ${left === 1 ? 'request' : 'requests'}`);
+  const [report, savedIndex = 0] = saved ?? [];
+  const covered = steps.find(
+    ({ answer, place, request }) =>
+      answer === 'refusal' && Number(place) <= savedIndex && request.line > (report?.line ?? 0),
+  );
+  const hasReport = report !== undefined && covered !== undefined && savedIndex > 0;
+  const isInside = hasReport && Number(covered.place) < savedIndex;
+  const hasSnapshot = hasReport || steps.some(({ answer }) => answer === 'snapshot');
+  const lesson = isInside ? 'discarded' : hasSnapshot ? 'install' : 'circle';
+  const where = isInside ? 'is inside this snapshot' : 'is the last of this snapshot';
+  return {
+    says:
+      `In term ${says.term}, ${leader} came back to the same request at least ${turns.toLocaleString('en-US')} times in ${((lastMs - firstMs) / 1000).toFixed(1)} s, and got no further with ${follower}. ` +
+      `In the last turn, ${follower} ${parts.join(', and then ')}.`,
+    exhibits: [
+      ...(hasReport
+        ? [
+            [
+              report,
+              `entry ${covered.place}, at which ${follower} refuses below, ${where}`,
+            ] as const,
+          ]
+        : []),
+      ...shown.flatMap(exhibitsOf),
+      [again, `${leader} is back where it began`],
+    ],
+    remedy: remedies[lesson],
+    lesson,
+  };
+}
