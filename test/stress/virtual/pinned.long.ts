@@ -1,7 +1,7 @@
 // A seed gives the same messages at the same times as in the release 41a1adc4. Never change these digests: change the code back.
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import type { Test } from 'tape';
@@ -16,7 +16,7 @@ import { withNewGo } from './new-go.ts';
 
 const release = '41a1adc4';
 
-/** What the digests were made with. Some runs differ with another Go. */
+/** What the digests were made with. Go 1.24, and Go 1.26 on arm64, give the same; with Go 1.22, two runs differ. */
 const isPinnedGo = /go1\.26\b.* linux\/amd64/.test(String(spawnSync('go', ['version']).stdout));
 
 const seconds = 15;
@@ -69,16 +69,33 @@ function comparer(t: Test) {
   };
 }
 
-test('the pinned runs of our scenario stay the same', withNewGo, async (t) => {
-  const scenario = { program: await buildScenario(findLab(ownLab), scratchFolder(t)), title: '' };
-  const [compare, recording] = [comparer(t), join(scratchFolder(t), 'recording.jsonl.gz')];
-  for (const [seed, nodes, faults, pinned] of scenarios) {
-    const plan = { seed, nodes, seconds, faults: faultsIn(faults) };
-    await runScenario({ scenario, plan }, undefined, recording);
-    const flags = `--seed ${seed} --nodes ${nodes} --seconds ${seconds} --faults ${faults}`;
-    compare(recording, pinned, flags);
-  }
-});
+/** A kind of fault that a later version might add. */
+const newFault = `package scenario
+func init() { addedSituations = append(addedSituations, situation{[]string{"new"}, (*run).storm}) }`;
+
+test(
+  'the pinned runs of our scenario stay the same, also after a fault is added',
+  withNewGo,
+  async (t) => {
+    const build = scratchFolder(t);
+    mkdirSync(join(build, 'adapter/virtual/scenario'), { recursive: true });
+    writeFileSync(join(build, 'adapter/virtual/scenario/new-fault.go'), newFault);
+    const scenario = { program: await buildScenario(findLab(ownLab), build), title: '' };
+    const [compare, recording] = [comparer(t), join(scratchFolder(t), 'recording.jsonl.gz')];
+    for (const [seed, nodes, faults, pinned] of scenarios) {
+      const plan = { seed, nodes, seconds, faults: faultsIn(faults) };
+      await runScenario({ scenario, plan }, undefined, recording);
+      const flags = `--seed ${seed} --nodes ${nodes} --seconds ${seconds} --faults ${faults}`;
+      compare(recording, pinned, flags);
+    }
+    const digestWith = async (faults) => {
+      const plan = { seed: 1, nodes: 3, seconds: 3, faults };
+      await runScenario({ scenario, plan }, undefined, recording);
+      return digestOf(recording);
+    };
+    t.notEqual(await digestWith(['new']), await digestWith([]), 'the new fault is there');
+  },
+);
 
 test("the pinned runs of the course's tests stay the same", withNewGo, async (t) => {
   const [compare, lab] = [comparer(t), scratchFolder(t)];

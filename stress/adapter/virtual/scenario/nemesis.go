@@ -19,13 +19,7 @@ const suspectTimeouts = 3
 
 func (r *run) causeFaults(length time.Duration) {
 	r.faultsEnd = sim.Now() + length
-	var chosen []situation
-	for _, each := range shuffled(r, situations) {
-		isPossible := !slices.ContainsFunc(each.needs, func(fault string) bool { return !r.faults[fault] })
-		if isPossible && (len(chosen) < 2 || r.chance(situationChance)) {
-			chosen = append(chosen, each)
-		}
-	}
+	chosen := r.chooseSituations()
 	r.idle()
 	for sim.Now() < r.faultsEnd {
 		sim.Stalls = true
@@ -44,6 +38,21 @@ func (r *run) causeFaults(length time.Duration) {
 	if r.faults["kill"] && len(r.servers) >= 3 && r.silentFor(r.lookout.timeout()) == nil {
 		r.kill(r.leader())
 	}
+}
+
+// A shuffle draws a number for each item, so a situation that can't happen must stay out of it, or
+// adding one would change every run. The first ones stay in, because released seeds depend on that.
+func (r *run) chooseSituations() (chosen []situation) {
+	isImpossible := func(each situation) bool {
+		return slices.ContainsFunc(each.needs, func(fault string) bool { return !r.faults[fault] })
+	}
+	added := slices.DeleteFunc(slices.Clone(addedSituations), isImpossible)
+	for _, each := range shuffled(r, slices.Concat(firstSituations, added)) {
+		if !isImpossible(each) && (len(chosen) < 2 || r.chance(situationChance)) {
+			chosen = append(chosen, each)
+		}
+	}
+	return chosen
 }
 
 // Only the heartbeats of an idle leader show the judge what exactly its leaderCommit means.

@@ -10,7 +10,8 @@ type situation struct {
 	cause func(*run)
 }
 
-var situations = []situation{
+// Any change to this list changes the runs of all seeds.
+var firstSituations = []situation{
 	{[]string{"partition"}, (*run).cutOffLeader},
 	{[]string{"partition"}, (*run).leaveNoMajority},
 	{[]string{"partition"}, (*run).bringBackStaleLog},
@@ -25,6 +26,9 @@ var situations = []situation{
 	{[]string{"restart", "delay"}, func(r *run) { r.splitVote(true) }},
 	{nil, (*run).storm},
 }
+
+// A new situation goes at the end of this list. It needs a new fault, so that it changes no run without that.
+var addedSituations = []situation{}
 
 // writeSome gives a server that thinks it leads up to three new entries.
 func (r *run) writeSome(at *server) {
