@@ -7,7 +7,6 @@ import { quoted, typed } from '../lib/terminal/typed.ts';
 import { allFaults, usualFaults } from '../stress/faults.ts';
 import type { Lab } from '../stress/lab/find.ts';
 import {
-  runsSection,
   sayDuration,
   sayFound,
   searchSummary,
@@ -54,14 +53,14 @@ export async function inVirtualTime(
     if (flags.out !== undefined) newRecording(flags.out, true);
     const [tally, shown] = await findRun(session);
     if (shown) await reportRun(session, tally, shown);
-    else reportInterruption(session, tally);
+    else reportInterruption(session);
   } finally {
     progress.clear();
     build.remove();
   }
 }
 
-/** There is no run to show if the user interrupts the search before it has found a failure. */
+/** There is no run to show if the user interrupts the search before one has ended. */
 async function findRun({
   scenario,
   flags,
@@ -86,7 +85,7 @@ async function findRun({
       onProgress: (each) => showRuns(each.runs, each.sums.ms),
     });
     const { failure, shown } = tally;
-    if (!failure) return [tally, signal.aborted ? undefined : shown];
+    if (!failure) return [tally, shown];
     if (runs === 1) return [tally, failure];
     progress.clear();
     showBest(failure);
@@ -97,25 +96,21 @@ async function findRun({
   }
 }
 
-function reportInterruption({ scenario }: Session, tally: Tally): void {
-  const says = `The search was interrupted after ${some(tally.runs, 'run')}${tally.runs > 0 ? ', in which no rule was broken' : ''}.`;
+function reportInterruption({ scenario }: Session): void {
+  const says = 'The search was interrupted before its first run had ended.';
   const verdict = { heading: 'Could not judge', isBad: true, lines: [['', says]] } as const;
-  printSummary({
-    title: scenario.title,
-    summary: [verdict, ...(tally.runs > 0 ? [runsSection(tally)] : [])],
-  });
+  printSummary({ title: scenario.title, summary: [verdict] });
   process.exitCode = exitCodes.undecided;
 }
 
 async function reportRun(session: Session, tally: Tally, first: Tried): Promise<void> {
-  const { scenario, flags, signal, progress } = session;
+  const { scenario, flags, progress } = session;
   const { plan } = first;
   const recording = newRecording(flags.out, true);
   progress.show(`Recording seed ${plan.seed}, with your prints`);
-  // Ctrl-C must not cost a failure that has been found. A second one ends the command.
-  const run = await runScenario({ scenario, plan }, tally.failure ? undefined : signal, recording);
+  // Ctrl-C must not cost what has been found. A second one ends the command.
+  const run = await runScenario({ scenario, plan }, undefined, recording);
   progress.clear();
-  if (signal.aborted && !tally.failure) return reportInterruption(session, tally);
   const second = triedOf(plan, run);
   printSummary({
     title: scenario.title,
@@ -125,7 +120,7 @@ async function reportRun(session: Session, tally: Tally, first: Tried): Promise<
     ],
   });
   // What either of the two runs has shown stands.
-  const verdicts = [first.verdict, second.verdict];
+  const verdicts = [first.verdict, second.verdict, tally.isInterrupted && 'undecided'];
   process.exitCode =
     exitCodes[
       (['broken', 'undecided'] as const).find((each) => verdicts.includes(each)) ?? 'holds'
@@ -139,13 +134,13 @@ async function reportRun(session: Session, tally: Tally, first: Tried): Promise<
   printSummary({ summary: [await lookCloser(run.judge, recording, flags, commands)] });
 }
 
-/** It names the defaults, too, and works from any folder. */
+/** It works from any folder. It names the defaults and each fault, because a later version may have others. */
 const repeatCommand = (
   { lab, flags: { names } }: Session,
   { seed, seconds, nodes, faults }: Plan,
 ) =>
   [
     `${typed('stress')} ${quoted(lab.raft)} --seed ${seed} --seconds ${seconds} --nodes ${nodes}`,
-    `--faults ${faults.length === allFaults.length ? 'all' : faults.join(',') || 'none'}`,
+    `--faults ${faults.join(',') || 'none'}`,
     ...(names === undefined ? [] : [`--names ${quoted(resolve(names))}`]),
   ].join(' ');

@@ -27,6 +27,9 @@ import { report } from './stress-results.ts';
 import { runCourseTests } from './stress-tests.ts';
 import { inVirtualTime } from './stress-virtual.ts';
 
+/** A second signal ends the command at once. But `timeout` sends each twice, and `npx` passes on another copy. */
+const echoMs = 500;
+
 function firstNodeIn(name: string): number {
   if (name === 'n0' || name === 'n1') return Number(name.slice(1));
   throw new UsageError(`--first-node expects n0 or n1, found '${name}'.`);
@@ -120,8 +123,13 @@ async function run(folder: string | undefined, flags: Flags, names: unknown): Pr
   const runsTests = flags.tests !== undefined || lab?.service !== undefined;
   if (lab) console.log(`${sayChoice(lab)}\n`);
   const interruption = new AbortController();
-  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'])
-    process.once(name, () => interruption.abort());
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
+    const interrupt = () => {
+      interruption.abort();
+      setTimeout(() => process.off(name, interrupt), echoMs).unref();
+    };
+    process.on(name, interrupt);
+  }
   const { signal } = interruption;
   if (!lab || flags.realTime) return inRealTime(lab, flags, names, signal);
   const instead = (why: string) => {

@@ -38,14 +38,42 @@ export const lastingAdvice = ({ advice, runs }: Pick<Tally, 'advice' | 'runs'>) 
     (each) => each.first.topic !== 'commands' || each.runs >= minShareOfSlowCommands * runs,
   );
 
+const interruptionLines = ({ isInterrupted, runs, planned }: Tally): Line[] =>
+  isInterrupted
+    ? [
+        [
+          'stopped',
+          `The search was interrupted after ${runs.toLocaleString('en-US')} of ${some(planned, 'run')}, so the exit code is 2. With --runs, it makes fewer.`,
+        ],
+      ]
+    : [];
+
+/** One run that can't be judged must not hide what the others have shown. */
+function partlySections(tally: Tally): Section[] {
+  const { runs, undecided, firstUndecided, failure } = tally;
+  if (failure || !firstUndecided || undecided === runs) return [];
+  const which = undecided === 1 ? 'that run' : 'the first of them';
+  return [
+    {
+      heading: `No broken rule was found in ${some(runs, 'run')}, but ${undecided.toLocaleString('en-US')} could not be judged to the end`,
+      lines: [
+        ['', `Below is ${which}, with seed ${firstUndecided.seed}.`],
+        ...interruptionLines(tally),
+      ],
+    },
+  ];
+}
+
 /** `judge` has seen the run that is shown. A clean one stands for all runs; any other is reported as it is. */
 export function searchSummary(tally: Tally, judge: Judge, lessonOf: LessonOf): Section[] {
   const isClean = verdictOf(judge) === 'holds';
-  if (tally.runs === 1 || !isClean) {
-    const rest = tally.runs > 1 && !judge.finding ? [runsSection(tally)] : [];
+  if (judge.finding) return summaryOf(judge, lessonOf);
+  if (tally.planned === 1) {
     const note = isClean ? [{ heading: 'In virtual time', lines: [uncheckedLine] }] : [];
-    return [...summaryOf(judge, lessonOf), ...rest, ...note];
+    return [...summaryOf(judge, lessonOf), ...note];
   }
+  if (!isClean || tally.undecided > 0 || tally.failure)
+    return [...partlySections(tally), ...summaryOf(judge, lessonOf), runsSection(tally)];
   const advice = lastingAdvice(tally).map(({ first, seed, runs }) => ({
     ...first,
     says: `In ${runs.toLocaleString('en-US')} of ${some(tally.runs, 'run')}, first with seed ${seed}: ${first.says}`,
@@ -55,6 +83,7 @@ export function searchSummary(tally: Tally, judge: Judge, lessonOf: LessonOf): S
       heading: sayCoverage(judge, `Nothing is broken in ${some(tally.runs, 'run')}`),
       lines: [
         ['', 'The answers are linearizable, and the cluster serves at the end of each run.'],
+        ...interruptionLines(tally),
         uncheckedLine,
       ],
     },
@@ -117,11 +146,15 @@ export function unrepeatedSections(first: Tried, second: Tried): Section[] {
       heading: `Seed ${first.seed} did not give the same run twice`,
       isBad: true,
       lines: [
-        ['first', [say(first), first.says ?? ''].join(' ').trim()],
+        ['first', [say(first), first.says ?? first.ending?.says ?? ''].join(' ').trim()],
         ['second', `${say(second)} The rest of this result is about that run.`],
         [
           '',
-          'A seed repeats only if the lab takes nothing from outside, such as files, its process ID, or crypto/rand.',
+          [first, second].some(
+            ({ exitCode, ending }) => exitCode === null && ending?.reason === 'trouble',
+          )
+            ? 'Memory and CPU time vary a little, so a run that comes near their limits is not stopped each time.'
+            : 'A seed repeats only if the lab takes nothing from outside, such as files, its process ID, or crypto/rand.',
         ],
       ],
     },

@@ -40,6 +40,8 @@ const summed = [
 
 export class Tally {
   runs = 0;
+  /** How many were asked for. */
+  planned = 0;
   readonly sums = {
     ms: 0,
     messages: 0,
@@ -57,7 +59,7 @@ export class Tally {
   undecided = 0;
   first: Tried | undefined;
   last: Tried | undefined;
-  private firstUndecided: Tried | undefined;
+  firstUndecided: Tried | undefined;
   private troublesInARow = 0;
 
   add(tried: Tried): void {
@@ -86,6 +88,10 @@ export class Tally {
     return !this.failure && this.troublesInARow >= maxTroublesInARow;
   }
 
+  get isInterrupted(): boolean {
+    return this.runs < this.planned && !this.failure && !this.isHopeless;
+  }
+
   /** The run that the report is about. */
   get shown(): Tried | undefined {
     return this.failure ?? this.firstUndecided ?? this.last;
@@ -106,6 +112,7 @@ export async function search(
   { plan, runs, electionFaults, onProgress }: Search,
 ): Promise<Tally> {
   const tally = new Tally();
+  tally.planned = runs;
   let otherFaults: readonly Fault[] | undefined;
   for await (const tried of tryPlans(seedsFrom(plan, runs))) {
     if (tally.runs === 0 && tried.hasOnlyElections) otherFaults = electionFaults;

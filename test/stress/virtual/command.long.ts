@@ -54,8 +54,23 @@ test('Ctrl-C ends a search with what it has, and leaves nothing behind', withNew
   child.kill('SIGINT');
   const { code, says } = await result;
   t.equal(code, 2);
-  t.match(says, /Could not judge The search was interrupted after \d+ runs?/);
+  t.match(says, /The search was interrupted (before its first run|after \d+ of 1,000,000 runs)/);
   t.deepEqual(readdirSync(TMPDIR), []);
+});
+
+test('a search that `timeout` ends says what its runs have shown', withNewGo, async (t) => {
+  const args = [ownLab, '--runs', '1000000', '--seconds', '2', '--out', '.'];
+  const { child, result } = startStress(t, args, { BUG: '' });
+  let progress = '';
+  child.stderr.on('data', (text) => (progress += text));
+  while (!/^[1-9]\S* of /m.test(progress) && child.exitCode === null) await setTimeout(50);
+  child.kill('SIGTERM');
+  await setTimeout(20);
+  child.kill('SIGTERM');
+  const { code, says, cwd } = await result;
+  t.match(says, /Nothing is broken in (\S+) runs?, .* interrupted after \1 of 1,000,000 runs/);
+  t.doesNotMatch(says, /Could not judge/);
+  t.deepEqual([code, readdirSync(cwd)], [2, ['moment.html', 'recording.jsonl.gz']]);
 });
 
 test('with an old Go, a lab runs in real time, and the result says so', withNewGo, async (t) => {
