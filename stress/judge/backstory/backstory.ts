@@ -42,6 +42,8 @@ export class Backstory {
   }
 
   addTo(proof: Proof): Proof {
+    // A circle has its own story.
+    if (proof.lesson) return proof;
     const told = this.changes.addTo(proof) ?? this.edges.addTo(proof);
     return told ? { ...told, exhibits: merged(told.exhibits) } : proof;
   }
