@@ -117,6 +117,11 @@ export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
   function see(text: string): boolean {
     if (stopped || last || lab.alarm) return false;
     const event = jsonIn(text);
+    if (typeof event === 'number') {
+      // The program only shows the watchdog that its clock moves.
+      ms = Math.max(ms, event);
+      return false;
+    }
     if (!isRecorded(event)) {
       stop(trouble(`Line ${line + 1} of the run is damaged. That is an error of raft-notebook.`));
       return false;

@@ -44,6 +44,7 @@ const fittings: readonly (readonly [RegExp, string])[] = [
   ],
   // See porcupine.go.
   [/^\s*Step: func\(.*\{(?=\s*$)/gm, '$& courseRun.Step();'],
+  [/\bStep: func\(state, input, (?<!\bEqual:[^]*)(?![^]*\bEqual:)/g, 'Equal: courseRun.Equal, $&'],
   [
     /\b\w+\.Visualize\([\w.]+, \w+, (\w+)\)/g,
     'courseRun.DrawLater(func($1 courseRun.Writer) error { return $& })',

@@ -11,14 +11,14 @@ import { scratchFolder } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';
 import { withNewGo } from './new-go.ts';
 
-test('busy clerks share one machine, but pass a test of speed', withNewGo, async (t) => {
+test('busy clerks share one machine, and the watchdog sees the clock', withNewGo, async (t) => {
   const src = labWithServices(t);
   cpSync(join(root, 'test/stress/virtual/load'), src, { recursive: true });
   const { program } = await buildTests(findLab(join(src, 'kvraft')), scratchFolder(t), '.');
-  const perVirtualSecond = async (name: string) => {
-    const { judge } = await runTest({ program, title: 'lab', test: name, servers: 0, seed: 1 });
-    return Number(judge.ending?.failure?.words) / 2;
-  };
+  const judged = async (name: string) =>
+    (await runTest({ program, title: 'lab', test: name, servers: 0, seed: 1 })).judge;
+  const perVirtualSecond = async (name: string) =>
+    Number((await judged(name)).ending?.failure?.words) / 2;
 
   const one = await perVirtualSecond('TestOneClerk');
   const many = await perVirtualSecond('TestManyClerks');
@@ -27,4 +27,8 @@ test('busy clerks share one machine, but pass a test of speed', withNewGo, async
   t.ok(many > 10 * one && many < 30 * one, `sixty make ${many}, and not sixty times as many`);
   t.ok(heavy < 75, `one that encodes much makes ${heavy}`);
   t.ok(heavy > 30, 'but never fewer than the 3 per heartbeat that the course asks for');
+
+  const { ending, ms } = await judged('TestComparisonsThenLoop');
+  t.equal(Math.round(ms / 1000), 5, "Porcupine's comparisons take virtual time");
+  t.equal(ending?.reason, 'spin', 'the clock is seen to move without events, and then to stop');
 });

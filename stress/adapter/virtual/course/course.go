@@ -48,6 +48,8 @@ func Run(own Tester, test func()) {
 	tester, sim.OmitsCommands = own, own.IsService
 	if tester.IsService {
 		BeginLimit()
+		// Only Rafts make events, and all of them may be down or stuck.
+		go sim.KeepShowingClock()
 		// The tests call the student's clerks, whose prints and stacks must not be lost.
 		sim.NewLife("tester").Run(test)
 	} else {

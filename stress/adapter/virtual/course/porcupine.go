@@ -13,12 +13,14 @@ import (
 
 // Computing takes no virtual time, so the tester's timeout would never end a search that is too hard.
 const (
-	stepTime      = 2 * time.Microsecond
-	stepsPerSleep = 1000
+	stepTime           = 2 * time.Microsecond
+	comparisonTime     = 100 * time.Nanosecond
+	bytesPerComparison = 500
+	shortestSleep      = 2 * time.Millisecond
 )
 
 var (
-	steps int
+	unpaid time.Duration
 	// Porcupine has a goroutine for each key. They share one processor.
 	busyUntil time.Time
 	draw      func(Writer) error
@@ -28,14 +30,24 @@ var (
 type Writer = io.Writer
 
 // Step is called for each operation that Porcupine tries on the model.
-func Step() {
-	if steps++; steps%stepsPerSleep != 0 || hasEnded {
+func Step() { spend(stepTime) }
+
+// Equal compares two states as Porcupine does by default. Concurrent appends give a state for each
+// of their orders, and then a single step compares thousands.
+func Equal(a, b any) bool {
+	text, _ := a.(string)
+	spend(comparisonTime * time.Duration(1+len(text)/bytesPerComparison))
+	return a == b
+}
+
+func spend(cost time.Duration) {
+	if unpaid += cost; unpaid < shortestSleep || hasEnded {
 		return
 	}
 	if now := time.Now(); busyUntil.Before(now) {
 		busyUntil = now
 	}
-	busyUntil = busyUntil.Add(stepsPerSleep * stepTime)
+	busyUntil, unpaid = busyUntil.Add(unpaid), 0
 	time.Sleep(time.Until(busyUntil))
 }
 

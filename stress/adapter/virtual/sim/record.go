@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"strconv"
 	"syscall"
+	"time"
 )
 
 const (
@@ -49,6 +50,16 @@ func record(group, kind string, fields []any) int {
 	}
 	lastLine++
 	return lastLine
+}
+
+// KeepShowingClock writes the time as a bare number now and then, which is no event and takes up no
+// line. It is for a program that may work for long without an event, and never returns.
+func KeepShowingClock() {
+	for {
+		time.Sleep(flushUs * time.Microsecond)
+		unwritten = append(strconv.AppendInt(unwritten, Now().Milliseconds(), 10), '\n')
+		Flush()
+	}
 }
 
 // Flush writes the events so far. An os.File would let other goroutines run while the pipe is full.

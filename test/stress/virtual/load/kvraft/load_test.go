@@ -1,4 +1,4 @@
-// Tests with clients that never pause, for load.long.ts. Each says its figure by failing.
+// Tests with clients and checks that never pause, for load.long.ts. They say their figures by failing.
 
 package kvraft
 
@@ -36,3 +36,21 @@ func countCalls(t *testing.T, clerks, bytes int) {
 func TestOneClerk(t *testing.T)      { countCalls(t, 1, 0) }
 func TestManyClerks(t *testing.T)    { countCalls(t, 60, 0) }
 func TestOneHeavyClerk(t *testing.T) { countCalls(t, 1, 5<<20) }
+
+// It has the shape of the course's model for Porcupine.
+var model = struct {
+	Equal func(a, b interface{}) bool
+	Step  func(state, input, output interface{})
+}{
+	Step: func(state, input, output interface{}) {},
+}
+
+// There are no servers, so nothing makes an event.
+func TestComparisonsThenLoop(t *testing.T) {
+	for began := time.Now(); time.Since(began) < time.Second; {
+		model.Equal(1, 2)
+	}
+	time.Sleep(4 * time.Second)
+	for {
+	}
+}
