@@ -20,7 +20,13 @@ export interface Imports {
   readonly marksCuts?: true;
   /** Only for the course's tests: those of its files that are kept, with the text that they get. Then the network is the course's, too. */
   readonly course?: readonly GoFile[];
+  /** Only for the tester of 2026: the programs that it starts. Each is one file, and becomes the package `programImport`. */
+  readonly programs?: readonly GoFile[];
 }
+
+const placeOfProgram = ({ path }: GoFile) => `adapter/programs/${basename(path, '.go')}`;
+
+export const programImport = (program: GoFile): string => `lab/${placeOfProgram(program)}`;
 
 const realTimeImports: Imports = {
   labrpc: 'lab/adapter/labrpc',
@@ -105,6 +111,13 @@ function copyPackages(
   };
 
   const labImport = copy(lab.service ?? lab.raft);
+  for (const file of imports.programs ?? []) {
+    mkdirSync(join(into, placeOfProgram(file)), { recursive: true });
+    writeFileSync(
+      join(into, placeOfProgram(file), 'main.go'),
+      adapted(file, imports, (path) => newImport(path, file.path)),
+    );
+  }
   return { labImport, needsLibraries };
 }
 

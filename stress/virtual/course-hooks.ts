@@ -2,6 +2,8 @@
 
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { GoFile } from '../lab/source.ts';
+import type { Edit } from './processes.ts';
+import { networkEdits, optionalEdits, testerEdits } from './processes.ts';
 
 interface Hook {
   /** For the message if it is missing. */
@@ -150,6 +152,13 @@ const commonHooks = [
 
 type Part = readonly [files: readonly GoFile[], hooks: readonly Hook[]];
 
+const hooksOf = (edits: readonly Edit[]) => edits.map((edit) => hook(...edit));
+
+const processParts = (network: readonly GoFile[], launcher: readonly GoFile[]): Part[] => [
+  [network, required(hooksOf(networkEdits), network)],
+  [launcher, [...required(hooksOf(testerEdits), launcher), ...hooksOf(optionalEdits)]],
+];
+
 /** The course's files, by their part in a test. */
 export interface CourseFiles {
   readonly network: readonly GoFile[];
@@ -158,6 +167,8 @@ export interface CourseFiles {
   readonly tester: readonly GoFile[];
   /** In a later lab, the student's service does that, and the tester starts the service. */
   readonly isService: boolean;
+  /** Only in 2026: the files that start a process for each server. */
+  readonly launcher: readonly GoFile[];
 }
 
 export interface Hooks {
@@ -167,7 +178,7 @@ export interface Hooks {
 }
 
 /** Throws UsageError. */
-export function hooksFor({ network, persister, tester, isService }: CourseFiles): Hooks {
+export function hooksFor({ network, persister, tester, isService, launcher }: CourseFiles): Hooks {
   const applies = isService ? [] : applyHooks(tester);
   const groupParts: readonly Part[] = [
     [network, groupNetworkHooks],
@@ -178,10 +189,13 @@ export function hooksFor({ network, persister, tester, isService }: CourseFiles)
   const watchesGroups = groupParts.every(([files, hooks]) =>
     hooks.every((each) => fits(each, files)),
   );
-  const parts: readonly Part[] = [
+  const ownParts = (): Part[] => [
     [network, required(networkHooks, network)],
     [persister, required(persisterHooks, persister)],
     ...(isService && watchesGroups ? groupParts : []),
+  ];
+  const parts: readonly Part[] = [
+    ...(launcher.length > 0 ? processParts(network, launcher) : ownParts()),
     [tester, isService ? [] : [...required(testerHooks, tester), ...applies]],
   ];
   const addTo = ({ path, text }: GoFile) => {

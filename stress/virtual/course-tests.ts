@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UsageError } from '../../lib/terminal/flags.ts';
-import { copyLab, virtualTimeImports } from '../lab/copy.ts';
+import { copyLab, programImport, virtualTimeImports } from '../lab/copy.ts';
 import type { Lab } from '../lab/find.ts';
 import { compile } from '../lab/go.ts';
 import { folderOf, importsOf } from '../lab/imports.ts';
@@ -17,6 +17,7 @@ import {
   isHarness,
 } from '../lab/source.ts';
 import { hooksFor } from './course-hooks.ts';
+import { launcherIn, programsFor } from './processes.ts';
 import type { TesterFiles } from './service-files.ts';
 import { fitted, limitSecondsIn, serviceFiles } from './service-files.ts';
 import { virtualToolchain } from './toolchain.ts';
@@ -40,23 +41,17 @@ export async function buildTests(lab: Lab, into: string, pattern: string): Promi
   const folder = service ?? lab.raft;
   const advice = service === undefined ? ` ${ownScenario}` : '';
   const tester = goFilesIn(folder).filter(isHarness);
-  if (
-    goFilesIn(lab.raft)
-      .filter(isHarness)
-      .some(({ path }) => basename(path) === 'proxy.go')
-  ) {
-    throw new UsageError(
-      `The tester of 2026 starts each Raft as a process, so its tests can't run in virtual time. Only our own scenario is available: leave out --tests.`,
-    );
-  }
   const testFiles = clusterTestsIn(folder);
   const all = codeOf(testFiles).match(/(?<=^func )Test\w*(?=\(\w+ \*testing\.T\))/gm) ?? [];
   if (tester.length === 0 || all.length === 0)
     throw new UsageError(`The course's tests are not in ${folder}.${advice}`);
   const tests = matching(all, pattern, service === undefined ? laterLabs : '');
 
+  const programs = programsFor([...tester, ...testFiles], lab);
   const { network, persister, shared } =
-    service === undefined ? raftFiles(lab, tester) : serviceFiles(lab, service, testFiles);
+    service === undefined
+      ? raftFiles(lab, tester)
+      : serviceFiles(lab, service, [...testFiles, ...programs]);
   if (network.length === 0)
     throw new UsageError(`The course's labrpc is not beside ${folder}.${advice}`);
   const isService = service !== undefined;
@@ -65,6 +60,7 @@ export async function buildTests(lab: Lab, into: string, pattern: string): Promi
     persister,
     tester: isService ? [...tester, ...shared] : tester,
     isService,
+    launcher: launcherIn(shared),
   });
   const files = [...network, ...shared, ...persister, ...tester, ...testFiles];
   const course = [...new Map(files.map((file) => [file.path, file])).values()].map((file) => ({
@@ -76,6 +72,7 @@ export async function buildTests(lab: Lab, into: string, pattern: string): Promi
   const labImport = copyLab(lab, into, Math.min(versions.wanted, versions.installed), {
     ...virtualTimeImports('labrpc'),
     course,
+    programs,
   });
   const settings = {
     WatchesApplyCh: watchesApplyCh,
@@ -83,14 +80,14 @@ export async function buildTests(lab: Lab, into: string, pattern: string): Promi
     IsService: isService,
     LimitSeconds: limitSecondsIn([...tester, ...shared]),
   };
-  writeFileSync(join(into, 'main.go'), mainFor(labImport, all, settings));
+  writeFileSync(join(into, 'main.go'), mainFor(labImport, programs.map(programImport), all, settings));
   return { program: await compile(lab, into, versions, flags), tests, watchesApplyCh, isService };
 }
 
 function raftFiles(lab: Lab, tester: readonly GoFile[]): TesterFiles {
-  // Ours takes the place of annotation.go, which needs a library to draw a timeline.
+  // Ours takes the place of the annotations, which need a library to draw a timeline.
   const shared = importedBy(tester, 'tester1', lab).filter(
-    ({ path }) => basename(path) !== 'annotation.go',
+    ({ path }) => !/^annotat(ion|or)\.go$/.test(basename(path)),
   );
   const persister = [...goFilesIn(lab.raft), ...shared].filter(hasPersister);
   return { network: importedBy(tester, 'labrpc', lab), persister, shared };
@@ -118,6 +115,7 @@ function importedBy(files: readonly GoFile[], name: string, lab: Lab): GoFile[] 
 /** It has all tests, so that the pattern can't change what a seed does. */
 const mainFor = (
   labImport: string,
+  programImports: readonly string[],
   tests: readonly string[],
   tester: Readonly<Record<string, boolean | number>>,
 ) => `package main
@@ -126,6 +124,7 @@ import (
 	"lab/adapter/virtual/course"
 	"lab/adapter/virtual/testing"
 	lab "${labImport}"
+${programImports.map((path) => `\t_ "${path}"`).join('\n')}
 )
 
 var tests = map[string]func(*testing.T){

@@ -39,8 +39,11 @@ var (
 	hasEnded   bool
 )
 
+// The servers of 2026 put their own arguments there.
+var arguments = os.Args
+
 // TestName is the program's first argument.
-func TestName() string { return os.Args[1] }
+func TestName() string { return arguments[1] }
 
 // Run runs a test, and ends the program. It leaves stalls off: the tests have deadlines, which a
 // correct lab would then miss now and then.
