@@ -103,6 +103,10 @@ test('a gigabyte of garbage is collected, also that of killed servers', withNewG
   t.ok((await run('garbage')).events[0].megabytes < 100);
 });
 
+test('a channel stays whole after killed servers have waited on it', withNewGo, async (t) => {
+  t.equal((await run('waiters')).events[0]?.count, 100);
+});
+
 test("a panic and log.Fatal name the student's own line", withNewGo, async (t) => {
   const file = join(raft, 'probe.go');
   const lines = readFileSync(file, 'utf8').split('\n');

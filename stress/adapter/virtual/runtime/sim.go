@@ -207,7 +207,11 @@ func simCollect() {
 // since a value that the goroutine was sending may still be received.
 func simForget(gp *g) {
 	if gp.sim.wasStopped {
-		gp.sim.isGone, gp.waiting = true, nil
+		gp.sim.isGone = true
+		// Only gp.waiting keeps its place in a channel's queue from being freed while others still use the channel.
+		if why := gp.waitreason; why != waitReasonChanReceive && why != waitReasonChanSend && why != waitReasonSelect {
+			gp.waiting = nil
+		}
 	}
 	gp.sim.wasStopped = gp.sim.Life != nil && gp.sim.Life.Stopped
 }

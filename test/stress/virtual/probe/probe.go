@@ -18,6 +18,7 @@ import (
 var Probes = map[string]func(){
 	"prints": prints, "flood": flood, "lives": lives, "json": json, "stalls": stalls,
 	"polls": polls, "garbage": garbage, "fatal": fatal, "panic": panics,
+	"waiters": waiters,
 }
 
 func prints() {
@@ -147,6 +148,35 @@ func garbage() {
 	var stats runtime.MemStats
 	runtime.ReadMemStats(&stats)
 	sim.Record("memory", "megabytes", stats.Sys>>20)
+}
+
+// Killed servers wait on a channel that others still use, while its memory could be given away.
+func waiters() {
+	shared := make(chan int)
+	for range 100 {
+		life := sim.NewLife("n1")
+		life.Go(func() { <-shared })
+		time.Sleep(time.Millisecond)
+		life.Stop()
+	}
+	for range 100 {
+		kept = make([]byte, 1<<20)
+		time.Sleep(time.Millisecond)
+	}
+	var junk [][]any
+	for size := range 100_000 {
+		junk = append(junk, make([]any, 5+size%4))
+	}
+	received := 0
+	for isWaiting := true; isWaiting; {
+		select {
+		case shared <- 1:
+			received++
+		default:
+			isWaiting = false
+		}
+	}
+	sim.Record("waiters", "count", received, "junk", len(junk))
 }
 
 func fatal() {
