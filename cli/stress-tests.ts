@@ -12,6 +12,7 @@ import { some, summaryOf, verdictOf } from '../stress/report/summary.ts';
 import { buildTests } from '../stress/virtual/course-tests.ts';
 import { guardedFolder } from '../stress/virtual/guard.ts';
 import { Pool } from '../stress/virtual/pool.ts';
+import { sharingSection } from '../stress/virtual/shared-variables.ts';
 import type { TestJob } from '../stress/virtual/test-run.ts';
 import { drawingBeside, runTest, serversOf, task } from '../stress/virtual/test-run.ts';
 import { TestTally } from '../stress/virtual/test-tally.ts';
@@ -78,7 +79,8 @@ export async function runCourseTests(
       ...(await writePrints(recording)),
       ['repeat', repeat(chosen)],
     ];
-    printSummary({ summary: [await lookCloser(judge, recording, flags, commands)] });
+    const sharing = built.sharedVariables ? [sharingSection(built.sharedVariables)] : [];
+    printSummary({ summary: [...sharing, await lookCloser(judge, recording, flags, commands)] });
   } finally {
     progress.clear();
     build.remove();

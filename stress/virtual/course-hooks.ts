@@ -1,9 +1,10 @@
 // Adds calls of our package `course` to copies of the course's files, so that the judge can watch their tests. No line moves.
 
+import { dirname } from 'node:path';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { GoFile } from '../lab/source.ts';
 import type { Edit } from './processes.ts';
-import { networkEdits, optionalEdits, testerEdits } from './processes.ts';
+import { isOfTester1, networkEdits, optionalEdits, testerEdits } from './processes.ts';
 
 interface Hook {
   /** For the message if it is missing. */
@@ -107,8 +108,9 @@ const fits = ({ at }: Hook, files: readonly GoFile[]) =>
 function required(hooks: readonly Hook[], files: readonly GoFile[]): readonly Hook[] {
   const missing = hooks.find((each) => !fits(each, files));
   if (!missing) return hooks;
+  const places = new Set(files.map(({ path }) => (isOfTester1(path) ? dirname(path) : path)));
   throw new UsageError(
-    `The tests can't be watched, because we find no ${missing.what} in ${files.map(({ path }) => path).join(' or ')}. Restore the course's version, or leave out --tests to run our own scenario.`,
+    `The tests can't be watched, because we find no ${missing.what} in ${[...places].join(' or ')}. Restore the course's version, or run our own scenario: name your Raft's folder, and leave out --tests.`,
   );
 }
 

@@ -20,6 +20,7 @@ import { hooksFor } from './course-hooks.ts';
 import { launcherIn, programsFor } from './processes.ts';
 import type { TesterFiles } from './service-files.ts';
 import { fitted, limitSecondsIn, serviceFiles } from './service-files.ts';
+import { variablesOf } from './shared-variables.ts';
 import { virtualToolchain } from './toolchain.ts';
 
 export interface BuiltTests {
@@ -30,6 +31,8 @@ export interface BuiltTests {
   readonly watchesApplyCh: boolean;
   /** True for a lab that builds on Raft. */
   readonly isService: boolean;
+  /** Only if the tester starts a process for each server. */
+  readonly sharedVariables: readonly string[] | undefined;
 }
 
 const laterLabs = ' For the tests of a later lab, name its folder, such as src/kvraft.';
@@ -80,8 +83,13 @@ export async function buildTests(lab: Lab, into: string, pattern: string): Promi
     IsService: isService,
     LimitSeconds: limitSecondsIn([...tester, ...shared]),
   };
-  writeFileSync(join(into, 'main.go'), mainFor(labImport, programs.map(programImport), all, settings));
-  return { program: await compile(lab, into, versions, flags), tests, watchesApplyCh, isService };
+  writeFileSync(
+    join(into, 'main.go'),
+    mainFor(labImport, programs.map(programImport), all, settings),
+  );
+  const sharedVariables = programs.length > 0 ? variablesOf(programs, lab, course) : undefined;
+  const program = await compile(lab, into, versions, flags);
+  return { program, tests, watchesApplyCh, isService, sharedVariables };
 }
 
 function raftFiles(lab: Lab, tester: readonly GoFile[]): TesterFiles {

@@ -33,7 +33,7 @@ export const networkEdits: readonly Edit[] = [
   [
     'function.Call(…)',
     /\bfunction\.Call\(.*\}\)/,
-    'course.CallOf(req.args).Handle(svc.rcvr.Interface(), replyv.Interface(), func() { $& })',
+    'course.Handled(req.args, svc.rcvr.Interface(), replyv.Interface(), func() { $& })',
   ],
 ];
 
@@ -44,15 +44,20 @@ export const testerEdits: readonly Edit[] = [
   ['call of runDaemon', /:= runDaemon\(/, '$&course.Launch(sg, sg.servernames, i), '],
   ['func runDaemon', /^func runDaemon\(/, '$&courseProcess course.Process, '],
   // The tester finds its programs from the working folder, which is a temporary one here.
-  ['cwd, err := os.Getwd()', /\b(cwd, err :=) os\.Getwd\(\)/, '$1 "src", error(nil)'],
+  ['cwd, err := os.Getwd()', /\bcwd, err := os\.Getwd\(\)/, '$&; cwd = "src"'],
   ['call of exec.Command', /\bexec\.Command\(/, '$&courseProcess, '],
   ['call of mks', /\bsvcs := mks\(/, 'course.Peers(ends); $&'],
   ['ds.rpcs.AddService(svc)', /\bds\.rpcs\.AddService\(svc\)/, 'course.Serve(svc); $&'],
-  ['ds.persister.Checkpoint()', /\b\w+ := ds\.persister\.Checkpoint\(\)/, 'course.Checkpoint(); $&'],
+  [
+    'ds.persister.Checkpoint()',
+    /\b\w+ := ds\.persister\.Checkpoint\(\)/,
+    'course.Checkpoint(); $&',
+  ],
 ];
 
 /** Also for tester1, wherever they fit. */
 export const optionalEdits: readonly Edit[] = [
+  ['method Cleanup', /^func \(\w+ \*Config\) Cleanup\(\) \{/, '$& course.StopWatching();'],
   // After ten minutes, a server kills its own process, which here is everybody's.
   ['mep.Kill()', /\bmep\.Kill\(\)/, '_ = mep'],
   // Each process has its own connection for annotations in this variable.
@@ -60,9 +65,11 @@ export const optionalEdits: readonly Edit[] = [
   ['rpcc.RPCMarshall', /(?<![\w.])rpcc\.RPCMarshall\(/, 'sockrpc.CallTester('],
 ];
 
+export const isOfTester1 = (path: string): boolean => basename(dirname(path)) === 'tester1';
+
 /** Of the course's files, those of tester1, if that starts processes. */
 export function launcherIn(files: readonly GoFile[]): GoFile[] {
-  const own = files.filter(({ path }) => basename(dirname(path)) === 'tester1');
+  const own = files.filter(({ path }) => isOfTester1(path));
   return /\b(InitDaemon|runDaemon)\b/.test(codeOf(own)) ? own : [];
 }
 

@@ -8,7 +8,8 @@ const maxFrames = 6;
 const maxStacks = 10;
 
 /** The packages of the course that a lab calls, or that check it. A line in them tells a student nothing. */
-const courseLibrary = /^lab\/.*\/((labrpc|labgob|porcupine|models1?)\.|tester1\.(InitDaemon|\(\*DaemonSrv\)))/;
+const courseLibrary =
+  /^lab\/.*\/((labrpc|labgob|porcupine|models1?)\.|tester1\.(InitDaemon|\(\*DaemonSrv\)))/;
 
 /** The compiler makes such a function of a `go` or `defer` statement. */
 const wrapper = /\.(go|defer)wrap\d+$/;

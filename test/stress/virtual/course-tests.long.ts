@@ -74,15 +74,12 @@ test(
 );
 
 test('tests that cannot be run get one message, and exit code 2', async (t) => {
-  const lab2026 = labWithTester(t);
-  writeFileSync(join(lab2026, 'src/raft/proxy.go'), 'package raft\ntype Rfproxy struct{}\n');
   const withoutTests = labWithTester(t);
   rmSync(join(withoutTests, 'src/raft/raft_test.go'));
   const changed = labWithTester(t, (text) => text.replace('function.Call', 'call'));
   for (const [lab, pattern, message] of [
     [labWithTester(t), '4A', /No test matches '4A'\. The lab has TestRestarts3C, /],
     [labWithTester(t), '3(', /--tests expects a regular expression/],
-    [lab2026, '3C', /tester of 2026 .* Only our own scenario is available/],
     [withoutTests, '3C', /The course's tests are not in /],
     [changed, '3C', /we find no function\.Call\(…\) in \S+labrpc\.go/],
   ] as const) {

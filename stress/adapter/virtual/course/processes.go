@@ -22,7 +22,8 @@ type place struct {
 var (
 	processes = map[place]*server{}
 	// By the address of their encoded arguments, which is all that travels from caller to handler.
-	underway = map[*byte]*Call{}
+	underway   = map[*byte]*Call{}
+	offNetwork = map[*byte]bool{}
 )
 
 // Launch is called when the tester starts a server. The group is the tester's own value for it.
@@ -48,12 +49,25 @@ func Sent(end any, name string, args any, encoded []byte) []byte {
 	return encoded
 }
 
-// CallOf returns the call with these very bytes, or nil.
-func CallOf(encoded []byte) *Call { return underway[&encoded[0]] }
+// OffNetwork makes a call between the tester and one of its processes, such as for the size of its state.
+func OffNetwork(encoded []byte, call func()) {
+	offNetwork[&encoded[0]] = true
+	call()
+	delete(offNetwork, &encoded[0])
+}
 
-// Returned is Return for such a call.
+// Handled is Handle for the call with these very bytes.
+func Handled(encoded []byte, receiver, reply any, handler func()) {
+	if offNetwork[&encoded[0]] {
+		handler()
+	} else {
+		underway[&encoded[0]].Handle(receiver, reply, handler)
+	}
+}
+
+// Returned is Return for that call.
 func Returned(encoded []byte, ok bool) bool {
-	c := CallOf(encoded)
+	c := underway[&encoded[0]]
 	if forget := func() { delete(underway, &encoded[0]) }; c == nil || c.hasArrived {
 		forget()
 	} else {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"lab/adapter/virtual/course"
 	"lab/adapter/virtual/sim"
 )
 
@@ -124,7 +125,9 @@ func (c *RPCClnt) RPCMarshall(method string, args, reply any) bool {
 	}
 	encoded := Marshall(args)
 	time.Sleep(time.Duration(1 + random.Int63n(int64(longestCall))))
-	answer, ok := c.RPC(method, encoded)
+	var answer []byte
+	var ok bool
+	course.OffNetwork(encoded, func() { answer, ok = c.RPC(method, encoded) })
 	if ok {
 		Unmarshall(answer, reply)
 	}
