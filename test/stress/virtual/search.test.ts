@@ -2,10 +2,11 @@
 
 import test from 'tape';
 import { allFaults, usualFaults } from '../../../stress/faults.ts';
-import { unrepeatedSections } from '../../../stress/report/search.ts';
+import { searchSummary, unrepeatedSections } from '../../../stress/report/search.ts';
 import type { Plan, Tried } from '../../../stress/virtual/scenario-run.ts';
 import { search } from '../../../stress/virtual/search.ts';
 import { shorten } from '../../../stress/virtual/shorten.ts';
+import { Script } from '../judge/script.ts';
 
 const plan: Plan = { seed: 10, seconds: 30, nodes: 5, faults: allFaults };
 
@@ -139,4 +140,21 @@ test('a run that fails sooner is not simpler if it has far more messages', async
     messages: nodes === 3 ? 100_000 : 8000,
   }));
   t.ok((await shorten(flooding, found)).messages <= 8000);
+});
+
+test('a run that is stopped for its memory hides nothing, and the lab is not blamed if it then ends well', async (t) => {
+  const stopped = { ...trouble, exitCode: null };
+  const tally = await search(
+    trying(({ seed }) => seed === 11 && stopped),
+    { plan, runs: 30 },
+  );
+  const { judge } = new Script();
+  judge.see({ ms: 0, ...trouble.ending, says: 'It needed too much.' }, 2);
+  t.match(
+    JSON.stringify(searchSummary(tally, judge, String)),
+    /^\[{"heading":"No broken rule was found in 30 runs, but 1 could not.*seed 11.*needed too much/,
+  );
+  const twice = JSON.stringify(unrepeatedSections(tried(plan, stopped), tried(plan)));
+  t.match(twice, /near their limits/);
+  t.doesNotMatch(twice, /from outside/);
 });
