@@ -12,6 +12,8 @@ export const trouble = (says: string): Ending => ({ type: 'end', reason: 'troubl
 /** More than a healthy cluster has. Then it helps to say where most of them are. */
 const manyGoroutines = 500;
 const maxCrowds = 3;
+/** In less virtual time than this, restarts don't explain that the memory is full. */
+const longRunMs = 300_000;
 
 const allAsleep = 'fatal error: all goroutines are asleep';
 
@@ -77,7 +79,11 @@ export function endingOfAlarm({ cause, sinceMs }: Alarm, traceback: Traceback | 
   // The clock may have moved without an event. Only the stacks tell.
   const hasMoved = ms - sinceMs > maxCpuPerStepMs;
   if (cause === 'memory' || (cause === 'allocation' && hasMoved)) {
-    const says = `The run was stopped because it needed more than ${megabytes} MB. A killed server's memory is not freed, so try a shorter run. If this one was short, look for goroutines that never end, and for data that only grows.`;
+    const advice =
+      sinceMs < longRunMs
+        ? 'Look for goroutines that never end, and for data that only grows.'
+        : "A killed server's memory is not all freed, so even a correct lab gets there in a long run. Try a shorter one.";
+    const says = `The run was stopped because it needed more than ${megabytes} MB. ${advice}`;
     return { ...trouble(says), stacks: others.length > manyGoroutines ? crowds : [] };
   }
   const used =

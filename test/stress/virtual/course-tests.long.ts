@@ -52,6 +52,15 @@ test("a failure has the tester's words, and its command repeats it", withNewGo, 
   t.deepEqual([again.code, judged.code], [1, 1]);
 });
 
+test('a test that fails in a circle gets one turn of it', withNewGo, async (t) => {
+  const lab = labWithTester(t);
+  const file = join(lab, 'src/raft/replication.go');
+  const refusal = 'prev <= rf.base && rf.base > 0';
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/prev < .* "ping-pong"/, refusal));
+  const { says } = await stress(t, lab, '--tests 3C --seed 1');
+  t.match(says, /TestRestarts3C failed .* go around in circles .* a turn begins.*10#send-a-snap/);
+});
+
 test('the judge names a broken rule in a run that the tester passes', withNewGo, async (t) => {
   const flags = '--tests 3C --runs 3 --seed 1';
   const { says, code } = await stress(t, labWithTester(t), flags, { BUG: 'asyncapply' });

@@ -122,7 +122,7 @@ test('a loop that never waits is stopped, and its line is named', withNewGo, asy
 test('a lab that leaks is stopped, but not accused', withNewGo, async (t) => {
   const judge = await run('leak');
   t.equal(verdictOf(judge), 'undecided');
-  t.match(judge.ending.says, /more than \d+ MB/);
+  t.match(judge.ending.says, /more than \d+ MB\. Look for goroutines/);
 });
 
 test(
