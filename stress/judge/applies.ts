@@ -205,7 +205,7 @@ export const isHanded = (sent: Sent): sent is Handed => 'deed' in sent;
 
 export function handedIn(report: Report & { readonly ms: number }, line: number): Handed {
   const { ms, node, type } = report;
-  const code = report.type === 'compact' ? report.code : undefined;
+  const code = 'code' in report ? report.code : undefined;
   const sent = sentOf({ type: 'send', ms, from: node, to: node, body: { type }, code }, line);
   return { ...sent, deed: `${node} ${sayReport(report)}` };
 }
@@ -223,6 +223,12 @@ function sayReport(report: Report): string {
   }
   if (report.type === 'install') return `applies a snapshot with SnapshotIndex ${report.index}`;
   if (report.type === 'compact') return `saves a snapshot up to entry ${report.index}`;
+  if (report.type === 'assign') {
+    const { field, isLog, before, after } = report;
+    return isLog
+      ? `cuts ${field} from length ${before} to ${after}`
+      : `sets ${field} from ${before} to ${after}`;
+  }
   if (report.takenAt === 0) return 'starts without a snapshot';
   return `starts from a saved snapshot${report.takenAt === null ? '' : ` up to entry ${report.takenAt}`}`;
 }

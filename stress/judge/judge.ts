@@ -138,6 +138,9 @@ export class Judge {
           this.slowness.end(event, ms) ??
           (event.reason === 'no-service' ? this.progress.judge(ms) : proofOfCrash(event))
         );
+      case 'assign':
+        this.backstory.report(event, line);
+        break;
       case 'give-up':
         this.history.giveUp(event.sent);
         break;

@@ -78,6 +78,15 @@ export type Report = { readonly node: NodeId } &
     | { readonly type: 'install'; readonly index: number; readonly takenAt: number | null }
     /** The service has called Snapshot with this index, and the persister now has a snapshot. `code` is where it returned. */
     | { readonly type: 'compact'; readonly index: number; readonly code?: readonly Place[] }
+    /** Only in virtual time: a statement of Raft's has made its log shorter, or else changed its vote. The numbers are lengths, or votes. */
+    | {
+        readonly type: 'assign';
+        readonly field: string;
+        readonly isLog: boolean;
+        readonly before: number;
+        readonly after: number;
+        readonly code: readonly Place[];
+      }
   );
 
 /** `no-service`: no write has succeeded since the calm. `trouble`: the run could not go on. */
@@ -110,12 +119,12 @@ export interface Frame {
   readonly line: number;
 }
 
-/** A line of a lab. It has a call or a go statement, a return, or the brace at the end of a function. */
+/** A line of a lab. It has a call or a go statement, an assignment, a return, or the brace at the end of a function. */
 export interface Place extends Frame {
   readonly does: (typeof deeds)[number];
 }
 
-const deeds = ['call', 'return', 'end'] as const;
+const deeds = ['call', 'assign', 'return', 'end'] as const;
 
 /** A field of a request is a slice that was cut at `place` and `ms`, and some of its entries are no longer what they were then. */
 export interface Changed {
@@ -227,6 +236,14 @@ const reportShapes: Shapes<Report> = {
   apply: { node: isText, index: Number.isInteger, command: isText },
   install: { node: isText, index: Number.isInteger, takenAt: isIndexOrNull },
   compact: { node: isText, index: Number.isInteger, code: optional(isCode) },
+  assign: {
+    node: isText,
+    field: isText,
+    isLog: (value) => typeof value === 'boolean',
+    before: isNumber,
+    after: isNumber,
+    code: isCode,
+  },
 };
 
 const shapes: Shapes<Happening> = {

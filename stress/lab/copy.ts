@@ -16,8 +16,7 @@ export interface Imports {
   readonly sync: string;
   /** Go starts an imported package first, so this one has taken standard output before anyone prints. */
   readonly first: string;
-  /** Whether to note where the student's code cuts a slice. */
-  readonly marksCuts?: true;
+  readonly isVirtual?: true;
   /** Only for the course's tests: those of its files that are kept, with the text that they get. Then the network is the course's, too. */
   readonly course?: readonly GoFile[];
   /** Only for the tester of 2026: the programs that it starts. Each is one file, and becomes the package `programImport`. */
@@ -38,7 +37,7 @@ export const virtualTimeImports = (labrpc: string): Imports => ({
   labrpc,
   sync: 'lab/adapter/virtual/sync',
   first: 'lab/adapter/virtual/sim',
-  marksCuts: true,
+  isVirtual: true,
 });
 
 /** Our marks need them. Code for an earlier Go means the same in this one. */
@@ -51,7 +50,7 @@ export function copyLab(lab: Lab, into: string, minor: number, imports = realTim
     filter: (path) => basename(path) !== 'go.mod',
   });
   const { labImport, needsLibraries } = copyPackages(lab, into, imports);
-  const language = imports.marksCuts ? Math.max(minor, firstWithGenerics) : minor;
+  const language = imports.isVirtual ? Math.max(minor, firstWithGenerics) : minor;
   writeGoMod(into, language, needsLibraries ? lab.goMod : undefined);
   return labImport;
 }
@@ -103,7 +102,7 @@ function copyPackages(
           ? restOfHarness(file)
           : withMarks(
               adapted(file, imports, (path) => newImport(path, file.path)),
-              imports.marksCuts ?? false,
+              imports.isVirtual ?? false,
             ),
       );
     }

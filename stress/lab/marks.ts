@@ -2,13 +2,17 @@
 
 const ours = 'adapter_lines';
 const exit = 'adapter_exit';
+const assignment = 'adapter_assignment';
 
 type Insertion = readonly [at: number, text: string];
 
-/** With `marksCuts`, the result needs generics. */
-export function withMarks(text: string, marksCuts: boolean): string {
+/** Only virtual time notes cuts and assignments. */
+export function withMarks(text: string, isVirtual: boolean): string {
   const code = blanked(text);
-  const marks = [...exitMarks(code), ...(marksCuts ? cutMarks(code) : [])];
+  const marks = [
+    ...exitMarks(code),
+    ...(isVirtual ? [...cutMarks(code), ...assignmentMarks(code)] : []),
+  ];
   const clause = /^package \w+/m.exec(code);
   if (marks.length === 0 || !clause) return text;
   marks.push([clause.index + clause[0].length, `; import ${ours} "lab/adapter/lines"`]);
@@ -17,10 +21,10 @@ export function withMarks(text: string, marksCuts: boolean): string {
   return parts.join('') + text.slice(marks.at(-1)?.[0]);
 }
 
-/** The same text with spaces for its comments and literals. */
+/** The same text with spaces for its comments, and only quotes in its literals. */
 const blanked = (text: string) =>
   text.replace(/\/\/.*|\/\*[^]*?\*\/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`[^`]*`/g, (found) =>
-    found.replace(/[^\n]/g, ' '),
+    found.replace(/[^\n]/g, found.startsWith('/') ? ' ' : '"'),
   );
 
 /** Where the bracket at `open` closes, or the end of the code. */
@@ -89,5 +93,24 @@ function cutMarks(code: string): Insertion[] {
       [index, `${ours}.Cut(`],
       [end + 1, ')'],
     ];
+  });
+}
+
+/** Statements of one line that assign to the log or the vote of a method's receiver, such as `rf.log = rf.log[:index]`. */
+function assignmentMarks(code: string): Insertion[] {
+  const statement =
+    /\b(?<=[^,\s]\s*\n[ \t]*)(\w[\w.]*(?:, *[\w.]+)*) *= [^;\n]*[\w)\]}"](?=[ \t]*$)/gm;
+  return [...code.matchAll(/^func\s*\((\w+) \*\w+\).*\{\s*$[^]*?^\}/gm)].flatMap((method) => {
+    const name = new RegExp(`^${method[1]}(\\.\\w+)*\\.(logs?|\\w*entries|voted?_?for)$`, 'i');
+    return [...method[0].matchAll(statement)].flatMap((found): Insertion[] => {
+      const field = found[1]?.split(/, */).find((each) => name.test(each));
+      const start = method.index + found.index;
+      const isWhole = closing(`(${found[0]})`, 0) === found[0].length + 1;
+      if (field === undefined || !isWhole) return [];
+      return [
+        [start, `{ ${assignment} := ${ours}.Assigns("${field}", &${field}); `],
+        [start + found[0].length, `; ${assignment}.Done() }`],
+      ];
+    });
   });
 }

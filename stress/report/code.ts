@@ -10,5 +10,5 @@ export function sayCode(code: readonly Place[] = []): string | undefined {
   if (first.does === 'return') return `${first.name} left by the return at ${at}`;
   if (first.does === 'end') return `${first.name} ran to its end at ${at}`;
   const calls = code.map(({ name, file, line }) => `${file}:${line} in ${name}`);
-  return `sent at ${calls.join(', from ')}`;
+  return `${first.does === 'call' ? 'sent ' : ''}at ${calls.join(', from ')}`;
 }

@@ -160,6 +160,7 @@ export class Rows {
       case 'apply':
       case 'install':
       case 'compact':
+      case 'assign':
       case 'end':
         return undefined;
       default:

@@ -29,7 +29,7 @@ type Place struct {
 	Name string `json:"name"`
 	File string `json:"file"`
 	Line int    `json:"line"`
-	// "call", "return", or "end".
+	// "call", "assign", "return", or "end".
 	Does string `json:"does"`
 }
 
@@ -54,9 +54,13 @@ func Callers() []Place {
 	if !IsOn {
 		return nil
 	}
+	return callers(origin())
+}
+
+func callers(origin []uintptr) []Place {
 	var key stack
 	runtime.Callers(2, key.own[:])
-	copy(key.origin[:], origin())
+	copy(key.origin[:], origin)
 	mu.Lock()
 	defer mu.Unlock()
 	places, isKnown := stacks[key]
@@ -78,7 +82,10 @@ func (s stack) places() []Place {
 		if strings.HasSuffix(frame.Function, ".Make") {
 			break
 		}
-		places = append(places, placeOf(frame, "call"))
+		// A function literal is right at the go statement that starts it.
+		if place := placeOf(frame, "call"); len(places) == 0 || place.Name != places[len(places)-1].Name {
+			places = append(places, place)
+		}
 	}
 	if len(own) > 0 && len(places) > 1 && isThinWrapper(own[0]) {
 		places = places[1:]

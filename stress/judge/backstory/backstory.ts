@@ -1,10 +1,11 @@
-// Adds to a lab's proof what came before it: a request that changed after it was made, or a snapshot. It never decides a verdict.
+// Adds to a lab's proof what came before it: a request that changed after it was made, a snapshot, or an assignment. It never decides a verdict.
 
 import type { Exhibit, Proof } from '../checks.ts';
 import type { FieldFinder } from '../fields.ts';
 import type { Sent } from '../message.ts';
 import { is } from '../message.ts';
 import type { Recorded, Report } from '../recording.ts';
+import { Assignments } from './assignments.ts';
 import { Carried } from './carried.ts';
 import { ChangedRequests } from './changed-requests.ts';
 import { SnapshotEdges } from './snapshot-edges.ts';
@@ -14,6 +15,7 @@ export class Backstory {
   private isOn = false;
   private readonly carried = new Carried();
   private readonly edges = new SnapshotEdges(this.carried);
+  private readonly assignments = new Assignments();
   private readonly changes: ChangedRequests;
 
   constructor(finder: FieldFinder) {
@@ -24,6 +26,7 @@ export class Backstory {
   send(sent: Sent, { body, changed }: Recorded & { readonly type: 'send' }, request?: Sent): void {
     this.isOn ||= sent.code !== undefined;
     if (!this.isOn) return;
+    if (request && is(sent, 'Reply') && sent.says.success === false) this.carried.refuse(sent.from, request);
     if (request) return this.edges.reply(sent, request);
     this.edges.request(sent, body);
     if (!is(sent, 'AppendEntries')) return;
@@ -38,13 +41,15 @@ export class Backstory {
   }
 
   report(report: Report & { readonly ms: number }, line: number): void {
-    if (this.isOn) this.edges.report(report, line);
+    if (report.type === 'assign') this.assignments.report(report, line);
+    else if (this.isOn) this.edges.report(report, line);
   }
 
   addTo(proof: Proof): Proof {
     // A circle has its own story.
     if (proof.lesson) return proof;
-    const told = this.changes.addTo(proof) ?? this.edges.addTo(proof);
+    const told =
+      this.changes.addTo(proof) ?? this.edges.addTo(proof) ?? this.assignments.addTo(proof);
     return told ? { ...told, exhibits: merged(told.exhibits) } : proof;
   }
 }

@@ -1,4 +1,4 @@
-// The latest requests with entries that each node has sent or got.
+// The latest requests with entries that each node has sent, or got and not refused.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { AppendEntries, Sent } from '../message.ts';
@@ -20,6 +20,12 @@ export class Carried {
     const requests = this.requests.get(node) ?? [];
     this.requests.set(node, requests);
     if (requests.push(request) > 2 * maxRequests) requests.splice(0, maxRequests);
+  }
+
+  refuse(node: NodeId, request: Sent): void {
+    const requests = this.requests.get(node) ?? [];
+    const place = requests.findLastIndex((each) => each === request);
+    if (place >= 0) requests.splice(place, 1);
   }
 
   /** The first one of the latest leader that has sent an entry for that index. */

@@ -102,6 +102,7 @@ export class Circles {
 
   report(report: Report & { readonly ms: number }, line: number): void {
     const { type, node } = report;
+    if (type === 'assign') return;
     const index = type === 'boot' ? (report.takenAt ?? 0) : report.index;
     if (type !== 'apply') this.snapshots.set(node, [handedIn(report, line), index]);
     if (type === 'boot') this.applied.delete(node);
