@@ -6,7 +6,7 @@ import { UnusableLog } from '../../lib/lines.ts';
 
 export const recordingFormat = 'raft-notebook-stress';
 
-/** Version 2 added the reports of what a node applies, and how a lab has crashed. Version 3 added groups. */
+/** Version 2 added the reports of what a node applies, and how a lab has crashed. Version 3 added groups, and a lab's lines. */
 export const recordingVersion = 3;
 
 export type Body = Readonly<Record<string, unknown>>;

@@ -45,7 +45,8 @@ export async function momentIn(
   const rows = new Rows(lines, finding?.exhibits ?? [], header.test !== undefined);
   // A service counts from 1. If the messages don't, the table would frame the wrong entry.
   const isAligned =
-    judge.numbering.startsAtOne || !finding?.exhibits.some(([sent]) => isHanded(sent));
+    judge.numbering.startsAtOne ||
+    !finding?.exhibits.some(([sent]) => isHanded(sent) && sent.type === 'apply');
   const logs = finding?.indexes && isAligned ? new KnownLogs(finding, judge.numbering) : undefined;
   // Only a judge that has seen everything knows which request a reply certainly answers.
   const again = new Judge(header, names);

@@ -35,7 +35,7 @@ ${rows.map((row, place) => rowOf(row, place, lanes)).join('\n')}
 ${rows.flatMap((_, place) => arrowsFrom(rows, place, xOf, 100 / lanes.length)).join('\n')}
 </div>
 </div>
-<p class="quiet key">Time runs down, but not to scale. ${rows.some(({ message }) => message?.exhibit) ? 'The numbered rows are the proof. ' : ''}${rows.some(({ message }) => message?.isHanded) ? 'A dot without an arrow is a step between a node and its own service. ' : ''}A folded row counts the messages left out since the previous one.
+<p class="quiet key">Time runs down, but not to scale. ${rows.some(({ message }) => message?.exhibit) ? 'The numbered rows are the proof. ' : ''}${rows.some(({ message }) => message?.isHanded) ? 'A dot without an arrow is a step inside a node. ' : ''}A folded row counts the messages left out since the previous one.
 A lane is thick while the node's latest messages are a leader's, dashed while it is paused, and dotted while it is down. Shades mark the sides of a partition.
 × is a lost message, and a dashed arrow is still on its way. ${hasStderr ? 'Standard error has its own pipe, so a line may be a little early or late.' : 'No node wrote to standard error.'}</p>`;
 }

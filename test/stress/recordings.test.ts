@@ -55,7 +55,7 @@ test('a names file lets the judge find a bug in a recording that it did not unde
 test('the result in the documentation is what the command prints', async (t) => {
   const [, shown = 'nothing'] = /```text\n(.*?)  lesson/s.exec(textOf('docs/stress.md')) ?? [];
   const { says, code } = await runStress(t, [
-    fileOf('truncates-on-late-append'),
+    join(root, 'test/stress/cases/lab-with-lines.jsonl.gz'),
     '--out',
     scratchFolder(t),
   ]);

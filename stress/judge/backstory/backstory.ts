@@ -26,7 +26,8 @@ export class Backstory {
   send(sent: Sent, { body, changed }: Recorded & { readonly type: 'send' }, request?: Sent): void {
     this.isOn ||= sent.code !== undefined;
     if (!this.isOn) return;
-    if (request && is(sent, 'Reply') && sent.says.success === false) this.carried.refuse(sent.from, request);
+    if (request && is(sent, 'Reply') && sent.says.success === false)
+      this.carried.refuse(sent.from, request);
     if (request) return this.edges.reply(sent, request);
     this.edges.request(sent, body);
     if (!is(sent, 'AppendEntries')) return;

@@ -78,7 +78,7 @@ function told(proof: Proof, { sent, changed, terms, brought }: Change, index: nu
   const other = brought.get(index);
   const meanwhile: Exhibit[] =
     other?.to === sent.from && other.says.term > sent.says.term && termIn(other, index) === after
-      ? [[other, `${sent.from} gets an entry of term ${after} for index ${index}`]]
+      ? [[other, `this brings ${sent.from} an entry of term ${after} for index ${index}`]]
       : [];
   const remedy = `Copy the entries at ${place.file}:${place.line}, while you hold the lock. A slice shares its memory with the one that it is cut from, and Call reads it later.`;
   const own: Exhibit = [

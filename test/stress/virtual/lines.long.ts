@@ -3,11 +3,13 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import test from 'tape';
 import { print } from '../../../cli/log-files.ts';
 import { root } from '../../../lib/root.ts';
 import { allFaults } from '../../../stress/faults.ts';
 import { findLab } from '../../../stress/lab/find.ts';
+import { sayCode } from '../../../stress/report/code.ts';
 import { summaryOf } from '../../../stress/report/summary.ts';
 import { runScenario } from '../../../stress/virtual/scenario-run.ts';
 import { buildScenario } from '../../../stress/virtual/scenario.ts';
@@ -141,4 +143,13 @@ test("the course's tests and the page have the lines, too", withNewGo, async (t)
   const { says, cwd } = await runStress(t, args, { BUG: 'truncates-on-late-append' });
   const page = readFileSync(join(cwd, 'out/moment.html'), 'utf8');
   for (const text of [says, page]) includes(t, text, sentEntries, acknowledged, 'cuts rf.log');
+});
+
+test('in real time, messages and snapshots have their lines', withNewGo, async (t) => {
+  const args = [raft, '--real-time', '--faults', 'none', '--nodes', '3', '--seconds', '3'];
+  const { cwd } = await runStress(t, [...args, '--out', 'out']);
+  const events = String(gunzipSync(readFileSync(join(cwd, 'out/recording.jsonl.gz'))));
+  const places = events.split('\n').map((line) => sayCode(JSON.parse(line || '{}').code));
+  const sent = `sent at ${lineOf('replication.go', '.Call(')} in sendEntries`;
+  includes(t, [...new Set(places)].join(), sent, acknowledged, 'Snapshot ran to its end');
 });
