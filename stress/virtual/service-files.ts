@@ -36,6 +36,10 @@ export function serviceFiles(lab: Lab, service: string, tests: readonly GoFile[]
 const fittings: readonly (readonly [RegExp, string])[] = [
   // Waiting for Ctrl-C would take a thread outside of virtual time.
   [/^([ \t]*)(signal\.Notify\(.*\))/gm, '$1if false { $2 }'],
+  // The clock stands still within a turn. Clerks that take their IDs from it would get the same,
+  [/^func (\(.*\) )?[mM]akeClient\w*\(.*\{/gm, '$& courseRun.MoveClock();'],
+  // and Porcupine would let an operation overtake the one that its client has just finished.
+  [/^([ \t]*)(start := (int64\()?time\.(Since|Now)\()/gm, '$1courseRun.MoveClock(); $2'],
   // See stuck.go.
   [/\bcfg\.start = time\.Now\(\)/g, '$&; courseRun.BeginLimit()'],
   [

@@ -74,6 +74,9 @@ func Fatalf(format string, args ...any) {
 	end("failure", sim.Object{"words", words, "lines", callers()})
 }
 
+// MoveClock takes up to a few microseconds, without a turn for anybody else.
+func MoveClock() { runtime.SimSpendTurn() }
+
 // Skip ends the run without a verdict.
 func Skip(why string) { sim.End("trouble", strings.TrimSpace("The test has skipped itself. "+why)) }
 

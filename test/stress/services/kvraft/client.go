@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand"
 	"os"
+	"time"
 
 	"6.5840/labrpc"
 )
@@ -17,6 +18,9 @@ type Clerk struct {
 }
 
 func MakeClerk(servers []*labrpc.ClientEnd) *Clerk {
+	if os.Getenv("IDS_FROM_CLOCK") != "" {
+		return &Clerk{servers: servers, id: time.Now().UnixNano()}
+	}
 	return &Clerk{servers: servers, id: rand.Int63()}
 }
 

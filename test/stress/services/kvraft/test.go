@@ -15,5 +15,9 @@ func MakeTest(t *testing.T) (*kvtest.Config, func() kvtest.Clerk) {
 		kv := StartKVServer(ends, me, saved)
 		return []interface{}{kv, kv.Raft}
 	})
-	return cfg, func() kvtest.Clerk { return MakeClerk(cfg.Groups[0].Ends()) }
+	return cfg, func() kvtest.Clerk { return makeClient(cfg) }
+}
+
+func makeClient(cfg *kvtest.Config) *Clerk {
+	return MakeClerk(cfg.Groups[0].Ends())
 }

@@ -18,6 +18,11 @@ var model = porcupine.Model{
 
 // CheckHistory passes when the search times out, unless the environment says otherwise.
 func (cfg *Config) CheckHistory() {
+	end := time.Now()
+	start := time.Now()
+	if !start.After(end) {
+		cfg.T.Fatal("two operations of one client would overlap")
+	}
 	porcupine.Search(model, time.Second)
 	if history := os.Getenv("ILLEGAL_HISTORY"); history != "" {
 		file, _ := os.CreateTemp("", "*.html")
