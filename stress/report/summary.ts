@@ -175,7 +175,8 @@ function runSection(judge: Judge): Section {
       ],
       ['elections', isBlind ? 'unknown, because the messages are not understood' : seen],
       ['traffic', `${some(messages, 'message')}${header.test === undefined ? answered : ''}`],
-      ['applied', sayApplied(judge.applies)],
+      // In a later lab, the verdict says already that this is not watched.
+      ...(header.group === undefined ? [['applied', sayApplied(judge.applies)] as const] : []),
       ['faults', counts.join(', ') || 'none'],
     ],
   };
@@ -217,6 +218,8 @@ export function messageSections(judge: Judge): Section[] {
       'If one of these is read wrongly, say what it means with --names. See: npx raft-notebook notebook stress',
     ]);
   const understood = { heading: 'Messages between nodes', lines };
+  // Beside a service's failure, the names of Raft's messages are noise unless something rests on them.
+  if (off.size === 0 && !finding?.rule.needs.length && judge.header.group !== undefined) return [];
   // After a proof, there is a bug to fix first. And the run may not have come to some messages.
   if (off.size === 0 || finding) return [understood];
   const suspects = suspectsOf(judge);

@@ -33,12 +33,12 @@ function wordsOf({ ending, wrong }: TestOutcome): string {
   return ending?.says ?? wrong ?? 'The run was stopped.';
 }
 
-/** The line at which the tester gave up, or the lab crashed. */
+/** The line of the test that has failed, or that at which the lab crashed. */
 function placeOf({ ending }: TestOutcome): string {
   const frame = ending?.reason === 'panic' ? ending.stacks?.[0]?.frames[0] : undefined;
-  return frame
-    ? `${basename(frame.file)}:${frame.line}`
-    : (ending?.failure?.lines.split(', ')[0] ?? '');
+  if (frame) return `${basename(frame.file)}:${frame.line}`;
+  const lines = ending?.failure?.lines.split(', ') ?? [];
+  return lines.find((line) => line.includes('_test.go')) ?? lines[0] ?? '';
 }
 
 /** After its first words, a tester quotes keys and values, which differ in each run. */
