@@ -60,7 +60,7 @@ test(
   },
 );
 
-test("the clock moves for clerks and Porcupine, whose page is kept", withNewGo, async (t) => {
+test('the clock moves for clerks and Porcupine, whose page is kept', withNewGo, async (t) => {
   const env = { ILLEGAL_HISTORY: 'get(a) -> 1', PRINTS: '1', IDS_FROM_CLOCK: '1' };
   const args = [join(labWithServices(t), 'kvraft'), '--tests', '4A', '--seed', '1', '--out', 'out'];
   const { says, code, cwd } = await runStress(t, args, env);
