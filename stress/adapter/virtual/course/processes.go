@@ -72,7 +72,7 @@ func Returned(encoded []byte, ok bool) bool {
 		forget()
 	} else {
 		// The network may have given up on a handler that is still to run.
-		time.AfterFunc(time.Minute, forget)
+		time.AfterFunc(time.Second, forget)
 	}
 	return c.Return(ok)
 }
