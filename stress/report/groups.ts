@@ -35,14 +35,15 @@ function sayGroup(judge: Judge): string {
   return `no broken rule in ${messages.toLocaleString('en-US')} messages; ${on.length} of ${messageRules.length} rules could be checked`;
 }
 
-/** The group that is shown and those that broke a rule are never left out. */
 export function groupSections(shown: Judge): Section[] {
   const { groups, header } = shown;
   if (groups.length < 2) return [];
-  const listed = groups.filter((each, at) => at < maxListed || each === shown || brokenIn(each));
+  const listed = groups.filter((each, at) => at < maxListed || each === shown);
   const lines = listed.map((each): Line => [each.header.group ?? '', sayGroup(each)]);
-  const rest = groups.length - listed.length;
-  if (rest > 0) lines.push([`${rest} more`, 'no broken rule']);
+  const rest = groups.filter((each) => !listed.includes(each));
+  const broken = rest.filter(brokenIn).length;
+  if (rest.length > 0)
+    lines.push([`${rest.length} more`, broken ? `a rule is broken in ${broken}` : 'no broken rule']);
   lines.push(['', `The sections below and the diagram show only ${header.group}.`]);
   return [{ heading: 'Raft groups', lines }];
 }

@@ -77,3 +77,14 @@ test('a run in which no group has started has a page, too', async (t) => {
   t.match(page, /No server was seen to start/);
   t.doesNotMatch(page, /NaN|Infinity|undefined/);
 });
+
+test('of many groups, the first few and the one that is shown are listed', async (t) => {
+  const names = Array.from({ length: 12 }, (_, gid) => `gid ${gid}`);
+  const tape = new GroupTape(...names);
+  for (const name of names.slice(9)) {
+    tape.in(name).vote('n1', 'n2', 1);
+    tape.vote('n3', 'n2', 1);
+  }
+  const says = JSON.stringify((await tape.ended()).summary);
+  t.match(says, /"gid 5",[^\]]*\],\["gid 9",[^\]]*\],\["5 more","a rule is broken in 2"/);
+});
