@@ -43,7 +43,10 @@ export function groupSections(shown: Judge): Section[] {
   const rest = groups.filter((each) => !listed.includes(each));
   const broken = rest.filter(brokenIn).length;
   if (rest.length > 0)
-    lines.push([`${rest.length} more`, broken ? `a rule is broken in ${broken}` : 'no broken rule']);
+    lines.push([
+      `${rest.length} more`,
+      broken ? `a rule is broken in ${broken}` : 'no broken rule',
+    ]);
   lines.push(['', `The sections below and the diagram show only ${header.group}.`]);
   return [{ heading: 'Raft groups', lines }];
 }

@@ -132,7 +132,7 @@ function cleanSection(judge: Judge): Section {
   }
   if (judge.header.test !== undefined)
     return {
-      heading: sayCoverage(judge, 'The judge has found no broken rule'),
+      heading: sayCoverage(judge, 'The judge has found no broken rule') + inGroup(judge),
       lines: silenceLines(judge),
     };
   return {

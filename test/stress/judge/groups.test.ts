@@ -37,6 +37,7 @@ test('two groups may have different leaders in one term', async (t) => {
   tape.beat('n3', 'n2', 1);
   const says = JSON.stringify((await tape.ended()).summary);
   t.doesNotMatch(says, /Broken/);
+  t.match(says, /could be checked[^"]* in gid 100"/, 'an idle group has fewer rules');
   t.match(says, /silence doesn't clear your Raft/);
   t.match(says, /"the controller","no broken rule in 2 messages/);
 });
