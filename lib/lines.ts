@@ -27,7 +27,8 @@ export async function* linesOf(
         wide.push(chunk);
         continue;
       }
-      const lines = (rest + decoder.decode(chunk, { stream: true })).split(/\r?\n/);
+      const text = rest + decoder.decode(chunk, { stream: true });
+      const lines = text.split(text.includes('\r') ? /\r?\n/ : '\n');
       rest = lines.pop() ?? '';
       yield lines;
     }

@@ -33,10 +33,12 @@ const isOtherTerm = /prev|last|next|commit|appl|client|snap|vote/i;
 function remembered<Result>(find: (name: string) => Result): (name: string) => Result {
   const results = new Map<string, { readonly result: Result }>();
   return (name) => {
+    const known = results.get(name);
+    if (known) return known.result;
     if (results.size > maxRemembered) results.clear();
-    const known = results.get(name) ?? { result: find(name) };
-    results.set(name, known);
-    return known.result;
+    const result = find(name);
+    results.set(name, { result });
+    return result;
   };
 }
 
@@ -113,8 +115,8 @@ export class FieldFinder {
    * then the object is something else, such as a request that a reply repeats.
    */
   private withPayload(body: Body, types: readonly string[], isReply: boolean): Body | undefined {
+    if (!Object.values(body).some(isBody)) return undefined;
     const objects = Object.entries(body).filter((each): each is [string, Body] => isBody(each[1]));
-    if (objects.length === 0) return undefined;
     const fieldsIn = (part: Body) => {
       const { term, ignore: _ignore, ...rest } = this.within(part, types).known;
       return { term, rest };
@@ -226,7 +228,8 @@ export class FieldFinder {
     /** Also finds fields such as `prev_log: {index, term}`. */
     const addAll = (key: string, value: unknown, depth: number): boolean => {
       if (add(key, value)) return true;
-      const parts = isBody(value) && depth < maxEnvelopes ? Object.entries(value) : [];
+      if (!isBody(value) || depth >= maxEnvelopes) return false;
+      const parts = Object.entries(value);
       if (parts.length > maxParts && !this.isNamed(type, key)) return false;
       return parts.filter(([part, of]) => addAll(`${key}.${part}`, of, depth + 1)).length > 0;
     };

@@ -129,6 +129,7 @@ const maxBlankDepth = 4;
 /** True for a zero, or a struct of zeros. A number as a key belongs to a store, and not to a struct. */
 function isBlank(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null) return !value;
+  if (Array.isArray(value)) return value.length === 0;
   return Object.entries(value).every(
     ([key, part]) => depth < maxBlankDepth && !/^\d/.test(key) && isBlank(part, depth + 1),
   );

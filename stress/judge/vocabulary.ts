@@ -47,7 +47,7 @@ export class Vocabulary {
       count: 0,
       unpaired: 0,
     };
-    if (this.words.size < maxWords) this.words.set(key, word);
+    if (word.count === 0 && this.words.size < maxWords) this.words.set(key, word);
     word.count++;
     const odd = oddAnswersIn(fields);
     if (odd.length === 0) for (const field in fields.known) word.read.add(field);
@@ -91,11 +91,13 @@ function misplacedIn({ known, spelled }: Fields): Fields['others'] {
 }
 
 /** An answer such as `VoteGranted: 1` is not read, because it may be one of several constants, and 0 may mean yes. */
-const oddAnswersIn = ({ known, spelled }: Fields): Fields['others'] =>
-  (['voteGranted', 'success'] as const).flatMap((field) => {
+function oddAnswersIn({ known, spelled }: Fields): Fields['others'] {
+  if (!isConstant(known.voteGranted) && !isConstant(known.success)) return [];
+  return (['voteGranted', 'success'] as const).flatMap((field) => {
     const [name, value] = [spelled[field], known[field]];
     return name !== undefined && isConstant(value) ? [[name, value] as const] : [];
   });
+}
 
 export const isConstant = (value: unknown): value is number | string =>
   typeof value === 'number' || (typeof value === 'string' && !isData(value));
