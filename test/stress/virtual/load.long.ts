@@ -27,6 +27,8 @@ test('busy clerks share one machine, and the watchdog sees the clock', withNewGo
   t.ok(many > 10 * one && many < 30 * one, `sixty make ${many}, and not sixty times as many`);
   t.ok(heavy < 75, `one that encodes much makes ${heavy}`);
   t.ok(heavy > 30, 'but never fewer than the 3 per heartbeat that the course asks for');
+  const each = (await perVirtualSecond('TestHeavyClerks')) / 10;
+  t.ok(each > 15, `each of ten such clerks makes ${each}, since no call waits more than 50 ms`);
 
   const { ending, ms } = await judged('TestComparisonsThenLoop');
   t.equal(Math.round(ms / 1000), 5, "Porcupine's comparisons take virtual time");

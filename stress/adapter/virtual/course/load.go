@@ -24,9 +24,13 @@ const (
 const (
 	// Nobody waits for a burst that is shorter than this, so a test with pauses runs as on a fast machine.
 	freeBacklog = 100 * time.Millisecond
+	// More is forgiven, so that nobody waits for long after the load has ended.
+	longestBacklog = 500 * time.Millisecond
 	// The most that one call pays for each clerk that is calling. The course's tests of speed give
 	// a single clerk 33 ms for each operation, and no lab may fail them because of our guess.
 	longestShare = 15 * time.Millisecond
+	// However many are calling. Clerks have timeouts, and controllers have leases, that are tuned for a network without delays.
+	longestWait = 50 * time.Millisecond
 	// Raft's own calls get slower too, or a crash would seldom find an entry on its way. This is far from any election timeout.
 	longestRaftWait = 10 * time.Millisecond
 )
@@ -53,7 +57,8 @@ func asClerk(handler func()) {
 	work := time.Duration(load.calls)*perCall + time.Duration(gob.SimTypes)*perType +
 		time.Duration(gob.SimValues)*perValue + time.Duration(gob.SimBytes)*perByte
 	share := min(work-load.work, time.Duration(load.clerksCalling)*longestShare)
-	load.work, load.doneAt = work, max(load.doneAt, sim.Now())+share
-	time.Sleep(backlog() + upTo(longestCall))
+	now := sim.Now()
+	load.work, load.doneAt = work, min(max(load.doneAt, now)+share, now+longestBacklog)
+	time.Sleep(min(backlog(), longestWait) + upTo(longestCall))
 	handler()
 }

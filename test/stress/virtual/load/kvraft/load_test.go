@@ -36,6 +36,7 @@ func countCalls(t *testing.T, clerks, bytes int) {
 func TestOneClerk(t *testing.T)      { countCalls(t, 1, 0) }
 func TestManyClerks(t *testing.T)    { countCalls(t, 60, 0) }
 func TestOneHeavyClerk(t *testing.T) { countCalls(t, 1, 5<<20) }
+func TestHeavyClerks(t *testing.T)   { countCalls(t, 10, 5<<20) }
 
 // It has the shape of the course's model for Porcupine.
 var model = struct {
