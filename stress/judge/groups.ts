@@ -1,6 +1,7 @@
 // Gives each Raft group of a run a judge of its own, and chooses the group that a result shows.
 
 import type { Source } from '../../lib/lines.ts';
+import { checks } from './checks.ts';
 import { isCrash } from './crashes.ts';
 import { Judge } from './judge.ts';
 import type { Names } from './names.ts';
@@ -13,6 +14,8 @@ const highest = (judges: readonly Judge[], score: (judge: Judge) => number) =>
 export class Groups {
   /** For the nodes in the header. It is the only one, unless the run is a test of a later lab. */
   readonly main: Judge;
+  /** How many have been sent in a group after its circle was proven. */
+  messagesInCircles = 0;
   private readonly byName = new Map<string, Judge>();
   private readonly names: Names | undefined;
 
@@ -28,7 +31,12 @@ export class Groups {
       byName.set(group, new Judge({ ...main.header, nodes, group }, this.names));
     } else if (event.type === 'end') {
       for (const judge of [main, ...byName.values()]) judge.see(event, line);
-    } else (event.group === undefined ? main : byName.get(event.group))?.see(event, line);
+    } else {
+      const judge = event.group === undefined ? main : byName.get(event.group);
+      if (event.type === 'send' && judge?.finding?.rule === checks.catchesUp)
+        this.messagesInCircles++;
+      judge?.see(event, line);
+    }
   }
 
   /** The first group to break a rule, or else the one that crashed, one that was slow, or the busiest. */

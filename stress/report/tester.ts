@@ -16,8 +16,10 @@ function shortened(words: string): string {
   return [...lines.slice(0, maxLines), ...(lines.length > maxLines ? ['…'] : [])].join('\n');
 }
 
-/** There is none if the run is no test of the course, or ends before the tester's verdict. */
+/** There is none if the run is no test of the course, or if the judge's section says why it has ended. */
 export function testerSections({ header: { test }, ending, finding }: Judge): Section[] {
+  if (test !== undefined && finding && ending?.reason === 'trouble')
+    return [{ heading: `${test} could not be finished`, lines: [['', ending.says ?? '']] }];
   if (test === undefined || ending?.reason !== 'done') return [];
   const { failure } = ending;
   if (!failure)

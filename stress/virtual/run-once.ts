@@ -70,6 +70,9 @@ export const outcomeOf = ({ judge, exitCode }: Run): Outcome => ({
 /** What a server prints about its mistake may come a little later. */
 const lastWordsMs = 50;
 
+/** A circle sends thousands in each second, so a test that hangs in one would take many minutes to reach its limit. */
+const maxMessagesInCircles = 10_000;
+
 /** Resolves when the process is gone, its folder is removed, and the recording is written. Rejects only if that can't be written. */
 export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
   const file = job.recording === undefined ? undefined : openSync(job.recording, 'w');
@@ -131,6 +134,10 @@ export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
       if (file === undefined || event.ms > finding.ms + lastWordsMs)
         stop({ type: 'end', reason: 'proof' });
       if (stopped || event.type !== 'stderr') return false;
+    }
+    if (groups.messagesInCircles > maxMessagesInCircles) {
+      stop(trouble('The run was stopped before its end, because the circle floods the network.'));
+      return false;
     }
     ms = event.ms;
     if (event.type === 'end') last = event;

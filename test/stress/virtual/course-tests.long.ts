@@ -52,13 +52,25 @@ test("a failure has the tester's words, and its command repeats it", withNewGo, 
   t.deepEqual([again.code, judged.code], [1, 1]);
 });
 
-test('a test that fails in a circle gets one turn of it', withNewGo, async (t) => {
-  const lab = labWithTester(t);
+/** Its follower refuses the end of its own snapshot. */
+function labWithCircle(t: Test, edit?: (text: string) => string) {
+  const lab = labWithTester(t, edit);
   const file = join(lab, 'src/raft/replication.go');
   const refusal = 'prev <= rf.base && rf.base > 0';
   writeFileSync(file, readFileSync(file, 'utf8').replace(/prev < .* "ping-pong"/, refusal));
-  const { says } = await stress(t, lab, '--tests 3C --seed 1');
+  return lab;
+}
+
+test('a test that fails in a circle gets one turn of it', withNewGo, async (t) => {
+  const { says } = await stress(t, labWithCircle(t), '--tests 3C --seed 1');
   t.match(says, /TestRestarts3C failed .* go around in circles .* a turn begins.*10#send-a-snap/);
+});
+
+test('a test that hangs in a circle is stopped early', withNewGo, async (t) => {
+  const lab = labWithCircle(t, (text) => text.replace(/try < \d+/, 'true'));
+  const { says, code } = await stress(t, lab, '--tests 3C --seed 1');
+  t.match(says, /TestRestarts3C could not be finished .* floods the network.* around in circles/);
+  t.equal(code, 1);
 });
 
 test('the judge names a broken rule in a run that the tester passes', withNewGo, async (t) => {
