@@ -40,6 +40,8 @@ export class SnapshotEdges {
   private readonly campaigns = new Map<NodeId, Misquote>();
   /** The edge about which a reply has decided. */
   private readonly decided = new WeakMap<Sent, Edge>();
+  /** Each node's latest call of Snapshot, unless it has been sent a snapshot since. */
+  private readonly calls = new Map<NodeId, Sent>();
   private readonly carried: Carried;
 
   constructor(carried: Carried) {
@@ -53,16 +55,20 @@ export class SnapshotEdges {
       if (edge) edge.restart = [handedIn(report, line), `${node} reads back what it has persisted`];
     }
     if (report.type !== 'compact') return;
-    const { index } = report;
-    const carrier = this.carried.at(node, index);
-    const term = carrier && termIn(carrier, index);
-    if (!carrier || term === undefined) return;
-    const shows = `its service has called Snapshot(${index}), so ${node} must keep the term of that entry`;
-    this.add({ node, index, term, carrier, steps: [[handedIn(report, line), shows]] });
+    const call = handedIn(report, line);
+    this.calls.set(node, call);
+    const shows = `its service has called Snapshot(${report.index}), so ${node} must keep the term of that entry`;
+    this.addOwn(node, report.index, [call, shows]);
   }
 
   request(sent: Sent, body: Body): void {
     const quoted = quotedIn(sent, body);
+    const call = this.calls.get(sent.from);
+    // A Raft that hides its no-ops from the service has other indexes than those passed to Snapshot.
+    if (quoted && call && is(sent, 'InstallSnapshot')) {
+      const shows = `the last call of Snapshot before ${sent.from} sends a snapshot that ends with entry ${quoted.index} of its log`;
+      this.addOwn(sent.from, quoted.index, [call, shows]);
+    }
     const edge = this.at(sent.from, quoted?.index);
     if (!edge) return;
     if (is(sent, 'InstallSnapshot')) this.offered.set(sent, edge);
@@ -74,6 +80,7 @@ export class SnapshotEdges {
 
   reply(reply: Sent, request: Sent): void {
     const node = reply.from;
+    if (is(request, 'InstallSnapshot')) this.calls.delete(node);
     if (!is(reply, 'Reply') || reply.says.term !== request.says.term) return;
     const prev = is(request, 'AppendEntries') ? request.says.prev : undefined;
     const edge = reply.says.voteGranted ? this.edges.get(node)?.at(-1) : this.at(node, prev?.index);
@@ -124,6 +131,12 @@ export class SnapshotEdges {
 
   private at(node: NodeId, index: number | null | undefined): Edge | undefined {
     return this.edges.get(node)?.find((edge) => edge.index === index);
+  }
+
+  private addOwn(node: NodeId, index: number, step: Exhibit): void {
+    const carrier = this.carried.at(node, index);
+    const term = carrier && termIn(carrier, index);
+    if (carrier && term !== undefined) this.add({ node, index, term, carrier, steps: [step] });
   }
 
   /** A second snapshot at the same index is usually ignored. */
