@@ -96,6 +96,8 @@ export interface Ending {
   readonly says?: string;
   /** Only if the course's test has failed: the tester's words, and the lines that led there, the innermost first. */
   readonly failure?: { readonly words: string; readonly lines: string };
+  /** Only if the course's test has passed because Porcupine ran out of time. */
+  readonly isHistoryUnchecked?: boolean;
   /** Only for a lab in virtual time: the goroutines that explain the end. */
   readonly stacks?: readonly Stack[];
 }
@@ -266,6 +268,7 @@ const shapes: Shapes<Happening> = {
     reason: isText,
     says: optional(isText),
     failure: optional(isFailure),
+    isHistoryUnchecked: optional((value) => typeof value === 'boolean'),
     stacks: optional((value) => isAll(value, isStack)),
   },
 };

@@ -6,6 +6,9 @@ import type { Judge } from '../judge/judge.ts';
 const beside =
   'The rule below was broken in the same run. That does not show that it made the test fail.';
 
+const unchecked =
+  'Porcupine ran out of time, which the tester counts as a pass. Linearizability was not shown.';
+
 const maxLines = 12;
 
 /** A tester may quote values of many kilobytes. They tend to differ at their ends. */
@@ -22,8 +25,10 @@ export function testerSections({ header: { test }, ending, finding }: Judge): Se
     return [{ heading: `${test} could not be finished`, lines: [['', ending.says ?? '']] }];
   if (test === undefined || ending?.reason !== 'done') return [];
   const { failure } = ending;
-  if (!failure)
-    return [{ heading: `${test} passed${finding ? ', but a rule is broken' : ''}`, lines: [] }];
+  if (!failure) {
+    const heading = `${test} passed${finding ? ', but a rule is broken' : ''}`;
+    return [{ heading, lines: ending.isHistoryUnchecked ? [['history', unchecked]] : [] }];
+  }
   const lines: Section['lines'] = [
     ['tester', shortened(failure.words)],
     ...(failure.lines === '' ? [] : [['at', failure.lines] as const]),

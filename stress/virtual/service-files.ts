@@ -47,6 +47,7 @@ const fittings: readonly (readonly [RegExp, string])[] = [
     '$1 (courseOK bool) { defer courseRun.Called($2, $3, &courseOK);',
   ],
   // See porcupine.go.
+  [/^([ \t]*)(fmt\.Print.*linearizability check timed out)/gm, '$1courseRun.GiveUp(); $2'],
   [/^\s*Step: func\(.*\{(?=\s*$)/gm, '$& courseRun.Step();'],
   [/\bStep: func\(state, input, (?<!\bEqual:[^]*)(?![^]*\bEqual:)/g, 'Equal: courseRun.Equal, $&'],
   [

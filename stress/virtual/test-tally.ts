@@ -22,6 +22,7 @@ const isPassed = ({ ending }: TestOutcome) => ending?.reason === 'done' && !endi
 /** A panic fails a test, too. */
 const isFailed = (outcome: TestOutcome) => !isPassed(outcome) && !isUndecided(outcome);
 const isAccused = ({ breaksRule }: TestOutcome) => breaksRule;
+const isUnchecked = ({ ending }: TestOutcome) => ending?.isHistoryUnchecked === true;
 
 /** Each of these tells more than all after it. */
 const signsOfInterest = [isFailed, isAccused, isUndecided, (each: TestOutcome) => each.hasAdvice];
@@ -59,7 +60,13 @@ export class TestTally {
   add(job: TestJob, outcome: TestOutcome): void {
     this.last = job;
     this.rules = Math.max(this.rules, outcome.rules);
-    const kind = [job.test, gistOf(outcome), placeOf(outcome), outcome.rule].join('\n');
+    const kind = [
+      job.test,
+      gistOf(outcome),
+      placeOf(outcome),
+      outcome.rule,
+      isUnchecked(outcome),
+    ].join('\n');
     const known = this.byKind.get(kind);
     const isBetter = !known || (outcome.hasAdvice && !known.outcome.hasAdvice);
     this.byKind.set(kind, {
@@ -130,9 +137,13 @@ export class TestTally {
 }
 
 function sayCounts(groups: readonly Group[]): string {
-  const [runs, failed, accused, undecided] = [undefined, isFailed, isAccused, isUndecided].map(
-    (has) => runsIn(groups, has),
-  );
+  const [runs, failed, accused, undecided, unchecked] = [
+    undefined,
+    isFailed,
+    isAccused,
+    isUndecided,
+    isUnchecked,
+  ].map((has) => runsIn(groups, has));
   if (!runs) return 'not run';
   return [
     failed || undecided
@@ -140,6 +151,7 @@ function sayCounts(groups: readonly Group[]): string {
       : `${some(runs, 'run')} passed`,
     ...(undecided ? [`${undecided} could not be finished`] : []),
     ...(accused ? [`a rule is broken in ${accused}`] : []),
+    ...(unchecked ? [`Porcupine ran out of time in ${unchecked}`] : []),
   ].join('; ');
 }
 

@@ -73,6 +73,14 @@ test('the clock moves for clerks and Porcupine, whose page is kept', withNewGo, 
   t.equal(code, 1);
 });
 
+test('a pass says so if Porcupine has run out of time', withNewGo, async (t) => {
+  const args = [join(labWithServices(t), 'kvraft'), '--tests', '4A', '--seed', '1', '--runs', '2'];
+  const { says, code } = await runStress(t, [...args, '--out', 'out'], { HARD_HISTORY: '1' });
+  t.match(says, /TestRestarts4A 2 runs passed; Porcupine ran out of time in 2/);
+  t.match(says, /TestRestarts4A passed history Porcupine ran out of time/);
+  t.equal(code, 0);
+});
+
 test('ten runs of one seed have the same messages, although they compete', withNewGo, async (t) => {
   const other = await runSharded(t, '', 2);
   t.match(other.says, /^TestTwoGroups5A passed/);

@@ -62,6 +62,9 @@ func Run(own Tester, test func()) {
 		})
 		test()
 	}
+	if hasGivenUp {
+		end("isHistoryUnchecked", true)
+	}
 	sim.End("done", "")
 }
 

@@ -22,8 +22,9 @@ const (
 var (
 	unpaid time.Duration
 	// Porcupine has a goroutine for each key. They share one processor.
-	busyUntil time.Time
-	draw      func(Writer) error
+	busyUntil  time.Time
+	draw       func(Writer) error
+	hasGivenUp bool
 )
 
 // Writer spares the course's files an import.
@@ -50,6 +51,9 @@ func spend(cost time.Duration) {
 	busyUntil, unpaid = busyUntil.Add(unpaid), 0
 	time.Sleep(time.Until(busyUntil))
 }
+
+// GiveUp is called when the tester passes a history because Porcupine has run out of time.
+func GiveUp() { hasGivenUp = true }
 
 // DrawLater takes the place of a call of Visualize. That can need more time and memory than a run
 // may have, so it waits until the verdict is written.

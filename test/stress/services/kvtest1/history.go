@@ -24,6 +24,9 @@ func (cfg *Config) CheckHistory() {
 		cfg.T.Fatal("two operations of one client would overlap")
 	}
 	porcupine.Search(model, time.Second)
+	if os.Getenv("HARD_HISTORY") != "" {
+		fmt.Println("the linearizability check timed out")
+	}
 	if history := os.Getenv("ILLEGAL_HISTORY"); history != "" {
 		file, _ := os.CreateTemp("", "*.html")
 		if porcupine.Visualize(model, history, file) == nil {
