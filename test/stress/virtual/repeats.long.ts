@@ -36,7 +36,10 @@ function addPrints(raft: string) {
   writeFileSync(join(raft, 'trace_lock.go'), `package raft\n${debugLog}`);
 }
 
-/** A hash of all events but the prints, which take up lines. So a message goes by its place among the others. */
+/**
+ * A hash of all events but prints and assignments, which only a kept run has, and which take up lines. So a message goes by its place
+ * among the others. The lines of the lab are left out, too.
+ */
 async function run(program: string, env = {}) {
   const child = spawn(program, {
     env: {
@@ -51,13 +54,16 @@ async function run(program: string, env = {}) {
   });
   const lines = (await text(child.stdio[3])).trimEnd().split('\n');
   const places = new Map();
+  let prints = 0;
   const hash = createHash('sha256');
   for (const [i, line] of lines.entries()) {
-    if (line.includes('"type":"stderr"')) continue;
+    const { code: _code, changed: _changed, sent, ...event } = JSON.parse(line);
+    if (event.type === 'stderr') prints++;
+    if (event.type === 'stderr' || event.type === 'assign') continue;
     places.set(i + 2, places.size);
-    hash.update(line.replace(/(?<="sent":)\d+/, (sent) => places.get(Number(sent))));
+    hash.update(JSON.stringify([event, places.get(sent)]));
   }
-  return { hash: hash.digest('hex'), events: places.size, prints: lines.length - places.size };
+  return { hash: hash.digest('hex'), events: places.size, prints };
 }
 
 test('ten runs of one seed give the same messages', withNewGo, async (t) => {
