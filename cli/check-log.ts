@@ -1,7 +1,8 @@
 // `raft-notebook check-log FILE…`: reads what a real cluster has recorded, and says who led when and whether Raft's properties hold.
 
-import { writeFileSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { existsSync, writeFileSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
+import { withFlatJson } from '../lib/etcd/flat-json.ts';
 import { kindOf } from '../lib/etcd/kinds.ts';
 import type { Source } from '../lib/lines.ts';
 import { UnusableLog } from '../lib/lines.ts';
@@ -18,7 +19,7 @@ import { openTrace } from '../lib/stepper/open.ts';
 import type { Trace } from '../lib/trace/trace.ts';
 import { addressOf, commandFor } from './lesson-links.ts';
 import type { Summary } from './log-files.ts';
-import { printSummary, sourceOf } from './log-files.ts';
+import { filesMatching, printSummary, sourceOf } from './log-files.ts';
 
 /** What logs show. */
 export interface Result extends Required<Summary> {
@@ -47,14 +48,19 @@ const lessonLine: LessonLine = (topic) => [
 ];
 
 /** Checks logs of one cluster: traces of etcd's library, or etcd's ordinary logs. */
-export async function checkLogs(given: readonly string[], wantsSteps = false): Promise<Result> {
+export const checkLogs = (given: readonly string[], wantsSteps = false): Promise<Result> =>
+  checkFiles(given.flatMap(filesMatching), wantsSteps).catch((error: unknown) => {
+    throw error instanceof UnusableLog ? new UsageError(error.message) : error;
+  });
+
+async function checkFiles(given: readonly string[], wantsSteps: boolean): Promise<Result> {
   const files = [...new Map(given.map((file) => [resolve(file), file])).values()];
   const isShort = new Set(files.map((file) => basename(file))).size === files.length;
   const [traces, ordinary]: [Source[], Source[]] = [[], []];
   const quiet: string[] = [];
   for (const file of files) {
     const name = file === '-' ? 'standard input' : isShort ? basename(file) : file;
-    const source = await sourceOf(file, name);
+    const source = withFlatJson(await sourceOf(file, name));
     const kind = await kindOf(source);
     if (kind.is === 'other')
       throw new UsageError(
@@ -68,11 +74,7 @@ export async function checkLogs(given: readonly string[], wantsSteps = false): P
     throw new UsageError(
       `${traces[0].name} is a trace of etcd's library, and ${ordinary[0].name} is an ordinary log. Check each kind by itself.`,
     );
-  const result = await (
-    traces[0] ? checkTraces(traces, wantsSteps) : checkOrdinary(ordinary)
-  ).catch((error: unknown) => {
-    throw error instanceof UnusableLog ? new UsageError(error.message) : error;
-  });
+  const result = await (traces[0] ? checkTraces(traces, wantsSteps) : checkOrdinary(ordinary));
   if (quiet.length === 0) return result;
   const unused: Section = { heading: 'Not used', lines: quiet.map((says) => ['', says]) };
   return { ...result, summary: [...result.summary, unused] };
@@ -117,6 +119,8 @@ export const command = subcommand(
     const files = given.length > 0 ? given : ['-'];
     if (steps && files.includes('-'))
       throw new UsageError('--steps needs the keyboard, so it cannot read a pipe. Name a file.');
+    if (page !== undefined && !existsSync(dirname(page)))
+      throw new UsageError(`--page can't write ${page}: there is no folder ${dirname(page)}.`);
     // To tell the story of a long log takes as long as to check it.
     const result = await checkLogs(files, steps === true || page !== undefined);
     const { title, summary, trace, placeOf } = result;

@@ -1,9 +1,9 @@
 // What `check-log` and `stress` share: how they open a log, and how they print its summary.
 
-import { createReadStream } from 'node:fs';
-import { open } from 'node:fs/promises';
+import { createReadStream, existsSync, readdirSync, statSync } from 'node:fs';
+import { open, stat } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
-import { buffer } from 'node:stream/consumers';
 import { stripVTControlCharacters } from 'node:util';
 import { constants, createGunzip } from 'node:zlib';
 import type { Source } from '../lib/lines.ts';
@@ -12,15 +12,42 @@ import type { Section } from '../lib/terminal/section.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { beside, padded, styled } from '../lib/terminal/text.ts';
 
-/** Opens a file, or the standard input for `-`. A pipe can be read only once, so its bytes are kept. */
+/** The files that a name with `*` or `?` stands for. The shells of Windows leave that to the program. */
+export function filesMatching(pattern: string): string[] {
+  const files = expanded(pattern);
+  if (files.length === 0) throw new UsageError(`No file matches ${pattern}.`);
+  return files;
+}
+
+function expanded(pattern: string): string[] {
+  if (!/[*?]/.test(pattern) || existsSync(pattern) || dirname(pattern) === pattern)
+    return [pattern];
+  const source = basename(pattern)
+    .replace(/[\\^$.+()[\]{}|]/g, '\\$&')
+    .replaceAll('?', '.')
+    .replace(/\*+/g, '.*');
+  // As in a shell, a wildcard leaves out hidden files.
+  const start = /^[*?]/.test(basename(pattern)) ? '^(?!\\.)' : '^';
+  const wanted = new RegExp(`${start}${source}$`, process.platform === 'win32' ? 'is' : 's');
+  return expanded(dirname(pattern))
+    .filter((folder) => existsSync(folder) && statSync(folder).isDirectory())
+    .flatMap((folder) =>
+      readdirSync(folder)
+        .filter((name) => wanted.test(name))
+        .sort()
+        .map((name) => join(folder, name)),
+    );
+}
+
+/** Opens a file, or the standard input for `-`. */
 export async function sourceOf(file: string, name: string): Promise<Source> {
-  const kept = (bytes: Uint8Array) => sourceFrom(name, bytes, () => Readable.from(chunksOf(bytes)));
-  if (file === '-' || file === '/dev/stdin') return kept(await buffer(process.stdin));
+  if (file === '-' || file === '/dev/stdin') return pipeSource(name, process.stdin);
+  if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
+  const stats = await stat(file);
+  if (stats.isDirectory()) throw new UsageError(`${file} is a folder, not a log.`);
+  if (!stats.isFile()) return pipeSource(name, createReadStream(file));
   const handle = await open(file);
   try {
-    const stats = await handle.stat();
-    if (stats.isDirectory()) throw new UsageError(`${file} is a folder, not a log.`);
-    if (!stats.isFile()) return kept(await handle.readFile());
     const start = await handle.read(new Uint8Array(2), 0, 2, 0);
     return sourceFrom(name, start.buffer, () => createReadStream(file));
   } finally {
@@ -28,11 +55,23 @@ export async function sourceOf(file: string, name: string): Promise<Source> {
   }
 }
 
-const chunkSize = 1 << 16;
-
-function* chunksOf(bytes: Uint8Array): Generator<Uint8Array> {
-  for (let at = 0; at < bytes.length; at += chunkSize) yield bytes.subarray(at, at + chunkSize);
+/** A pipe can be read only once, so its bytes are kept. They are read only when needed, so that an endless line is refused. */
+async function pipeSource(name: string, pipe: AsyncIterable<Uint8Array>): Promise<Source> {
+  const reader = pipe[Symbol.asyncIterator]();
+  const kept: Promise<IteratorResult<Uint8Array>>[] = [];
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    for (let at = 0; ; at++) {
+      const next = await (kept[at] ??= reader.next());
+      if (next.done) return;
+      yield next.value;
+    }
+  }
+  const start: number[] = [];
+  for await (const chunk of chunks()) if (start.push(...chunk.subarray(0, 2)) >= 2) break;
+  return sourceFrom(name, Uint8Array.from(start), () => Readable.from(chunks()));
 }
+
+const chunkSize = 1 << 16;
 
 /** Reads bytes, gzipped or not. If they were cut off, what is there is read. */
 const sourceFrom = (name: string, start: Uint8Array, read: () => Readable): Source => ({
@@ -41,7 +80,7 @@ const sourceFrom = (name: string, start: Uint8Array, read: () => Readable): Sour
     const bytes = read();
     const options = { finishFlush: constants.Z_SYNC_FLUSH, chunkSize };
     try {
-      yield* linesOf(isGzipped(start) ? bytes.pipe(createGunzip(options)) : bytes);
+      yield* linesOf(isGzipped(start) ? bytes.pipe(createGunzip(options)) : bytes, name);
     } catch (error) {
       const isZlib =
         error instanceof Error && 'code' in error && String(error.code).startsWith('Z_');

@@ -1,6 +1,6 @@
 // Splits a file into lines while it is read, in Node and in a browser.
 
-import { savedText } from './saved-text.ts';
+import { encodingOf } from './saved-text.ts';
 
 /** A file or a pipe. It can be read more than once. */
 export interface Source {
@@ -11,41 +11,66 @@ export interface Source {
 /** Input that cannot be checked. The message says why, and what to do. */
 export class UnusableLog extends Error {}
 
-/** The lines of a file, many at a time. If reading fails, it throws only after the last line that could be read. */
+/** Half of what a string can hold. A lab under `stress` may print many megabytes in one line. */
+export const maxLineLength = 256 * 2 ** 20;
+
+export const lineTooLong = (name: string, line: number): UnusableLog =>
+  new UnusableLog(
+    `Line ${line} of ${name} is longer than ${maxLineLength / 2 ** 20} MB. Expected a log with one event in each line.`,
+  );
+
+/** CR CR LF is one ending: Windows makes it of a CR LF that is written as text. */
+const lineEnding = /\r{0,2}\n|\r/;
+
+/**
+ * The lines of a file, many at a time. If reading fails, it throws only after the last line that could be read. A line that is too
+ * long throws UnusableLog.
+ */
 export async function* linesOf(
   bytes: AsyncIterable<Uint8Array>,
+  name = 'the log',
 ): AsyncGenerator<readonly string[]> {
-  const decoder = new TextDecoder();
-  const start: number[] = [];
-  // UTF-16 comes from a Windows shell or an editor, so it is small enough to be decoded at once.
-  const wide: Uint8Array[] = [];
-  let rest = '';
+  // The line that has begun is never searched again, and a CR waits for the LF that may follow it.
+  let [rest, held, count] = ['', '', 0];
   try {
-    for await (const chunk of bytes) {
-      start.push(...chunk.subarray(0, 2 - start.length));
-      if (start.some((byte) => byte === 0 || byte >= 0xfe)) {
-        wide.push(chunk);
-        continue;
+    for await (const decoded of textOf(bytes)) {
+      const text = held + decoded;
+      held = /\r*$/.exec(text.slice(-2))?.[0] ?? '';
+      const lines = text
+        .slice(0, text.length - held.length)
+        .split(text.includes('\r') ? lineEnding : '\n');
+      lines[0] = rest + lines[0];
+      if (lines[0].length > maxLineLength) {
+        [rest, held] = ['', ''];
+        throw lineTooLong(name, count + 1);
       }
-      const text = rest + decoder.decode(chunk, { stream: true });
-      const lines = text.split(text.includes('\r') ? /\r?\n/ : '\n');
       rest = lines.pop() ?? '';
+      count += lines.length;
       yield lines;
     }
   } finally {
-    if (wide.length > 0) yield savedText(joined(wide)).replace(/\n$/, '').split('\n');
-    else if (rest !== '') yield [rest];
+    if (rest !== '' || held !== '') yield [rest];
   }
 }
 
-function joined(chunks: readonly Uint8Array[]): Uint8Array {
-  const all = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const chunk of chunks) {
-    all.set(chunk, at);
-    at += chunk.length;
+/** The first two bytes tell the encoding. */
+async function* textOf(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  let start = new Uint8Array();
+  for await (const chunk of bytes) {
+    if (decoder) {
+      yield decoder.decode(chunk, { stream: true });
+      continue;
+    }
+    const before = start;
+    start = new Uint8Array(before.length + chunk.length);
+    start.set(before);
+    start.set(chunk, before.length);
+    if (start.length < 2) continue;
+    decoder = new TextDecoder(encodingOf(start));
+    yield decoder.decode(start, { stream: true });
   }
-  return all;
+  if (!decoder) yield new TextDecoder().decode(start);
 }
 
 /** True if a file begins like one that gzip has written. */

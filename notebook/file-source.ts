@@ -7,7 +7,7 @@ export async function sourceOf(file: File): Promise<Source> {
   const start = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   const bytes = () =>
     isGzipped(start) ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream();
-  return { name: file.name, lines: () => linesOf(chunksOf(bytes())) };
+  return { name: file.name, lines: () => linesOf(chunksOf(bytes()), file.name) };
 }
 
 /** Not every browser can loop over a stream. */

@@ -50,7 +50,7 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
   ]),
   [bench, '3', 'Too many arguments. Expected 0 arguments but got 1. See --help.'],
   [checkLogCommand, 'README.md', "README.md: expected events of etcd's Raft library"],
-  [checkLogCommand, 'nowhere', "no such file or directory, open 'nowhere'"],
+  [checkLogCommand, 'nowhere', 'There is no file nowhere.'],
   [cluster, '--nodes 8', 'Expected a whole number up to 7.'],
   [
     generate,

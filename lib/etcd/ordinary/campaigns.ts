@@ -9,6 +9,9 @@ interface Election {
   readonly asked: Set<string>;
   /** Who said yes or no. A candidate also logs its own vote. */
   readonly answered: Set<string>;
+  readonly rejected: Set<string>;
+  /** The line in which it becomes a follower again. */
+  gaveUp?: Fact;
   /** The leader that it gave up on. A member that has just started has none. */
   lost?: string | undefined;
 }
@@ -19,6 +22,9 @@ export interface Campaign {
   readonly last: Fact;
   /** The line in which it leads, follows, or stops; undefined if its log ends first. */
   readonly end: Fact | undefined;
+  /** Who rejected it in the last election, and the line in which it gave that one up. */
+  readonly rejected: readonly string[];
+  readonly gaveUp: Fact | undefined;
   /** How many elections are known to have failed. */
   readonly failed: number;
   /** True if it went back to the leader that it had lost, in the same term. */
@@ -40,13 +46,15 @@ export function vainCampaignsIn(facts: readonly Fact[]): Campaign[] {
     const { kind, node, other = '' } = fact;
     const elections = running.get(node) ?? [];
     if (kind === 'campaigns') {
-      elections.push({ start: fact, asked: new Set(), answered: new Set() });
+      elections.push({ start: fact, asked: new Set(), answered: new Set(), rejected: new Set() });
       running.set(node, elections);
     }
     const election = elections.at(-1);
     if (kind === 'loses' && election) election.lost = fact.former;
     if (kind === 'asks') election?.asked.add(other);
     if (kind === 'gets vote' || kind === 'gets answer') election?.answered.add(other);
+    if (kind === 'gets answer' && fact.detail !== undefined) election?.rejected.add(other);
+    if (kind === 'follower' && election) election.gaveUp ??= fact;
     if (['leads', 'follows', 'starts', 'shuts down'].includes(kind)) close(node, fact);
   }
   for (const node of running.keys()) close(node);
@@ -59,7 +67,12 @@ function campaignOf(elections: readonly Election[], end: Fact | undefined): Camp
   const isBack =
     end?.kind === 'follows' && end.term === first.term && end.other === elections[0]?.lost;
   if (elections.length === 1 && !isBack) return undefined;
-  const isLastLost = end?.kind === 'follows' && end.other !== first.node;
+  const rejected = [...(elections.at(-1)?.rejected ?? [])].sort();
+  // A member also logs that it is a follower when it starts.
+  const isRestart = end?.kind === 'starts' && rejected.length === 0;
+  const gaveUp = isRestart ? undefined : elections.at(-1)?.gaveUp;
+  const isWon = end?.kind === 'leads' || (end?.kind === 'follows' && end.other === first.node);
+  const isLastLost = !isWon && (end?.kind === 'follows' || gaveUp !== undefined);
   const failed = isLastLost ? elections : elections.slice(0, -1);
   // Without its own vote and its requests, the log was filtered, and missing answers prove nothing.
   const isMinority = failed.every(
@@ -73,7 +86,7 @@ function campaignOf(elections: readonly Election[], end: Fact | undefined): Camp
         voters: most(({ asked }) => asked.size) + 1,
       }
     : undefined;
-  return { first, last, end, failed: failed.length, isBack, minority };
+  return { first, last, end, rejected, gaveUp, failed: failed.length, isBack, minority };
 }
 
 export function sayCampaign(campaign: Campaign): string {
@@ -89,7 +102,12 @@ export function sayCampaign(campaign: Campaign): string {
   return `${first.node} started ${elections} ${sayWhen(first)}.${answers} ${sayEnd(campaign)}`;
 }
 
-function sayEnd({ first, last, end, isBack }: Campaign): string {
+function sayEnd({ first, last, end, rejected, gaveUp, isBack }: Campaign): string {
+  const by = rejected.join(' ');
+  if (!end && gaveUp)
+    return `It gave up the last one at ${sayWhen(gaveUp)}${by && `, rejected by ${by}`}.`;
+  if (!end && by)
+    return `In the next one, at ${sayWhen(last)}, it was rejected by ${by}, and its log shows no more.`;
   if (!end) return `Its log doesn't show how the next one, at ${sayWhen(last)}, ended.`;
   const ms = between(first.time, end.time);
   const after = ms >= 0 ? `, after ${sayDuration(ms, end.time?.isWholeSeconds === true)}` : '';

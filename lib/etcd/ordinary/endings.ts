@@ -30,8 +30,12 @@ export interface Ending {
 /** etcd gives up a transfer after one election timeout, which is one second unless it is set to more. */
 const maxTransferMs = 10_000;
 
-/** What ended a reign; undefined if the logs show no end. */
-export function endingOf(reign: Reign, next: Reign | undefined): Ending | undefined {
+/** What ended a reign; undefined if the logs show no end. `beyond` shows its leader in a later term. */
+export function endingOf(
+  reign: Reign,
+  next: Reign | undefined,
+  beyond: Fact | undefined,
+): Ending | undefined {
   const { leader, term, facts } = reign;
   const all = (kind: PhraseKind) =>
     facts.filter((each) => each.kind === kind && each.term === term);
@@ -42,7 +46,8 @@ export function endingOf(reign: Reign, next: Reign | undefined): Ending | undefi
   const [restart] = own('starts');
   // After a restart, a member is still in the term that it has led.
   const whileLeading = facts.slice(0, restart ? facts.indexOf(restart) : undefined);
-  const shutdown = own('shuts down').find((each) => whileLeading.includes(each));
+  const inOffice = new Set(whileLeading);
+  const shutdown = own('shuts down').find((each) => inOffice.has(each));
   const deposed = whileLeading.find(({ node, was }) => node === leader && was === term);
   const [noMajority] = own('no majority');
 
@@ -73,7 +78,7 @@ export function endingOf(reign: Reign, next: Reign | undefined): Ending | undefi
   });
   const removal =
     all('removes').find(({ other }) => other === leader) ??
-    own('voters').find((each) => whileLeading.includes(each) && lacks(each, leader));
+    own('voters').find((each) => inOffice.has(each) && lacks(each, leader));
   if (inTime(removal)) return by('removal', removal, 'was removed from the cluster');
   const stepsDown = 'no longer heard from a majority, and stepped down';
   if (inTime(noMajority)) return by('lost majority', noMajority, stepsDown);
@@ -88,6 +93,16 @@ export function endingOf(reign: Reign, next: Reign | undefined): Ending | undefi
     !noMajority && deposed && `${leader} ${learns} at ${sayWhen(deposed)}.`,
     restart && `${leader} started again at ${sayWhen(restart)}.`,
   ].filter((each) => typeof each === 'string');
+  // A leader neither follows nor stands for election in its own term.
+  const signs = [...own('follower'), ...own('campaigns'), ...(beyond ? [beyond] : [])];
+  const gone =
+    next || later.length > 0
+      ? undefined
+      : signs.find(({ time }) => !(between(reign.start?.time, time) < 0));
+  if (gone) {
+    const was = gone.term > term ? `was in term ${gone.term}` : 'no longer led';
+    later.push(`By ${sayWhen(gone)}, ${leader} ${was}.`);
+  }
   const isUnsure = !next && later.length === 0;
   if (timedOut)
     return {

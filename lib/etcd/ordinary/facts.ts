@@ -2,6 +2,7 @@
 
 import type { Source } from '../../lines.ts';
 import { UnusableLog } from '../../lines.ts';
+import { firstWhere } from '../search.ts';
 import type { Time } from '../times.ts';
 import { between, timeIn } from '../times.ts';
 import type { Phrase } from './phrases.ts';
@@ -22,7 +23,7 @@ export interface Fact extends Line {
 }
 
 /** What tells the members in one file apart: the host in journald's prefix, or the name in that of Compose or kubectl. */
-const writer = /^[\w.-]+ +\| |^\[pod\/[^\]]+\]|\S+ [\w.-]+(?=\[\d+\]: )/;
+const writer = /^[\w.-]+ +\| |^\[pod\/[^\]]+\]|(?<!\S)\S+ [\w.-]+(?=\[\d+\]: )/;
 
 export interface Logs {
   /** Those of one member are in the order in which it wrote them. */
@@ -30,6 +31,8 @@ export interface Logs {
   readonly warnings: readonly Warning[];
   /** The first and the last line of each temporary etcd of k3s. Its lines are neither facts nor warnings. */
   readonly temporary: readonly (readonly [Line, Line])[];
+  /** Where a member was forced to start a new cluster, with that member and its term if the log shows them. */
+  readonly forced: readonly Line[];
 }
 
 /** What one file has from one writer. */
@@ -66,6 +69,7 @@ export async function factsIn(sources: readonly Source[]): Promise<Logs> {
     facts: withTerms(inOrder.flatMap(({ lines }) => withMembers(lines))),
     warnings: inOrder.flatMap(warningsOf),
     temporary: inOrder.flatMap(({ temporary }) => temporary),
+    forced: inOrder.flatMap(({ lines }) => forcedIn(lines)),
   };
 }
 
@@ -73,17 +77,34 @@ function withoutTemporary(stream: Stream): Stream & Pick<Logs, 'temporary'> {
   const lines = oldestFirst(stream.lines);
   const temporary = temporaryRuns(lines);
   // The numbers of the lines fall if the newest one comes first.
+  const ranges = temporary
+    .map(([a, b]) => ({ from: Math.min(a.line, b.line), to: Math.max(a.line, b.line) }))
+    .sort((a, b) => a.from - b.from);
   const isReal = ({ line }: { readonly line: number }) =>
-    temporary.every(([first, last]) => (line - first.line) * (line - last.line) > 0);
+    line < (ranges[firstWhere(ranges, ({ to }) => to >= line)]?.from ?? Infinity);
   return { lines: lines.filter(isReal), warnings: stream.warnings.filter(isReal), temporary };
+}
+
+/** The member names its term only in the line in which its Raft starts. */
+function forcedIn(lines: readonly Line[]): Line[] {
+  const marks = lines.filter(({ kind }) => kind === 'forced' || kind === 'starts');
+  return marks.flatMap((each, index) => {
+    if (each.kind !== 'forced') return [];
+    const next = marks[index + 1];
+    const node = each.detail ?? next?.node;
+    return [{ ...each, node, term: next?.node === node ? next?.term : undefined }];
+  });
 }
 
 /** Most warnings name no member. They get one only if no other member writes to this stream. */
 function warningsOf({ lines, warnings }: Stream): Warning[] {
   const writers = new Set([...lines, ...warnings].flatMap(({ node }) => node ?? []));
   const [only] = writers.size === 1 ? writers : [];
+  const named = lines.filter(({ term }) => term !== undefined);
+  const isReversed = (lines[0]?.line ?? 0) > (lines.at(-1)?.line ?? 0);
   const termAt = (line: number) =>
-    lines.findLast((each) => each.line < line && each.term !== undefined)?.term;
+    named[firstWhere(named, (each) => (isReversed ? each.line < line : each.line > line)) - 1]
+      ?.term;
   return warnings.map((each) => ({
     ...each,
     node: each.node ?? only,
@@ -125,9 +146,12 @@ function withTerms(lines: readonly Line[]): Fact[] {
   return lines.flatMap((each, index) => {
     const { node, kind } = each;
     if (node === undefined || kind === 'cluster') return [];
-    // A leader that steps down names its term in its next line.
+    // A leader that steps down names its term in its next line, unless a filter has dropped that.
     const next = kind === 'no majority' ? lines[index + 1] : undefined;
-    const term = each.term ?? (next?.node === node ? next.term : undefined) ?? terms.get(node);
+    const isSameTerm =
+      next?.node === node &&
+      ['follower', 'loses', 'campaigns', 'pre-candidate'].includes(next.kind);
+    const term = each.term ?? (isSameTerm ? next.term : undefined) ?? terms.get(node);
     if (term === undefined) return [];
     terms.set(node, term);
     return [{ ...each, node, term }];

@@ -70,7 +70,9 @@ export function reignsIn(facts: readonly Fact[]): Reigns {
   }
 
   const reigns = new Map<string, Reign>();
+  const firstTerms = new Map<string, number>();
   const add = (leader: string, term: number, isTermUnsure: boolean) => {
+    firstTerms.set(leader, Math.min(term, firstTerms.get(leader) ?? term));
     const all = byTerm.get(term) ?? [];
     const own = all.filter((each) => each.term === term);
     const proofs = own.filter((each) => leaderIn(each) === leader);
@@ -100,9 +102,7 @@ export function reignsIn(facts: readonly Fact[]): Reigns {
   // A log that begins with the loss of a leader still names that leader. This is weaker evidence, so it contradicts nothing.
   for (const { leader, term, isTermUnsure } of lost) {
     if (reigns.has(`${term} ${leader}`)) continue;
-    const isKnown = [...reigns.values()].some(
-      (each) => each.leader === leader && each.term <= term,
-    );
+    const isKnown = (firstTerms.get(leader) ?? Infinity) <= term;
     if (isTermUnsure && isKnown) continue;
     if (!proven.has(term)) add(leader, term, isTermUnsure);
     else if (isTermUnsure && !proven.has(term - 1)) add(leader, term - 1, true);
@@ -120,6 +120,10 @@ function refuseRebuilt(facts: readonly Fact[], reigns: readonly Reign[]): void {
     return kind === 'starts' && term <= 1 && highest > 1;
   });
   if (!again) return;
+  const highestBefore = reigns.reduce(
+    (most, { start, term }) => (between(start?.time, again.time) > 0 ? Math.max(most, term) : most),
+    0,
+  );
   const isMixed = reigns.some(
     ({ start, facts: own, term }) =>
       start &&
@@ -132,7 +136,7 @@ function refuseRebuilt(facts: readonly Fact[], reigns: readonly Reign[]): void {
       ) ||
         (between(again.time, start.time) > 0 &&
           term < (terms.get(again.node) ?? 0) &&
-          reigns.some((other) => other.term > term && between(other.start?.time, again.time) > 0))),
+          term < highestBefore)),
   );
   if (!isMixed) return;
   throw new UnusableLog(

@@ -2,12 +2,15 @@
 
 import { electionSafety } from '../../checks/election-properties.ts';
 import type { Line, Section } from '../../terminal/section.ts';
+import { firstWhere } from '../search.ts';
 import { between, sayDuration } from '../times.ts';
 import { sayCampaign, vainCampaignsIn } from './campaigns.ts';
 import type { Ending } from './endings.ts';
 import { endingOf } from './endings.ts';
 import type { Fact, Logs } from './facts.ts';
 import { sayWhen } from './facts.ts';
+import { LaterTerms } from './later-terms.ts';
+import { refusalLines } from './refusals.ts';
 import type { Reign, Reigns } from './reigns.ts';
 import { leaderIn, reignsIn } from './reigns.ts';
 import type { Change, Warning, WarningKind } from './warnings.ts';
@@ -31,20 +34,24 @@ interface Told {
   readonly ending: Ending | undefined;
   /** True if it won an election that a newer term had already overtaken. That is part of the search for a leader, not another loss. */
   readonly isOvertaken: boolean;
+  /** The first line of any member in a later term. */
+  readonly later: Fact | undefined;
 }
 
 /** The most important part comes first. */
 export function ordinarySummaryOf(logs: Logs, lessonLine: LessonLine): Section[] {
   const { facts, warnings } = logs;
   const { reigns, conflict } = reignsIn(facts);
+  const laterTerms = new LaterTerms(facts);
   const told = reigns.map((reign, index): Told => {
-    const [before, next] = [reigns[index - 1], reigns.find(({ term }) => term > reign.term)];
-    const ending = endingOf(reign, next);
-    const wasAhead = ({ node, term, time }: Fact) =>
-      node === ending?.at?.other && term > reign.term && between(time, reign.start?.time) > 0;
+    const next = reigns[firstWhere(reigns, ({ term }) => term > reign.term)];
+    const ending = endingOf(reign, next, laterTerms.of(reign.leader, reign.term));
     const isOvertaken =
-      ending?.trigger === 'newer term' && facts.some(wasAhead) && !!before && !!next;
-    return { reign, ending, isOvertaken };
+      ending?.trigger === 'newer term' &&
+      laterTerms.wasAhead(ending.at?.other ?? '', reign.term, reign.start?.time) &&
+      index > 0 &&
+      !!next;
+    return { reign, ending, isOvertaken, later: laterTerms.ofAny(reign.term) };
   });
   const writers = new Set(facts.map(({ node }) => node));
   const missing = [
@@ -56,16 +63,17 @@ export function ordinarySummaryOf(logs: Logs, lessonLine: LessonLine): Section[]
   ]
     .filter((id) => !writers.has(id))
     .sort();
-  const nextOf = (index: number) =>
-    told.slice(index + 1).find(({ isOvertaken }) => !isOvertaken)?.reign;
-  const changes = told.map((each, index) => changeOf(each, nextOf(index)));
+  const lasting = told.filter(({ isOvertaken }) => !isOvertaken).map(({ reign }) => reign);
+  // Another leader of the same term is no successor.
+  const nextOf = ({ reign }: Told) => lasting[firstWhere(lasting, ({ term }) => term > reign.term)];
+  const changes = told.map((each) => changeOf(each, nextOf(each)));
   const near = warningsAt(changes, warnings);
   const lines = told.flatMap((each, index) => [
-    ...linesOf(each, nextOf(index), missing.length === 0),
+    ...linesOf(each, nextOf(each), missing.length === 0),
     ...(changes[index] ? hintLines(near[index] ?? [], each.ending, lessonLine) : []),
   ]);
   return [
-    ...conflictSection(conflict),
+    ...conflictSection(conflict, logs),
     memberSection(facts, missing),
     {
       heading: 'Who led when, and why',
@@ -74,6 +82,7 @@ export function ordinarySummaryOf(logs: Logs, lessonLine: LessonLine): Section[]
     },
     ...lossSection(told),
     campaignSection(facts, lessonLine),
+    { heading: 'Refused votes', lines: refusalLines(facts) },
     ...temporarySection(logs),
     limits(conflict !== undefined),
   ].filter((section) => section.lines.length > 0);
@@ -133,7 +142,7 @@ function temporarySection({ temporary }: Logs): Section[] {
   return [{ heading: 'Left out: a temporary etcd', lines: [['', why], ...lines] }];
 }
 
-function conflictSection(conflict: Reigns['conflict']): Section[] {
+function conflictSection(conflict: Reigns['conflict'], logs: Logs): Section[] {
   if (!conflict) return [];
   const lines = conflict.map((fact): Line => [
     `line ${fact.line}`,
@@ -144,8 +153,33 @@ function conflictSection(conflict: Reigns['conflict']): Section[] {
     {
       heading,
       isBad: true,
-      lines: [...lines, ['', 'Unless these logs are from different clusters.']],
+      lines: [...lines, ...causeLines(conflict, logs)],
     },
+  ];
+}
+
+/** A cluster that was forced keeps its ID, and counts on from the term of its one member. */
+function causeLines([first, second]: readonly [Fact, Fact], { forced }: Logs): Line[] {
+  const before = forced.filter(({ term, time }) =>
+    term === undefined
+      ? !(between(first.time, time) > 0 && between(second.time, time) > 0)
+      : term < first.term,
+  );
+  const ofLeader = before.findLast(
+    ({ node }) => node === leaderIn(first) || node === leaderIn(second),
+  );
+  const cause = ofLeader ?? before.at(-1);
+  if (!cause) return [['', 'Unless these logs are from different clusters.']];
+  const { node = 'A member', time, line, file } = cause;
+  return [
+    [
+      `line ${line}`,
+      `${node} was forced to start a new cluster (--force-new-cluster)${time ? ` at ${time.text}` : ''}, says ${file}`,
+    ],
+    [
+      '',
+      `That made it the only voter, without asking the others. If they kept running, there were two clusters, and each could elect a leader for the same term. Raft's guarantees don't hold across a forced restart. If both clusters took writes, their data may differ.`,
+    ],
   ];
 }
 
@@ -177,7 +211,7 @@ function noLeader(facts: readonly Fact[]): Line {
 }
 
 function linesOf(
-  { reign, ending, isOvertaken }: Told,
+  { reign, ending, isOvertaken, later }: Told,
   next: Reign | undefined,
   hasAll: boolean,
 ): Line[] {
@@ -197,13 +231,16 @@ function linesOf(
       : `leads, as ${start.node} learns at ${sayWhen(start)}`;
   const votes = voters.length > 0 ? `, with votes from ${voters.join(' ')}` : '';
   const first: Line = [label, `${leader} ${since}${votes}`];
-  if (!ending) return [first, ['', 'The logs show no end of this leadership.']];
+  if (!ending) {
+    const but = later ? `, but ${later.node} was in term ${later.term} by ${sayWhen(later)}` : '';
+    return [first, ['', `The logs show no end of this leadership${but}.`]];
+  }
   if (ending.isUnsure)
     return [
       first,
       [
         '',
-        `${ending.says} The logs show no later leader, nor whether ${leader} went on leading the others.`,
+        `${ending.says} The logs name no later leader, and don't show whether ${leader} went on leading the others.`,
       ],
     ];
   return [
@@ -219,7 +256,7 @@ function sayGap(
   next: Reign | undefined,
   hasAll: boolean,
 ): string {
-  if (!next) return 'The logs show no later leader.';
+  if (!next) return 'The logs name no later leader.';
   const [from, to] = [at?.time, next.start?.time];
   const ms = between(from, to);
   const isRough = from?.isWholeSeconds === true || to?.isWholeSeconds === true;

@@ -1,5 +1,6 @@
 // Recognizes etcd's own warnings, and finds those from the time of a change of leader. That proves no cause, so they are only quoted.
 
+import { firstWhere } from '../search.ts';
 import type { Time } from '../times.ts';
 import { between } from '../times.ts';
 
@@ -22,7 +23,10 @@ const phrases = [
   ['lost entries', /tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\][^"{\t]*/],
   // Kubernetes, which shares the journal of k3s, also logs panics from which it has recovered.
   ['panic', /(?<=^|\]: |\| |"(?:log|MESSAGE)" ?: ?"|stderr F |\dZ )panic: [^"]*/],
-  ['panic', /(?<="level": ?"panic".*"msg": ?")[^"]+|(?<=\tpanic\t(?:\S+\t)*)[^\t{]+(?=\t\{|$)/],
+  [
+    'panic',
+    /(?<="level": ?"panic".{0,4000}"msg": ?")[^"]+|(?<=\tpanic\t(?:\S+\t){0,4})[^\t{]+(?=\t\{|$)/,
+  ],
 ] as const;
 
 export type WarningKind = (typeof phrases)[number][0];
@@ -105,27 +109,56 @@ export interface Change {
 /** It can take two election timeouts to notice trouble, and k3s sets them to five seconds. The rest is for clocks that disagree. */
 const nearMs = 15_000;
 
-/** The warnings of each change. A warning belongs to the change that is nearest in time, if any is near. */
+/** The warnings of each change. A warning belongs to the change that is nearest in time, if any is near, and to only one. */
 export function warningsAt(
   changes: readonly (Change | undefined)[],
   warnings: readonly Warning[],
 ): Warning[][] {
   const found = changes.map((): Warning[] => []);
+  const byLeader = new Map(changes.map((each, index) => [`${each?.leader} ${each?.term}`, index]));
+  const [withYear, withoutYear] = [spansOf(changes, true), spansOf(changes, false)];
   for (const warning of warnings) {
-    const distances = changes.map((change) => (change ? distanceMs(change, warning) : NaN));
-    const least = distances.reduce((best, ms) => (ms < best ? ms : best), nearMs);
-    distances.forEach((ms, index) => {
-      if (ms === least) found[index]?.push(warning);
-    });
+    const { time, tookMs, kind, node, term } = warning;
+    // Go prints a panic without a time, but a leader that panics leads no longer.
+    const index = time
+      ? nearest(time.hasYear ? withYear : withoutYear, time.ms - tookMs, time.ms)
+      : kind === 'panic' && node !== undefined
+        ? byLeader.get(`${node} ${term}`)
+        : undefined;
+    if (index !== undefined) found[index]?.push(warning);
   }
   return found;
 }
 
-function distanceMs({ leader, term, from, to }: Change, warning: Warning): number {
-  const { time, tookMs, kind } = warning;
-  // Go prints a panic without a time, but a leader that panics leads no longer.
-  if (!time) return kind === 'panic' && warning.node === leader && warning.term === term ? 0 : NaN;
-  return Math.max(0, between(time, from ?? to), between(to ?? from, time) - tookMs);
+interface Span {
+  readonly index: number;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** The changes in the order of their starts and of their ends. One that lies within another is never nearer, so it is left out. */
+function spansOf(changes: readonly (Change | undefined)[], hasYear: boolean): Span[] {
+  const all = changes.flatMap((change, index) => {
+    const [from, to] = [change?.from ?? change?.to, change?.to ?? change?.from];
+    const isComparable = from?.hasYear === hasYear && to?.hasYear === hasYear;
+    return isComparable ? [{ index, fromMs: from.ms, toMs: to.ms }] : [];
+  });
+  const spans: Span[] = [];
+  for (const span of all.sort((a, b) => a.fromMs - b.fromMs))
+    if (span.toMs > (spans.at(-1)?.toMs ?? -Infinity)) spans.push(span);
+  return spans;
+}
+
+function nearest(spans: readonly Span[], beganMs: number, endedMs: number): number | undefined {
+  const distanceMs = (span: Span | undefined) =>
+    span ? Math.max(0, span.fromMs - endedMs, beganMs - span.toMs) : Infinity;
+  const at = firstWhere(
+    spans,
+    ({ fromMs, toMs }) => beganMs - toMs <= Math.max(0, fromMs - endedMs),
+  );
+  const [before, after] = [spans[at - 1], spans[at]];
+  const best = distanceMs(before) < distanceMs(after) ? before : after;
+  return distanceMs(best) <= nearMs ? best?.index : undefined;
 }
 
 /** The first warning of each kind from each member about each peer, because etcd repeats them many times. */

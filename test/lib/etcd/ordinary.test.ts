@@ -117,7 +117,7 @@ test('a member that times out by itself ends no leadership', async (t) => {
     [3, 'raft.node: c3 lost leader a1 at term 2'],
   ];
   const text = await told([leads], alone);
-  t.match(text, /nor whether a1 went on leading/);
+  t.match(text, /don't show whether a1 went on leading/);
   t.doesNotMatch(text, /loss of leadership/);
   const back: Said[] = [...alone, [4, 'raft.node: c3 elected leader a1 at term 2']];
   t.match(await told([leads], back, elected(30, 3)), /b2 timed out.*\nNobody led for about 2 s/);
