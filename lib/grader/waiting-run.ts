@@ -32,7 +32,9 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
     this.hasEqualTimeouts = options.seed === undefined && options.timing === undefined;
   }
 
-  override stateOf(id: NodeId): State {
+  // `Any` adds nothing to the result. But TypeScript takes it for `any` when it compares two runs, so one variable can hold runs
+  // of different nodes, as in version 0.1.0.
+  override stateOf<Any extends never = never>(id: NodeId): State | Any {
     // Every state comes from the node.
     return super.stateOf(id) as State;
   }
@@ -47,6 +49,9 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
   }
 
   /** Waits until the largest group of nodes that hear each other follows one leader. Throws if it doesn't. */
+  leader<Any extends never = never>(): NodeId | Any;
+  // The same for a subclass from version 0.1.0 with its own `leader()`. There, TypeScript does that only if there are overloads.
+  leader<Any extends never = never>(...none: []): NodeId | Any;
   leader(): NodeId {
     return this.explainingWait(() => currentLeader(this, largestGroup(this)).id);
   }

@@ -61,3 +61,38 @@ export class Counting extends Run {
   }
 }
 export const counting = new Counting(mine, options);
+
+export class Asking extends Run<Mine> {
+  beatsOfLeader(): number {
+    return this.stateOf(this.leader()).beats;
+  }
+  override stateOf(id: string): Mine {
+    return super.stateOf(id);
+  }
+}
+const lastOf = <State extends NodeState>(run: Run<State>): State => run.stateOf('C');
+export const inferred: number = lastOf(new Run(mine, options)).beats;
+export const letters = named
+  .leader()
+  .split('')
+  .map((letter) => letter.length);
+export const allBeats = options.nodes.map(named.stateOf.bind(named)).map(({ beats }) => beats);
+declare const returned: [ReturnType<Run['leader']>, ReturnType<Run<Mine>['stateOf']>];
+export const fromReturned: [string, Mine] = returned;
+// @ts-expect-error: a leader is a name
+export const noNumber: number = named.leader();
+// @ts-expect-error: the result does not adapt to what is expected
+export const notMine: Mine = new Run(solution(3), options).stateOf('A');
+
+// As programs were written for 0.1.0, whose runs had no type of state and no helpers.
+
+export let reused = new Run(solution(8), options);
+reused = new Run(solution(3), options);
+reused = new Run(mine, options);
+
+export class Searching extends Run {
+  override leader(): string | undefined {
+    return this.cluster.nodes.find((id) => this.stateOf(id).role === 'leader');
+  }
+}
+lastIndexIn(new Searching(solution(3), options));
