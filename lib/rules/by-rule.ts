@@ -4,7 +4,7 @@ import type { NodeEvent, NodeState, RaftNode, StepResult } from '../node/contrac
 import { Log } from '../node/log.ts';
 import type { Protocol, Rule, RuleInfo } from './rule.ts';
 import type { ConditionExplanation } from './step.ts';
-import { explainCondition, runRules } from './step.ts';
+import { asPartOf, explainCondition, runRules } from './step.ts';
 
 export interface ByRule {
   /** In the order in which they see an event. */
@@ -23,10 +23,13 @@ export function byRule(node: RaftNode): ByRule | undefined {
     state.log && !(state.log instanceof Log) ? { ...state, log: Log.of(state.log) } : state;
   return {
     rules: node.rules.map(({ name, paper, on, last }) => ({ name, paper, on, last })),
-    stepBy: (rule, state, event) => runRules(named(rule), withLog(state), event),
+    stepBy: (rule, state, event) =>
+      asPartOf(node.rules, runRules, named(rule), withLog(state), event),
     conditionsOf: (rule, state, event) =>
       named(rule).flatMap(({ conditions }) =>
-        conditions.map((each) => explainCondition(each, withLog(state), event)),
+        conditions.map((each) =>
+          asPartOf(node.rules, explainCondition, each, withLog(state), event),
+        ),
       ),
   };
 }

@@ -12,7 +12,7 @@ import type {
 import { Log } from '../node/log.ts';
 import type { Protocol, Rule, RuleInfo } from './rule.ts';
 import type { RuleExplanation } from './step.ts';
-import { explain, listenersTo, runRules } from './step.ts';
+import { asPartOf, explain, listenersTo, runRules } from './step.ts';
 
 /** How a node starts, and the rules that it follows, in order. */
 interface RuleList<P extends Protocol> {
@@ -61,8 +61,8 @@ export function nodeFromRules<P extends Protocol>({ init, rules }: RuleList<P>):
   return {
     init: (id, peers, saved) => withLog(init(id, peers, saved)),
     rules,
-    step: (state, event) => runRules(listeners(event), withLog(state), event),
-    explain: (state, event) => explain(listeners(event), withLog(state), event),
+    step: (state, event) => asPartOf(rules, runRules, listeners(event), withLog(state), event),
+    explain: (state, event) => asPartOf(rules, explain, listeners(event), withLog(state), event),
     edited,
     without: (name, condition) =>
       edited(name, (rule) => {

@@ -1,12 +1,13 @@
 // Compares a run with one that a release has stored: its acts, and a short digest of each step.
 
 import { createHash } from 'node:crypto';
-import type { Run } from '../../lib/cluster/run.ts';
+import type { Run, RunOptions } from '../../lib/cluster/run.ts';
 import type { Act, Step } from '../../lib/cluster/step.ts';
 
 export interface StoredRun {
   readonly name: string;
   readonly nodes: readonly string[];
+  readonly start?: RunOptions['start'];
   /** The fields of a state in that release. Only they are compared, so a later release may add others. */
   readonly fields: readonly string[];
   readonly acts: readonly Act[];

@@ -1,0 +1,114 @@
+// The solutions of the releases 140f19b3 and 6ed37a5d take the steps that they took there, apart from what "Upgrade" in docs/commands.md
+// lists. Those commits have written the solved exercises and the steps in the folders of their names.
+
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import test from 'tape';
+import '../../bin/refresh.js';
+import { Run, solution } from '../../api/index.ts';
+import { nodeIn } from '../../lib/node/exports.ts';
+import { byRule } from '../../lib/rules/by-rule.ts';
+import { hasPart, lacking } from '../../lib/rules/node.ts';
+import { loadTrusted } from '../../lib/sandbox/trusted.ts';
+import { releasedFolder } from '../host/folders.ts';
+import type { StoredRun } from './steps.ts';
+import { differenceFrom } from './steps.ts';
+
+const chaptersOf = (release: string) =>
+  readdirSync(join(__dirname, release, 'solved/chapters')).sort();
+
+const stepsOf = (release: string, chapter: string): { runs: StoredRun[] } =>
+  JSON.parse(
+    String(gunzipSync(readFileSync(join(__dirname, release, `steps/${chapter}.json.gz`)))),
+  );
+
+/** The solved exercises of a release, with today's code behind their imports. */
+function solvedIn(t: test.Test, release: string) {
+  const folder = releasedFolder(t, `${release}/solved`);
+  return async (chapter: string) => {
+    const file = join(folder, 'chapters', chapter, 'exercise.ts');
+    // They were written in a checkout.
+    const inPackage = (path: string) => posix.join('raft-notebook/chapters', chapter, path);
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<=from ')\.[^']+/g, inPackage));
+    return nodeIn(await loadTrusted(file));
+  };
+}
+
+function takesSameSteps(t: test.Test, release: string, chapter: string, node): void {
+  const differences = stepsOf(release, chapter).runs.flatMap(
+    (run) => differenceFrom(run, new Run(node, { nodes: run.nodes, start: run.start })) ?? [],
+  );
+  t.deepEqual(differences, [], chapter);
+}
+
+const without = (node, ...parts) =>
+  parts.reduce((left, part) => (hasPart(left, part) ? lacking(left, part) : left), node);
+
+const catchUp = { rule: 'catch-up', condition: 'it would not repeat a rejected attempt' };
+
+const newerRules = [
+  'skip-old-acknowledgment',
+  'read-alone',
+  'postpone-compaction',
+  'note-slow-round',
+].map((rule) => ({ rule }));
+
+const duringTransfer = [
+  'transfer-leadership',
+  'begin-change',
+  'change-one',
+  'enter-joint',
+  'leave-joint',
+].map((rule) => ({ rule, condition: 'leadership is not being transferred' }));
+
+test('the solved exercises of 6ed37a5d take the same steps', async (t) => {
+  const solved = solvedIn(t, '6ed37a5d');
+  t.equal(chaptersOf('6ed37a5d').length, 13);
+  for (const chapter of chaptersOf('6ed37a5d')) {
+    // Only this one has no list of its own. It takes ours of chapter 11.
+    const imported = chapter === '13-database' ? newerRules : [];
+    takesSameSteps(t, '6ed37a5d', chapter, without(await solved(chapter), catchUp, ...imported));
+  }
+});
+
+test('solution(n) takes the steps of 6ed37a5d, apart from newer rules', (t) => {
+  for (const chapter of chaptersOf('6ed37a5d')) {
+    const node = solution(Number.parseInt(chapter, 10));
+    takesSameSteps(t, '6ed37a5d', chapter, without(node, catchUp, ...newerRules));
+  }
+  t.end();
+});
+
+test('the solved exercises of 140f19b3 take the same steps', async (t) => {
+  const solved = solvedIn(t, '140f19b3');
+  t.equal(chaptersOf('140f19b3').length, 13);
+  const sendMore = (await solved('10-snapshots')).rules.find(({ name }) => name === 'send-more');
+  const sameChunk = { rule: 'send-more', condition: 'it does not ask for the same chunk again' };
+  const uncorrected = {
+    '11-membership': (node) => node.edited('send-more', () => sendMore),
+    '13-database': (node) => without(node, sameChunk, ...duringTransfer, ...newerRules),
+  };
+  for (const chapter of chaptersOf('140f19b3')) {
+    const node = without(await solved(chapter), catchUp);
+    takesSameSteps(t, '140f19b3', chapter, uncorrected[chapter]?.(node) ?? node);
+  }
+});
+
+test('an old solution gives a slow newcomer another round, also when its step is explained', async (t) => {
+  const node = await solvedIn(t, '6ed37a5d')('11-membership');
+  const { nodes, start, acts } = stepsOf('6ed37a5d', '11-membership').runs.find(
+    ({ name }) => name === 'a slow newcomer',
+  );
+  const run = new Run(node, { nodes, start });
+  const { before, event } = acts
+    .map((act) => run.act(act))
+    .find(({ fired }) => fired?.some(({ rule }) => rule === 'begin-next-round'));
+  const beginsRound = (each, state) =>
+    each.explain(state, event).some(({ rule, fired }) => fired && rule.name === 'begin-next-round');
+  t.ok(beginsRound(node, before));
+  t.notOk(beginsRound(solution(11).without('note-slow-round'), before), 'unlike a newer one');
+  const over = { ...before, matchIndex: { ...before.matchIndex, C: before.change.upTo } };
+  t.ok(byRule(node).conditionsOf('begin-next-round', over, event)[0].held);
+  t.notEqual(byRule(node).stepBy('begin-next-round', over, event).state, over);
+});
