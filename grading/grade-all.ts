@@ -13,7 +13,7 @@ import { NotRun } from './confined.ts';
 import type { Course } from './course.ts';
 import { inClass, notesOn } from './doubts.ts';
 import type { Class, HandedIn } from './intake/class.ts';
-import { Refused } from './intake/items.ts';
+import { NoWork, Refused } from './intake/items.ts';
 import type { Commands } from './programs.ts';
 import { programIn } from './programs.ts';
 import type { Asked } from './submissions.ts';
@@ -57,19 +57,26 @@ export async function gradeAll({ handedIn, leftOut }: Class, batch: Batch): Prom
   const rowsFile = join(out, '.rows.json');
   const earlier = existsSync(rowsFile) ? (readJson(rowsFile) as Row[]) : [];
   const seed = course.seed ?? (isContinued ? earlier[0]?.seed : undefined) ?? randomInt(1_000_000);
-  const names = new Set(handedIn.map(({ name }) => name));
+  const originalsOf = new Map(handedIn.map(({ name, originals }) => [name, originals.join('/')]));
+  // In another download, a result's name may be that of a resubmission, or of somebody else.
+  const isSame = ({ name, originals }: Row) =>
+    originals ? originals.join('/') === originalsOf.get(name) : originalsOf.has(name);
   const done = new Map<string, Row>();
   rmSync(join(out, 'summary.csv'), { force: true });
   removeUploads(out);
   for (const row of earlier) {
-    if (isContinued && names.has(row.name) && row.points !== null) done.set(row.name, row);
+    if (isContinued && isSame(row) && row.points !== null) done.set(row.name, row);
     else removeResults(out, row.name);
   }
   const lines = () =>
     handedIn.flatMap((each) =>
       [done.get(each.name)].flatMap((row) => (row ? [[each, row] as const] : [])),
     );
-  const save = () => writeWhole(rowsFile, `${JSON.stringify(lines().map(([, row]) => row))}\n`);
+  const save = () =>
+    writeWhole(
+      rowsFile,
+      `${JSON.stringify(lines().map(([{ originals }, row]) => ({ ...row, originals })))}\n`,
+    );
   save();
   const { isTTY } = process.stderr;
   const progress = () =>
@@ -94,7 +101,7 @@ export async function gradeAll({ handedIn, leftOut }: Class, batch: Batch): Prom
     save();
   }
   if (isTTY) process.stderr.write(`\r${done.size} of ${handedIn.length} graded\n`);
-  const all = withAttempts(lines());
+  const all = withWhoseItIs(lines());
   writeWhole(join(out, 'summary.csv'), csvOf(all));
   const rows = all.map(([, row]) => row);
   const wayBack = await writeUploads(all, out);
@@ -104,6 +111,9 @@ export async function gradeAll({ handedIn, leftOut }: Class, batch: Batch): Prom
     isIncomplete: rows.some(({ hasGraderFailed }) => hasGraderFailed),
   };
 }
+
+const withoutWork =
+  'If that is all, enter 0 in your gradebook by hand. If you get the work, put it into the unzipped download in place of this, under the same name but for the ending, and grade that folder with --continue.';
 
 async function rowFor(
   handedIn: HandedIn,
@@ -121,6 +131,8 @@ async function rowFor(
       : submissionIn(title, folder, asked);
     const submission = await finding.catch((error: unknown) => {
       // One empty folder is no reason to grade nobody. Its row gets no points, and the message as advice.
+      if (error instanceof NoWork)
+        return emptySubmission(title, asked, `${error.message} ${withoutWork}`);
       if (error instanceof Refused && !(error instanceof NotRun))
         return emptySubmission(title, asked, error.message);
       throw error;
@@ -147,16 +159,26 @@ async function rowFor(
   }
 }
 
-/** Blackboard's download has every attempt, and only the instructor knows which one counts. */
-function withAttempts(lines: readonly (readonly [HandedIn, Row])[]) {
+/** Only the instructor knows whose an ambiguous name is, and which attempt counts. Blackboard's download has them all. */
+function withWhoseItIs(lines: readonly (readonly [HandedIn, Row])[]) {
   const attempts = new Map<string | undefined, number>();
   for (const [{ student }] of lines)
     if (student?.id) attempts.set(student.id, (attempts.get(student.id) ?? 0) + 1);
   return lines.map(([each, row]) => {
     const count = attempts.get(each.student?.id) ?? 1;
+    const ids = each.student?.possibleIds?.join(' or ');
     const notes = [
       ...(row.notes ?? []),
-      ...(count > 1 ? [`This student has ${count} submissions.`] : []),
+      ...(count > 1
+        ? [
+            `This student has ${count} submissions. Enter the points of the one that counts by hand.`,
+          ]
+        : []),
+      ...(ids
+        ? [
+            `Its name is ambiguous: the ID in Canvas may be ${ids}. Look up whose it is, and enter the points by hand.`,
+          ]
+        : []),
     ];
     return [each, { ...row, notes }] as const;
   });

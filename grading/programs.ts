@@ -7,7 +7,7 @@ import type { Program } from '../lib/sandbox/process-node.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { contentsOf, limits } from './intake/contents.ts';
 import type { Folder } from './intake/items.ts';
-import { folderOf, isLitter, isZip, itemAt, Refused } from './intake/items.ts';
+import { folderOf, isLitter, isZip, itemAt, NoWork, Refused } from './intake/items.ts';
 import type { Asked, Submission } from './submissions.ts';
 import { shownPath } from './submissions.ts';
 
@@ -66,7 +66,8 @@ export async function programIn(
   if (folder.path !== undefined && isPlain)
     return submissionOf(title, folder.path, asked, commands);
   const { files, problems } = await contentsOf(folder);
-  if (files.length === 0) throw new Refused(problems[0] ?? 'It is empty.');
+  if (files.length === 0)
+    throw problems[0] === undefined ? new NoWork('It is empty.') : new Refused(problems[0]);
   if (files.reduce((sum, { file }) => sum + file.bytes, 0) > limits.unpackedBytes)
     throw new Refused(`It has more than ${limits.unpackedBytes / 1_000_000} MB.`);
   // Blackboard's receipt is beside the student's zip file.

@@ -17,7 +17,7 @@ import type { Contents, Found } from './intake/contents.ts';
 import { contentsOf } from './intake/contents.ts';
 import { withImports } from './intake/imports.ts';
 import type { Folder } from './intake/items.ts';
-import { folderOf, isZip, itemAt, Refused } from './intake/items.ts';
+import { folderOf, isZip, itemAt, NoWork, Refused } from './intake/items.ts';
 import type { OwnProgram } from './intake/own-program.ts';
 import { isBlank, isCalledRaft, languageOf, ownProgramIn } from './intake/own-program.ts';
 import { isSource, readSource } from './intake/sources.ts';
@@ -146,7 +146,8 @@ async function submissionOf(
 ): Promise<Submission> {
   const own = isWhole(asked) ? await ownProgramFor(contents, asked) : undefined;
   if (own) return ownSubmission(title, own, contents, asked, shown);
-  if (asked.isCapstone) throw new Refused(noCapstone(title, contents));
+  const Nothing = contents.problems.length === 0 ? NoWork : Refused;
+  if (asked.isCapstone) throw new Nothing(noCapstone(title, contents));
   const wanted = orAll(asked.chapters);
   const exercises = new Map<Assignment, Exercise>();
   for (const assignment of wanted) {
@@ -160,7 +161,7 @@ async function submissionOf(
     ];
     exercises.set(assignment, { submitted, notes: [...doubts, ...notes] });
   }
-  if (exercises.size === 0) throw new Refused(noExercise(title, contents, wanted));
+  if (exercises.size === 0) throw new Nothing(noExercise(title, contents, wanted));
   return { title, chapters: wanted, exercises };
 }
 

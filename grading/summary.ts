@@ -22,6 +22,8 @@ export interface Row {
   /** The files that were graded. */
   readonly files?: readonly string[];
   readonly hasGraderFailed?: true;
+  /** Its names in the download, by which a grading that is continued knows it again. */
+  readonly originals?: readonly string[];
 }
 
 const tooSlow =

@@ -19,6 +19,8 @@ interface Platform {
   readonly feedbackName: (student: Student) => string | undefined;
   readonly beforePage: string;
   readonly advice: string;
+  /** Whether it shows that the numbers in the download are not those of students. */
+  readonly isNoStudent: (student: Student) => boolean;
 }
 
 /** As lib/gradebook_importer.rb and Assignment#infer_comment_context_from_filename of canvas-lms read them. */
@@ -38,6 +40,7 @@ const canvas: Platform = {
   beforePage:
     '<!-- This is your feedback. Rename this file to feedback.html, and open it in a browser. -->\n',
   advice: 'Canvas asks which assignment the column belongs to.',
+  isNoStudent: ({ id }) => id.startsWith('anon'),
 };
 
 /** As mod/assign/feedback/offline/importgradeslib.php and file/importziplib.php of Moodle read them. */
@@ -51,13 +54,17 @@ const moodle: Platform = {
         name,
         row.points,
         row.maxPoints,
-        '',
+        // Moodle skips a student whose record is newer than this, or has any while this is empty, and feedback makes such a record.
+        // PHP's strtotime reads it, so the Z keeps it independent of time zones.
+        new Date().toISOString().replace(/\.\d+/, ''),
       ]),
     ]),
   feedbackName: ({ name, id }) => `${wordOf(name)}_${id}_assignsubmission_file_feedback.html`,
   beforePage: '',
   advice:
-    'Do not upload them for a group assignment: Moodle would take the number of a group for that of a student.',
+    'Upload the worksheet first. Do not upload them for a group assignment: Moodle would take the number of a group for that of a student.',
+  // Older versions write `Group A-Jane Doe`, with the number of the student.
+  isNoStudent: ({ name, id }) => id === '' || /^(group|team)(?!\p{L})[^-]*$/iu.test(name),
 };
 
 /** Both platforms split a name at its underscores, and look for numbers. */
@@ -86,7 +93,7 @@ export async function writeUploads(lines: readonly Line[], out: string): Promise
     );
     if (all.length === 0) continue;
     const [gradebook, feedback] = filesOf(out, platform);
-    const unnumbered = all.find(([{ id }]) => !/^\d+$/.test(id));
+    const unnumbered = all.find(([student]) => platform.isNoStudent(student));
     if (unnumbered) {
       said.push(
         `There is no ${gradebook}: ${unnumbered[1].name} has no student's number, so the assignment is anonymous or for groups. Enter the points from summary.csv.`,
@@ -96,9 +103,16 @@ export async function writeUploads(lines: readonly Line[], out: string): Promise
     // An empty cell would remove a grade that was entered in the meantime, so there is no row.
     const graded = all.filter(
       ([{ id }, { points }]) =>
-        points !== null && all.filter(([other]) => other.id === id).length === 1,
+        points !== null &&
+        id !== '' &&
+        all.filter(([other]) => (other.possibleIds ?? [other.id]).includes(id)).length === 1,
     );
-    if (graded.length === 0) continue;
+    if (graded.length === 0) {
+      said.push(
+        `There is no ${gradebook}, because nobody could be put into it. See "Please check".`,
+      );
+      continue;
+    }
     writeWhole(gradebook, platform.gradebook(graded));
     writeWhole(feedback, await feedbackOf(graded, platform, out));
     const missing = lines
@@ -106,7 +120,9 @@ export async function writeUploads(lines: readonly Line[], out: string): Promise
       .map(([, { name }]) => name);
     said.push(
       `To upload: ${gradebook} and ${feedback}. ${platform.advice}`,
-      ...(missing.length > 0 ? [`Not in these files: ${missing.join(', ')}.`] : []),
+      ...(missing.length > 0
+        ? [`Not in these files: ${missing.join(', ')}. Enter their points by hand.`]
+        : []),
     );
   }
   return said.length === 0

@@ -34,6 +34,12 @@ const otherArchive = /\.(rar|7z|zipx|gz|bz2|tbz2?|xz|txz|zst)$/i;
 
 const megabytes = (bytes: number) => `${bytes / 1_000_000} MB`;
 
+/** `tar -czf work.zip` makes no zip file, so the first bytes count before the name. */
+function holdsTar(archive: File, bytes: Buffer): boolean {
+  const has = (magic: string, at = 0) => bytes.toString('latin1', at, at + magic.length) === magic;
+  return !has('PK\x03\x04') && (has('\x1f\x8b') || has('ustar', 257) || isTar(archive));
+}
+
 /** Throws Refused if the submission is past a limit. */
 export async function contentsOf(top: Folder, outside: readonly Folder[] = []): Promise<Contents> {
   const files: Found[] = [];
@@ -46,12 +52,13 @@ export async function contentsOf(top: Folder, outside: readonly Folder[] = []): 
     if ((used.zipBytes += zip.bytes) > limits.zipBytes)
       throw refuse(`its zip files have more than ${megabytes(limits.zipBytes)}`);
     try {
-      if (isTar(zip)) {
+      const bytes = await zip.read();
+      if (holdsTar(zip, bytes)) {
         const { untar } = await import('./tar.ts');
-        return await untar(zip.name, await zip.read(), limits);
+        return await untar(zip.name, bytes, limits);
       }
       const { unzip } = await import('./zip.ts');
-      return (await unzip(zip.name, await zip.read(), limits.files)).folder;
+      return (await unzip(zip.name, bytes, limits.files)).folder;
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
       return void problems.push(`${error.message} ${askAgain}`);

@@ -31,6 +31,9 @@ export type Item = File | Folder | Link;
 /** What was handed in cannot be graded: a mistake of who handed it in, and not of who grades it. */
 export class Refused extends UsageError {}
 
+/** Everything could be read, and none of it is what was asked for. */
+export class NoWork extends Refused {}
+
 export const folderOf = (name: string, items: readonly Item[]): Folder => ({
   kind: 'folder',
   name,
@@ -58,7 +61,8 @@ export const byName = (one: { name: string }, other: { name: string }): number =
 export const isLitter = ({ name }: Pick<Item, 'name'>): boolean =>
   /^(__MACOSX|\._.*|\.DS_Store|\.git|node_modules|Thumbs\.db|desktop\.ini)$/i.test(name);
 
-const tarEnding = /\.(tar|tgz|tar\.gz)$/i;
+/** Canvas and browsers mark a copy before the last dot: `a.tar-1.gz`, `a.tar (1).gz`. */
+const tarEnding = /\.(tar|tgz|tar(\.\d+|[^.a-z][^.]*)?\.gz)$/i;
 
 export const isTar = ({ name }: Pick<Item, 'name'>): boolean => tarEnding.test(name);
 

@@ -3,11 +3,14 @@
 import { savedText } from '../../lib/saved-text.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { isObject } from '../../lib/terminal/json-file.ts';
+import { canvasOrigins, isFromCanvas } from './canvas.ts';
 import type { Item } from './items.ts';
 
 export interface Student {
   readonly name: string;
   readonly id: string;
+  /** Set if the name of the file does not tell which of these it is. Then `id` is empty. */
+  readonly possibleIds?: readonly string[];
   readonly isLate?: boolean;
   /** Set if grades can be taken back to where the download is from. */
   readonly platform?: 'canvas' | 'moodle';
@@ -24,10 +27,6 @@ export interface Origin {
   readonly ownName?: string | undefined;
 }
 
-/** `doejane_LATE_1234_56789_exercise.ts`: the user, and then the attachment. Or `doejane_1234_text.html`. */
-const canvas =
-  /^((?:(.+?)_)??(LATE_)?([1-9]\d*|anon_[a-zA-Z\d]+))_(?:([1-9]\d*)_(.+)|(?:text|link)\.html)$/su;
-
 /** `Jane Doe_1234_assignsubmission_file_`, as a folder or before the name of a file. `Default group` has no number. */
 const moodle = /^((.*?)(?:_(\d+))?)_assignsubmission_[a-z]+_?(.+)?$/su;
 
@@ -37,7 +36,8 @@ const blackboard = /^(.+)_(attempt_\d{4}(?:-\d\d){5})(?:_(.+)|\.txt)$/su;
 export const gradescopeMetadata = 'submission_metadata.yml';
 
 export const isFromPlatform = (name: string): boolean =>
-  [canvas, moodle, blackboard, /^submission_\d+$/].some((pattern) => pattern.test(name));
+  isFromCanvas(name) ||
+  [moodle, blackboard, /^submission_\d+$/].some((pattern) => pattern.test(name));
 
 /** Whether it is a page that Canvas or Moodle has made of what a student typed into a form. */
 export const isTypedIn = (name: string): boolean =>
@@ -47,7 +47,7 @@ export const isTypedIn = (name: string): boolean =>
 export async function originsOf(items: readonly Item[]): Promise<(name: string) => Origin> {
   const submitters = await submittersIn(items);
   const title = sharedStart(items.flatMap(({ name }) => blackboard.exec(name)?.[1] ?? []));
-  const inCanvas = canvasOrigins(items);
+  const inCanvas = canvasOrigins(items.map(({ name }) => name));
   return (name) => {
     const [, attempted, attempt, attached] = blackboard.exec(name) ?? [];
     if (attempted !== undefined) {
@@ -55,7 +55,8 @@ export async function originsOf(items: readonly Item[]): Promise<(name: string) 
       return { key: `${id}_${attempt}`, student: { name: id, id }, ownName: attached };
     }
     const [, participant, fullName = '', number = '', uploaded] = moodle.exec(name) ?? [];
-    if (participant !== undefined)
+    // In Canvas, a student may have called a file anything.
+    if (participant !== undefined && !isFromCanvas(participant))
       return {
         key: participant,
         student: { name: fullName, id: number, platform: 'moodle' },
@@ -64,38 +65,6 @@ export async function originsOf(items: readonly Item[]): Promise<(name: string) 
     const student = submitters.get(name);
     return inCanvas.get(name) ?? { key: `/${name}`, ...(student && { student }) };
   };
-}
-
-/** `cs_425_3_ann.ts` looks like a name from Canvas, too. Only the other names can tell that it is none. */
-function canvasOrigins(items: readonly Item[]): ReadonlyMap<string, Origin> {
-  const all = items.flatMap(({ name }) => {
-    const [, key, sortable = '', late, id = '', attachment, ownName] = canvas.exec(name) ?? [];
-    const student = {
-      name: sortable,
-      id,
-      isLate: late !== undefined,
-      platform: 'canvas',
-      attachment,
-    } as const;
-    return key === undefined ? [] : [{ name, key, student, ownName }];
-  });
-  const count = (values: readonly unknown[]) => new Set(values).size;
-  const isOnePrefix =
-    all.length > 1 &&
-    count(all.map(({ key, student }) => student.name || key)) === 1 &&
-    !all.some(({ ownName = '' }) => /^(exercise|raft)\b/i.test(ownName));
-  if (isOnePrefix) return new Map();
-  const byId = new Map<string, typeof all>();
-  for (const each of all)
-    if (!byId.get(each.student.id)?.push(each)) byId.set(each.student.id, [each]);
-  // A user has one name, and each of their files has a number and a name of its own.
-  const users = [...byId.values()].filter(
-    (files) =>
-      count(files.map(({ student }) => student.name)) === 1 &&
-      count(files.map(({ student }) => student.attachment)) === files.length &&
-      count(files.map(({ key, ownName }) => `${key}/${ownName}`)) === files.length,
-  );
-  return new Map(users.flat().map(({ name, ...origin }) => [name, origin]));
 }
 
 /** Both the title of an assignment and a user name may have underscores, but only the title is the same for everybody. */

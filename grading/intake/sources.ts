@@ -19,9 +19,12 @@ export const stemOf = (name: string): string =>
     .replace(/\.txt$/i, '')
     .toLowerCase();
 
-/** The same without what browsers, file managers, and Canvas add to the name of a copy: `util (1)`, `util copy`, `util-2`. */
+/** The same without what browsers, file managers, and Canvas add to the name of a copy: `util (1)`, `util copy`, `util-2`, or a UUID. */
 export const originalStemOf = (name: string): string =>
-  stemOf(name).replace(/( ?\(\d+\)|-\d+|( -)? copy( \d+)?)+$/, '');
+  stemOf(name).replace(
+    /( ?\(\d+\)|-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|-\d+|( -)? copy( \d+)?)+$/,
+    '',
+  );
 
 export async function readSource(file: File, name: string): Promise<OwnFile> {
   const unusable = (problem: string) => ({ name, text: '', problem });

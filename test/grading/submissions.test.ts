@@ -152,6 +152,10 @@ test("helpers and the student's own earlier chapter mean the same at home and in
     'ada_1_12_02-terms.ts': own,
   };
   t.equal(await outcomeOf(await inClass(canvas)), 'own!');
+  const { 'ada_1_11_util-2.ts': util, ...others } = canvas;
+  const ninth = { ...others, 'ada_1_11_util-0f8fad5b-d9cb-469f-a165-70867728950e.ts': util };
+  t.equal(await outcomeOf(await inClass(ninth)), 'own!');
+  t.equal(await outcomeOf(await inClass({ 'ada.tar.gz': await zipped(project) })), 'own!');
   const alone = await inClass({
     'ada.ts': solution.replaceAll('02-terms/terms.ts', '02-terms/exercise.ts'),
   });

@@ -10,14 +10,14 @@ import { holding } from './handed-in.ts';
 
 const solution = solutionText(chapterNamed('01-roles'));
 
-async function grading(files) {
-  const out = holding({ 'moodle.csv': 'of an earlier grading' });
+async function grading(files, out = holding({ 'moodle.csv': 'of an earlier grading' })) {
   const { text, isIncomplete } = await graded(
     holding(files),
     '--all',
     '--chapter',
     '1',
     '--skip-types',
+    '--continue',
     '--out',
     out,
   );
@@ -67,22 +67,59 @@ test('Canvas gets the points and pages of those who were graded, and the others 
 });
 
 test('Moodle gets a grading worksheet in which names are text, unless the assignment is for groups', async (t) => {
+  const startMs = Date.now();
   const { read, packed } = await grading({
     '=Zoë Doe_5_assignsubmission_file/exercise.ts': solution,
     'Al Roe_6_assignsubmission_onlinetext/onlinetext.html': '',
   });
+  const [time] = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ/.exec(read('moodle.csv')) ?? [''];
+  t.ok(Date.parse(time) > startMs - 1000 && Date.parse(time) <= Date.now(), 'the time of grading');
   t.deepEqual(read('moodle.csv').split('\r\n'), [
     '"Identifier","Full name","Grade","Maximum Grade","Last modified (grade)"',
-    `"Participant 5","'=Zoë Doe",20,20,""`,
+    `"Participant 5","'=Zoë Doe",20,20,"${time}"`,
     '',
   ]);
   const [page, ...others] = await packed('moodle-feedback.zip');
   t.deepEqual([page.name, others], ['Zoë Doe_5_assignsubmission_file_feedback.html', []]);
   t.match(String(await page.read()), /20 of 20 points/);
-  const groups = await grading({
-    'Default group_assignsubmission_file/exercise.ts': '',
-    'Team_7_assignsubmission_file/exercise.ts': '',
+  for (const group of ['Default group', 'Group A_8', 'team3_8']) {
+    const groups = await grading({
+      [`${group}_assignsubmission_file/exercise.ts`]: '',
+      'Rafters_7_assignsubmission_file/exercise.ts': '',
+    });
+    t.match(groups.text, /There is no .*moodle\.csv/);
+    t.notOk(existsSync(join(groups.out, 'moodle.csv')));
+  }
+});
+
+test('no grade is uploaded for two submissions of a student, an ambiguous name, or no work, and each gets advice', async (t) => {
+  const { text, read, packed } = await grading({
+    'doe_812_901_exercise.ts': '',
+    'doe_LATE_812_902_exercise.ts': '',
+    'lab_800_900_903_exercise.ts': '',
+    'moe_800_906_exercise.ts': '',
+    'poe_814_904_essay.pdf': '',
+    'roe_813_905_exercise.ts': '',
   });
-  t.match(groups.text, /There is no .*moodle\.csv/);
-  t.notOk(existsSync(join(groups.out, 'moodle.csv')));
+  t.deepEqual(read('canvas.csv').split('\r\n').slice(2), ['"roe",813,"",0', '']);
+  t.deepEqual(
+    (await packed('canvas-feedback.zip')).map(({ name }) => name),
+    ['roe_813_905_feedback.html'],
+  );
+  for (const says of [
+    /doe_LATE.*: This student has 2 submissions\. Enter/,
+    /lab.*: Its name is ambiguous: .* 800 or 900\./,
+    /poe.*holds no exercise.*enter 0 .* --continue/,
+    /Not in these files: doe_812.*doe_LATE.*lab_800.*moe_800.*poe_814/,
+  ])
+    t.match(text, says);
+  const alone = await grading({ 'lab_1_4001_90001_exercise.ts': '' });
+  t.match(alone.text, /1 or 4001.*There is no .*canvas\.csv/s);
+  t.notOk(existsSync(join(alone.out, 'canvas.csv')));
+});
+
+test('a grading that is continued does not keep the grade of a submission that was replaced', async (t) => {
+  const { out } = await grading({ 'doe_12_901_exercise.ts': '', 'doe_12_902_util.ts': '' });
+  const again = { 'doe_12_903_exercise-1.ts': solution, 'doe_12_904_util-1.ts': '' };
+  t.match((await grading(again, out)).read('canvas.csv'), /"doe",12,"",20/);
 });

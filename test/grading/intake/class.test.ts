@@ -78,6 +78,47 @@ test("ordinary names are not taken for Canvas's, and Moodle's default group is s
   ]);
 });
 
+test("numbers in the name of a group or of a file are not taken for Canvas's IDs", async (t) => {
+  const clear = { 'rafters_4002_90002_exercise.ts': 'rafters|4002|exercise.ts' };
+  for (const expected of [
+    { 'lab_1_4001_90001_exercise.ts': 'lab_1|4001|exercise.ts', ...clear },
+    { '7_4001_90001_exercise.ts': '7|4001|exercise.ts', ...clear },
+    { '_4001_90001_exercise.ts': '4001|exercise.ts', ...clear },
+    { 'lab_1_4001_text.html': 'lab_1|4001|lab_1_4001_text.html', ...clear },
+    { 'doe2_4001_90001_20261234_exercise.ts': 'doe2|4001|20261234_exercise.ts', ...clear },
+    { 'lab_1_LATE_4001_90001_3_a.ts': 'lab_1|4001|late|3_a.ts' },
+    { 'doe_12_901_Al_5_assignsubmission_file_a.ts': 'doe|12|Al_5_assignsubmission_file_a.ts' },
+    {
+      'team_1_4001_90001_voting.ts': 'team_1|4001|voting.ts',
+      'team_2_4002_90002_voting.ts': 'team_2|4002|voting.ts',
+    },
+    { 'doe_12_901_3_a.ts': 'doe|12|3_a.ts', 'roe_13_902_3_a.ts': 'roe|13|3_a.ts' },
+  ])
+    t.deepEqual(await students(empty(...Object.keys(expected))), Object.values(expected));
+  t.deepEqual(await students(empty('lab_1_41_91_raft.ts', 'lab_1_41_92_b.ts')), [
+    'lab_1|41|raft.ts|b.ts',
+  ]);
+  t.deepEqual(await students(empty('doe_812_901_exercise.ts', 'doe_812_902_999_b.ts')), [
+    'doe|812|exercise.ts|999_b.ts',
+  ]);
+});
+
+test('a name from Canvas that the other names do not settle gets no ID', async (t) => {
+  for (const names of [
+    ['lab_1_4001_90001_exercise.ts'],
+    ['lab_1_4001_90001_exercise.ts', 'raft_2_4002_90002_exercise.ts'],
+    ['lab_1_4001_90001_exercise.ts', 'rafters_4002_5000_exercise.ts'],
+  ]) {
+    const [{ student }] = (await inZip(empty(...names))).handedIn;
+    t.deepEqual([student.id, student.possibleIds], ['', ['1', '4001']]);
+  }
+  const namesakes = empty('lee_11_91_555_a.ts', 'lee_12_92_556_a.ts', 'roe_13_93_557_a.ts');
+  t.deepEqual(
+    (await inZip(namesakes)).handedIn.map(({ student }) => student.id),
+    ['', '', ''],
+  );
+});
+
 test('everything is a submission or is listed, except for litter', async (t) => {
   const { handedIn, leftOut } = await inZip(
     empty(

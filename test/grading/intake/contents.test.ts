@@ -32,6 +32,11 @@ test('a tar file is a folder, with or without gzip, and its links are not follow
     ['a.tar', tar],
     ['a.tar.gz', gzipSync(tar)],
     ['a.TGZ', tar],
+    ['a.tar-1.gz', gzipSync(tar)],
+    ['a.tar (2).gz', gzipSync(tar)],
+    ['a.tar.3.gz', gzipSync(tar)],
+    ['a.zip', gzipSync(tar)],
+    ['a.zip', tar],
   ])
     t.deepEqual(await found({ [name]: bytes }), [
       `${name}/${long}: mine`,
