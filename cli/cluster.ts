@@ -83,6 +83,7 @@ async function launch(flags: Flags): Promise<void> {
   const running = { processes, client: new Client(() => processes.urls()), canChangeMembers };
   const end = () => void processes.stop().then(() => process.exit());
   process.on('SIGINT', end).on('SIGTERM', end).on('SIGHUP', end);
+  process.stdout.once('error', end);
   for (const id of members) processes.start(id);
   const leader = await processes.leader(15_000).catch(() => undefined);
   if (processes.urls().length === 0) throw new UsageError('No node could start.');

@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import { textOf } from '../lib/root.ts';
-import { main, nearestTo } from '../lib/terminal/flags.ts';
+import { main, nearestTo, outliveReaders } from '../lib/terminal/flags.ts';
 import { folderMeant } from '../lib/terminal/folder-meant.ts';
 import { isScript } from '../lib/terminal/typed.ts';
 
@@ -66,4 +66,5 @@ async function start([name = '--help', ...args]: readonly string[]): Promise<voi
   await main((await load()).command, args);
 }
 
+outliveReaders();
 void start(process.argv.slice(2));

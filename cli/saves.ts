@@ -13,6 +13,8 @@ type Check = (signal: AbortSignal) => () => Promise<unknown>;
 
 /** Goes on until a check throws, other than because it was cancelled. */
 export function checkEachSave(folder: string, check: Check): Promise<never> {
+  // A watch has no last verdict to wait for, so it ends when nobody reads it.
+  process.stdout.once('error', () => process.exit());
   return new Promise((_, reject) => {
     let latest = new AbortController();
     let checking: Promise<unknown> = Promise.resolve();

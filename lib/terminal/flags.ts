@@ -55,15 +55,22 @@ function describe({ message }: CommanderError): string {
   return `${sentence}. ${hint.slice(1, -1)}`;
 }
 
-/** Runs a command as the whole program: exit code 2 after a mistake, and no complaint when `head` stops reading. */
+/** When `head` stops reading, the command goes on without a complaint, because its exit code is not known yet. */
+export function outliveReaders(): void {
+  for (const stream of [process.stdout, process.stderr])
+    stream.off('error', ignoreClosedPipe).on('error', ignoreClosedPipe);
+}
+
+function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
+  if (error.code !== 'EPIPE') throw error;
+}
+
+/** Runs a command as the whole program, with exit code 2 after a mistake. */
 export async function main(
   command: Command,
   args: readonly string[] = process.argv.slice(2),
 ): Promise<void> {
-  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EPIPE') throw error;
-    process.exit(0);
-  });
+  outliveReaders();
   try {
     await run(command, args);
   } catch (error) {
