@@ -60,7 +60,8 @@ test('a program that does not keep the protocol gets one message', (t) => {
       impatient,
     ],
     ['a closed output', 'exec >&-; sleep 5', /it ended, or closed its output/],
-    ['no program', './no-such-node', /no-such-node: not found/],
+    // Each shell has its own words for this, but all of them name the program.
+    ['no program', './no-such-node', /no-such-node: \w/],
     ['endless lines', 'yes', /before it was asked|more than 400000 bytes/],
     ['a memory', forEachLine(`n=$((n+1)); ${answer('$n')}`, 'n=0'), /depend only on the request/],
   ];

@@ -1,0 +1,14 @@
+// Tests skip themselves if a tool is missing. With NO_SKIPS set, as in CI, that is a failure.
+
+import { spawnSync } from 'node:child_process';
+import test from 'tape';
+import { hasBrowser } from '../../tools/browser.ts';
+import { withNewGo } from '../stress/virtual/new-go.ts';
+
+test('every tool that a test needs is installed', { skip: !process.env.NO_SKIPS }, (t) => {
+  t.notOk(withNewGo.skip, 'a Go that is new enough for virtual time');
+  t.equal(spawnSync('python3', ['--version']).status, 0, 'Python');
+  // No test opens a browser on Windows.
+  if (process.platform !== 'win32') t.ok(hasBrowser(), 'Chromium or Chrome');
+  t.end();
+});
