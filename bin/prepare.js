@@ -1,10 +1,32 @@
 // What npm runs after an install in a checkout, and before it packs one. A link to an installed package gets here, too.
 
-const { existsSync, rmSync } = require('node:fs');
+require('./node-version.js');
+
+const { accessSync, constants, existsSync, rmSync } = require('node:fs');
 const { join } = require('node:path');
 
-if (existsSync(join(__dirname, '../tools'))) {
-  rmSync(join(__dirname, '../dist'), { recursive: true, force: true });
+const root = join(__dirname, '..');
+
+/** Somebody else's checkout is used as they have built it. */
+function canWrite() {
+  try {
+    accessSync(root, constants.W_OK);
+    return true;
+  } catch (error) {
+    if (!['EACCES', 'EPERM', 'EROFS'].includes(error.code)) throw error;
+    return false;
+  }
+}
+
+if (existsSync(join(root, 'tools')) && canWrite()) {
+  // npm 10 and 11 pass --global on to the install in their clone, which then gets none of the tools for the build.
+  if (process.env.npm_config_global === 'true' && !existsSync(join(root, 'node_modules'))) {
+    console.error(
+      'This npm cannot build raft-notebook during a global install. Make a tarball with `npm pack URL`, and install that.',
+    );
+    process.exit(2);
+  }
+  rmSync(join(root, 'dist'), { recursive: true, force: true });
   require('./refresh.js');
   require('../tools/build.js');
 }

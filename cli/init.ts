@@ -1,17 +1,18 @@
 // `raft-notebook init FOLDER`: makes a student's own project, or adds what is new to one. It never overwrites a file.
 
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
+import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, posix } from 'node:path';
 import { gradedChapters as chapters } from '../chapters/chapters.ts';
 import { isBegun, unformattedExercise } from '../grading/exercises.ts';
 import { needsIn } from '../grading/rule-needs.ts';
 import { blankFiles } from '../grading/intake/own-program.ts';
-import { root, textOf } from '../lib/root.ts';
+import { textOf } from '../lib/root.ts';
 import { bugFile, exerciseFile } from '../lib/scenario/files.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';
 import { subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { quoted } from '../lib/terminal/typed.ts';
 import { courseFiles } from './course-files.ts';
+import { npmSettings, sourceFor } from './package-source.ts';
 
 export const command = subcommand(
   'init',
@@ -27,9 +28,11 @@ export const command = subcommand(
     (folder: string, { from, course }: { readonly from?: string; readonly course?: true }) => {
       if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
         throw new UsageError(`${folder} is a file, not a folder.`);
-      const files = Object.entries(
-        (course ? courseFiles : filesOf)(from ?? sourceFor(resolve(folder))),
-      );
+      const source = sourceFor(folder, from);
+      const files = Object.entries({
+        ...(course ? courseFiles : filesOf)(source),
+        ...npmSettings(folder, source),
+      });
       const added = files.filter(([file]) => !existsSync(join(folder, file)));
       for (const [file, text] of added) {
         mkdirSync(dirname(join(folder, file)), { recursive: true });
@@ -79,25 +82,6 @@ const filesOf = (source: string): Record<string, string> => ({
   '.gitignore': 'node_modules/\ngraded/\ndata/\n/capstone/raft\n',
   'README.md': readme,
 });
-
-/** What the project that has installed this copy asks npm for, or else this copy itself. */
-function sourceFor(folder: string): string {
-  const above = basename(dirname(root)) === 'node_modules' ? join(root, '../..') : undefined;
-  const asked = above === undefined ? undefined : dependencyIn(join(above, 'package.json'));
-  if (asked !== undefined && !asked.startsWith('file:')) return asked;
-  const path =
-    above !== undefined && asked !== undefined ? resolve(above, asked.slice('file:'.length)) : root;
-  return `file:${relative(folder, existsSync(path) ? path : root).replaceAll(sep, '/')}`;
-}
-
-function dependencyIn(file: string): string | undefined {
-  if (!existsSync(file)) return undefined;
-  type Manifest = Partial<Record<'dependencies' | 'devDependencies', Record<string, string>>>;
-  const { dependencies, devDependencies } = JSON.parse(
-    readFileSync(file, 'utf8').trimStart(),
-  ) as Manifest;
-  return { ...devDependencies, ...dependencies }['raft-notebook'];
-}
 
 function exerciseFor(chapter: Chapter): string {
   const stored = textOf(exerciseFile(chapter));

@@ -1,7 +1,7 @@
 // Adds to dist/ what only a package needs: the declarations of its types, and the website.
 
 const { execFileSync } = require('node:child_process');
-const { join, relative } = require('node:path');
+const { isAbsolute, join, relative } = require('node:path');
 
 const root = join(__dirname, '..');
 
@@ -12,6 +12,8 @@ execFileSync(process.execPath, [compiler, '-p', join(__dirname, 'tsconfig.types.
 
 // A checkout builds the website when it is opened, so installing its own dependencies need not wait for that.
 const { npm_command: command = '', INIT_CWD: typedIn = root } = process.env;
+// On Windows, the way to another drive is an absolute path.
+const way = relative(root, typedIn);
 const isOwnInstall =
-  ['ci', 'install'].includes(command) && !relative(root, typedIn).startsWith('..');
+  ['ci', 'install'].includes(command) && !way.startsWith('..') && !isAbsolute(way);
 if (!isOwnInstall) void require('../dist/book/site/site.js').buildSite(join(root, 'dist/site'));

@@ -133,7 +133,7 @@ function withCode(content: string, repository: string): string {
   const heading = content.lastIndexOf('</h', command);
   const start = content.indexOf('</p>', heading) + '</p>'.length;
   const note =
-    '<p><small>The commands on this page need <a href="https://nodejs.org">Node.js</a> 20.19 or newer and ' +
+    '<p><small>The commands on this page need <a href="https://nodejs.org">Node.js</a> 22.12 or newer and ' +
     `<a href="${repository}">the code</a>. Get it with <code>git clone ${repository}</code>, ` +
     'and run <code>npm ci</code> in its folder.</small></p>';
   return `${content.slice(0, start)}\n${note}${content.slice(start)}`;

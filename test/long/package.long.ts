@@ -1,14 +1,16 @@
-// The package as a new user gets it: from a tarball or from a git URL, in an empty folder with a space in its name.
+// The package as a new user gets it: from a tarball, from a git URL, or globally, in an empty folder with a space in its name.
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
+  appendFileSync,
   cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -24,8 +26,9 @@ import { writeExamples } from '../api/examples.ts';
 import { solutionText } from '../cli/solutions.ts';
 import { chapterNamed } from '../support.ts';
 
-const home = mkdtempSync(join(tmpdir(), 'raft-package-'));
-test.onFinish(() => rmSync(home, { recursive: true, force: true }));
+const home = realpathSync.native(mkdtempSync(join(tmpdir(), 'raft-package-')));
+// Windows keeps a folder until the last process in it has ended.
+test.onFinish(() => rmSync(home, { recursive: true, force: true, maxRetries: 10 }));
 
 /** As in a terminal, and not inside an npm script of ours. */
 const env = Object.fromEntries(
@@ -62,9 +65,12 @@ function copyOfCheckout(name: string): string {
 }
 
 function tarball(): string {
-  const copy = copyOfCheckout('packed');
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
-  npm(copy, 'pack');
+  const copy = join(home, 'packed');
+  if (!existsSync(copy)) {
+    copyOfCheckout('packed');
+    symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
+    npm(copy, 'pack');
+  }
   return join(
     copy,
     readdirSync(copy).find((file) => file.endsWith('.tgz')),
@@ -79,15 +85,51 @@ function gitUrl(): string {
   return `git+${pathToFileURL(cwd).href}`;
 }
 
-for (const [kind, source] of [
-  ['a tarball', tarball],
-  ['a git URL', gitUrl],
+/** Does what `init` says, and returns the folder of the new project. */
+function followInit(t: test.Test, cwd: string, bin: string): string {
+  const steps = /\n {2}cd first\n {2}npm install\n {2}npx raft-notebook watch 1\n/;
+  t.match(node(cwd, bin, 'init', 'first').stdout, steps);
+  const project = join(cwd, 'first');
+  npm(project, 'install', '--prefer-offline', '--no-audit');
+  t.match(inProject(project, 'watch', '1', '--once').stdout, /Hint: npx raft-notebook hint 1/);
+  return project;
+}
+
+const inProject = (project: string, ...args: string[]) =>
+  node(project, 'node_modules/raft-notebook/bin/raft-notebook.js', ...args);
+
+const isThere = (...[program, ...args]: string[]) =>
+  Boolean(process.env.NO_SKIPS) || spawnSync(program, args).status === 0;
+
+test('installed globally, it makes a project that has its own copy, and grades a capstone', (t) => {
+  const prefix = join(home, 'global');
+  npm(home, 'install', '--global', '--prefix', prefix, '--prefer-offline', '--no-audit', tarball());
+  const modules = String(npm(home, 'root', '--global', '--prefix', prefix)).trim();
+  const project = followInit(t, prefix, join(modules, 'raft-notebook/bin/raft-notebook.js'));
+  const own = join(project, 'node_modules/raft-notebook');
+  t.equal(realpathSync(own), own, 'it is no link, for which npm would write to the global copy');
+  if (isThere('python3', '--version')) {
+    cpSync(join(root, 'test/plain/raft.py'), join(project, 'capstone/raft.py'));
+    const { stdout, stderr } = inProject(project, 'grade', 'capstone', 'elect');
+    t.match(stdout + stderr, /passes Elect/);
+  }
+  if (isThere('go', 'version')) {
+    appendFileSync(join(project, 'capstone/raft.go'), '// Begun.\n');
+    const { stdout, stderr } = inProject(project, 'grade', 'capstone', 'capstone/raft.go');
+    t.match(stdout + stderr, /the state needs the field currentTerm/);
+  }
+  t.end();
+});
+
+for (const [kind, source, flags] of [
+  ['a tarball', tarball, []],
+  ['a git URL', gitUrl, ['--allow-git=root']],
 ] as const) {
   test(`installed from ${kind}, it runs a chapter, grades a student's project, serves the notebook, and has an API`, async (t) => {
     const folder = join(home, `from ${kind}`);
     mkdirSync(folder);
     writeFileSync(join(folder, 'package.json'), '{}');
-    npm(folder, 'install', '--prefer-offline', '--no-audit', source());
+    npm(folder, 'install', '--prefer-offline', '--no-audit', ...flags, source());
     const installed = join(folder, 'node_modules/raft-notebook');
     const stamps = () =>
       filesUnder(installed).map((file) => `${file} ${statSync(join(installed, file)).mtimeMs}`);
@@ -170,6 +212,7 @@ for (const [kind, source] of [
     }
     const imported = "import { Run } from 'raft-notebook'; console.log(typeof Run)";
     t.equal(node(folder, '--input-type=module', '--eval', imported).stdout.trim(), 'function');
+    followInit(t, folder, bin);
     t.deepEqual(stamps(), before, 'nothing has written into the installation');
   });
 }
