@@ -97,8 +97,8 @@ export async function judge(
     leaders.see(now, before, logs.of(now.node));
     logs.see(now, before, leaders);
     for (const { property, watch } of watches) {
-      const contradiction = watch(now, before, seen);
-      if (!contradiction || violations.has(property.name)) continue;
+      const contradiction = violations.has(property.name) ? undefined : watch(now, before, seen);
+      if (!contradiction) continue;
       const [earlier, says] = contradiction;
       violations.set(property.name, {
         property: property.name,

@@ -1,9 +1,10 @@
 // Who led each term, what its log held when it was elected, and what it knows of the others since.
 
 import type { NodeId } from '../node/contract.ts';
-import type { KnownLog, Part } from './log-terms.ts';
-import { unknown, withTerm } from './log-terms.ts';
+import type { KnownLog } from './log-terms.ts';
 import type { Observation } from './observation.ts';
+import type { Part } from './parts.ts';
+import { unknown, withTerm } from './parts.ts';
 
 /** A node that asks for votes, and who has given it one since. */
 export interface Candidacy {
@@ -22,7 +23,7 @@ export interface Leader {
   /** The last index of its log when it was elected, if the log shows that. Every later entry is of its own term. */
   readonly after: number | undefined;
   /** The terms in its log, which only grows while it leads. */
-  readonly parts: readonly Part[];
+  readonly parts: Part;
   /** Up to where each node has told it that it stores its log. */
   readonly stored: Map<NodeId, number>;
   /** Acknowledgments up to here may be missing in the log. */
@@ -40,6 +41,8 @@ export class Leaders {
   readonly all: Leader[] = [];
   /** Up to here, some node had entries when the log began. Any leader may have created them. */
   begun = 0;
+  /** No leader has committed more. */
+  private committed = 0;
 
   of(term: number): Leader | undefined {
     return this.byTerm.get(term);
@@ -62,6 +65,7 @@ export class Leaders {
     if (term === undefined) return;
     if (role === 'candidate') this.count(now, before);
     if (role !== 'leader') return;
+    this.committed = Math.max(this.committed, commitIndex);
     const leader = this.byNode.get(node);
     if (leader?.term !== term) return this.elect(now, before, log);
     // Every later entry is acknowledged after the gap.
@@ -114,6 +118,7 @@ export class Leaders {
 
   /** The leader that has committed the entry at an index in its own term, if that was known in a term. */
   whoCommitted(index: number, upToTerm: number): Leader | undefined {
+    if (index > this.committed) return undefined;
     return this.all.findLast(
       ({ term, after, committed }) =>
         term <= upToTerm && after !== undefined && after < index && index <= committed,

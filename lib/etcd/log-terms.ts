@@ -3,51 +3,17 @@
 
 import type { NodeId } from '../node/contract.ts';
 import type { LogMessage, Observation } from './observation.ts';
-
-/** Entries of one term, from an index up to the next part. The term 0 stands for an unknown one. */
-export interface Part {
-  readonly from: number;
-  readonly term: number;
-}
+import type { Part } from './parts.ts';
+import { differences, joined, partAt, unknown, withTerm } from './parts.ts';
 
 export interface KnownLog {
-  readonly parts: readonly Part[];
+  readonly parts: Part;
   readonly lastIndex: number;
 }
 
-export const unknown: readonly Part[] = [{ from: 1, term: 0 }];
-
 /** The term of an entry, or undefined if it is not known. */
 export const termAt = ({ parts, lastIndex }: KnownLog, index: number): number | undefined =>
-  index < 1 || index > lastIndex
-    ? undefined
-    : parts.findLast(({ from }) => from <= index)?.term || undefined;
-
-/** The same log, but from an index on all entries are of this term. */
-export const withTerm = (parts: readonly Part[], from: number, term: number): readonly Part[] => [
-  ...parts.filter((part) => part.from < from),
-  { from, term },
-];
-
-/** One log up to an index, and after it the other. */
-function joined(
-  head: readonly Part[],
-  upTo: number,
-  tail: readonly Part[],
-  lastIndex: number,
-): readonly Part[] {
-  const isWhole = (head.at(-1)?.from ?? 0) <= upTo;
-  if (isWhole && (head === tail || lastIndex <= upTo)) return head;
-  const first = isWhole ? head : head.filter(({ from }) => from <= upTo);
-  if (lastIndex <= upTo) return first;
-  const next = tail.findLast(({ from }) => from <= upTo + 1)?.term ?? 0;
-  const rest = tail.filter(({ from }) => from > upTo + 1);
-  return [
-    ...first,
-    ...(first.at(-1)?.term === next ? [] : [{ from: upTo + 1, term: next }]),
-    ...rest,
-  ];
-}
+  index < 1 || index > lastIndex ? undefined : partAt(parts, index)?.term || undefined;
 
 interface Cause {
   readonly message: LogMessage;
@@ -60,8 +26,7 @@ export function replacedFrom(
   now: KnownLog | undefined,
 ): number | undefined {
   if (!before || !now || before.parts === now.parts) return undefined;
-  const starts = [...before.parts, ...now.parts].map(({ from }) => from).sort((a, b) => a - b);
-  return starts.find((from) => {
+  return differences(before.parts, now.parts).find((from) => {
     const [old, next] = [termAt(before, from), termAt(now, from)];
     return old !== undefined && next !== undefined && old !== next;
   });
@@ -69,7 +34,7 @@ export function replacedFrom(
 
 /** Who led a term, and the terms in its log. */
 interface LeadersLogs {
-  of(term: number): { readonly node: NodeId; readonly parts: readonly Part[] } | undefined;
+  of(term: number): { readonly node: NodeId; readonly parts: Part } | undefined;
 }
 
 export class LogTerms {
@@ -77,7 +42,7 @@ export class LogTerms {
   private readonly causes = new Map<NodeId, Cause>();
   private readonly terms = new Map<NodeId, number>();
   /** What a crash cannot undo, because a leader knows that it is stored. */
-  private readonly stored = new Map<NodeId, readonly Part[]>();
+  private readonly stored = new Map<NodeId, Part>();
   /** The log of the node that is observed, as it was before. */
   before: KnownLog | undefined;
 
@@ -115,22 +80,14 @@ export class LogTerms {
   }
 
   /** A crash may undo changes that nobody has heard of. What they changed is unknown. */
-  private afterCrash(node: NodeId): readonly Part[] {
+  private afterCrash(node: NodeId): Part {
     const [stored = unknown, known = unknown] = [this.stored.get(node), this.logs.get(node)?.parts];
-    if (stored === known) return known;
-    let same = 0;
-    while (
-      known[same] &&
-      known[same]?.from === stored[same]?.from &&
-      known[same]?.term === stored[same]?.term
-    )
-      same++;
-    const from = Math.min(known[same]?.from ?? Infinity, stored[same]?.from ?? Infinity);
-    return from === Infinity ? known : [...known.slice(0, same), { from, term: 0 }];
+    const [from] = differences(stored, known);
+    return from === undefined ? known : withTerm(known, from, 0);
   }
 
   /** The terms in a log after an event of a node that keeps running. */
-  private changed(now: Observation, known: KnownLog, leaders: LeadersLogs): readonly Part[] {
+  private changed(now: Observation, known: KnownLog, leaders: LeadersLogs): Part {
     const { node, event, message, role, currentTerm = 0, lastIndex = 0 } = now;
     const { parts } = known;
     const own = leaders.of(currentTerm);

@@ -43,7 +43,7 @@ export async function judgeTraces(
   const hasTimes = pieces.every(({ entries }) =>
     entries.every(({ found, ms }) => ms !== undefined || 'expected' in found),
   );
-  if (hasTimes) pieces.sort((a, b) => (timesOf(a)[0] ?? 0) - (timesOf(b)[0] ?? 0));
+  if (hasTimes) pieces.sort((a, b) => startOf(a) - startOf(b));
   refuseOverlaps(pieces, hasTimes);
   const all = merged(pieces, hasTimes);
   const placeOf = (position: number) => {
@@ -96,7 +96,9 @@ function piecesOf(name: string, entries: readonly Entry[]): Piece[] {
   return pieces;
 }
 
-const timesOf = ({ entries }: Piece): number[] => entries.flatMap(({ ms }) => ms ?? []);
+const isTimed = ({ ms }: Entry) => ms !== undefined;
+const startOf = ({ entries }: Piece) => entries.find(isTimed)?.ms ?? 0;
+const endOf = ({ entries }: Piece) => entries.findLast(isTimed)?.ms ?? 0;
 
 /** Two runs of the same nodes would seem to break every property. */
 function refuseOverlaps(pieces: readonly Piece[], hasTimes: boolean): void {
@@ -104,11 +106,22 @@ function refuseOverlaps(pieces: readonly Piece[], hasTimes: boolean): void {
     for (const earlier of pieces.slice(0, index)) {
       const node = [...later.nodes].find((each) => earlier.nodes.has(each));
       if (node === undefined) continue;
-      if (hasTimes && (timesOf(earlier).at(-1) ?? 0) <= (timesOf(later)[0] ?? 0)) continue;
+      if (hasTimes && endOf(earlier) <= startOf(later)) continue;
       throw new UnusableLog(
         `${earlier.name} and ${later.name} both have events of ${node}, and no times show that one continues the other. Check them one by one, or join them in their order.`,
       );
     }
+  });
+}
+
+/** The pieces that have events left, and continue no other piece that has. */
+function readyAmong(pieces: readonly Piece[]): Piece[] {
+  const taken = new Set<NodeId>();
+  return pieces.filter(({ entries, next, nodes }) => {
+    if (next >= entries.length) return false;
+    const isReady = [...nodes].every((id) => !taken.has(id));
+    for (const id of nodes) taken.add(id);
+    return isReady;
   });
 }
 
@@ -134,17 +147,14 @@ function merged(pieces: readonly Piece[], hasTimes: boolean) {
     return found.event === 'start' && next > 0 ? Number.MAX_SAFE_INTEGER : (found.currentTerm ?? 0);
   };
   const all: { readonly name: string; readonly found: Entry['found'] }[] = [];
+  let ready = readyAmong(pieces);
   for (;;) {
-    const open = pieces.filter(({ entries, next }) => next < entries.length);
-    const heads = open
-      .filter(({ nodes }, index) =>
-        open.slice(0, index).every((earlier) => [...nodes].every((id) => !earlier.nodes.has(id))),
-      )
-      .sort((a, b) => rankOf(a) - rankOf(b));
+    const heads = ready.toSorted((a, b) => rankOf(a) - rankOf(b));
     // All of them wait if the network has duplicated a message.
     const piece = heads.find(({ entries, next }) => !waits(entries[next])) ?? heads[0];
     const entry = piece?.entries[piece.next++];
     if (!piece || !entry) return all;
+    if (piece.next === piece.entries.length) ready = readyAmong(pieces);
     all.push({ name: piece.name, found: entry.found });
     if (entry.key === undefined) continue;
     if (isSent(entry)) add(unsent, entry.key, -1);

@@ -137,8 +137,10 @@ export class Timeline {
       start: this.starts.get(node),
     };
     this.campaigns.set(node, campaign);
-    if (former !== undefined)
-      this.waiting.set(former, [...(this.waiting.get(former) ?? []), campaign]);
+    if (former === undefined) return;
+    const waiting = this.waiting.get(former) ?? [];
+    this.waiting.set(former, waiting);
+    waiting.push(campaign);
   }
 
   /** Why a node does not lead any longer. */

@@ -14,6 +14,8 @@ import { onlyTerms } from '../check.ts';
 import type { Leader, Leaders } from '../leaders.ts';
 import { termAt } from '../log-terms.ts';
 import type { LogMessage, Observation } from '../observation.ts';
+import { differences, unknown } from '../parts.ts';
+import { firstWhere } from '../search.ts';
 
 /** The leader that has raised its commitIndex since the observation before, if its election was seen. */
 function committer(
@@ -122,30 +124,58 @@ function lacks(leader: Leader, earlier: Leader): string | undefined {
   return `${leads} with an entry of term ${found} at ${index}`;
 }
 
+/** Remembers whose commits the log of the last leader had, so that the next one is asked only about what has changed. */
+class Commits {
+  private readonly open = new Set<Leader>();
+  /** In the order of their indexes. */
+  private readonly found: { readonly index: number; readonly by: Leader }[] = [];
+  private parts = unknown;
+
+  note(leader: Leader): void {
+    this.open.add(leader);
+  }
+
+  /** The leaders of earlier terms whose commits a new leader may lack. From now on, it is taken to have them. */
+  toCheck({ term, after, parts }: Leader): Leader[] {
+    if (after === undefined) return [];
+    const changed = Math.min(after + 1, differences(this.parts, parts)[0] ?? Infinity);
+    this.parts = parts;
+    const placeOf = (from: number) => firstWhere(this.found, ({ index }) => index >= from);
+    for (const { by } of this.found.splice(placeOf(changed))) this.open.add(by);
+    const earlier = [...this.open]
+      .filter((each) => each.term < term)
+      .sort((a, b) => a.term - b.term);
+    for (const by of earlier) {
+      this.open.delete(by);
+      this.found.splice(placeOf(by.committed + 1), 0, { index: by.committed, by });
+    }
+    return earlier;
+  }
+}
+
 const complete: LogCheck = {
   property: leaderCompleteness,
   hidden: onlyTerms,
-  watch:
-    () =>
-    (now, before, { leaders }) => {
+  watch() {
+    const commits = new Commits();
+    return (now, before, { leaders }) => {
       const { all } = leaders;
       const leader = leaders.of(now.currentTerm ?? 0);
       if (now.role !== 'leader' || leader?.node !== now.node) return undefined;
-      if (leader.line === now.line) {
-        for (const earlier of all) {
-          if (earlier.term >= leader.term) break;
-          const says = lacks(leader, earlier);
-          if (says !== undefined)
-            return [{ step: earlier.committedLine, says: sayCommits(earlier) }, says];
-        }
+      commits.note(leader);
+      for (const earlier of leader.line === now.line ? commits.toCheck(leader) : []) {
+        const says = lacks(leader, earlier);
+        if (says !== undefined)
+          return [{ step: earlier.committedLine, says: sayCommits(earlier) }, says];
       }
       if (all.at(-1) === leader || !committer(now, before, leaders)) return undefined;
-      for (const later of all.slice(all.indexOf(leader) + 1)) {
+      for (const later of all.slice(firstWhere(all, ({ term }) => term > leader.term))) {
         const says = lacks(later, leader);
         if (says !== undefined) return [{ step: later.line, says }, sayCommits(leader)];
       }
       return undefined;
-    },
+    };
+  },
 };
 
 /** The terms of committed entries; who knew of each of them first is in the record of its leader. */

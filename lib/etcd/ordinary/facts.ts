@@ -55,8 +55,9 @@ export async function factsIn(sources: readonly Source[]): Promise<Logs> {
         const stream = streams.get(key) ?? { lines: [], warnings: [] };
         streams.set(key, stream);
         const place = { file: source.name, line, time: timeIn(text) };
-        if (phrase) stream.lines.push({ ...phrase, ...place });
-        if (warned) stream.warnings.push({ ...warned, ...place });
+        // Spreading two objects into a third would be the slowest part of reading a line.
+        if (phrase) stream.lines.push(Object.assign(place, phrase));
+        if (warned) stream.warnings.push(Object.assign(place, warned));
       }
     }
   }
