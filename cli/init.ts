@@ -79,7 +79,7 @@ const filesOf = (source: string): Record<string, string> => ({
     },
     include: ['chapters', 'capstone'],
   }),
-  '.gitignore': 'node_modules/\ngraded/\ndata/\n/capstone/raft\n',
+  '.gitignore': 'node_modules/\ngraded/\ndata/\n/capstone/raft\n/capstone/raft.exe*\n',
   'README.md': readme,
 });
 

@@ -8,9 +8,9 @@ import type { Report } from '../lib/report/report.ts';
 import type { Assignment } from '../lib/scenario/assignment.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
 import { quoted } from '../lib/terminal/typed.ts';
-import { python } from './confined.ts';
 import type { Grading } from './grade.ts';
 import { grade } from './grade.ts';
+import { executable, python, pythonNames } from './installed.ts';
 import { Refused } from './intake/items.ts';
 import { blankFiles } from './intake/own-program.ts';
 import type { ProgramFlags } from './programs.ts';
@@ -46,8 +46,9 @@ export const stagesWith = (features: Assignment | undefined): readonly Assignmen
 /** What starts a file, unless it is a script for our own sandbox. */
 function usualFlags(file: string): ProgramFlags {
   const name = quoted(basename(file));
-  if (extname(file) === '.py') return { exec: `${python()[0] ?? 'python3'} ${name}` };
-  return extname(file) === '.go' ? { build: `go build -o raft ${name}`, exec: './raft' } : {};
+  if (extname(file) === '.py') return { exec: `${python() ?? pythonNames()[0]} ${name}` };
+  const raft = executable('raft');
+  return extname(file) === '.go' ? { build: `go build -o ${raft} ${name}`, exec: `./${raft}` } : {};
 }
 
 /** A file or a folder, and how to start the program there, if its name does not tell. */

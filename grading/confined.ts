@@ -1,13 +1,15 @@
 // Prepares a Python or Go program that was found in a submission: in a folder of its own, under limits, and with nothing left
 // afterward. That stops accidents. It is no sandbox: the program has the rights of the user who grades it.
 
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Program } from '../lib/sandbox/process-node.ts';
 import { quoted } from '../lib/terminal/typed.ts';
+import { go, python, pythonNames } from './installed.ts';
 import type { Found } from './intake/contents.ts';
 import type { Folder } from './intake/items.ts';
 import { Refused } from './intake/items.ts';
@@ -49,24 +51,18 @@ export interface Confined {
 /** `shown` is its name for messages. Throws NotRun if it cannot run on this computer. */
 export async function confined(found: Found, shown: string): Promise<Confined> {
   const isGo = languageOf(found.file.name) === 'Go';
-  const [tool = '', cache = ''] = process.platform === 'win32' ? [] : isGo ? go() : python();
-  if (tool === '') {
-    const needs = `${isGo ? 'go' : 'python3'} on Linux, macOS, or WSL`;
+  const [tool, cache = ''] = isGo ? go() : [python()];
+  if (tool === undefined) {
+    const needs = isGo ? 'go' : pythonNames()[0];
     throw new NotRun(`${shown} needs ${needs}. Install that, and grade again.`);
   }
   const sources = await sourcesOf(found);
   const home = mkdtempSync(join(tmpdir(), 'raft-confined-'));
-  const child = spawn('sh', ['-c', cleaner, 'sh', home], {
-    detached: true,
-    stdio: ['pipe', 'ignore', 'ignore'],
-  });
-  const ended = once(child, 'exit');
-  child.unref();
-  const close = async () => {
-    child.ref();
-    child.stdin.destroy();
-    await ended;
-  };
+  const isWindows = process.platform === 'win32';
+  // Windows can't remove a folder until the programs in it have ended. One that stays must not cost a grade.
+  const close = isWindows
+    ? () => rm(home, { recursive: true, force: true, maxRetries: 6 }).catch(() => undefined)
+    : cleanerOf(home);
   const folder = join(home, 'program');
   try {
     for (const [path, bytes] of sources) {
@@ -82,6 +78,17 @@ export async function confined(found: Found, shown: string): Promise<Confined> {
   const usual = { PATH, LD_LIBRARY_PATH, HOME: home, TMPDIR: home, [mark]: home };
   const file = quoted(`./${nameOf(found)}`);
   const offline = { GOCACHE: cache, GOPROXY: 'off', GOTOOLCHAIN: 'local', CGO_ENABLED: '0' };
+  if (isWindows) {
+    const env = { PATH, USERPROFILE: home, TEMP: home, TMP: home, ...(isGo && offline) };
+    const commands = isGo
+      ? {
+          build: `${tool} build -o ../raft.exe ${file}`,
+          maxBuildSeconds: buildLimits.cpuSeconds,
+          command: '../raft.exe',
+        }
+      : { command: `${tool} ${file}` };
+    return { program: { ...commands, env, folder, file: shown }, close };
+  }
   const commands = isGo
     ? {
         build: limited(buildLimits, { ...usual, ...offline }, `${tool} build -o ../raft ${file}`),
@@ -92,6 +99,21 @@ export async function confined(found: Found, shown: string): Promise<Confined> {
   return { program: { ...commands, folder, file: shown }, close };
 }
 
+/** Starts the cleaner. The result sets it off. */
+function cleanerOf(home: string): Confined['close'] {
+  const child = spawn('sh', ['-c', cleaner, 'sh', home], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+  });
+  const ended = once(child, 'exit');
+  child.unref();
+  return async () => {
+    child.ref();
+    child.stdin.destroy();
+    await ended;
+  };
+}
+
 /** The command with these limits and only these variables. A shell counts memory in KiB, and files in blocks of 512 bytes. */
 function limited(limits: typeof nodeLimits, env: Record<string, string>, command: string): string {
   const { cpuSeconds, memoryMegabytes, fileMegabytes } = limits;
@@ -99,26 +121,12 @@ function limited(limits: typeof nodeLimits, env: Record<string, string>, command
   return [
     'ulimit -c 0',
     `ulimit -t ${cpuSeconds}`,
-    // Go reserves far more addresses than it uses, so -v would not let it start.
-    `ulimit -d ${1024 * memoryMegabytes}`,
+    // Go reserves far more addresses than it uses, so -v would not let it start. macOS may refuse -d, and its complaint
+    // must not be taken for the program's.
+    `ulimit -d ${1024 * memoryMegabytes} 2>/dev/null`,
     `ulimit -f ${2048 * fileMegabytes}`,
     `exec env -i ${variables.join(' ')} ${command}`,
   ].join('\n');
-}
-
-const linesOf = (command: string, ...args: string[]): string[] => {
-  const { status, stdout } = spawnSync(command, args, { encoding: 'utf8' });
-  return status === 0 ? stdout.trim().split(/\r?\n/) : [];
-};
-
-/** A grading starts hundreds of processes, and a wrapper such as pyenv's takes as long as Python itself. Empty if there is none. */
-export const python = (): string[] =>
-  linesOf('python3', '-c', 'import sys; print(sys.executable)').map(quoted);
-
-/** The compiler and its cache, which it would not find with another HOME. Empty if there is none. */
-function go(): string[] {
-  const [home, cache = ''] = linesOf('go', 'env', 'GOROOT', 'GOCACHE');
-  return home === undefined ? [] : [quoted(join(home, 'bin/go')), cache];
 }
 
 /** Go takes only a name that ends with .go. */

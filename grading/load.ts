@@ -1,6 +1,6 @@
 // Loads the node of a submission: into the sandbox, or as a process.
 
-import { spawnSync } from 'node:child_process';
+import { runToEnd } from '../lib/sandbox/command.ts';
 import { LimitError, ProgramError } from '../lib/sandbox/errors.ts';
 import type { JsonNode } from '../lib/sandbox/json-node.ts';
 import type { Program } from '../lib/sandbox/process-node.ts';
@@ -43,10 +43,11 @@ export async function nodeAt(path: string, assignment: Assignment): Promise<Json
 
 /** The program after it was compiled. Throws ProgramError if it cannot be. */
 function built(program: Program): Program {
-  const { build, folder, maxBuildSeconds } = program;
+  const { build, folder, env, maxBuildSeconds } = program;
   if (build === undefined) return program;
-  const { status, stderr, error } = spawnSync('sh', ['-c', build], {
+  const { status, stderr, error } = runToEnd(build, {
     cwd: folder,
+    env,
     encoding: 'utf8',
     timeout: maxBuildSeconds && 1000 * maxBuildSeconds,
     killSignal: 'SIGKILL',
@@ -54,7 +55,7 @@ function built(program: Program): Program {
   // The machine may be busy, so this must not become a grade.
   if (error && 'code' in error && error.code === 'ETIMEDOUT')
     throw new Error(`building it took more than ${maxBuildSeconds} s`);
-  const lines = stderr.trim().split('\n');
+  const lines = stderr.trim().split(/\r?\n/);
   // The first line with a line number says what to fix.
   if (status !== 0)
     throw new ProgramError(lines.find((line) => /:\d+/.test(line)) ?? lines.at(-1) ?? '');

@@ -1,10 +1,10 @@
 // Makes a submission of a program in any language, which needs a folder on disk to run in.
 
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Program } from '../lib/sandbox/process-node.ts';
 import { UsageError } from '../lib/terminal/flags.ts';
+import { isInstalled } from './installed.ts';
 import { contentsOf, limits } from './intake/contents.ts';
 import type { Folder } from './intake/items.ts';
 import { folderOf, isLitter, isZip, itemAt, NoWork, Refused } from './intake/items.ts';
@@ -25,14 +25,12 @@ export function commandsFrom({ exec, build }: ProgramFlags, asked: Asked): Comma
     if (build !== undefined) throw new UsageError('--build can only be used with --exec.');
     return undefined;
   }
-  if (process.platform === 'win32')
-    throw new UsageError('--exec needs a POSIX shell and named pipes. On Windows, run it in WSL.');
   if (asked.chapters.length === 0)
     throw new UsageError('Say which chapter it is with --chapter N, or use --features.');
   for (const line of [exec, build ?? '']) {
     // A path such as ./node is a file of the submission.
     const [name] = /^[\w+-][\w.+-]*(?= |$)/.exec(line.trim()) ?? [];
-    if (name !== undefined && spawnSync('sh', ['-c', `command -v ${name}`]).status !== 0)
+    if (name !== undefined && !isInstalled(name))
       throw new UsageError(
         `There is no program ${name} on this computer, so '${line}' cannot run.`,
       );

@@ -23,12 +23,8 @@ export class ProgramNode implements RaftNode {
 
   /** Runs a shell command in the current folder. */
   constructor(command: string) {
-    if (process.platform === 'win32')
-      throw new UsageError(
-        '--exec needs a POSIX shell and named pipes. On Windows, run it in WSL.',
-      );
     this.command = command;
-    this.process = new Process(command, process.cwd());
+    this.process = new Process({ command, folder: process.cwd() });
   }
 
   init(...[id, peers, saved]: Parameters<RaftNode['init']>): NodeState {

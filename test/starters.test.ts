@@ -42,7 +42,7 @@ for (const { file, language, build, command } of starters) {
     const { failed } = graded({ chapter: '01-roles', node });
     node.stop();
     t.deepEqual(failed, []);
-    const process = new Process(command, home);
+    const process = new Process({ command, folder: home });
     for (const [, request = '', answer = ''] of example) {
       t.deepEqual(JSON.parse(process.ask(request, 10)), JSON.parse(answer));
     }

@@ -12,6 +12,7 @@ const limits = {
   wallMs: 5000,
   /** Ends the process even if the thread that watches it is stopped. */
   cpuSeconds: 5,
+  /** Only Linux enforces it. Windows has only `wallMs`. */
   dataKiB: 500_000,
 };
 

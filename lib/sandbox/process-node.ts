@@ -11,17 +11,15 @@ import { sayEffect, sayValue } from '../trace/words.ts';
 import { ContractError } from './errors.ts';
 import type { Answer, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
-import { Process, ProgramEnded, shortened, StrayOutput, TooSlow, WrongAnswer } from './process.ts';
+import type { Launch } from './pipes.ts';
+import { pipesTo, Process, ProgramEnded, shortened, StrayOutput, TooSlow, WrongAnswer } from './process.ts';
 
 /** A program in any language. */
-export interface Program {
-  /** What starts it, for a shell. */
-  readonly command: string;
+export interface Program extends Launch {
   /** What compiles it, if it has to be compiled. */
   readonly build?: string;
   /** Without it, compiling may take any time. */
   readonly maxBuildSeconds?: number;
-  readonly folder: string;
   /** The file that was handed in, for people, if it is known. */
   readonly file?: string;
 }
@@ -34,6 +32,7 @@ export class ProcessNode extends JsonNode {
   wasTooSlow = false;
   private readonly program: Program;
   private readonly limits: typeof usualLimits;
+  private readonly connect: typeof pipesTo;
   /** The process of each node, and the one that answers again. */
   private readonly processes = new Map<string, Process>();
   /** A process takes as long to start as a hundred steps, so the next ones are started early. */
@@ -42,8 +41,9 @@ export class ProcessNode extends JsonNode {
   private waitedMs = 0;
   private broken: ContractError | undefined;
 
-  constructor(program: Program, limits = usualLimits) {
+  constructor(program: Program, limits = usualLimits, connect = pipesTo) {
     super();
+    this.connect = connect;
     this.program = program;
     this.limits = limits;
     this.spares = Array.from({ length: 4 }, () => this.start());
@@ -125,7 +125,7 @@ export class ProcessNode extends JsonNode {
   }
 
   private start(): Process {
-    return new Process(this.program.command, this.program.folder);
+    return new Process(this.program, this.connect);
   }
 
   private end(name: string): void {

@@ -1,37 +1,23 @@
 // Runs a program, writes lines to it, and waits for the line after each of them. The judge cannot go on without the answer.
 
-import { execFileSync, spawn } from 'node:child_process';
-import {
-  closeSync,
-  constants,
-  fstatSync,
-  ftruncateSync,
-  mkdtempSync,
-  openSync,
-  readSync,
-  rmSync,
-  writeSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { ThrownError } from './errors.ts';
+import { NamedPipes } from './named-pipes.ts';
 import { framesWithin } from './own-frames.ts';
+import type { Launch, Pipes } from './pipes.ts';
+import { maxBytes } from './pipes.ts';
 import { crashIn } from './places.ts';
+import { RelayedPipes } from './relayed-pipes.ts';
 
-/**
- * Goes before the command. When the other end of pipe 3 is closed, the program ends with everything that it has started. So
- * nothing is left behind, even if the judge is stopped.
- */
-const untilStopped = '(read -r line <&3; kill -9 0) >/dev/null 2>&1 & exec 3<&-\n';
+/** Starts a program in the fastest way that this system has. */
+export const pipesTo = (launch: Launch): Pipes =>
+  process.platform === 'win32' ? new RelayedPipes(launch) : new NamedPipes(launch);
 
-const maxBytes = 400_000;
 /** Of what a program printed, a message shows this many characters. */
 const shownCharacters = 200;
 
-const { O_NONBLOCK, O_RDONLY, O_RDWR } = constants;
 const newline = 10;
+const carriageReturn = 13;
 const bytes = Buffer.allocUnsafe(maxBytes);
-const nothing = new Int32Array(new SharedArrayBuffer(4));
 
 /** The program did something else than to answer with one line. */
 export class WrongAnswer extends Error {}
@@ -53,49 +39,18 @@ export class TooSlow extends WrongAnswer {}
 export class ProgramEnded extends ThrownError {}
 
 export class Process {
-  private readonly alive: number;
-  private readonly input: number;
-  private readonly output: number;
-  private readonly errors: number;
+  private readonly pipes: Pipes;
   private readonly folder: string;
 
-  /** Runs a shell command in a folder. */
-  constructor(command: string, folder: string) {
-    this.folder = folder;
-    const home = mkdtempSync(join(tmpdir(), 'raft-node-'));
-    const inHome = (name: string) => join(home, name);
-    const [alive, input, output, errors] = ['alive', 'in', 'out', 'errors'].map(inHome) as [
-      string,
-      string,
-      string,
-      string,
-    ];
-    execFileSync('mkfifo', [alive, input, output]);
-    // Our ends never block, so that a program that hangs can be stopped.
-    this.alive = openSync(alive, O_RDWR);
-    this.input = openSync(input, O_RDWR | O_NONBLOCK);
-    this.output = openSync(output, O_RDONLY | O_NONBLOCK);
-    this.errors = openSync(errors, 'a+');
-    const theirs = [
-      openSync(input, 'r'),
-      openSync(output, 'w'),
-      openSync(errors, 'a'),
-      openSync(alive, 'r'),
-    ];
-    spawn('sh', ['-c', untilStopped + command], {
-      cwd: folder,
-      // A group of its own, for `kill -9 0`.
-      detached: true,
-      stdio: theirs,
-    }).unref();
-    theirs.forEach(closeSync);
-    rmSync(home, { recursive: true });
+  constructor(launch: Launch, start = pipesTo) {
+    this.folder = launch.folder;
+    this.pipes = start(launch);
   }
 
   /** Writes a line, and returns the line that the program answers. Throws WrongAnswer or ProgramEnded. */
   ask(line: string, seconds: number): string {
-    const patience = new Patience(seconds);
-    const early = this.readNow(0);
+    const patience = new Patience(seconds, this.pipes);
+    const early = this.pipes.read(bytes, 0);
     if (early) throw new StrayOutput(`it printed this before it was asked: ${shown(early)}`);
     this.write(Buffer.from(`${line}\n`), patience);
     const length = this.read(patience);
@@ -103,20 +58,19 @@ export class Process {
       const lines = bytes.subarray(0, length).filter((byte) => byte === newline).length;
       throw new StrayOutput(`expected one line, but it printed ${lines}: ${shown(length)}`);
     }
-    // Only the end of it is ever read, and a program that prints at each step must not reach a limit on files.
-    if (fstatSync(this.errors).size > maxBytes) ftruncateSync(this.errors);
-    return bytes.toString('utf8', 0, length - 1);
+    this.pipes.answered?.();
+    return bytes.toString('utf8', 0, length - (bytes[length - 2] === carriageReturn ? 2 : 1));
   }
 
   /** Ends the program, and everything that it has started. */
   stop(): void {
-    for (const pipe of [this.alive, this.input, this.output, this.errors]) closeSync(pipe);
+    this.pipes.stop();
   }
 
   private write(line: Buffer, patience: Patience): void {
     let written = 0;
     while (written < line.length) {
-      const count = unlessBusy(() => writeSync(this.input, line, written));
+      const count = this.pipes.write(line, written);
       if (count === undefined) patience.pause();
       else written += count;
     }
@@ -127,7 +81,7 @@ export class Process {
     let length = 0;
     while (length === 0 || bytes[length - 1] !== newline) {
       if (length === maxBytes) throw new AnswerTooLong(`it printed more than ${maxBytes} bytes`);
-      const count = this.readNow(length);
+      const count = this.pipes.read(bytes, length);
       if (count) length += count;
       else if (count === 0) throw this.ended();
       else patience.pause();
@@ -135,16 +89,9 @@ export class Process {
     return length;
   }
 
-  /** The number of bytes that can be read now. 0 if nobody can write any. */
-  private readNow(start: number): number | undefined {
-    return unlessBusy(() => readSync(this.output, bytes, start, maxBytes - start, null));
-  }
-
   /** Why the program has ended, according to its standard error. */
   private ended(): ProgramEnded {
-    const start = Math.max(0, fstatSync(this.errors).size - maxBytes);
-    const length = readSync(this.errors, bytes, 0, maxBytes, start);
-    const { says, frames } = crashIn(bytes.toString('utf8', 0, length));
+    const { says, frames } = crashIn(this.pipes.errors().replaceAll('\r\n', '\n'));
     return new ProgramEnded(
       says === '' ? 'it ended, or closed its output' : says.slice(0, shownCharacters),
       framesWithin(this.folder, frames),
@@ -152,22 +99,14 @@ export class Process {
   }
 }
 
-/** What a call to a pipe returns, or undefined if it would have to wait. */
-function unlessBusy(call: () => number): number | undefined {
-  try {
-    return call();
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'EAGAIN') return undefined;
-    throw error;
-  }
-}
-
 /** Waits for a program: not at all at first, then longer and longer. */
 class Patience {
   private readonly start = performance.now();
   private readonly seconds: number;
+  private readonly pipes: Pipes;
 
-  constructor(seconds: number) {
+  constructor(seconds: number, pipes: Pipes) {
+    this.pipes = pipes;
     this.seconds = seconds;
   }
 
@@ -179,15 +118,15 @@ class Patience {
       );
     }
     // Most answers take less time than to fall asleep and wake up.
-    if (waited > 0.3) Atomics.wait(nothing, 0, 0, waited / 20);
+    if (waited > 0.3) this.pipes.wait(waited / 20);
   }
 }
 
 /** What a program printed besides its answer, short enough for a message. */
 function shown(length: number): string {
   const text = bytes.toString('utf8', 0, length);
-  return shortened(text.replace(/^\{".*\n/gm, '') || text);
+  return shortened(text.replace(/^\{".*\r?\n/gm, '') || text);
 }
 
 export const shortened = (text: string): string =>
-  text.trim().replaceAll('\n', ' ↵ ').slice(0, shownCharacters) || 'an empty line';
+  text.trim().replace(/\r?\n/g, ' ↵ ').slice(0, shownCharacters) || 'an empty line';

@@ -1,0 +1,28 @@
+// What the judge needs of a running program. It never returns to its event loop, so it can't use Node's streams.
+
+/** A command for the system's shell, and where it runs. */
+export interface Launch {
+  readonly command: string;
+  readonly folder: string;
+  /** Without it, the program gets our variables. */
+  readonly env?: Readonly<Record<string, string>> | undefined;
+}
+
+/** The most that an answer may have, and that is kept of standard error. */
+export const maxBytes = 400_000;
+
+/** Only `wait` blocks, so that a program that hangs can be stopped. */
+export interface Pipes {
+  /** The number of bytes that were written, or undefined if there is no room. */
+  write(bytes: Buffer, start: number): number | undefined;
+  /** The number of bytes that were read. Undefined if there are none yet, and 0 if there will be none. */
+  read(bytes: Buffer, start: number): number | undefined;
+  /** Sleeps for about this long, or until there is something to read. */
+  wait(ms: number): void;
+  /** Hears that a whole answer was read. */
+  answered?(): void;
+  /** The end of standard error, once the output has ended. */
+  errors(): string;
+  /** Ends the program, and what it has started. */
+  stop(): void;
+}

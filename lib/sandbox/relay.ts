@@ -1,0 +1,104 @@
+// The thread behind RelayedPipes: starts programs, passes their bytes on, and ends them.
+
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
+import type { Writable } from 'node:stream';
+import { parentPort } from 'node:worker_threads';
+import { killTree, wordsOf } from './command.ts';
+import type { Launch } from './pipes.ts';
+import { maxBytes } from './pipes.ts';
+import type { Relayed, Start } from './relayed-pipes.ts';
+
+/** A program that hasn't answered after this time may hang. The same goes for one that hasn't ended after its input. */
+const lateMs = 500;
+
+let watchdog: Writable | undefined;
+
+/** A thread can be stopped without notice. Then a program that waits for input ends, but one that hangs needs watchdog.ts. */
+function watchOver(pid: number | undefined): void {
+  if (!watchdog) {
+    const child = spawn(process.execPath, [join(__dirname, 'watchdog.js')], {
+      detached: true,
+      stdio: ['pipe', 'ignore', 'ignore'],
+    });
+    watchdog = child.on('error', () => undefined).stdin.on('error', () => undefined);
+  }
+  watchdog.write(`${pid ?? 0}\n`);
+}
+
+function started({ command, folder, env }: Launch): ChildProcessWithoutNullStreams {
+  // On Windows, a child that isn't detached ends with this process. Elsewhere, killTree needs a group.
+  const options = { cwd: folder, env, detached: process.platform !== 'win32' };
+  const [file, ...args] = wordsOf(command);
+  const child = file === undefined ? undefined : spawn(file, args, options);
+  if (child?.pid !== undefined) return child;
+  child?.on('error', () => undefined);
+  // It may be a batch file, or a command of the shell.
+  return spawn(command, { ...options, shell: true });
+}
+
+function relay({ launch, port, sent }: Start): void {
+  const send = (message: Relayed) => {
+    port.postMessage(message);
+    Atomics.add(sent, 0, 1);
+    Atomics.notify(sent, 0);
+  };
+  const child = started(launch);
+  const { stdin, stdout, stderr, pid } = child;
+  let errors = '';
+  let bytesSinceRequest = 0;
+  let lateness: NodeJS.Timeout | undefined;
+  let isLate = false;
+  const stopWaiting = () => {
+    clearTimeout(lateness);
+    if (isLate) watchOver(undefined);
+    isLate = false;
+  };
+  const kill = () => {
+    // After that, the number may be that of another process.
+    if (pid !== undefined && child.exitCode === null && child.signalCode === null) killTree(pid);
+  };
+
+  child.on('error', ({ message }) => send(message)).on('exit', stopWaiting);
+  // That the program has ended is told by its output.
+  stdin.on('error', () => undefined);
+  stderr.setEncoding('utf8').on('data', (text: string) => {
+    errors += text;
+    if (errors.length > 2 * maxBytes) errors = errors.slice(-maxBytes);
+  });
+  stdout.on('data', (bytes: Buffer) => {
+    // A copy, because a message would take along the whole pool that a buffer is part of.
+    send(new Uint8Array(bytes));
+    if (bytes.includes('\n')) stopWaiting();
+    if ((bytesSinceRequest += bytes.length) > maxBytes) stdout.pause();
+  });
+  stdout.on('end', () => {
+    if (stderr.readableEnded) return send(errors);
+    stderr.on('end', () => send(errors));
+    // It may have closed only its output.
+    setTimeout(() => setImmediate(() => send(errors)), lateMs);
+  });
+
+  port.on('message', (request: string) => {
+    stopWaiting();
+    bytesSinceRequest = 0;
+    stdin.write(request);
+    lateness = setTimeout(() => {
+      isLate = child.exitCode === null;
+      if (isLate) watchOver(pid);
+    }, lateMs);
+  });
+  port.on('close', () => {
+    if (isLate) kill();
+    stopWaiting();
+    // Killing a tree takes a process of its own on Windows, and a grading ends hundreds of programs.
+    stdin.end();
+    setTimeout(() => {
+      kill();
+      for (const output of [stdout, stderr]) output.destroy();
+    }, lateMs);
+  });
+}
+
+parentPort?.on('message', relay);
