@@ -51,7 +51,7 @@ export interface Confined {
 /** `shown` is its name for messages. Throws NotRun if it cannot run on this computer. */
 export async function confined(found: Found, shown: string): Promise<Confined> {
   const isGo = languageOf(found.file.name) === 'Go';
-  const [tool, cache = ''] = isGo ? go() : [python()];
+  const [tool, cache = '', goRoot = ''] = isGo ? go() : [python()];
   if (tool === undefined) {
     const needs = isGo ? 'go' : pythonNames()[0];
     throw new NotRun(`${shown} needs ${needs}. Install that, and grade again.`);
@@ -77,7 +77,7 @@ export async function confined(found: Found, shown: string): Promise<Confined> {
   const { PATH = '', LD_LIBRARY_PATH = '' } = process.env;
   const usual = { PATH, LD_LIBRARY_PATH, HOME: home, TMPDIR: home, [mark]: home };
   const file = quoted(`./${nameOf(found)}`);
-  const offline = { GOCACHE: cache, GOPROXY: 'off', GOTOOLCHAIN: 'local', CGO_ENABLED: '0' };
+  const offline = { GOROOT: goRoot, GOCACHE: cache, GOPROXY: 'off', GOTOOLCHAIN: 'local', CGO_ENABLED: '0' };
   if (isWindows) {
     const env = { PATH, USERPROFILE: home, TEMP: home, TMP: home, ...(isGo && offline) };
     const commands = isGo

@@ -1,7 +1,7 @@
 // Finds Python, Go, and other programs on this computer.
 
 import { spawnSync } from 'node:child_process';
-import { lstatSync } from 'node:fs';
+import { existsSync, lstatSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { quoted } from '../lib/terminal/typed.ts';
 
@@ -24,19 +24,27 @@ export const pythonNames = (platform = process.platform): string[] =>
  */
 export function python(names = pythonNames()): string | undefined {
   for (const name of names) {
-    const [file] = linesOf(name, '-c', 'import sys; assert sys.version_info[0] > 2; print(sys.executable)');
+    const [file] = linesOf(
+      name,
+      '-c',
+      'import sys; assert sys.version_info[0] > 2; print(sys.executable)',
+    );
     if (file) return quoted(file);
   }
   return undefined;
 }
 
-/** The compiler, as a word of a command, and its cache, which it would not find with another HOME. Empty if there is none. */
+/** The compiler, as a word of a command, and its cache and GOROOT, which it may not find without our variables. Empty if there is none. */
 export function go(): string[] {
   const [home, cache = ''] = linesOf('go', 'env', 'GOROOT', 'GOCACHE');
-  return home === undefined ? [] : [quoted(join(home, 'bin', executable('go'))), cache];
+  if (home === undefined) return [];
+  // On Windows, conda keeps the compiler outside of GOROOT.
+  const file = join(home, 'bin', executable('go'));
+  return [existsSync(file) ? quoted(file) : 'go', cache, home];
 }
 
-const commandsOfCmd = /^(call|cd|chdir|copy|del|echo|exit|for|if|md|mkdir|move|pushd|rem|set|type)$/i;
+const commandsOfCmd =
+  /^(call|cd|chdir|copy|del|echo|exit|for|if|md|mkdir|move|pushd|rem|set|type)$/i;
 
 /** Whether the shell knows a command by this name. */
 export function isInstalled(name: string, platform = process.platform): boolean {

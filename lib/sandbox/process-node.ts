@@ -12,7 +12,15 @@ import { ContractError } from './errors.ts';
 import type { Answer, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
 import type { Launch } from './pipes.ts';
-import { pipesTo, Process, ProgramEnded, shortened, StrayOutput, TooSlow, WrongAnswer } from './process.ts';
+import {
+  pipesTo,
+  Process,
+  ProgramEnded,
+  shortened,
+  StrayOutput,
+  TooSlow,
+  WrongAnswer,
+} from './process.ts';
 
 /** A program in any language. */
 export interface Program extends Launch {

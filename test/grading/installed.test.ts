@@ -32,6 +32,9 @@ test('a python that only points to the store is passed over', { skip }, (t) => {
 test('on Windows, a program is found by its ending, without a shell', { skip }, (t) => {
   install(t, { 'go.exe': '', 'npx.cmd': '', cargo: '' });
   const names = ['go', 'npx', 'cargo', 'cc', 'cd', 'raft.exe'];
-  t.deepEqual(names.filter((name) => isInstalled(name, 'win32')), ['go', 'npx', 'cd', 'raft.exe']);
+  t.deepEqual(
+    names.filter((name) => isInstalled(name, 'win32')),
+    ['go', 'npx', 'cd', 'raft.exe'],
+  );
   t.end();
 });

@@ -22,11 +22,17 @@ let programs = 0;
 /** A program that runs this code for each `line`. */
 function launchOf(code: string) {
   const file = join(folder, `${programs++}.js`);
-  writeFileSync(file, `require('readline').createInterface(process.stdin).on('line', (line) => { ${code} });`);
+  writeFileSync(
+    file,
+    `require('readline').createInterface(process.stdin).on('line', (line) => { ${code} });`,
+  );
   return { command: `"${process.execPath}" "${file}"`, folder };
 }
 
-for (const [way, start] of [['a relay', relayed], ['the usual pipes', pipesTo]] as const) {
+for (const [way, start] of [
+  ['a relay', relayed],
+  ['the usual pipes', pipesTo],
+] as const) {
   test(`through ${way}, lines arrive whole, in UTF-8, and without a carriage return`, (t) => {
     const program = new Process(launchOf(`process.stdout.write(line + '\\r\\n')`), start);
     for (const line of ['Zoë 日本 🙂', '', 'ë'.repeat(190_000), 'ë'.repeat(190_000), 'last'])
@@ -40,7 +46,10 @@ for (const [way, start] of [['a relay', relayed], ['the usual pipes', pipesTo]] 
     const trace = `${'noise\r\n'.repeat(200_000)}Traceback (most recent call last):\r\n  File "raft.py", line 7, in step\r\nKeyError: 'ë'\r\n`;
     const code = `process.stderr.write(${JSON.stringify(trace)}, () => process.exit(1))`;
     const program = new Process(launchOf(code), start);
-    t.throws(() => program.ask('', 600), { message: "KeyError: 'ë'", places: [{ file: 'raft.py', line: 7 }] });
+    t.throws(() => program.ask('', 600), {
+      message: "KeyError: 'ë'",
+      places: [{ file: 'raft.py', line: 7 }],
+    });
     program.stop();
     t.end();
   });
@@ -66,7 +75,10 @@ test('through a relay, a program that does not answer with one line gets one mes
 test('through a relay, Python is told to use UTF-8, and a program gets only the variables it is given', (t) => {
   process.env.SECRET = 'yes';
   const launch = launchOf('console.log(process.env.PYTHONUTF8, process.env.SECRET)');
-  for (const [env, expected] of [[undefined, '1 yes'], [{}, '1 undefined']] as const) {
+  for (const [env, expected] of [
+    [undefined, '1 yes'],
+    [{}, '1 undefined'],
+  ] as const) {
     const program = new Process({ ...launch, env }, relayed);
     t.equal(program.ask('', 600), expected);
     program.stop();
@@ -103,7 +115,8 @@ test('a relayed program that hangs is killed with its children', async (t) => {
 });
 
 test('that also happens if the thread that waits for it is stopped, as by a save in watch', async (t) => {
-  const sandbox = (file: string) => `require(${JSON.stringify(join(root, 'dist/lib/sandbox', file))})`;
+  const sandbox = (file: string) =>
+    `require(${JSON.stringify(join(root, 'dist/lib/sandbox', file))})`;
   const thread = new Worker(
     `const start = (launch) => new (${sandbox('relayed-pipes.js')}.RelayedPipes)(launch);
     new (${sandbox('process.js')}.Process)(${JSON.stringify(launchOf(hanging))}, start).ask('silent', 600);`,
