@@ -77,7 +77,13 @@ export async function confined(found: Found, shown: string): Promise<Confined> {
   const { PATH = '', LD_LIBRARY_PATH = '' } = process.env;
   const usual = { PATH, LD_LIBRARY_PATH, HOME: home, TMPDIR: home, [mark]: home };
   const file = quoted(`./${nameOf(found)}`);
-  const offline = { GOROOT: goRoot, GOCACHE: cache, GOPROXY: 'off', GOTOOLCHAIN: 'local', CGO_ENABLED: '0' };
+  const offline = {
+    GOROOT: goRoot,
+    GOCACHE: cache,
+    GOPROXY: 'off',
+    GOTOOLCHAIN: 'local',
+    CGO_ENABLED: '0',
+  };
   if (isWindows) {
     const env = { PATH, USERPROFILE: home, TEMP: home, TMP: home, ...(isGo && offline) };
     const commands = isGo
