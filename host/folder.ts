@@ -49,12 +49,17 @@ export async function lockFolder(data: string, node: NodeId): Promise<Unlock> {
   };
 }
 
-/** Throws UsageError, and changes nothing, if the node must not start with this folder. */
-export function openFolder(data: string, owner: Owner, losesUnsynced = false): DiskFile {
+/** Throws UsageError, and changes nothing, if the node must not start with this folder. `migrate` may change what was read. */
+export function openFolder(
+  data: string,
+  owner: Owner,
+  losesUnsynced = false,
+  migrate = (contents: Contents) => contents,
+): DiskFile {
   const { node } = owner;
   const { disk, receipt } = pathsOf(data, node);
   try {
-    const contents = checked(data, owner);
+    const contents = migrate(checked(data, owner));
     return new DiskFile(disk, owner, { contents, losesUnsynced, onSafe: receipts(receipt, owner) });
   } catch (error) {
     if (!(error instanceof Damage)) throw error;

@@ -204,11 +204,11 @@ export class Front {
   /** Tells a client which node to ask instead. Nothing was executed. */
   private elsewhere(leader: NodeId | null, url: string): Reply {
     const address = leader === null ? undefined : this.cluster.nodes[leader]?.clients;
-    if (!address || leader === this.id) {
-      return {
-        status: 503,
-        text: 'This node does not know who leads at the moment. Nothing was changed. Try again.',
-      };
+    const { refusals } = this.peers;
+    if (!address || leader === null || leader === this.id || refusals.has(leader)) {
+      const text =
+        'This node does not know who leads at the moment. Nothing was changed. Try again.';
+      return { status: 503, text: [text, ...refusals.values()].join('\n') };
     }
     const location = `http://${address.host}:${address.port}${url}`;
     return { status: 307, text: `${leader} leads: ${location}`, location };
@@ -244,8 +244,9 @@ export class Front {
       receivedBytes: this.peers.receivedBytes,
     };
     const status = { id, role, currentTerm, leaderId, commitIndex, voters, pid, ...used };
-    const warnings = this.warnings();
-    return JSON.stringify({ ...status, ...(warnings.length > 0 && { warnings }) });
+    const { applyVersion } = this.peers.version;
+    const warnings = [...this.peers.refusals.values(), ...this.warnings()];
+    return JSON.stringify({ ...status, applyVersion, ...(warnings.length > 0 && { warnings }) });
   }
 
   /** What only somebody on this computer may ask for, and no website: other voters or another leader, or a fault. */

@@ -16,6 +16,8 @@ import { limitedDatabase } from './limits.ts';
 import { LostEntries } from './lost-entries.ts';
 import { Peers } from './peers.ts';
 import { Recorder } from './record.ts';
+import { withSessionsKept } from './unlimited-sessions.ts';
+import { applyVersion } from './versions.ts';
 
 export interface Settings {
   readonly cluster: ClusterFile;
@@ -37,9 +39,9 @@ export async function startNode(node: RaftNode, id: NodeId, settings: Settings):
   const addresses = cluster.nodes[id];
   if (!addresses) throw new Error(`There is no node ${id} in the file of the cluster`);
   const life = Date.now();
-  const peers = new Peers(id, cluster, life);
-  let host: Host | undefined;
   const isOwn = node !== limitedDatabase;
+  const peers = new Peers(id, cluster, life, { applyVersion, isOwn }, warn);
+  let host: Host | undefined;
   // In someone else's node, we don't know what the state and the rejections mean.
   const lost = isOwn ? undefined : new LostEntries(() => host?.state as MembershipState, warn);
   const server = peers.listen((message, sent) => {
@@ -50,7 +52,7 @@ export async function startNode(node: RaftNode, id: NodeId, settings: Settings):
   let disk: DiskFile;
   try {
     await listen(server, addresses.peers);
-    disk = openFolder(data, owner, losesUnsynced);
+    disk = openFolder(data, owner, losesUnsynced, isOwn ? undefined : withSessionsKept);
   } catch (error) {
     server.close();
     unlock();

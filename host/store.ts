@@ -10,7 +10,7 @@ import { keysOf, tableOf, withValue } from '../lib/node/table.ts';
 import { deleted, full, isRegistered, noSession, registeredBy, useLimits } from './commands.ts';
 import { SessionTable } from './session-table.ts';
 
-// Stored entries depend on these numbers. Other numbers need a new command like `useLimits`.
+// Stored entries depend on these numbers. Other numbers need a new command like `useLimits`, and a new `applyVersion`.
 
 /** Beyond this many clients, the one whose latest command is the oldest is forgotten (thesis §6.3). */
 export const maxSessions = 50_000;
@@ -32,6 +32,9 @@ const maxResultBytes = 64;
 
 /** The session that shows, also in a snapshot, that `useLimits` was applied. No client can have this name. */
 const limitsInUse = '<limits>';
+
+/** While this session exists, no other is forgotten before `useLimits`. It marks what the first release wrote. */
+export const keepsAllSessions = '<unlimited>';
 
 const unused = { sequence: 0, result: null };
 
@@ -118,15 +121,22 @@ export class Store {
     return this.sessions.get(limitsInUse) !== undefined;
   }
 
+  private get keepsAll(): boolean {
+    return this.sessions.get(keepsAllSessions) !== undefined;
+  }
+
   private beginLimits(): void {
-    for (const [client, { sequence, result }] of this.sessions.since())
+    const sessions = this.sessions.since();
+    // The first release kept them in another order, so theirs depends on where this node's snapshot ends.
+    if (this.keepsAll) sessions.sort(([one], [other]) => (one < other ? -1 : 1));
+    for (const [client, { sequence, result }] of sessions)
       this.sessions = this.sessions.with(client, { sequence, result: keptOf(result) });
     this.sessions = this.sessions.with(limitsInUse, unused);
   }
 
   private remember(client: string, session: Snapshot['sessions'][string]): void {
     const { isLimited } = this;
-    const most = isLimited ? maxSessions + 1 : earlierMaxSessions;
+    const most = isLimited ? maxSessions + 1 : this.keepsAll ? Infinity : earlierMaxSessions;
     this.sessions = this.sessions.with(client, session).latest(most);
     if (isLimited && !this.isLimited)
       this.sessions = this.sessions.with(limitsInUse, unused).latest(most);
