@@ -2,7 +2,7 @@
 
 import { etcdReader } from './etcd.ts';
 import type { Source } from '../lines.ts';
-import { phraseIn } from './ordinary/phrases.ts';
+import { asWritten, phraseIn } from './ordinary/phrases.ts';
 
 export type Kind =
   | { readonly is: 'trace' | 'ordinary' }
@@ -54,7 +54,7 @@ export async function kindOf(source: Source): Promise<Kind> {
       if (isOrdinary) continue;
       const shared = manyGroups.find(([, mark]) => mark.test(text))?.[0];
       if (shared !== undefined) return foreign(`${shared}, which runs many Raft groups at once`);
-      isOrdinary = phraseIn(text)?.term !== undefined;
+      isOrdinary = phraseIn(asWritten(text))?.term !== undefined;
       isEmpty &&= text.trim() === '';
       isEtcd ||= etcd.test(text);
       isClient ||= client.test(text);

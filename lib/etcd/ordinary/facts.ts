@@ -6,7 +6,7 @@ import { firstWhere } from '../search.ts';
 import type { Time } from '../times.ts';
 import { between, timeIn } from '../times.ts';
 import type { Phrase } from './phrases.ts';
-import { phraseIn } from './phrases.ts';
+import { asWritten, phraseIn } from './phrases.ts';
 import { temporaryRuns } from './temporary.ts';
 import type { Warning } from './warnings.ts';
 import { warningIn } from './warnings.ts';
@@ -46,7 +46,7 @@ export async function factsIn(sources: readonly Source[]): Promise<Logs> {
   for (const [index, source] of sources.entries()) {
     let line = 0;
     for await (const some of source.lines()) {
-      for (const text of some) {
+      for (const text of some.map(asWritten)) {
         line++;
         const phrase = phraseIn(text);
         const warned = phrase ? undefined : warningIn(text);

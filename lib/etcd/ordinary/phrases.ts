@@ -95,6 +95,13 @@ const patterns = phrases.map(([kind, pattern]) => [kind, new RegExp(pattern)] as
 /** Most lines are about something else, and one test is enough to skip them. */
 const hint = /term|quorum|voters=|remove|shutting|closing|[sS]tarting|forcing|etcd-tmp/;
 
+// eslint-disable-next-line no-control-regex
+const color = /\u001b\[[\d;]*m/g;
+
+/** A line without the colors of a terminal, and without the hard spaces of a web page from which it was copied. */
+export const asWritten = (line: string): string =>
+  line.replace(color, '').replaceAll('\u00a0', ' ');
+
 /** What a line says about leadership, if anything. */
 export function phraseIn(line: string): Phrase | undefined {
   if (!hint.test(line)) return undefined;

@@ -108,7 +108,10 @@ export function reignsIn(facts: readonly Fact[]): Reigns {
     else if (isTermUnsure && !proven.has(term - 1)) add(leader, term - 1, true);
   }
   refuseRebuilt(facts, [...reigns.values()]);
-  return { reigns: [...reigns.values()].sort((a, b) => a.term - b.term), conflict };
+  const inOrder = [...reigns.values()].sort(
+    (a, b) => a.term - b.term || between(b.start?.time, a.start?.time) || 0,
+  );
+  return { reigns: inOrder, conflict };
 }
 
 /** A cluster that is restored or set up again keeps its IDs but counts its terms anew, so a term can have two leaders. */

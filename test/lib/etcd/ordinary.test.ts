@@ -37,6 +37,8 @@ test('every format tells the same story, even if the log begins with the loss of
     capnslog: (clock, text) => `2030-05-06 ${clock}.000001 I | raft: ${text}`,
     console: (clock, text) => `2030-05-06T${clock}.000+0200\tinfo\traft/raft.go:1\t${text}`,
     journald: (clock, text) => `May  6 ${clock} host etcd[7]: ${text}`,
+    colored: (clock, text) => `\u001b[32mMay  6 ${clock} host etcd[7]: \u001b[0m${text}`,
+    pasted: (clock, text) => plain(clock, text).replaceAll(' ', '\u00a0'),
     docker: (clock, text) => JSON.stringify({ log: json(clock, text) }),
     epoch: (clock, msg) => JSON.stringify({ ts: Date.parse(`2030-05-06T${clock}Z`) / 1000, msg }),
   };

@@ -90,6 +90,16 @@ test('two leaders of a term are explained by a forced restart before it', async 
   }
 });
 
+test('of two leaders of a term, the earlier one ends the time in which nobody led', async (t) => {
+  const text = await toldOf([
+    ...at(0, 'a1 became leader at term 2'),
+    ...at(1, 'received signal; shutting down'),
+    ...at(50, 'a1 became leader at term 3'),
+    ...at(4, 'b2 became leader at term 3'),
+  ]);
+  t.match(text, /Nobody led for about 3 s/);
+});
+
 test('each warning is quoted under the nearest change only', async (t) => {
   const lines = [1, 2, 3].flatMap((term) => [
     ...at(term * 10, `a1 became leader at term ${term}`),
