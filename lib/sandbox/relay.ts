@@ -10,8 +10,11 @@ import type { Launch } from './pipes.ts';
 import { maxBytes } from './pipes.ts';
 import type { Relayed, Start } from './relayed-pipes.ts';
 
-/** A program that hasn't answered after this time may hang. The same goes for one that hasn't ended after its input. */
+/** A program that hasn't answered after this time may hang. */
 const lateMs = 500;
+
+/** How long a program may go on after its input has ended. Killing it holds up the others, so a busy machine must not lead to that. */
+const graceMs = 3000;
 
 let watchdog: Writable | undefined;
 
@@ -80,7 +83,8 @@ function relay({ launch, port, sent }: Start): void {
     setTimeout(() => setImmediate(() => send(errors)), lateMs);
   });
 
-  port.on('message', (request: string) => {
+  port.on('message', (request: string | null) => {
+    if (request === null) return port.close();
     stopWaiting();
     bytesSinceRequest = 0;
     stdin.write(request);
@@ -97,7 +101,7 @@ function relay({ launch, port, sent }: Start): void {
     setTimeout(() => {
       kill();
       for (const output of [stdout, stderr]) output.destroy();
-    }, lateMs);
+    }, graceMs);
   });
 }
 

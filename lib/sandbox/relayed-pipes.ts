@@ -7,7 +7,7 @@ import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_thread
 import { root } from '../root.ts';
 import type { Launch, Pipes } from './pipes.ts';
 
-/** Asks the relay to start a program. Its input is then sent through the port as text, and closing the port ends it. */
+/** Asks the relay to start a program. Its input is then sent through the port as text, and null ends it. */
 export interface Start {
   readonly launch: Launch;
   readonly port: MessagePort;
@@ -66,6 +66,7 @@ export class RelayedPipes implements Pipes {
   }
 
   stop(): void {
-    this.port.close();
+    // Closing the port would be noticed only when this thread returns to its event loop.
+    this.port.postMessage(null);
   }
 }

@@ -130,6 +130,18 @@ test('that also happens if the thread that waits for it is stopped, as by a save
   t.deepEqual(await leftOf('silent'), []);
 });
 
+test('a relayed program is ended while the judge goes on without its event loop', (t) => {
+  const code = `process.on('exit', () => require('fs').writeFileSync(line, '')); console.log()`;
+  const program = new Process(launchOf(code), relayed);
+  program.ask('ended', 600);
+  program.stop();
+  const hasEnded = () => existsSync(join(folder, 'ended'));
+  for (let tries = 0; tries < 200 && !hasEnded(); tries++)
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
+  t.true(hasEnded());
+  t.end();
+});
+
 test('a command of plain words needs no shell', (t) => {
   t.deepEqual(wordsOf('./raft.exe'), ['./raft.exe']);
   t.deepEqual(wordsOf(String.raw` "C:\Zoë's Uni & Co (100%)\python.exe"  src\raft.py`), [
