@@ -6,7 +6,7 @@ import { buffer } from 'node:stream/consumers';
 import { oneLine } from '../lib/report/clean.ts';
 import { writeWhole } from '../lib/trace/files.ts';
 import { safeName } from './intake/class.ts';
-import type { Student } from './intake/platforms.ts';
+import type { Student } from './intake/origin.ts';
 import type { Line, Row } from './summary.ts';
 import { csvText } from './summary.ts';
 

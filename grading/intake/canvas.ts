@@ -1,6 +1,6 @@
 // Reads the names in a download from Canvas, where both a group's name and a student's file may have numbers that look like IDs.
 
-import type { Origin } from './platforms.ts';
+import type { Origin } from './origin.ts';
 
 /** One way to split a name. */
 interface Reading {

@@ -7,7 +7,7 @@ import { UsageError } from '../../lib/terminal/flags.ts';
 import { namedBy } from './choose.ts';
 import type { Folder, Item } from './items.ts';
 import { folderOf, isLitter, isTar, isZip, itemAt, withoutArchiveEnding } from './items.ts';
-import type { Origin, Student } from './platforms.ts';
+import type { Origin, Student } from './origin.ts';
 import { gradescopeMetadata, isFromPlatform, originsOf } from './platforms.ts';
 
 const maxFilesInClass = 500_000;

@@ -5,27 +5,7 @@ import { UsageError } from '../../lib/terminal/flags.ts';
 import { isObject } from '../../lib/terminal/json-file.ts';
 import { canvasOrigins, isFromCanvas } from './canvas.ts';
 import type { Item } from './items.ts';
-
-export interface Student {
-  readonly name: string;
-  readonly id: string;
-  /** Set if the name of the file does not tell which of these it is. Then `id` is empty. */
-  readonly possibleIds?: readonly string[];
-  readonly isLate?: boolean;
-  /** Set if grades can be taken back to where the download is from. */
-  readonly platform?: 'canvas' | 'moodle';
-  /** Canvas's number of a file that was handed in. */
-  readonly attachment?: string | undefined;
-}
-
-/** What the name of an item at the top of a download says. */
-export interface Origin {
-  /** The same for all items of one submission. */
-  readonly key: string;
-  readonly student?: Student;
-  /** What the student has called it, if the platform has renamed it. */
-  readonly ownName?: string | undefined;
-}
+import type { Origin, Student } from './origin.ts';
 
 /** `Jane Doe_1234_assignsubmission_file_`, as a folder or before the name of a file. `Default group` has no number. */
 const moodle = /^((.*?)(?:_(\d+))?)_assignsubmission_[a-z]+_?(.+)?$/su;
