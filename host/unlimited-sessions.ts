@@ -25,7 +25,8 @@ export function withSessionsKept(contents: Contents): Contents {
 
 function marked(saved: Saved): Saved {
   const { snapshot } = saved;
-  if (snapshot) {
+  // The snapshot at index 0 only names the founders, and no leader sends it to a node that joins.
+  if (snapshot && snapshot.lastIncludedIndex > 0) {
     const sessions = { ...snapshot.sessions, [keepsAllSessions]: { sequence: 0, result: null } };
     return { ...saved, snapshot: { ...snapshot, sessions } };
   }

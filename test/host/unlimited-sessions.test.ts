@@ -27,7 +27,8 @@ function diskCompactedAt(index) {
   for (const entry of entries.slice(0, index)) executeOnce(state, entry);
   const last = { lastIncludedIndex: index, lastIncludedTerm: index && 1 };
   const log = { ...last, from: index + 1, entries: entries.slice(index) };
-  const snapshot = index > 0 ? { ...last, ...state } : null;
+  // Before the first compaction, a snapshot of no entries names the founders.
+  const snapshot = { ...last, ...state, configuration: [['A', 'B', 'C']] };
   return lineOf([1, { currentTerm: 1, votedFor: null, snapshot, log }]);
 }
 
@@ -46,6 +47,14 @@ test('a late copy that the first release skipped is skipped by all nodes, also a
   const states = [...first, ...first.map(({ body }) => migrated(header + body))].map(stateFrom);
   t.deepEqual([...new Set(states.map(({ x }) => x))], ['acknowledged']);
   t.equal(new Set(states.map(({ sessions }) => sessions)).size, 1, 'they forget in the same order');
+  t.end();
+});
+
+test('a node that joins before the first compaction makes the same of the entries', (t) => {
+  const { saved } = migrated(diskCompactedAt(0));
+  const joined = stateFrom({ saved: { snapshot: undefined, log: saved?.log } });
+  t.equal(joined.x, 'acknowledged');
+  t.ok(joined.sessions === stateFrom({ saved }).sessions, 'it has the same sessions');
   t.end();
 });
 
