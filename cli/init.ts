@@ -12,7 +12,7 @@ import type { Chapter } from '../lib/scenario/scenario.ts';
 import { subcommand, UsageError } from '../lib/terminal/flags.ts';
 import { quoted } from '../lib/terminal/typed.ts';
 import { courseFiles } from './course-files.ts';
-import { npmSettings, sourceFor } from './package-source.ts';
+import { missingSettings, npmSettings, sourceFor } from './package-source.ts';
 
 export const command = subcommand(
   'init',
@@ -47,6 +47,11 @@ export const command = subcommand(
       else
         console.log(
           `Added ${added.map(([file]) => file).join(', ')}. Everything else is as it was.`,
+        );
+      const missing = missingSettings(folder, source);
+      if (missing.length > 0)
+        console.log(
+          `\nBefore npm install, add this to ${join(folder, '.npmrc')}:\n\n  ${missing.join('\n  ')}`,
         );
     },
   );

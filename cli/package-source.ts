@@ -60,6 +60,16 @@ export function npmSettings(folder: string, source: string): Record<string, stri
   return lines === undefined ? {} : { '.npmrc': `${lines}\n` };
 }
 
+/** Those of these settings that the project's own `.npmrc` doesn't mention. */
+export function missingSettings(folder: string, source: string): string[] {
+  const file = join(folder, '.npmrc');
+  const own = statSync(file, { throwIfNoEntry: false })?.isFile() ? readFileSync(file, 'utf8') : '';
+  const nameOf = (line: string) => line.split('=')[0]?.trim();
+  const names = new Set(own.split('\n').map(nameOf));
+  const needed = settingFor(folder, source)?.match(/^[^#\n].*/gm) ?? [];
+  return needed.filter((line) => !names.has(nameOf(line)));
+}
+
 function settingFor(folder: string, source: string): string | undefined {
   const path = pathIn(source);
   if (path !== undefined) {

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import test from 'tape';
-import { npmSettings, sourceFor } from '../../cli/package-source.ts';
+import { missingSettings, npmSettings, sourceFor } from '../../cli/package-source.ts';
 import { root } from '../../lib/root.ts';
 import { scratchFolder } from '../stress/command.ts';
 
@@ -45,6 +45,14 @@ test("a project's .npmrc allows what its source needs, and no more", (t) => {
     '^0.2.0': undefined,
   }))
     t.deepEqual(npmSettings(folder, source)['.npmrc']?.match(/^[^#\n].*/gm), expected, source);
+  t.end();
+});
+
+test("what a project's own .npmrc lacks is named", (t) => {
+  const folder = scratchFolder(t);
+  writeFileSync(join(folder, '.npmrc'), '\uFEFFallow-remote = all\r\n# allow-git=root\r\n');
+  t.deepEqual(missingSettings(folder, 'https://example.com/raft.tgz'), ['allow-git=root']);
+  t.deepEqual(missingSettings(folder, '^0.2.0'), []);
   t.end();
 });
 
