@@ -88,7 +88,6 @@ function settled(files: readonly (readonly Reading[])[]): (readonly Reading[])[]
   const withCommonName = sharedByMany(({ name }) => name);
   const withCommonAttachment = sharedByMany(({ file, attachment }) => attachment ?? file);
   const isUnlikely = (reading: Reading, all: readonly Reading[]) =>
-    isOddUser(reading.id) ||
     isOddAttachment(reading.attachment) ||
     sameFile(reading).length > 1 ||
     // Not everybody is called `team`, and not everybody has handed in attachment 3.
@@ -97,7 +96,8 @@ function settled(files: readonly (readonly Reading[])[]): (readonly Reading[])[]
     all.some(({ key }) => key !== reading.key && certainKeys.has(key));
   return files.map((all) => {
     const likely = all.length > 1 ? all.filter((each) => !isUnlikely(each, all)) : all;
-    return likely.length === 1 ? likely : all;
+    // An odd user is a reason to doubt a reading, but none to choose another: the account may just be old.
+    return likely.length === 1 && !isOddUser(likely[0]?.id) ? likely : all;
   });
 }
 

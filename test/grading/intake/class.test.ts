@@ -112,6 +112,8 @@ test('a name from Canvas that the other names do not settle gets no ID', async (
     const [{ student }] = (await inZip(empty(...names))).handedIn;
     t.deepEqual([student.id, student.possibleIds], ['', ['1', '4001']]);
   }
+  const old = empty('ben_4002_90002_91234_hw.ts', 'cat_104001_90001_exercise.ts');
+  t.deepEqual((await inZip(old)).handedIn[0].student.possibleIds, ['4002', '90002']);
   const namesakes = empty('lee_11_91_555_a.ts', 'lee_12_92_556_a.ts', 'roe_13_93_557_a.ts');
   t.deepEqual(
     (await inZip(namesakes)).handedIn.map(({ student }) => student.id),
