@@ -13,4 +13,4 @@ process.on('uncaughtException', (error) => {
 });
 
 require('./refresh.js');
-require('../dist/cli/main.js');
+require('../dist/apps/cli/main.js');

@@ -2,11 +2,11 @@
 
 import { execFileSync } from 'node:child_process';
 import test from 'tape';
-import { within } from '../book/files.ts';
+import { within } from '../apps/website/markdown/files.ts';
 import { root, textOf } from '../lib/root.ts';
 
 test('no file exports a variable, because its importers would keep its first value', (t) => {
-  const folders = ['api', 'book', 'chapters', 'cli', 'grading', 'host', 'lib', 'myths', 'stress'];
+  const folders = ['apps', 'chapters', 'lib', 'myths'];
   const files = folders.flatMap((folder) => within(folder)).filter((file) => file.endsWith('.ts'));
   t.deepEqual(
     files.filter((file) => /^export (let|var) /m.test(textOf(file))),

@@ -3,7 +3,7 @@
 import { posix } from 'node:path';
 import test from 'tape';
 import ts from 'typescript';
-import { within } from '../book/files.ts';
+import { within } from '../apps/website/markdown/files.ts';
 import { textOf } from '../lib/root.ts';
 
 /** The folders in the order in which docs/architecture.md lists them. */
@@ -11,7 +11,7 @@ const order = [
   ...textOf('docs/architecture.md')
     .split('## The folders')[1]
     .split('\n## ')[0]
-    .matchAll(/^\| `([\w/.]+?)\/?` \|/gm),
+    .matchAll(/^\| `([\w/.-]+?)\/?` \|/gm),
 ].map(([, folder]) => folder);
 
 const placeOf = (file: string) =>

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { chapter as voting } from '../chapters/03-voting/chapter.ts';
 import { root } from '../lib/root.ts';
-import { solutionText } from './cli/solutions.ts';
+import { solutionText } from './apps/cli/solutions.ts';
 
 const text = ['README.md', 'docs/commands.md', 'docs/architecture.md', 'CONTRIBUTING.md']
   .map((name) => readFileSync(join(root, name), 'utf8'))

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Row } from '../grading/summary.ts';
+import type { Row } from '../apps/grader/summary.ts';
 import { root } from '../lib/root.ts';
 import { nodeAfter } from '../test/chapters/capstone/partial.ts';
 import { costOf } from './bench-process.ts';

@@ -7,10 +7,10 @@ import { Agent, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { Client } from '../host/client.ts';
-import { Processes } from '../host/processes.ts';
-import { maxStoreBytes } from '../host/store.ts';
-import { newCluster } from '../cli/cluster.ts';
+import { Client } from '../apps/database/client.ts';
+import { Processes } from '../apps/database/processes.ts';
+import { maxStoreBytes } from '../apps/database/store.ts';
+import { newCluster } from '../apps/cli/cluster.ts';
 
 const nodes = ['A', 'B', 'C'];
 

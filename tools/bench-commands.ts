@@ -13,8 +13,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { chapterFrom } from '../cli/choose-chapter.ts';
-import { solutionText } from '../grading/exercises.ts';
+import { chapterFrom } from '../apps/cli/choose-chapter.ts';
+import { solutionText } from '../apps/grader/exercises.ts';
 import { root, textOf } from '../lib/root.ts';
 import type { Cost } from './bench-process.ts';
 import { costOf } from './bench-process.ts';

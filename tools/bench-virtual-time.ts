@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { usualRuns, usualSeconds } from '../cli/stress-flags.ts';
+import { usualRuns, usualSeconds } from '../apps/cli/stress-flags.ts';
 import { root } from '../lib/root.ts';
 
 const sampleMs = 200;
@@ -32,7 +32,7 @@ const cpuSecondsIn = (times: string): number =>
 
 export async function benchVirtualTime(): Promise<void> {
   const out = mkdtempSync(join(tmpdir(), 'bench-virtual-'));
-  const lab = join(root, 'test/stress/lab');
+  const lab = join(root, 'test/apps/stress/lab');
   const stress = [join(root, 'bin/raft-notebook.js'), 'stress', lab, '--seed', '1', '--out', out];
   try {
     // This also fills Go's cache.

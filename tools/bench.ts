@@ -18,7 +18,7 @@ import { benchNotebook } from './bench-notebook.ts';
 import { benchStress } from './bench-stress.ts';
 import { benchVirtualTime } from './bench-virtual-time.ts';
 import { benchWatch } from './bench-watch.ts';
-import { chapterFrom } from '../cli/choose-chapter.ts';
+import { chapterFrom } from '../apps/cli/choose-chapter.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E'];
 const usualRounds = 7;

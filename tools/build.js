@@ -16,4 +16,5 @@ const { npm_command: command = '', INIT_CWD: typedIn = root } = process.env;
 const way = relative(root, typedIn);
 const isOwnInstall =
   ['ci', 'install'].includes(command) && !way.startsWith('..') && !isAbsolute(way);
-if (!isOwnInstall) void require('../dist/book/site/site.js').buildSite(join(root, 'dist/site'));
+if (!isOwnInstall)
+  void require('../dist/apps/website/html/site.js').buildSite(join(root, 'dist/site'));

@@ -1,3 +1,3 @@
 // The client of a real cluster, under the path that scripts import.
 
-export { Client } from '../host/client.ts';
+export { Client } from '../apps/database/client.ts';

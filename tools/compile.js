@@ -6,11 +6,12 @@ const { threadId } = require('node:worker_threads');
 const { transform } = require('./transform.js');
 
 const root = join(__dirname, '..');
-const folders = ['api', 'book', 'chapters', 'cli', 'grading', 'host', 'lib', 'myths', 'stress'];
+const folders = ['apps', 'chapters', 'lib', 'myths'];
 
-/** What students and courses write is read when it is graded. */
+/** What students and courses write is read when it is graded, and what runs in a browser is bundled with the website. */
 const isCompiled = (file) =>
-  /\.(ts|cjs)$/.test(file) && !/(\.d|^chapters.*(exercise|bug|course))\.ts$/.test(file);
+  /\.(ts|cjs)$/.test(file) &&
+  !/(\.d|^chapters.*(exercise|bug|course))\.ts$|^apps.website.browser/.test(file);
 
 const changedAt = (file) => fs.statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
@@ -35,7 +36,7 @@ function compile() {
   } catch (error) {
     // A copy of a checkout may be read-only, and have other times than the original.
     const isReadOnly = ['EROFS', 'EACCES'].includes(error.code);
-    if (!isReadOnly || changedAt('dist/cli/main.js') === 0) throw error;
+    if (!isReadOnly || changedAt('dist/apps/cli/main.js') === 0) throw error;
   }
 }
 

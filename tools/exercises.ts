@@ -3,11 +3,11 @@
 import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import { format } from 'oxfmt';
-import type { Files } from '../book/files.ts';
+import type { Files } from '../apps/website/markdown/files.ts';
 import { gradedChapters as chapters } from '../chapters/chapters.ts';
-import { unformattedBugHunt } from '../grading/bug-hunts.ts';
-import { isBegun, unformattedExercise } from '../grading/exercises.ts';
-import { needsIn } from '../grading/rule-needs.ts';
+import { unformattedBugHunt } from '../apps/grader/bug-hunts.ts';
+import { isBegun, unformattedExercise } from '../apps/grader/exercises.ts';
+import { needsIn } from '../apps/grader/rule-needs.ts';
 import { root, textOf } from '../lib/root.ts';
 import { bugFile, exerciseFile } from '../lib/scenario/files.ts';
 import type { Chapter } from '../lib/scenario/scenario.ts';

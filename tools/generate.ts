@@ -7,19 +7,20 @@ import { Argument } from 'commander';
 import { writeWhole } from '../lib/trace/files.ts';
 import { command, main } from '../lib/terminal/flags.ts';
 import { root } from '../lib/root.ts';
-import type { Files } from '../book/files.ts';
-import { currentText } from '../book/files.ts';
+import type { Files } from '../apps/website/markdown/files.ts';
+import { currentText } from '../apps/website/markdown/files.ts';
 
 /** In this order, because each kind is made from those before it. Each is loaded only after those are written. */
 export const kinds = {
   types: async () => (await import('./types.ts')).typeFiles(),
   exercises: async () => (await import('./exercises.ts')).exerciseFiles(),
-  myths: async () => (await import('../book/myths.ts')).mythTraceFiles(),
+  myths: async () => (await import('../apps/website/markdown/myth-traces.ts')).mythTraceFiles(),
   harm: async () => (await import('./harm.ts')).harmFiles(),
-  points: async () => (await import('../grading/points.ts')).pointsFiles(),
+  points: async () => (await import('../apps/grader/points.ts')).pointsFiles(),
   suites: async () => (await import('./suites.ts')).suiteFiles(),
-  'what-breaks': async () => (await import('../book/what-breaks.ts')).whatBreaksFiles(),
-  pages: async () => (await import('../book/walkthroughs.ts')).walkthroughFiles(),
+  'what-breaks': async () =>
+    (await import('../apps/website/markdown/known-findings.ts')).whatBreaksFiles(),
+  pages: async () => (await import('../apps/website/markdown/walkthroughs.ts')).walkthroughFiles(),
 } satisfies Record<string, () => Promise<Files>>;
 
 export const generate = command('npm run generate --', 'Writes the generated files again.')

@@ -2,7 +2,7 @@
 
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildSite } from '../book/site/site.ts';
+import { buildSite } from '../apps/website/html/site.ts';
 import { root } from '../lib/root.ts';
 import { command, main } from '../lib/terminal/flags.ts';
 

@@ -1,6 +1,6 @@
 // Writes each chapter's goals and checks as a tape suite, for graders to read, run, and copy from.
 
-import { within } from '../book/files.ts';
+import { within } from '../apps/website/markdown/files.ts';
 import { gradedChapters as chapters } from '../chapters/chapters.ts';
 import { isAboutSafety } from '../lib/checks/stakes.ts';
 import { codeOfCheck, codeOfGoal } from '../lib/grader/checks-code.ts';

@@ -3,7 +3,7 @@
 import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { command, main, UsageError } from '../lib/terminal/flags.ts';
-import { within } from '../book/files.ts';
+import { within } from '../apps/website/markdown/files.ts';
 import { root } from '../lib/root.ts';
 
 interface Flags {

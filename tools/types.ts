@@ -6,7 +6,7 @@ import Ajv2020 from 'ajv/dist/2020.js';
 import standaloneCode from 'ajv/dist/standalone/index.js';
 import { compile } from 'json-schema-to-typescript';
 import { format } from 'oxfmt';
-import type { Files } from '../book/files.ts';
+import type { Files } from '../apps/website/markdown/files.ts';
 import { root } from '../lib/root.ts';
 
 /** In traces/. */

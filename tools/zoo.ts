@@ -20,7 +20,7 @@ import { writeWhole } from '../lib/trace/files.ts';
 import type { Bug, Variant } from '../test/bugs/bug.ts';
 import { bugs } from '../test/bugs/bugs.ts';
 import { variants } from '../test/bugs/variants/variants.ts';
-import { pointsFor } from '../grading/points.ts';
+import { pointsFor } from '../apps/grader/points.ts';
 import { root } from '../lib/root.ts';
 
 export const resultsFile = 'docs/zoo.md';

@@ -39,7 +39,7 @@ export function fileAt({ files }: Submitted, place: string): OwnFile {
 
 /** The path from the root that an import of the package means; undefined for any other import. */
 export function inPackage(path: string): string | undefined {
-  if (path === 'raft-notebook') return 'api/node.ts';
+  if (path === 'raft-notebook') return 'apps/api/node.ts';
   return path.startsWith('raft-notebook/')
     ? posix.normalize(path.slice('raft-notebook/'.length))
     : undefined;

@@ -6,7 +6,7 @@ import { createRequire, Module } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import type { Plugin } from 'esbuild';
 import { build } from 'esbuild';
-import { root, runningFile } from '../root.ts';
+import { root, runningFile, textOf } from '../root.ts';
 import { savedText } from '../saved-text.ts';
 import { asProgramError } from './program.ts';
 import { inPackage } from './submitted.ts';
@@ -50,6 +50,16 @@ export async function compileTrusted(
   };
 }
 
+/** The source behind an import path that package.json exports by name. It need not be where that path says. */
+function exportedSource(path: string): string | undefined {
+  if (inPackage(path) === undefined) return undefined;
+  const manifest = JSON.parse(textOf('package.json')) as {
+    exports: Record<string, { default?: string }>;
+  };
+  const compiled = manifest.exports[path.replace('raft-notebook', '.')]?.default;
+  return compiled?.replace(/^\.\/dist\/(.*)\.js$/, '$1.ts');
+}
+
 /** The file gets the very modules that this process uses, so that both mean the same class by `Log`. */
 const sharing: Plugin = {
   name: 'sharing',
@@ -60,7 +70,7 @@ const sharing: Plugin = {
     }));
     builder.onResolve({ filter: /.*/ }, ({ path, resolveDir, kind }) => {
       if (kind === 'entry-point') return undefined;
-      const named = path === 'raft-notebook' ? 'api/index.ts' : inPackage(path);
+      const named = exportedSource(path) ?? inPackage(path);
       if (named === undefined && !path.startsWith('.')) return { path, external: true };
       const ours = named ?? relative(root, join(resolveDir, path));
       const isShared =

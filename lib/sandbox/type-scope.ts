@@ -28,7 +28,7 @@ export const globalsFile = (root: string): string =>
 /** A mistake may quote what a file says, so a submission must not make us read any but ours and the compiler's own library. */
 export const mayRead = (path: string, root: string, library: string): boolean =>
   /(?<!\/course)\.ts$/.test(path) &&
-  [...['api', 'lib', 'chapters'].map((folder) => join(root, folder)), library].some((folder) =>
+  [...['apps/api', 'lib', 'chapters'].map((folder) => join(root, folder)), library].some((folder) =>
     path.startsWith(`${slashed(folder)}/`),
   );
 

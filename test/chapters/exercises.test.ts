@@ -10,7 +10,7 @@ import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { StepActions } from '../../lib/rules/step.ts';
 import type { Protocol, Rule } from '../../lib/rules/rule.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { filledInExercise, solutionOf, solutionText } from '../../grading/exercises.ts';
+import { filledInExercise, solutionOf, solutionText } from '../../apps/grader/exercises.ts';
 import { root } from '../../lib/root.ts';
 import { hasPart } from '../../lib/rules/node.ts';
 import { chapterNamed } from '../support.ts';

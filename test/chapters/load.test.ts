@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { foundedBy } from '../../chapters/11-membership/state.ts';
-import { databaseAt, earlierDatabase } from '../../host/limits.ts';
+import { databaseAt, earlierDatabase } from '../../apps/database/limits.ts';
 import { seededTiming } from '../../lib/cluster/random.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { mustHold } from '../../lib/scenario/scenario.ts';

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { needsIn } from '../../grading/rule-needs.ts';
+import { needsIn } from '../../apps/grader/rule-needs.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { namesOf, parse } from '../../lib/exercise/syntax.ts';
 import { textOf } from '../../lib/root.ts';

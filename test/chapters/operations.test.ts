@@ -8,8 +8,8 @@ import { canonical } from '../../lib/node/canonical.ts';
 import { attempt } from '../../lib/scenario/attempt.ts';
 import { record } from '../../lib/scenario/scenario.ts';
 import { disksOf } from '../../lib/trace/trace.ts';
-import { LivingRun } from '../../notebook/living-run.ts';
-import { addressOf, open, setupOf } from '../../notebook/playground-address.ts';
+import { LivingRun } from '../../apps/website/browser/living-run.ts';
+import { addressOf, open, setupOf } from '../../apps/website/browser/playground-address.ts';
 import { chapterNamed } from '../support.ts';
 
 const chapter = chapterNamed('14-operations');

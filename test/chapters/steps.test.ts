@@ -2,15 +2,15 @@
 
 import test from 'tape';
 import { gradedChapters } from '../../chapters/chapters.ts';
-import { filledInExercise, solutionText } from '../../grading/exercises.ts';
-import { submittedText } from '../../grading/intake/imports.ts';
-import { stepsIn } from '../../grading/own-runs.ts';
+import { filledInExercise, solutionText } from '../../apps/grader/exercises.ts';
+import { submittedText } from '../../apps/grader/intake/imports.ts';
+import { stepsIn } from '../../apps/grader/own-runs.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { playStep } from '../../lib/exercise/steps.ts';
 import { textOf } from '../../lib/root.ts';
 import { exerciseFile } from '../../lib/scenario/files.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
-import { withRules } from '../cli/solutions.ts';
+import { withRules } from '../apps/cli/solutions.ts';
 import { chapterNamed } from '../support.ts';
 
 const chapters = gradedChapters.filter(({ steps }) => steps);

@@ -6,7 +6,7 @@ import { commandsOf, lostWriteIn } from '../../chapters/tour/play.ts';
 import { labelOf, Visit } from '../../chapters/tour/stop.ts';
 import { stops } from '../../chapters/tour/stops.ts';
 import { pictureOf } from '../../lib/picture/picture.ts';
-import { sceneOf } from '../../notebook/tour/scene.ts';
+import { sceneOf } from '../../apps/website/browser/tour/scene.ts';
 
 const labelsIn = (visit) => visit.choices.filter(({ isOff }) => !isOff).map(labelOf);
 

@@ -11,8 +11,8 @@ import type { RefutedByFigures, RefutedBySearch } from '../../myths/myth.ts';
 import { isSearched } from '../../myths/myth.ts';
 import { myths, mythNamed, searchedMyths, variantMyths } from '../../myths/myths.ts';
 import { measure, paperProperties } from '../../myths/runs.ts';
-import { committedTrace, mythTraceFile, realNode } from '../../book/myth-pages.ts';
-import { mythTrace } from '../../book/myths.ts';
+import { committedTrace, mythTraceFile, realNode } from '../../apps/website/markdown/myth-pages.ts';
+import { mythTrace } from '../../apps/website/markdown/myth-traces.ts';
 
 /** The property that a node breaks under a schedule; acts that cannot happen are left out. */
 const brokenBy = (node: RaftNode, nodes: readonly string[], acts: readonly Act[]) =>

@@ -6,12 +6,12 @@ import { join, relative } from 'node:path';
 import test from 'tape';
 import ts from 'typescript';
 import '../../bin/refresh.js';
-import { replayRecords } from '../../cli/replay.ts';
+import { replayRecords } from '../../apps/cli/replay.ts';
 import { root, textOf } from '../../lib/root.ts';
-import { graded } from '../cli/solutions.ts';
-import { withCluster } from '../host/clusters.ts';
-import { emptyFolder, releasedFolder } from '../host/folders.ts';
-import { visit } from '../long/in-browser.ts';
+import { graded } from '../apps/cli/solutions.ts';
+import { withCluster } from '../apps/database/clusters.ts';
+import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
+import { visit } from '../apps/website/browser/in-browser.ts';
 import {
   chapterNames,
   pathOf,

@@ -4,11 +4,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Test } from 'tape';
-import { Run, solution } from '../../api/index.ts';
+import { Run, solution } from '../../apps/api/index.ts';
 import { nodeIn } from '../../lib/node/exports.ts';
 import { hasPart, lacking } from '../../lib/rules/node.ts';
 import { loadTrusted } from '../../lib/sandbox/trusted.ts';
-import { releasedFolder } from '../host/folders.ts';
+import { releasedFolder } from '../apps/database/folders.ts';
 import type { StoredRun } from './steps.ts';
 import { differenceFrom } from './steps.ts';
 

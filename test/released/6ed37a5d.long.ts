@@ -3,10 +3,10 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { graded } from '../cli/solutions.ts';
-import { withCluster } from '../host/clusters.ts';
-import { emptyFolder, releasedFolder } from '../host/folders.ts';
-import { visit } from '../long/in-browser.ts';
+import { graded } from '../apps/cli/solutions.ts';
+import { withCluster } from '../apps/database/clusters.ts';
+import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
+import { visit } from '../apps/website/browser/in-browser.ts';
 
 const pathOf = (name: string) => join(__dirname, '6ed37a5d', name);
 const stored = (name: string) => readFileSync(pathOf(name), 'utf8');

@@ -5,15 +5,15 @@ import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
-import { replayRecords } from '../../cli/replay.ts';
-import { filledInExercise } from '../../grading/exercises.ts';
+import { replayRecords } from '../../apps/cli/replay.ts';
+import { filledInExercise } from '../../apps/grader/exercises.ts';
 import { gapsOf, rulesWrittenIn } from '../../lib/exercise/gaps.ts';
 import { root, textOf } from '../../lib/root.ts';
 import { traceText } from '../../lib/trace/format.ts';
-import { correctionIn, placeIn } from '../../notebook/address.ts';
-import { play } from '../../notebook/live-run.ts';
-import { graded, solutionText } from '../cli/solutions.ts';
-import { emptyFolder, releasedFolder } from '../host/folders.ts';
+import { correctionIn, placeIn } from '../../apps/website/browser/address.ts';
+import { play } from '../../apps/website/browser/live-run.ts';
+import { graded, solutionText } from '../apps/cli/solutions.ts';
+import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
 import { chapterNamed } from '../support.ts';
 import { happenedIn } from './steps.ts';
 
@@ -101,7 +101,7 @@ test('every subcommand and every npm script is there, with all of its flags', as
     flags.filter((flag) => !new RegExp(`^  ${flag} `, 'm').test(help));
   for (const [name, flags] of Object.entries<string[]>(subcommands)) {
     t.match(listed, new RegExp(`^  ${name} `, 'm'));
-    const { command } = await import(`../../cli/${name}.ts`);
+    const { command } = await import(`../../apps/cli/${name}.ts`);
     t.deepEqual(lacking(flags, command.helpInformation()), [], name);
   }
   for (const [name, flags] of Object.entries<string[]>(scripts)) {

@@ -17,8 +17,8 @@ import test from 'tape';
 import '../../bin/refresh.js';
 import { root, textOf } from '../../lib/root.ts';
 import { traceText } from '../../lib/trace/format.ts';
-import { placeIn } from '../../notebook/address.ts';
-import { play } from '../../notebook/live-run.ts';
+import { placeIn } from '../../apps/website/browser/address.ts';
+import { play } from '../../apps/website/browser/live-run.ts';
 import { chapterNamed } from '../support.ts';
 
 const stored = (name: string) => readFileSync(join(__dirname, name), 'utf8');
@@ -28,7 +28,7 @@ const node = (args: string[], cwd = root) =>
 test("an exercise gets full marks with a course's own test and its points, in the course's copy of the notebook", async (t) => {
   const copy = mkdtempSync(join(tmpdir(), 'raft-released-'));
   t.teardown(() => rmSync(copy, { recursive: true }));
-  for (const part of ['api', 'bin', 'chapters', 'dist', 'lib', 'package.json']) {
+  for (const part of ['apps/api', 'bin', 'chapters', 'dist', 'lib', 'package.json']) {
     cpSync(join(root, part), join(copy, part), {
       recursive: true,
       filter: (path) => !/dist.site|\.\d+$/.test(path),
@@ -95,6 +95,6 @@ test('a script that is typed in a subfolder finds a path from the root, and one 
 test('scripts find the client where it was', async (t) => {
   t.equal(
     (await import('../../tools/client.ts')).Client,
-    (await import('../../host/client.ts')).Client,
+    (await import('../../apps/database/client.ts')).Client,
   );
 });

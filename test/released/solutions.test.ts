@@ -6,12 +6,12 @@ import { join, posix } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import test from 'tape';
 import '../../bin/refresh.js';
-import { Run, solution } from '../../api/index.ts';
+import { Run, solution } from '../../apps/api/index.ts';
 import { nodeIn } from '../../lib/node/exports.ts';
 import { byRule } from '../../lib/rules/by-rule.ts';
 import { hasPart, lacking } from '../../lib/rules/node.ts';
 import { loadTrusted } from '../../lib/sandbox/trusted.ts';
-import { releasedFolder } from '../host/folders.ts';
+import { releasedFolder } from '../apps/database/folders.ts';
 import type { StoredRun } from './steps.ts';
 import { differenceFrom } from './steps.ts';
 

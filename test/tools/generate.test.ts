@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { kinds } from '../../tools/generate.ts';
-import { currentText } from '../../book/files.ts';
+import { currentText } from '../../apps/website/markdown/files.ts';
 
 for (const kind of ['types', 'exercises', 'points', 'suites'] as const) {
   test(`the generated ${kind} are up to date`, async (t) => {

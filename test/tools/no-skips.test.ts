@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
 import { hasBrowser } from '../../tools/browser.ts';
-import { withNewGo } from '../stress/virtual/new-go.ts';
+import { withNewGo } from '../apps/stress/virtual/new-go.ts';
 
 test('every tool that a test needs is installed', { skip: !process.env.NO_SKIPS }, (t) => {
   t.notOk(withNewGo.skip, 'a Go that is new enough for virtual time');

@@ -6,16 +6,16 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Test } from 'tape';
-import { filesUnder, pageFiles } from '../../book/files.ts';
+import { filesUnder, pageFiles } from '../../apps/website/markdown/files.ts';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { newCluster } from '../../cli/cluster.ts';
-import { Client } from '../../host/client.ts';
+import { newCluster } from '../../apps/cli/cluster.ts';
+import { Client } from '../../apps/database/client.ts';
 import { root, textOf } from '../../lib/root.ts';
 import { bugFile, exerciseFile } from '../../lib/scenario/files.ts';
 import { kinds } from '../../tools/generate.ts';
 import { quickMistakes, rowOf } from '../bugs/results.ts';
-import { solutionText } from '../cli/solutions.ts';
-import { emptyFolder, releasedFolder } from '../host/folders.ts';
+import { solutionText } from '../apps/cli/solutions.ts';
+import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
 import { chapterNamed } from '../support.ts';
 
 /** Starts a script in a process group of its own, because npm does not pass every signal on. */
@@ -83,7 +83,7 @@ const port = 25_000 + (process.pid % 20) * 250;
 export const triedElsewhere = {
   test: '.ci/run, and `check` below',
   lint: '`check` below',
-  prepare: 'test/long/package.long.ts, which packs the package and uses it',
+  prepare: 'test/package.long.ts, which packs the package and uses it',
 };
 
 /** Each is given a copy of the checkout, in which it may write. */
@@ -166,7 +166,7 @@ export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> 
     run(t, copy, ['check-log', 'docs/etcd-logs/two-leaders.ndjson.gz'], /Election Safety/, 1),
 
   stress: (t, copy) =>
-    run(t, copy, ['stress', 'test/stress/recordings/votes-twice.jsonl.gz'], /Broken: /, 1),
+    run(t, copy, ['stress', 'test/apps/stress/recordings/votes-twice.jsonl.gz'], /Broken: /, 1),
 
   replay: (t, copy) =>
     run(

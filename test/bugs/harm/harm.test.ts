@@ -10,7 +10,7 @@ import { sameContent } from '../../../lib/node/canonical.ts';
 import { differsAt } from '../../../lib/scenario/replay.ts';
 import { nodeOf } from '../../../lib/scenario/scenario.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
-import { currentText } from '../../../book/files.ts';
+import { currentText } from '../../../apps/website/markdown/files.ts';
 import { harmFiles, harmTraceOf } from '../../../tools/harm.ts';
 import { guaranteesOf, violationsIn } from './harm.ts';
 import { harms } from './harms.ts';

@@ -1,7 +1,7 @@
 // Each milestone asks for its own part of Figure 2, and for no later one.
 
 import test from 'tape';
-import { grade } from '../../../api/grade.ts';
+import { grade } from '../../../apps/api/grade.ts';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { milestones } from '../../../chapters/capstone/milestones.ts';
 import { withFeatures } from '../../../chapters/features.ts';

@@ -8,7 +8,7 @@ import test from 'tape';
 import { milestones } from '../../../chapters/capstone/milestones.ts';
 import { plainRules } from '../../../chapters/capstone/plain-rules.ts';
 import { chapters } from '../../../chapters/chapters.ts';
-import { judgeJob } from '../../../grading/judge-job.ts';
+import { judgeJob } from '../../../apps/grader/judge-job.ts';
 import { harmRunOf } from '../../../lib/checks/stakes.ts';
 import { hasHarmRun } from '../../../lib/grader/harm-runs.ts';
 import { textOf } from '../../../lib/root.ts';

@@ -1,4 +1,4 @@
-// Nobody earns points by stopping. test/long/stopping.long.ts tries the other chapters.
+// Nobody earns points by stopping. test/lib/grader/stopping.long.ts tries the other chapters.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';

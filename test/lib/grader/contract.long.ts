@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { writeRun } from '../../../grading/write-run.ts';
+import { writeRun } from '../../../apps/grader/write-run.ts';
 import { explain } from '../../../lib/grader/explain.ts';
 import { judge } from '../../../lib/grader/judge.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';

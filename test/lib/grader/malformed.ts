@@ -1,8 +1,8 @@
 // Draws nodes whose states and effects are malformed now and then, and takes each from judging to every format of a result.
 
 import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { pointsFor } from '../../../grading/points.ts';
-import { writeRun } from '../../../grading/write-run.ts';
+import { pointsFor } from '../../../apps/grader/points.ts';
+import { writeRun } from '../../../apps/grader/write-run.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { explain } from '../../../lib/grader/explain.ts';
 import { judge } from '../../../lib/grader/judge.ts';

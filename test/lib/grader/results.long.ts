@@ -9,7 +9,7 @@ import { judge } from '../../../lib/grader/judge.ts';
 import { resultsOf, testsOf } from '../../../lib/grader/results.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { messagesIn } from '../../../lib/checks/effects.ts';
-import { manifest } from '../../../grading/points.ts';
+import { manifest } from '../../../apps/grader/points.ts';
 import { graded } from '../../../tools/zoo.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { variants } from '../../bugs/variants/variants.ts';

@@ -2,13 +2,13 @@
 
 import test from 'tape';
 import { gradedChapters } from '../../../chapters/chapters.ts';
-import { submittedText } from '../../../grading/intake/imports.ts';
+import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { hasSuspect } from '../../../lib/mistakes/suspects.ts';
 import { textOf } from '../../../lib/root.ts';
 import { typeCheck } from '../../../lib/sandbox/type-check.ts';
 import { typeMistakes } from '../../../lib/sandbox/type-mistakes.ts';
 import { exerciseFile } from '../../../lib/scenario/files.ts';
-import { solutionText } from '../../cli/solutions.ts';
+import { solutionText } from '../../apps/cli/solutions.ts';
 import { chapterNamed } from '../../support.ts';
 import { fileWith, places } from './lines.ts';
 

@@ -8,7 +8,7 @@ import { svgOf } from '../../../lib/picture/file.ts';
 import { pictureOf } from '../../../lib/picture/picture.ts';
 import { sceneAt, settingOf } from '../../../lib/picture/recorded.ts';
 import { nodeOf, recordRun } from '../../../lib/scenario/scenario.ts';
-import { LivingRun } from '../../../notebook/living-run.ts';
+import { LivingRun } from '../../../apps/website/browser/living-run.ts';
 import { chapterNamed, runsOf } from '../../support.ts';
 
 function sceneOf(chapter, trace, step = trace.steps.length) {

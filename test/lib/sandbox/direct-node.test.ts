@@ -4,7 +4,7 @@ import test from 'tape';
 import { Run } from '../../../lib/cluster/run.ts';
 import { DirectNode } from '../../../lib/sandbox/direct-node.ts';
 import { programOf } from '../../../lib/sandbox/program.ts';
-import { submittedText } from '../../../grading/intake/imports.ts';
+import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../support.ts';
 
 /** The result of a run of nodes that do this in each step, and count as followers in term `me.currentTerm`. */

@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import test from 'tape';
-import { submittedText } from '../../../grading/intake/imports.ts';
+import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { root } from '../../../lib/root.ts';
 import { NativeCompiler } from '../../../lib/sandbox/native-compiler.ts';
 import { passesNatively } from '../../../lib/sandbox/native-types.ts';
-import { solutionText } from '../../cli/solutions.ts';
+import { solutionText } from '../../apps/cli/solutions.ts';
 import { chapterNamed } from '../../support.ts';
 
 const chapter = chapterNamed('03-voting');

@@ -6,7 +6,7 @@ import { Run } from '../../../lib/cluster/run.ts';
 import { programOf } from '../../../lib/sandbox/program.ts';
 import { Sandbox } from '../../../lib/sandbox/sandbox.ts';
 import { textOf } from '../../../lib/root.ts';
-import { submittedText } from '../../../grading/intake/imports.ts';
+import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../support.ts';
 
 const load = async (text: string): Promise<Sandbox> =>

@@ -2,9 +2,9 @@
 
 import test from 'tape';
 import { typeCheck } from '../../../lib/sandbox/type-check.ts';
-import { submittedText } from '../../../grading/intake/imports.ts';
+import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../support.ts';
-import { solutionText } from '../../cli/solutions.ts';
+import { solutionText } from '../../apps/cli/solutions.ts';
 
 const chapter = chapterNamed('03-voting');
 const solution = solutionText(chapter);

@@ -6,7 +6,7 @@ import { partName } from '../../../lib/rules/node.ts';
 import { nodesFor, propertiesFor } from '../../../lib/search/missing-part.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
 import { tryOut } from '../../../lib/trials/trial.ts';
-import { knownFindings } from '../../../book/what-breaks.ts';
+import { knownFindings } from '../../../apps/website/markdown/known-findings.ts';
 
 test('without a part, each run violates its property at the last step; with it, never', (t) => {
   for (const chapter of chapters) {

@@ -1,4 +1,4 @@
-// What a chapter prints where there is no terminal. Mistakes on its command line are in test/cli/commands.test.ts.
+// What a chapter prints where there is no terminal. Mistakes on its command line are in test/apps/cli/commands.test.ts.
 
 import test from 'tape';
 import { nearestTo, run } from '../../../lib/terminal/flags.ts';

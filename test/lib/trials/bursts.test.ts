@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { submittedText } from '../../../grading/intake/imports.ts';
+import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { logOf } from '../../../lib/node/log.ts';

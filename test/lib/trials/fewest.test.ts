@@ -3,7 +3,7 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { withFeatures } from '../../../chapters/features.ts';
-import { submittedText } from '../../../grading/intake/imports.ts';
+import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';

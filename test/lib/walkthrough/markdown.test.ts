@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { markdown, table } from '../../../lib/walkthrough/markdown.ts';
-import { parser, textOf } from '../../../book/site/markdown.ts';
+import { parser, textOf } from '../../../apps/website/html/markdown.ts';
 
 test('text with special characters reads on the page as it was written', (t) => {
   const text = '# <b>|_*x*_|</b> [A](b) `c` $d$ ~~e~~ &amp; \\';

@@ -5,13 +5,13 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import test from 'tape';
 import '../../../bin/refresh.js';
-import { properties, record, solution, writeWalkthrough } from '../../../api/index.ts';
-import { within } from '../../../book/files.ts';
+import { properties, record, solution, writeWalkthrough } from '../../../apps/api/index.ts';
+import { within } from '../../../apps/website/markdown/files.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { momentsOf, withViolation } from '../../../lib/moment/moment.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
-import { emptyFolder } from '../../host/folders.ts';
+import { emptyFolder } from '../../apps/database/folders.ts';
 
 /** What GitHub shows before any fold is opened. */
 function unfolded(text: string): string {

@@ -1,4 +1,4 @@
-// A few members of the family of correct nodes. test/long/family.long.ts has 400.
+// A few members of the family of correct nodes. test/plain/family/all-members.long.ts has 400.
 
 import test from 'tape';
 import { milestones } from '../../../chapters/capstone/milestones.ts';

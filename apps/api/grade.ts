@@ -1,0 +1,116 @@
+// Judges a node or a file from a program, by a chapter or by features.
+
+import { assignmentNamed } from '../../chapters/assignments.ts';
+import { milestones } from '../../chapters/capstone/milestones.ts';
+import { inStages, isReached } from '../../chapters/capstone/reached.ts';
+import { gradedChapters as chapters } from '../../chapters/chapters.ts';
+import { featureNames, isFeatureName } from '../../chapters/features.ts';
+import { pointsFor } from '../grader/points.ts';
+import type { Property } from '../../lib/checks/property.ts';
+import { assess } from '../../lib/grader/assess.ts';
+import type { Solution } from '../../lib/grader/waiting-run.ts';
+import type { RaftNode } from '../../lib/node/contract.ts';
+import type { Unscored } from '../../lib/report/manifest.ts';
+import { settle } from '../../lib/report/manifest.ts';
+import type { Report, Score } from '../../lib/report/report.ts';
+import { counts, forStudent, scoreOf } from '../../lib/report/report.ts';
+import { writeText } from '../../lib/report/text.ts';
+import { withPlaces } from '../../lib/sandbox/own-frames.ts';
+import type { Assignment } from '../../lib/scenario/assignment.ts';
+import { chapterNumber } from '../../lib/scenario/files.ts';
+import { safetyOf } from '../../lib/scenario/rubric.ts';
+import type { StateFor } from './states.ts';
+
+/** A chapter (`3`, `'voting'`, `'03-voting'`), features (`'figure-2'`, `'figure-2,prevote'`), or a milestone (`'capstone-elect'`). */
+export type Against = number | string;
+
+export function assignmentOf(against: Against): Assignment {
+  const typed = String(against);
+  const chapter = chapters.find(
+    ({ name }) => chapterNumber(name) === Number(typed) || [name, name.slice(3)].includes(typed),
+  );
+  const features = typed.split(/\s*[,+]\s*/);
+  const found = chapter
+    ? assignmentNamed(chapter.name)
+    : features.every(isFeatureName) && assignmentNamed(features.join('+'));
+  if (found) return found;
+  const milestone = milestones.find(({ name }) => name === typed);
+  if (milestone) return milestone;
+  throw new Error(
+    `Expected a chapter from 1 to ${chapters.length}, or some of ${featureNames.join(',')}; found '${typed}'.`,
+  );
+}
+
+/** What a node must keep to be safe, for the option `properties` of a Run. */
+export const properties = (against: Against): readonly Property[] =>
+  safetyOf(assignmentOf(against).rubric);
+
+/** Our own node. */
+export const solution = <Name extends Against>(against: Name): Solution<StateFor<Name>> =>
+  assignmentOf(against).node;
+
+export interface Grade extends Report, Score {
+  /** Whether every test passed. */
+  readonly ok: boolean;
+  /** The report as the command prints it. */
+  readonly text: string;
+}
+
+const gradeOf = (report: Report): Grade => ({
+  ...report,
+  ...scoreOf(report.tests),
+  ok: report.tests.every(counts),
+  text: writeText(forStudent(report)),
+});
+
+const capstone = 'capstone';
+
+const stagesOf = (against: Against) =>
+  against === capstone ? milestones : [assignmentOf(against)];
+
+/** Grades a node that you trust, in this process. */
+export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grade {
+  const stages = stagesOf(against);
+  const results: Unscored[] = [];
+  for (const stage of stages) {
+    results.push(...assess(stage, node, seed).explained({ traced: withPlaces(node) }).results);
+    if (!isReached(stage, results)) break;
+  }
+  const names = stages.map(({ name }) => name);
+  const report = { submission: 'the node', seed, tests: settle(pointsFor(stages), names, results) };
+  return gradeOf(against === capstone ? inStages(stages, report) : report);
+}
+
+interface FileOptions {
+  readonly seed?: number;
+  readonly runs?: string;
+  /** The folder of a course. */
+  readonly course?: string;
+}
+
+/** Grades a file, a folder, or a zip file in the sandbox, as the command does. Failing runs are written only if `runs` names a folder. */
+export async function gradeFile(
+  path: string,
+  against: Against,
+  { seed, runs, course: folder }: FileOptions = {},
+): Promise<Grade> {
+  const [{ gradeHandedIn }, { courseAt }, { submissionAt }, { Workers }] = await Promise.all([
+    import('../grader/capstone.ts'),
+    import('../grader/course.ts'),
+    import('../grader/submissions.ts'),
+    import('../grader/workers.ts'),
+  ]);
+  const asked = { chapters: stagesOf(against), isCapstone: against === capstone };
+  const [course, submission] = [
+    await courseAt(folder, asked.chapters, seed),
+    await submissionAt(path, asked),
+  ];
+  const workers = new Workers();
+  const options = { course, workers, seed: course.seed ?? 1, skipTypes: false };
+  return gradeOf(
+    await gradeHandedIn(submission, asked, {
+      ...options,
+      runs: runs === undefined ? undefined : { folder: runs },
+    }).finally(() => workers.stop()),
+  );
+}

@@ -1,0 +1,17 @@
+// The public API: everything that `import … from 'raft-notebook'` offers. docs/api.md explains it.
+
+export type { Property, Violation } from '../../lib/checks/property.ts';
+export { describeViolation } from '../../lib/checks/property.ts';
+export { ImpossibleAct } from '../../lib/cluster/network.ts';
+export type { RunOptions } from '../../lib/cluster/run.ts';
+export type { Act, Step } from '../../lib/cluster/step.ts';
+export type { TestRun } from '../../lib/grader/test-run.ts';
+export type { Solution } from '../../lib/grader/waiting-run.ts';
+export { WaitingRun as Run } from '../../lib/grader/waiting-run.ts';
+export type { Report, TestResult } from '../../lib/report/report.ts';
+export type { Trace } from '../../lib/trace/trace.ts';
+export type { Against, Grade } from './grade.ts';
+export { grade, gradeFile, properties, solution } from './grade.ts';
+export * from './node.ts';
+export { record, render, writeWalkthrough } from './traces.ts';
+export { underTest } from './suite.ts';

@@ -1,0 +1,205 @@
+// The capstone on the command line: what `watch`, `grade`, and `progress` say about it.
+
+import { randomInt } from 'node:crypto';
+import { existsSync, statSync } from 'node:fs';
+import { dirname, relative } from 'node:path';
+import { milestones } from '../../chapters/capstone/milestones.ts';
+import { isFlawless, isReached, nextOf } from '../../chapters/capstone/reached.ts';
+import { begunIn, gradeStages, stagesWith } from '../grader/capstone.ts';
+import { courseAt } from '../grader/course.ts';
+import type { ProgramFlags } from '../grader/programs.ts';
+import { Workers } from '../grader/workers.ts';
+import { testsOf } from '../../lib/grader/results.ts';
+import type { Report, TestResult } from '../../lib/report/report.ts';
+import { counts, forStudent, mainFailureOf, scoreOf } from '../../lib/report/report.ts';
+import { barred, writeFailure, writeText } from '../../lib/report/text.ts';
+import type { RuleInfo } from '../../lib/rules/rule.ts';
+import type { Assignment } from '../../lib/scenario/assignment.ts';
+import { ruleNamed } from '../../lib/scenario/assignment.ts';
+import { UsageError } from '../../lib/terminal/flags.ts';
+import { wrap } from '../../lib/terminal/text.ts';
+import { pageCommand, quoted, typed } from '../../lib/terminal/typed.ts';
+import { list } from '../../lib/trace/words.ts';
+import { afterCapstone } from './choose-milestone.ts';
+import { inProject } from './project.ts';
+import { checkEachSave } from './saves.ts';
+import type { Screen } from './watch-screen.ts';
+import { plainScreen, stagedScreen } from './watch-screen.ts';
+
+/** What it is called on a command line, and its folder in a project. */
+export const capstone = 'capstone';
+
+export const aboutUnsandboxed =
+  'run a Python or Go program that is found in a submission, with all your rights';
+
+/** Throws UsageError if the project has none. */
+export function capstoneFolder(): string {
+  const folder = inProject(capstone) || '.';
+  if (existsSync(folder)) return folder;
+  const project = quoted(inProject('') || '.');
+  throw new UsageError(`There is no folder ${folder}. Add it with: ${typed('init')} ${project}`);
+}
+
+/** The milestones that were chosen, in order, or else all stages. */
+export function stagesFor(
+  chosen: readonly Assignment[],
+  features: Assignment | undefined,
+): readonly Assignment[] {
+  if (chosen.length === 0) return stagesWith(features);
+  if (features)
+    throw new UsageError('--features adds a step to the whole capstone, not to one milestone.');
+  return milestones.filter((each) => chosen.includes(each));
+}
+
+const testsIn = ({ name }: Assignment, report: Report): TestResult[] =>
+  forStudent(report).tests.filter(({ chapter }) => chapter === name);
+
+/** A stage that is reached, and what has cost points in it. */
+function sayStage(stage: Assignment, report: Report): string {
+  if (isFlawless(stage, report.tests)) return `✓ ${stage.title}\n`;
+  const tests = testsIn(stage, report);
+  const { points, maxPoints } = scoreOf(tests);
+  const head = `✓ ${stage.title}, but with ${points} of ${maxPoints} points`;
+  return [head, ...barred(mainFailureOf(tests)?.verdict ?? ''), ''].join('\n');
+}
+
+/** Says what a rule is, right below the last line that names it. */
+function explaining({ name, says }: RuleInfo, details: string): string {
+  const lines = details.split('\n');
+  const naming = lines.findLastIndex((line) => line.split(' ').includes(name));
+  const below = naming < 0 ? lines.length : naming + 1;
+  return lines.toSpliced(below, 0, `What we call ${name} is this rule: ${says}`).join('\n');
+}
+
+/** The verdict names one of our rules, which the student's program does not have. */
+function withRule(test: TestResult, stage: Assignment): TestResult {
+  const rule = ruleNamed(stage, test.finding?.rule);
+  return rule ? { ...test, details: explaining(rule, test.details) } : test;
+}
+
+/** The first failure in a stage that is reached, if the verdict is about a later one. */
+function sayEarlier(stages: readonly Assignment[], report: Report, color: boolean): string[] {
+  const first = stages.find((stage) => !isFlawless(stage, report.tests));
+  if (!first || first === nextOf(stages, report.tests)) return [];
+  const main = mainFailureOf(testsIn(first, report));
+  return main ? ['', writeFailure(withRule(main, first), color).trimEnd()] : [];
+}
+
+/** The verdict on the stage to work on. */
+function sayVerdict(stages: readonly Assignment[], report: Report, color: boolean): string {
+  const { tests } = forStudent(report);
+  const next = nextOf(stages, report.tests);
+  const notes = [...new Set(tests.flatMap((test) => test.notes ?? []))];
+  const lesson = `The lesson: ${pageCommand(capstone)}`;
+  if (!next) {
+    const done = milestones.every((each) => stages.includes(each))
+      ? `${report.submission} passes every milestone. Now run it as a database.`
+      : `${report.submission} passes ${list(stages.map(({ title }) => title))}. No other milestone was checked.`;
+    return ['', ...notes.flatMap((note) => wrap(`Note: ${note}`, 80)), done, lesson, ''].join('\n');
+  }
+  const own = tests.filter(({ chapter }) => chapter === next.name);
+  const main = mainFailureOf(own);
+  const shown = tests.map((test) => ({
+    ...(test === main ? withRule(test, next) : test),
+    notes: test === own[0] ? notes : [],
+  }));
+  const place = milestones.includes(next) ? `Milestone ${milestones.indexOf(next) + 1}, ` : '';
+  const about = isReached(next, report.tests) ? 'the first test that fails, in' : 'the next step,';
+  const isFirstLine = !stages.some((stage) => isReached(stage, report.tests));
+  return [
+    ...sayEarlier(stages, report, color),
+    ...(isFirstLine ? [] : ['', `What follows is about ${about} ${next.title}.`, '']),
+    // The failure fills a small screen, so it comes last.
+    ...wrap(`${place}${next.title}: ${next.adds}`, 80),
+    `The names to use: ${pageCommand('figure-2')}`,
+    lesson,
+    '',
+    writeText({ ...report, tests: shown }, { color, only: next.name }).trimEnd(),
+    '',
+  ].join('\n');
+}
+
+/** The course's own tests decide nothing about a stage, so their failures are told apart. */
+function sayCourseFailures(stages: readonly Assignment[], report: Report, color: boolean): string {
+  const next = nextOf(stages, report.tests);
+  const told = stages.filter((stage) => stage !== next && isReached(stage, report.tests));
+  const ours = told.flatMap((stage) => testsOf(stage).map(({ name }) => `${stage.name}/${name}`));
+  const tests = told
+    .flatMap((stage) => testsIn(stage, report))
+    .filter((test) => !counts(test) && !ours.includes(test.id));
+  if (tests.length === 0) return '';
+  return `\nThese tests of the course fail:\n${writeText({ ...report, tests }, { color })}`;
+}
+
+export const sayReached = (stages: readonly Assignment[], report: Report, color: boolean): string =>
+  stages
+    .filter((stage) => isReached(stage, report.tests))
+    .map((stage) => sayStage(stage, report))
+    .join('') +
+  sayCourseFailures(stages, report, color) +
+  sayVerdict(stages, report, color);
+
+const ownGrading = async (stages: readonly Assignment[], workers: Workers) => ({
+  course: await courseAt(undefined, stages),
+  workers,
+  runs: { folder: inProject('graded/runs/capstone') },
+  skipsSandbox: true,
+});
+
+export interface WatchFlags extends ProgramFlags {
+  readonly features?: Assignment;
+  readonly once?: true;
+}
+
+export async function watchCapstone(
+  given: string | undefined,
+  { features, once, ...flags }: WatchFlags,
+): Promise<void> {
+  const { path = capstoneFolder(), milestone } = afterCapstone(given);
+  if (!existsSync(path)) throw new UsageError(`There is no file ${path}.`);
+  const stages = stagesFor(milestone ? [milestone] : [], features);
+  // One thread for the types, and one for the runs.
+  const workers = new Workers(2);
+  const grading = await ownGrading(stages, workers);
+  const check = async (screen: Screen): Promise<boolean> => {
+    const seed = randomInt(1_000_000);
+    const options = { ...grading, ...screen.following, seed, skipTypes: false };
+    const report = await gradeStages({ path, ...flags }, stages, options, (stage, itsReport) =>
+      screen.add(sayStage(stage, itsReport)),
+    );
+    screen.end(sayVerdict(stages, report, process.stdout.isTTY));
+    return nextOf(stages, report.tests) === undefined;
+  };
+  try {
+    if (once) process.exitCode = (await check(plainScreen)) ? 0 : 1;
+    else
+      await checkEachSave(statSync(path).isDirectory() ? path : dirname(path), (signal) => {
+        const screen = stagedScreen(path, signal);
+        return () =>
+          check(screen).catch((error: unknown) => {
+            if (!(error instanceof UsageError)) throw error;
+            // The next save may put it right, so the watch goes on.
+            screen.end(`${error.message}\n`);
+          });
+      });
+  } finally {
+    await workers.stop();
+  }
+}
+
+/** A line for `progress`. Empty if there is no such folder. */
+export async function capstoneProgress(path: string, workers: Workers): Promise<string> {
+  if (!existsSync(path)) return '';
+  const argument = relative(path, inProject(capstone)) === '' ? '' : ` ${quoted(path)}`;
+  const watch = `${typed('watch')} ${capstone}${argument}`;
+  if (begunIn(path) === undefined) return `Capstone: not begun. After chapter 8: ${watch}\n`;
+  const grading = { ...(await ownGrading(milestones, workers)), seed: 1, skipTypes: true };
+  const { tests } = await gradeStages({ path }, milestones, grading);
+  const reached = milestones.filter((stage) => isReached(stage, tests));
+  const next = nextOf(milestones, tests);
+  const count = `Capstone: ${reached.length} of ${milestones.length} milestones`;
+  if (!next) return `${count} ✓ solved\n`;
+  return reached.includes(next)
+    ? `${count}, but a test of "${next.title}" fails: ${watch}\n`
+    : `${count}. For "${next.title}": ${watch}\n`;
+}

@@ -1,0 +1,66 @@
+// What `raft-notebook init --course` writes: a folder for a course's seed, points, and tests.
+
+import { randomInt } from 'node:crypto';
+import { milestones } from '../../chapters/capstone/milestones.ts';
+import { settingsFile } from '../grader/course.ts';
+import { pointsFor } from '../grader/points.ts';
+
+const json = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
+
+/** `source` is where npm gets raft-notebook. */
+export function courseFiles(source: string): Record<string, string> {
+  const points = [...pointsFor(milestones).chapters].map(([name, tests]) => [
+    name,
+    {
+      ...Object.fromEntries(tests),
+      ...(name === '03-voting' && { 'another-node-leads-after-a-crash': 5 }),
+      // With 0, the total is the one that students see, until the instructor decides otherwise.
+      ...(name === 'capstone-restart' && { 'a-command-survives-a-power-failure': 0 }),
+    },
+  ]);
+  return {
+    [settingsFile]: json({ seed: randomInt(1_000_000), hidden: [] }),
+    'points.json': json(Object.fromEntries(points) as object),
+    '03-voting/course.ts': example,
+    'capstone-restart/course.ts': capstoneExample,
+    'package.json': json({
+      name: 'my-course',
+      private: true,
+      dependencies: { 'raft-notebook': source, tape: '^5', tsx: '^4' },
+    }),
+    '.gitignore': 'node_modules/\ngraded/\n',
+  };
+}
+
+const example = `// This course's own tests for chapter 3. Try them on our solution: npx raft-notebook test 03-voting/course.ts
+
+import test from 'tape';
+import { underTest } from 'raft-notebook';
+
+const { start } = underTest(3);
+
+test('Another node leads after a crash', async (t) => {
+  const run = start('A', 'B', 'C');
+  const old = run.leader();
+  run.crash(old);
+  t.notEqual(run.leader(), old);
+});
+`;
+
+const capstoneExample = `// This course's own tests for the last milestone of the capstone. Try them on our solution: npx raft-notebook test capstone-restart/course.ts
+
+import test from 'tape';
+import { underTest } from 'raft-notebook';
+
+const { start } = underTest('capstone-restart');
+
+test('A command survives a power failure', async (t) => {
+  const nodes = ['A', 'B', 'C'];
+  const run = start(...nodes);
+  run.commit('x=1');
+  for (const node of nodes) run.crash(node);
+  for (const node of nodes) run.restart(node);
+  run.commit('x=2');
+  t.deepEqual(run.commands('B'), ['x=1', 'x=2']);
+});
+`;

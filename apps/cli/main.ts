@@ -1,0 +1,70 @@
+// `raft-notebook`: finds the command that was typed, and loads only that one.
+
+import type { Command } from 'commander';
+import { textOf } from '../../lib/root.ts';
+import { main, nearestTo, outliveReaders } from '../../lib/terminal/flags.ts';
+import { folderMeant } from '../../lib/terminal/folder-meant.ts';
+import { isScript } from '../../lib/terminal/typed.ts';
+
+type Loaded = Promise<{ readonly command: Command }>;
+
+const commands: Readonly<Record<string, readonly [does: string, load: () => Loaded]>> = {
+  notebook: [
+    'read the lessons in a browser, and break their clusters',
+    () => import('./notebook.ts'),
+  ],
+  run: ['step through a chapter or a recorded run in the terminal', () => import('./run.ts')],
+  init: ['make a folder with your own exercises', () => import('./init.ts')],
+  watch: ['check an exercise each time you save it', () => import('./watch.ts')],
+  hint: ['get help with a rule', () => import('./hint.ts')],
+  progress: ['see how far you are', () => import('./progress.ts')],
+  grade: ['grade an exercise, any Raft, or a whole class', loadGrade],
+  test: ['run a tape suite on a submission', () => import('./test.ts')],
+  stress: ['find the bug in a Raft for Maelstrom or MIT 6.5840', () => import('./stress.ts')],
+  search: ['look for a run that breaks a property', () => import('./search.ts')],
+  cluster: ['run a real database on this computer', () => import('./cluster.ts')],
+  node: ['run one node of that database', () => import('./node.ts')],
+  replay: ['replay what that database did', () => import('./replay.ts')],
+  'check-log': ["check etcd's logs, or traces of its Raft library", () => import('./check-log.ts')],
+};
+
+async function loadGrade(): Loaded {
+  (await import('../grader/workers.ts')).startThreadEarly();
+  return import('./grade.ts');
+}
+
+const help = `The Raft notebook: learn Raft by stepping through it, and check an implementation.
+
+New here? Start with one of these:
+  npx raft-notebook notebook        chapter 1 in your browser
+  npx raft-notebook run 1           chapter 1 in this terminal
+  npx raft-notebook init my-raft    then write the rules yourself
+
+All commands:
+${Object.entries(commands)
+  .map(([name, [does]]) => `  ${name.padEnd(11)}${does}`)
+  .join('\n')}
+
+Each explains itself with --help. A chapter is 3, voting, or 03-voting.
+`;
+
+async function start([name = '--help', ...args]: readonly string[]): Promise<void> {
+  if (name === 'help' && args[0] !== undefined) return start([args[0], '--help']);
+  if (['help', '--help', '-h'].includes(name)) return void process.stdout.write(help);
+  if (['--version', '-v'].includes(name)) {
+    return console.log((JSON.parse(textOf('package.json')) as { version: string }).version);
+  }
+  const [, load] = (Object.hasOwn(commands, name) && commands[name]) || [];
+  if (!load) {
+    const meant = /^\d+$/.test(name) ? `run ${name}` : nearestTo(name, Object.keys(commands));
+    console.error(`There is no command '${name}'. Did you mean ${meant}?`);
+    process.exitCode = 2;
+    return;
+  }
+  if (isScript() && process.env.INIT_CWD)
+    process.chdir(folderMeant(args, process.env.INIT_CWD, process.cwd()));
+  await main((await load()).command, args);
+}
+
+outliveReaders();
+void start(process.argv.slice(2));

@@ -1,0 +1,140 @@
+// `raft-notebook notebook`: serves the notebook on this machine.
+
+import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import type { BuildOptions } from 'esbuild';
+import { context } from 'esbuild';
+import { lessonOnSite } from '../stress/report/lessons.ts';
+import { UnusableLog } from '../../lib/lines.ts';
+import { judgeRecording } from '../stress/judge/groups.ts';
+import type { StressMoment } from '../stress/report/moment.ts';
+import { momentIn } from '../stress/report/moment.ts';
+import { namesIn } from '../stress/judge/names.ts';
+import { headerOf } from '../stress/judge/recording.ts';
+import { root } from '../../lib/root.ts';
+import { subcommand, UsageError, wholeNumber } from '../../lib/terminal/flags.ts';
+import { readJson } from '../../lib/terminal/json-file.ts';
+import { nameMeantBy } from './chapter-names.ts';
+import { sourceOf } from './log-files.ts';
+
+const host = '127.0.0.1';
+
+/** A browser keeps its saved work by port, so the first one comes first. The database of chapter 13 needs 8001 to 8107. */
+const usualPorts = [8000, ...Array.from({ length: 20 }, (_, place) => 8200 + place)];
+
+const isFree = (port: number) =>
+  new Promise<boolean>((resolve) => {
+    const server = createServer().on('error', () => resolve(false));
+    server.listen(port, host, () => server.close(() => resolve(true)));
+  });
+
+async function firstFree(ports: readonly number[]): Promise<number> {
+  for (const port of ports) if (await isFree(port)) return port;
+  throw new UsageError(`Port ${ports[0]} is taken. Choose another with --port.`);
+}
+
+/** Adds `moment.json` to what is served without writing it, because the folder may be that of an installed package. */
+const fromMemory = (folder: string, contents: string): BuildOptions => ({
+  entryPoints: ['moment.json'],
+  outfile: join(folder, 'moment.json'),
+  write: false,
+  plugins: [
+    {
+      name: 'moment',
+      setup(build) {
+        build.onResolve({ filter: /./ }, ({ path }) => ({ path, namespace: 'memory' }));
+        build.onLoad({ filter: /./ }, () => ({ contents, loader: 'copy' }));
+      },
+    },
+  ],
+});
+
+/** Serves a built website on this machine. With port 0, the system chooses one. */
+export async function serve(folder: string, wanted = 0, moment?: StressMoment) {
+  const server = await context(moment ? fromMemory(folder, JSON.stringify(moment)) : {});
+  const { port } = await server.serve({ host, port: wanted, servedir: folder });
+  return { address: `http://localhost:${port}/`, stop: () => server.dispose() };
+}
+
+/** A package comes with its website. In a checkout, the lessons may have changed. */
+async function siteFolder(): Promise<string> {
+  if (!existsSync(join(root, 'apps/website/html/site.ts'))) return join(root, 'dist/site');
+  const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  console.log('Building the notebook takes a few seconds.');
+  await (await import('../website/html/site.ts')).buildSite(folder);
+  return folder;
+}
+
+/** The address of the page that is called `3`, `capstone`, `figure-2`, or `docs/figure-2.md`, and maybe has a `#heading`. */
+export function pageNamed(typed: string): string | undefined {
+  const [name = '', heading] = typed.split('#');
+  const lesson = name === 'capstone' ? name : nameMeantBy(name);
+  const [, doc] = /^(?:docs\/)?([a-z\d-]+)(?:\.md)?$/.exec(name) ?? [];
+  const anchor = heading ? `#${heading}` : '';
+  if (lesson) return `chapters/${lesson}/index.html${anchor}`;
+  return doc && existsSync(join(root, 'docs', `${doc}.md`))
+    ? `docs/${doc}.html${anchor}`
+    : undefined;
+}
+
+/** A recording may have any name. But `capstone` is also a folder, and `docs/api.md` a file of a checkout. */
+const mayBeRecording = (path: string): boolean =>
+  !path.endsWith('.md') && statSync(path, { throwIfNoEntry: false })?.isDirectory() === false;
+
+async function momentOf(file: string, namesFile: string | undefined): Promise<StressMoment> {
+  if (!existsSync(file))
+    throw new UsageError(
+      `There is no file ${file}. Expected a recording, or a page such as 3, capstone, or figure-2.`,
+    );
+  const names = namesFile === undefined ? undefined : namesIn(readJson(namesFile), namesFile);
+  const source = await sourceOf(file, basename(file));
+  const header = await headerOf(source);
+  if (!header) throw new UsageError(`${file} is no recording of a stress run.`);
+  return momentIn(source, await judgeRecording(source, header, names), lessonOnSite, names);
+}
+
+interface Flags {
+  readonly port?: number;
+  readonly names?: string;
+}
+
+export const command = subcommand(
+  'notebook',
+  'Serves the notebook for a browser: the lessons, with runs that you can play, change, and break.',
+)
+  .argument(
+    '[what]',
+    'a chapter, such as 3; capstone; a page of the docs, such as figure-2; or the recording of a stress run, to step through',
+  )
+  .option(
+    '--names <file>',
+    'for a recording: what its program calls the messages and fields of Figure 2',
+  )
+  .option(
+    '--port <number>',
+    'where it listens (default: 8000, or else the first free one from 8200)',
+    wholeNumber(65_535),
+  )
+  .action(async (what: string | undefined, { port, names }: Flags) => {
+    const page = what === undefined || mayBeRecording(what) ? undefined : pageNamed(what);
+    const recording = page === undefined ? what : undefined;
+    if (recording === undefined && names !== undefined)
+      throw new UsageError('--names is for a recording.');
+    const moment =
+      recording === undefined
+        ? undefined
+        : await momentOf(recording, names).catch((error: unknown) => {
+            throw error instanceof UnusableLog ? new UsageError(error.message) : error;
+          });
+    const free = await firstFree(port === undefined ? usualPorts : [port]);
+    process.once('SIGINT', () => process.exit());
+    process.once('SIGTERM', () => process.exit());
+    const { address } = await serve(await siteFolder(), free, moment);
+    const where = moment
+      ? `recording is at ${address}recording.html`
+      : `notebook is at ${address}${page ?? ''}`;
+    console.log(`The ${where} until you press Ctrl-C.`);
+  });

@@ -1,0 +1,86 @@
+// `raft-notebook progress`: shows how much of each chapter's exercise is done, and what to do next.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { gradedChapters as chapters } from '../../chapters/chapters.ts';
+import { gapsOf, todosIn } from '../../lib/exercise/gaps.ts';
+import { counts } from '../../lib/report/report.ts';
+import { chapterNumber, exerciseFile } from '../../lib/scenario/files.ts';
+import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { pageCommand, quoted, typed } from '../../lib/terminal/typed.ts';
+import { capstone, capstoneProgress } from './capstone.ts';
+import { inProject, ownWork } from './project.ts';
+import { stepLines } from './steps.ts';
+import { stepsIn } from '../grader/own-runs.ts';
+import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
+import { grade } from '../grader/grade.ts';
+import { courseAt } from '../grader/course.ts';
+import { submissionAt, textIn } from '../grader/submissions.ts';
+import { Workers } from '../grader/workers.ts';
+
+export const command = subcommand(
+  'progress',
+  'Shows how many rules of each exercise are written, how many tests pass, and what to do next.',
+)
+  .argument('[folder]', 'the folder with your exercises')
+  .action(showProgress);
+
+async function showProgress(folder = ownWork('chapters')): Promise<void> {
+  const inner = existsSync(join(folder, 'chapters')) ? join(folder, 'chapters') : folder;
+  const fileOf = ({ name }: { readonly name: string }) => join(inner, name, 'exercise.ts');
+  const present = chapters.filter((chapter) => existsSync(fileOf(chapter)));
+  if (present.length === 0) {
+    throw new UsageError(
+      `There is no exercise in ${folder}. Expected files such as ${fileOf({ name: '03-voting' })}.`,
+    );
+  }
+  const width = Math.max(...present.map(({ title }) => title.length));
+  process.stdout.write(`${'chapter'.padEnd(width + 3)}   written  tests pass\n`);
+  const course = await courseAt(undefined, present);
+  const workers = new Workers();
+  let unsolved: Chapter | undefined;
+  for (const chapter of present) {
+    const submission = await submissionAt(fileOf(chapter), { chapters: [chapter] });
+    const left = todosIn(textIn(submission, chapter)).size;
+    const rules = gapsOf(chapter, textIn(submission, chapter)).length;
+    const options = {
+      course,
+      workers,
+      seed: 1,
+      skipTypes: left > 0,
+      runs: { folder: inProject('graded/runs') },
+      skipsSandbox: true,
+    };
+    const { tests } = await grade(submission, options);
+    const passed = tests.filter(counts).length;
+    const isSolved = passed === tests.length;
+    if (!isSolved) unsolved ??= chapter;
+    const cells = [
+      `${chapterNumber(chapter.name)}`.padStart(2),
+      chapter.title.padEnd(width),
+      `${rules - left} of ${rules}`.padStart(9),
+      `${passed} of ${tests.length}`.padStart(10),
+      isSolved ? '✓ solved' : '',
+    ];
+    process.stdout.write(`${cells.join(' ').trimEnd()}\n`);
+    // The steps of every blank exercise would bury the table.
+    if (!isSolved && (left < rules || unsolved === chapter))
+      process.stdout.write(stepLines(await stepsIn(submission, chapter), '     '));
+  }
+  const own = await capstoneProgress(join(inner, '..', capstone), workers).finally(() =>
+    workers.stop(),
+  );
+  if (own !== '') process.stdout.write(`\n${own}`);
+  process.stdout.write(
+    `\n${unsolved ? nextStep(unsolved, fileOf(unsolved)) : 'All chapters are solved.'}\n`,
+  );
+}
+
+function nextStep(chapter: Chapter, file: string): string {
+  const argument = file === inProject(exerciseFile(chapter)) ? '' : ` ${quoted(file)}`;
+  return (
+    `Next: ${typed('watch')} ${chapterNumber(chapter.name)}${argument}\n` +
+    `      and edit ${file}\n` +
+    `The lesson: ${pageCommand(chapterNumber(chapter.name))}`
+  );
+}

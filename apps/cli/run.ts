@@ -1,0 +1,64 @@
+// `raft-notebook run 3`: opens a chapter in the stepper, one of its challenges, or a recorded run.
+
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../../lib/root.ts';
+import { exerciseFile } from '../../lib/scenario/files.ts';
+import type { StepperFlags } from '../../lib/stepper/open.ts';
+import { open, withStepperFlags } from '../../lib/stepper/open.ts';
+import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
+import { chapterNamed, chapterNameFrom, withExercise } from './chapter-names.ts';
+import { ownWork } from './project.ts';
+
+interface Flags extends StepperFlags {
+  readonly exercise?: string | true;
+}
+
+export const command = withStepperFlags(
+  subcommand(
+    'run',
+    'Steps through the scenarios of a chapter, or through a recorded run, or plays a challenge. Press ? to see the keys.',
+  ).argument(
+    '<what>',
+    'a chapter, such as 3 or voting; a trace file; or the name of a myth, or of a run that a verdict names',
+  ),
+)
+  .option('--exercise [file]', "let your own node take the chapter's steps")
+  .action(async (what: string, { exercise, ...flags }: Flags) => {
+    const trace = traceAt(what);
+    if (flags.challenge !== undefined && (trace !== undefined || exercise)) {
+      const other = exercise ? '--exercise' : 'a recorded run';
+      throw new UsageError(`--challenge plays with the rules of a chapter, not with ${other}.`);
+    }
+    if (trace !== undefined) {
+      if (exercise) throw new UsageError('--exercise needs a chapter, not a recorded run.');
+      return openFile(trace, flags);
+    }
+    const chapter = await chapterNamed(chapterNameFrom(what));
+    if (!exercise) return open(chapter, flags);
+    withExercise(chapter);
+    const { recorderFor } = await import('../grader/own-runs.ts');
+    const file = exercise === true ? ownWork(exerciseFile(chapter)) : exercise;
+    return open(chapter, flags, { record: await recorderFor(chapter, file) });
+  });
+
+/** The file that is meant, if it is not a chapter. */
+function traceAt(what: string): string | undefined {
+  if (statSync(what, { throwIfNoEntry: false })?.isFile()) return what;
+  if (/\.jsonl?$/.test(what)) throw new UsageError(`There is no file ${what}.`);
+  const name = `${what}.trace.jsonl`;
+  const folders = ['myths', 'harm'].map((folder) => join(root, 'traces', folder));
+  const folder = folders.find((each) => existsSync(each) && readdirSync(each).includes(name));
+  return folder && join(folder, name);
+}
+
+async function openFile(file: string, flags: StepperFlags): Promise<void> {
+  const { readTrace } = await import('../../lib/trace/files.ts');
+  const { header } = readTrace(file);
+  const { chapterOf, variantMyths } =
+    header.myth === undefined ? {} : await import('../../myths/myths.ts');
+  const myth = variantMyths?.find(({ name }) => name === header.myth);
+  const chapter =
+    myth && chapterOf ? chapterOf(myth) : await chapterNamed(chapterNameFrom(header.chapter));
+  return open(chapter, { ...flags, trace: file });
+}

@@ -1,0 +1,22 @@
+// The steps of an exercise, as `watch` and `progress` show them.
+
+import type { TriedStep } from '../../lib/exercise/steps.ts';
+import { sayStep } from '../../lib/exercise/steps.ts';
+import { beside, plainText, styled } from '../../lib/terminal/text.ts';
+
+/** A line for each step. The first that does not work also says what its run expects. */
+export function stepLines(steps: readonly TriedStep[], margin = ''): string {
+  const current = steps.find(({ works }) => !works);
+  return steps
+    .flatMap((each) => [
+      `${margin}${markOf(each)} ${sayStep(each)}`,
+      ...(each === current
+        ? beside(`${margin}  `, `The run to get working: ${each.step.about}`, 80)
+        : []),
+    ])
+    .map((line) => `${process.stdout.isTTY ? line : plainText(line)}\n`)
+    .join('');
+}
+
+const markOf = ({ works }: TriedStep) =>
+  works === undefined ? '·' : works ? styled('good', '✓') : styled('bad', '✗');

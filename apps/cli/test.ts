@@ -1,0 +1,98 @@
+// `raft-notebook test 3 ada.ts`: runs a tape suite on a submission, and prints TAP.
+
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join, resolve } from 'node:path';
+import { assignmentNamed } from '../../chapters/assignments.ts';
+import { milestones } from '../../chapters/capstone/milestones.ts';
+import { isFeatureName } from '../../chapters/features.ts';
+import { suiteError } from '../grader/course.ts';
+import { namedBy } from '../grader/intake/choose.ts';
+import { namedNode } from '../grader/load.ts';
+import type { ProgramFlags } from '../grader/programs.ts';
+import { commandsFrom, programAt } from '../grader/programs.ts';
+import { submissionAt } from '../grader/submissions.ts';
+import { suiteFileAt } from '../grader/suite-file.ts';
+import { writeRun } from '../grader/write-run.ts';
+import { runSuite } from '../../lib/grader/suite.ts';
+import { counts } from '../../lib/report/report.ts';
+import { root } from '../../lib/root.ts';
+import type { Assignment } from '../../lib/scenario/assignment.ts';
+import { seedFrom, subcommand, UsageError } from '../../lib/terminal/flags.ts';
+import { aboutUnsandboxed, capstone } from './capstone.ts';
+import { gradedChapterFrom, featuresFrom } from './choose-chapter.ts';
+import { inProject } from './project.ts';
+
+interface Flags extends ProgramFlags {
+  readonly chapter?: Assignment;
+  readonly seed: number;
+  readonly allowUnsandboxed?: true;
+}
+
+/** A chapter, a milestone, or features. The whole capstone is its last milestone. */
+function assignmentFrom(text: string): Assignment {
+  const name = text.toLowerCase();
+  if (name.split(/[,+]/).some(isFeatureName)) return featuresFrom(name);
+  return (name === capstone ? milestones.at(-1) : assignmentNamed(name)) ?? gradedChapterFrom(text);
+}
+
+export const command = subcommand(
+  'test',
+  'Runs a tape suite on a submission, or on our solution, and prints TAP.',
+)
+  .argument('<suite>', 'a file such as 03-voting/course.ts, or a chapter for our own checks')
+  .argument('[submission]', 'a file, a folder, or a zip file; without it, our solution')
+  .option(
+    '--chapter <chapter>',
+    'the chapter, capstone, or features such as figure-2, if the path of the suite does not say',
+    assignmentFrom,
+  )
+  .option('--allow-unsandboxed', aboutUnsandboxed)
+  .option('--seed <number>', 'the seed of its runs', seedFrom, 1)
+  .option('--exec <command>', 'test a program in any language, which this starts in the folder')
+  .option('--build <command>', 'compile the program first')
+  .action(async (suite: string, path: string | undefined, flags: Flags) => {
+    const isFile = /\.[cm]?[jt]s$/.test(suite);
+    const file = isFile ? suite : join(root, 'suites', `${gradedChapterFrom(suite).name}.ts`);
+    if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
+    const named =
+      flags.chapter ??
+      assignmentNamed(basename(dirname(resolve(file)))) ??
+      namedBy(resolve(file).split(/[\\/]/));
+    const assignment = assignmentNamed(named?.name ?? '');
+    if (!assignment)
+      throw new UsageError(`Say which chapter ${file} tests: --chapter N, capstone, or figure-2.`);
+    const asked = {
+      chapters: [assignment],
+      isCapstone: milestones.includes(assignment),
+      allowsUnsandboxed: flags.allowUnsandboxed,
+    };
+    const commands = commandsFrom(flags, asked);
+    const scratch = mkdtempSync(join(tmpdir(), 'raft-test-'));
+    process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
+    const submission = commands
+      ? await programAt(path ?? '.', asked, commands, scratch)
+      : path !== undefined && (await submissionAt(path, asked));
+    const node =
+      submission &&
+      (await namedNode(submission.exercises.get(assignment)?.submitted, submission.title));
+    const results = await suiteFileAt(file)
+      .then((loaded) =>
+        runSuite(assignment, loaded, node || assignment.node, flags.seed, {
+          onTap: (text) => void process.stdout.write(text),
+          write: (trace) =>
+            writeRun(trace, { folder: inProject('graded/runs') }, trace.header.steps),
+        }),
+      )
+      .catch((error: unknown) => {
+        throw suiteError(file, error);
+      })
+      .finally(async () => {
+        if (node) node.stop();
+        if (submission) await submission.close?.();
+      });
+    if (results.length === 0) throw new UsageError(`${file} has no tests.`);
+    for (const { command } of results)
+      if (command !== undefined) console.log(`# See this run: ${command}`);
+    process.exitCode = results.every(counts) ? 0 : 1;
+  });

@@ -1,0 +1,43 @@
+// The file that says which nodes there are, and where. All nodes of a cluster need the same one.
+
+import type { NodeId } from '../../lib/node/contract.ts';
+import { UsageError } from '../../lib/terminal/flags.ts';
+import { readJson } from '../../lib/terminal/json-file.ts';
+import { replaceFile } from './files.ts';
+
+export interface Address {
+  readonly host: string;
+  readonly port: number;
+}
+
+export interface ClusterFile {
+  /** The nodes with which the cluster starts. The others can be added later. */
+  readonly voters: readonly NodeId[];
+  /** For each node, where clients reach it, and where the other nodes do. */
+  readonly nodes: Readonly<Record<NodeId, { readonly clients: Address; readonly peers: Address }>>;
+  /** What nodes say to each other so that nobody else is taken for one. */
+  readonly secret: string;
+}
+
+const isLocal = ({ host }: Address) => ['localhost', '127.0.0.1', '::1'].includes(host);
+
+/** Returns when the file is safe. Without its secret, no node would open its folder again. */
+export function writeCluster(path: string, cluster: ClusterFile): void {
+  replaceFile(path, Buffer.from(`${JSON.stringify(cluster, null, 2)}\n`));
+}
+
+/** Reads the file. Throws UsageError if it is not complete. */
+export function readCluster(path: string): ClusterFile {
+  const { voters, nodes, secret } = (readJson(path) ?? {}) as Partial<ClusterFile>;
+  if (!voters || !nodes || secret === undefined) {
+    throw new UsageError(`${path}: expected the fields voters, nodes, and secret`);
+  }
+  const missing = voters.find((id) => !nodes[id]);
+  if (missing !== undefined) throw new UsageError(`${path}: expected the addresses of ${missing}`);
+  if (secret.length < 16 && !Object.values(nodes).every(({ peers }) => isLocal(peers))) {
+    throw new UsageError(
+      `${path}: expected a secret of at least 16 characters for other computers`,
+    );
+  }
+  return { voters, nodes, secret };
+}

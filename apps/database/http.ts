@@ -1,0 +1,287 @@
+// HTTP for people and their programs: `PUT /x` sets x, `GET /x` reads it, and `GET /` tells how the node is.
+
+import { randomBytes } from 'node:crypto';
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
+import type { ClientCommand, LocalEvent, NodeId } from '../../lib/node/contract.ts';
+import { isRead } from '../../lib/node/key-value.ts';
+import { changesMembers, fixedMembers } from './abilities.ts';
+import type { ClusterFile } from './cluster-file.ts';
+import { deleted, full, noSession, register, useLimits } from './commands.ts';
+import type { DiskFile } from './disk.ts';
+import type { Answer, Host } from './host.ts';
+import type { Peers } from './peers.ts';
+import {
+  allowOnly,
+  bodyOf,
+  commandOf,
+  numberIn,
+  orderIn,
+  pathOf,
+  Refusal,
+  targetOf,
+} from './requests.ts';
+import { latestOf, UsedNumbers } from './sessions.ts';
+import { maxStoreBytes, usesLimits } from './store.ts';
+import { objectionTo, plainText } from './websites.ts';
+
+/** After this time without an answer, the client is told that the outcome is unknown. */
+const answerMs = 5000;
+
+interface Reply {
+  readonly status: number;
+  readonly text: string;
+  readonly location?: string;
+  /** Leaves out the final line feed. */
+  readonly isExact?: boolean;
+}
+
+interface Waiter {
+  readonly command: string | undefined;
+  readonly tell: (answer: Answer) => void;
+}
+
+export class Front {
+  private readonly id: NodeId;
+  private readonly cluster: ClusterFile;
+  private readonly host: Host;
+  private readonly peers: Peers;
+  private readonly disk: DiskFile;
+  /** False for a node of somebody's own, which knows neither our limits nor registered sessions. */
+  private readonly isOurs: boolean;
+  /** Who waits for an answer, by client and number, or by the command of an administrator. */
+  private readonly waiting = new Map<string, readonly Waiter[]>();
+  /** Names for clients that have none. A name is used again, so that the nodes do not have to remember more and more of them. */
+  private readonly unused: { readonly client: string; sequence: number }[] = [];
+  private names = 0;
+  /** What the status tells an operator to do. */
+  warnings = (): readonly string[] => [];
+  readonly used = new UsedNumbers();
+
+  constructor(
+    id: NodeId,
+    cluster: ClusterFile,
+    host: Host,
+    peers: Peers,
+    disk: DiskFile,
+    isOurs: boolean,
+  ) {
+    this.id = id;
+    this.cluster = cluster;
+    this.host = host;
+    this.peers = peers;
+    this.disk = disk;
+    this.isOurs = isOurs;
+  }
+
+  readonly listener: RequestListener = (request, response) => {
+    this.reply(request).then(
+      (reply) => send(response, reply),
+      (error: Error) => {
+        // The node handles its events elsewhere, so anything else is wrong with the request, too.
+        const status = error instanceof Refusal ? error.status : 400;
+        send(response, { status, text: error.message });
+      },
+    );
+  };
+
+  /** Passes on what the node tells a client. */
+  answer(answer: Answer): void {
+    const key = keyOf(answer);
+    const waiting = this.waiting.get(key) ?? [];
+    this.waiting.delete(key);
+    for (const { tell } of waiting) tell(answer);
+  }
+
+  private async reply(request: IncomingMessage): Promise<Reply> {
+    const { method = '', url = '/' } = request;
+    const objection = objectionTo(request.headers, this.cluster);
+    if (objection) throw new Refusal(403, objection);
+    const { key, parameters } = targetOf(url);
+    const body = await bodyOf(request);
+    if (key === undefined) {
+      if (method === 'POST' && parameters.has('session')) return this.register(parameters);
+      allowOnly(parameters, method === 'GET' ? ['all'] : []);
+      if (method === 'POST') return this.administer(body, request);
+      if (method !== 'GET') throw new Refusal(405, 'Expected GET, or POST from an administrator.');
+      const text = parameters.has('all') ? JSON.stringify(this.host.state) : this.status();
+      return { status: 200, text };
+    }
+    const command = commandOf(method, key, body, parameters);
+    const number = numberIn(parameters);
+    const path = pathOf(key, parameters);
+    if (number) this.checkNumber({ command, ...number });
+    // A read changes nothing, so it needs no session.
+    const answer = await (number && method !== 'GET'
+      ? this.executeOnce({ command, ...number })
+      : this.execute(command));
+    return { ...this.replyTo(command, answer, path), isExact: parameters.has('exact') };
+  }
+
+  /** Each request gets a new name, so a session that is gone never comes back (thesis §6.3). */
+  private async register(parameters: URLSearchParams): Promise<Reply> {
+    allowOnly(parameters, ['session']);
+    if (!this.isOurs)
+      throw new Refusal(
+        400,
+        'This node registers no sessions. Choose a name: ?client=ann&sequence=1.',
+      );
+    const client = `session-${randomBytes(16).toString('hex')}`;
+    const answer = await this.execute(register(client));
+    if (!answer) return { status: 504, text: 'No answer yet. Ask for another session.' };
+    if (!answer.applied) return this.elsewhere(answer.leaderId, '/?session');
+    return { status: 200, text: client };
+  }
+
+  /** Puts `useLimits` into the log before this leader's first write, unless it is known to be there. */
+  private request(command: ClientCommand): Promise<Answer | undefined> {
+    const { state } = this.host;
+    if (this.isOurs && state.role === 'leader' && !isRead(command.command) && !usesLimits(state))
+      this.host.handle({ type: 'ClientRequest', command: useLimits });
+    return this.ask({ type: 'ClientRequest', ...command }, keyOf(command));
+  }
+
+  private checkNumber(command: Required<Omit<ClientCommand, 'read'>>): void {
+    const latest = latestOf(this.host.state, command.client);
+    if (latest > command.sequence) {
+      throw new Refusal(409, `This client is already at number ${latest}. Nothing was changed.`);
+    }
+    const isRival = this.waiting
+      .get(keyOf(command))
+      ?.some((each) => each.command !== command.command);
+    if (isRival || this.used.isReused(this.host.state, command)) throw reused();
+  }
+
+  private async executeOnce(command: ClientCommand): Promise<Answer | undefined> {
+    const answer = await this.request(command);
+    // Another command with this number may have been in the log, but not yet applied.
+    const isOther =
+      answer?.command !== command.command || this.used.isReused(this.host.state, command);
+    if (answer?.applied && isOther) throw reused();
+    return answer;
+  }
+
+  /** Executes a command under a name of this node. */
+  private async execute(command: string): Promise<Answer | undefined> {
+    const name = this.unused.pop() ?? {
+      client: `${this.id}${this.peers.life}n${++this.names}`,
+      sequence: 0,
+    };
+    name.sequence += 1;
+    // A lease would not be safe here: a process that was paused does not notice that time has passed.
+    const request = { command, ...name, ...(isRead(command) && ({ read: 'index' } as const)) };
+    const answer = await this.request(request);
+    this.unused.push(name);
+    return answer;
+  }
+
+  private replyTo(command: string, answer: Answer | undefined, path: string): Reply {
+    if (!answer) {
+      return {
+        status: 504,
+        text: 'No answer yet. The command may still be executed, or not. Find out with GET.',
+      };
+    }
+    const { applied, result = null } = answer;
+    if (!applied) return this.elsewhere(answer.leaderId, path);
+    if (result === full) {
+      const text = `The store is full: it holds at most ${maxStoreBytes / 1e6} MB. Nothing was changed. Delete some keys.`;
+      return { status: 507, text };
+    }
+    if (result === noSession) {
+      const text =
+        'This session has expired, or never existed. If this command was sent before, it may have been executed then. Find out with GET, and register a new session.';
+      return { status: 410, text };
+    }
+    const hasValue = result !== null && result !== deleted;
+    if (isRead(command) && !hasValue) return { status: 404, text: 'There is no such key.' };
+    const isConditional = command.includes(' if ');
+    if (isConditional && result === 'no') {
+      return { status: 412, text: 'The key does not have that value.' };
+    }
+    return { status: 200, text: hasValue && !isConditional ? decodeURIComponent(result) : 'OK' };
+  }
+
+  /** Tells a client which node to ask instead. Nothing was executed. */
+  private elsewhere(leader: NodeId | null, url: string): Reply {
+    const address = leader === null ? undefined : this.cluster.nodes[leader]?.clients;
+    const { refusals } = this.peers;
+    if (!address || leader === null || leader === this.id || refusals.has(leader)) {
+      const text =
+        'This node does not know who leads at the moment. Nothing was changed. Try again.';
+      return { status: 503, text: [text, ...refusals.values()].join('\n') };
+    }
+    const location = `http://${address.host}:${address.port}${url}`;
+    return { status: 307, text: `${leader} leads: ${location}`, location };
+  }
+
+  private ask(event: LocalEvent, key: string): Promise<Answer | undefined> {
+    return new Promise((resolve) => {
+      const giveUp = () => {
+        const others = (this.waiting.get(key) ?? []).filter((each) => each.tell !== tell);
+        if (others.length > 0) this.waiting.set(key, others);
+        else this.waiting.delete(key);
+        resolve(undefined);
+      };
+      const timer = setTimeout(giveUp, answerMs);
+      const tell = (answer: Answer) => {
+        clearTimeout(timer);
+        resolve(answer);
+      };
+      const command = 'command' in event ? event.command : undefined;
+      this.waiting.set(key, [...(this.waiting.get(key) ?? []), { command, tell }]);
+      this.host.handle(event);
+    });
+  }
+
+  private status(): string {
+    const { id, role, currentTerm, commitIndex, configuration, ...others } = this.host.state;
+    const leaderId: unknown = 'leaderId' in others ? others.leaderId : undefined;
+    const voters = configuration?.at(-1) ?? this.cluster.voters;
+    const { pid } = process;
+    const { user, system } = process.cpuUsage();
+    const used = {
+      cpuMs: Math.round((user + system) / 1000),
+      receivedBytes: this.peers.receivedBytes,
+    };
+    const status = { id, role, currentTerm, leaderId, commitIndex, voters, pid, ...used };
+    const { applyVersion } = this.peers.version;
+    const warnings = [...this.peers.refusals.values(), ...this.warnings()];
+    return JSON.stringify({ ...status, applyVersion, ...(warnings.length > 0 && { warnings }) });
+  }
+
+  /** What only somebody on this computer may ask for, and no website: other voters or another leader, or a fault. */
+  private async administer(body: string, { socket, headers }: IncomingMessage): Promise<Reply> {
+    const isHere = /^(::1|(::ffff:)?127\..*)$/.test(socket.remoteAddress ?? '');
+    if (!isHere || headers.origin !== undefined) {
+      throw new Refusal(403, 'Expected an administrator on the same computer.');
+    }
+    const { voters, leader, cut, isFull } = orderIn(body, this.cluster);
+    if ((voters ?? leader) && !changesMembers(this.host.state))
+      throw new Refusal(400, fixedMembers);
+    if (cut) this.peers.cut = cut;
+    if (isFull) this.disk.isFull = true;
+    if (leader !== undefined) this.host.handle({ type: 'TransferLeadership', target: leader });
+    if (!voters) return { status: 200, text: 'OK' };
+    const sorted = [...voters].sort();
+    const command = `voters ${sorted.join(' ')}`;
+    const answer = await this.ask({ type: 'ChangeConfiguration', voters: sorted }, command);
+    if (!answer) return { status: 504, text: 'No answer yet. The change may still happen.' };
+    return answer.applied ? { status: 200, text: command } : this.elsewhere(answer.leaderId, '/');
+  }
+}
+
+const keyOf = ({ client, sequence, command }: ClientCommand): string =>
+  client === undefined ? command : `${client} ${sequence}`;
+
+const reused = () =>
+  new Refusal(409, 'This client has used this number for another command. Nothing was changed.');
+
+function send(response: ServerResponse, { status, text, location, isExact }: Reply): void {
+  const body = isExact ? text : `${text}\n`;
+  response.writeHead(status, {
+    ...plainText,
+    'Content-Length': Buffer.byteLength(body),
+    ...(location !== undefined && { Location: location }),
+  });
+  response.end(body);
+}

@@ -1,0 +1,173 @@
+// Keeps the rules of chapter 13 within limits that only a real database reaches: the bytes in a message, the size of the store
+// and its sessions, and the time for a write to a large store. The result is as pure as the rules, so a replay uses it, too.
+
+import { applyCommitted } from '../../chapters/09-clients/clients.ts';
+import { noEntry } from '../../chapters/09-clients/state.ts';
+import { takenApart } from '../../chapters/10-snapshots/state.ts';
+import type { Membership, MembershipState } from '../../chapters/11-membership/state.ts';
+import { compactAfter, compactLog, database } from '../../chapters/13-database/database.ts';
+import type { Effect, Message, NodeId, RaftNode } from '../../lib/node/contract.ts';
+import { noOp } from '../../lib/node/key-value.ts';
+import { tableOf } from '../../lib/node/table.ts';
+import type { RuleNode } from '../../lib/rules/node.ts';
+import { replacing } from '../../lib/rules/node.ts';
+import type { MessageOf } from '../../lib/rules/rule.ts';
+import { rulesFor } from '../../lib/rules/rule.ts';
+import { lazyPiecesOf } from './pieces.ts';
+import { SessionTable } from './session-table.ts';
+import { resultFrom, sizeOf, Store } from './store.ts';
+
+/** The most bytes of entries or pieces in a message. The longest command that HTTP accepts fits. */
+export const maxMessageBytes = 300_000;
+
+/** Entries with more bytes than this are not sent again while they are in flight. */
+export const maxRepeatedBytes = 16_000;
+
+/** A log is also compacted once its large applied commands have this many bytes, because writing a snapshot takes time. */
+const compactAboveBytes = 1_000_000;
+const largeCommandBytes = 1000;
+
+/** While a follower lacks applied entries, the leader lets its log grow this many times as large. */
+const patience = 10;
+
+/** The fields are missing until they are needed, so that an ordinary run looks as it does in the chapter. */
+interface State extends MembershipState {
+  /** On a leader: the latest large batch that each follower was sent. */
+  batches?: Readonly<Record<NodeId, Pick<Append, 'term' | 'prevLogIndex' | 'round'>>>;
+  /** The bytes of the large commands that were applied since this node last took a snapshot. */
+  appliedBytes?: number;
+  /** Since this node started, a limit has made its store differ from that of the chapter. */
+  hasEnforced?: true;
+}
+
+const { refine } = rulesFor<Membership>();
+
+/** A follower that is only one message behind would otherwise need the whole snapshot. */
+const compactInTime = refine(compactLog, {
+  when: {
+    'the log has enough applied entries'(me: Readonly<State>) {
+      const { role, peers, matchIndex, lastApplied, log, appliedBytes = 0 } = me;
+      const isNeeded = role === 'leader' && peers.some((id) => (matchIndex[id] ?? 0) < lastApplied);
+      const entries = lastApplied - log.lastIncludedIndex;
+      const fullness = Math.max(entries / compactAfter, appliedBytes / compactAboveBytes);
+      return entries > 0 && fullness >= (isNeeded ? patience : 1);
+    },
+  },
+  also(me: State) {
+    if (me.appliedBytes) me.appliedBytes = 0;
+  },
+});
+
+/** Enforces the limits for each entry, because nodes apply different numbers of entries in a step and must still agree. */
+const applyWithinLimits = refine(applyCommitted, {
+  then(me: State, event, act) {
+    const store = new Store(me);
+    do {
+      me.lastApplied += 1;
+      const entry = me.log.entryAt(me.lastApplied) ?? noEntry;
+      const { command, term } = entry;
+      const result = store.executeOnce(entry);
+      if (command.length > largeCommandBytes)
+        me.appliedBytes = (me.appliedBytes ?? 0) + command.length;
+      act.apply(me.lastApplied, command);
+      const isOwn = me.role === 'leader' && term === me.currentTerm && command !== noOp;
+      if (isOwn && result) act.answer(command, true, me.id, result);
+    } while (me.lastApplied < me.commitIndex);
+    me.machine = store.machine;
+    me.sessions = store.sessions.asRecord();
+    if (store.hasEnforced) me.hasEnforced = true;
+  },
+});
+
+type Append = MessageOf<Membership, 'AppendEntries'>;
+type Install = MessageOf<Membership, 'InstallSnapshot'>;
+
+const isAppend = (message: Message): message is Append => message.type === 'AppendEntries';
+const isInstall = (message: Message): message is Install => message.type === 'InstallSnapshot';
+
+/** The first items that fit into so many bytes of JSON. Stored text is escaped, so each character is a byte. */
+function fitting<Item>(items: readonly Item[], bytes: number): readonly Item[] {
+  let room = bytes;
+  const end = items.findIndex((item) => (room -= JSON.stringify(item).length + 1) < 0);
+  return end < 0 ? items : items.slice(0, end);
+}
+
+/** An item that is too large goes alone, or nothing after it would ever be sent. */
+function oneMessageOf<Item>(items: readonly Item[], bytes = maxMessageBytes): readonly Item[] {
+  const some = fitting(items, bytes);
+  return some.length > 0 ? some : items.slice(0, 1);
+}
+
+/** A leader may always send less than the rules ask for: the reply says how far the follower has come. */
+function shortened(
+  me: State,
+  message: Message,
+  isNewRound: boolean,
+): Append | Install | Message | undefined {
+  if (isInstall(message)) {
+    // A new round repeats the chunk in flight. If that was lost, its beginning is enough to get the transfer going again.
+    const data = oneMessageOf(message.data, isNewRound ? maxRepeatedBytes : maxMessageBytes);
+    return { ...message, data, done: message.done && data.length === message.data.length };
+  }
+  if (!isAppend(message)) return message;
+  const { to, term, prevLogIndex, round, entries } = message;
+  if (fitting(entries, maxRepeatedBytes) === entries) return message;
+  const batch = me.batches?.[to];
+  const isRepeated = batch?.term === term && batch.prevLogIndex === prevLogIndex;
+  // If the follower has replied to a later round and still lacks the batch, it was lost.
+  if (isRepeated && (me.roundAnswered[to] ?? 0) <= batch.round) {
+    // Only a new round needs a message. The reply to any other would lead to the next empty one.
+    return isNewRound ? { ...message, entries: [] } : undefined;
+  }
+  me.batches = { ...me.batches, [to]: { term, prevLogIndex, round } };
+  return { ...message, entries: oneMessageOf(entries) };
+}
+
+/** A snapshot from the disk or from the leader brings plain records. They are converted now, so that no leader has to pause for it. */
+function prepared(state: State): State {
+  const { snapshot } = state;
+  if (snapshot && !takenApart.has(snapshot)) takenApart.set(snapshot, lazyPiecesOf(snapshot));
+  const machine = tableOf(state.machine);
+  if (machine !== state.machine) {
+    sizeOf(machine);
+    SessionTable.of(state.sessions);
+  }
+  return { ...state, machine };
+}
+
+const limited = (rules: RuleNode<State>): RuleNode<State> => ({
+  ...rules,
+  init: (id, peers, saved) => prepared(rules.init(id, peers, saved)),
+  step(before, event) {
+    const { state, effects, fired } = rules.step(before, event);
+    const me = prepared(state);
+    const fewer = effects.flatMap((effect): Effect | [] => {
+      if (effect.type === 'answer' && effect.result)
+        return { ...effect, result: resultFrom(effect.result, effect.command) };
+      if (effect.type !== 'send') return effect;
+      const message = shortened(me, effect.message, me.round > before.round);
+      return message ? { ...effect, message } : [];
+    });
+    return { state: me, effects: fewer, fired };
+  },
+});
+
+const rules = replacing(database, applyWithinLimits, compactInTime);
+
+export const limitedDatabase = limited(rules);
+
+const ofRevision3 = rules.without('catch-up', 'it would not repeat a rejected attempt');
+const earlier = limited(ofRevision3.without('skip-old-acknowledgment').without('read-alone'));
+
+/** What wrote the records that name no revision of the rules. It timed a catch-up round by rounds of messages alone. */
+export const earlierDatabase: RaftNode<State> = {
+  init: (...given) => earlier.init(...given),
+  step: (me, event) =>
+    earlier.step({ ...me, change: me.change && { ...me.change, timedOut: true } }, event),
+};
+
+/** What wrote a record that names this revision of the rules. */
+export function databaseAt(revision: number | undefined): RaftNode<State> {
+  if (revision === undefined) return earlierDatabase;
+  return revision === 3 ? limited(ofRevision3) : limitedDatabase;
+}

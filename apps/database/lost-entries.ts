@@ -1,0 +1,88 @@
+// Notices on a leader that a follower has lost entries that it acknowledged. Raft assumes that this never happens, so the rules take
+// each of its rejections for a late one, and still count it as a reply that confirms their leadership.
+
+import type { Membership, MembershipState } from '../../chapters/11-membership/state.ts';
+import type { Message, NodeId } from '../../lib/node/contract.ts';
+import type { MessageOf } from '../../lib/rules/rule.ts';
+
+type Leader = Readonly<MembershipState>;
+
+/** In this round of this term, the leader already had the follower's acknowledgment up to this index. */
+interface Suspicion {
+  readonly term: number;
+  readonly round: number;
+  readonly matchIndex: number;
+  isProven: boolean;
+}
+
+const isReply = (message: Message): message is MessageOf<Membership, 'AppendEntriesReply'> =>
+  message.type === 'AppendEntriesReply';
+
+/** What to do about a node that has lost its disk, or a part of it (thesis §3.8). */
+export const replacementOf = (node: NodeId): string =>
+  `remove ${node} from the running cluster, and then add an empty node with a name that was never used`;
+
+export class LostEntries {
+  private readonly suspicions = new Map<NodeId, Suspicion>();
+  private readonly state: () => Leader;
+  private readonly warn: (text: string) => void;
+
+  /** `warn` is called once for each loss. */
+  constructor(state: () => Leader, warn: (text: string) => void) {
+    this.state = state;
+    this.warn = warn;
+  }
+
+  /**
+   * Looks at a message that has arrived. False if it is a rejection from a follower that has lost entries. If the node never gets
+   * those, it treats the follower like one that is down: it sends only heartbeats, and doesn't count its replies.
+   */
+  admits(message: Message): boolean {
+    const me = this.state();
+    this.forgetOutdated(me);
+    if (!isReply(message) || message.success || message.term !== me.currentTerm) return true;
+    const { from, prevLogIndex, round } = message;
+    const matchIndex = matchIndexOf(me, from);
+    if (matchIndex === undefined || prevLogIndex > matchIndex) return true;
+    const suspicion = this.suspicions.get(from);
+    if (!suspicion) {
+      // So far, the rejection may just be older than the acknowledgment.
+      this.suspicions.set(from, {
+        term: me.currentTerm,
+        round: me.round,
+        matchIndex,
+        isProven: false,
+      });
+      return true;
+    }
+    // A later round began after the acknowledgment had arrived, so the follower had those entries before it rejected this message.
+    if (!suspicion.isProven && round > suspicion.round) {
+      suspicion.isProven = true;
+      this.warn(warningAbout(from, suspicion));
+    }
+    return !suspicion.isProven;
+  }
+
+  /** A warning for each follower that still lacks what it has lost. */
+  warnings(): readonly string[] {
+    this.forgetOutdated(this.state());
+    return [...this.suspicions]
+      .filter(([, { isProven }]) => isProven)
+      .map(([node, suspicion]) => warningAbout(node, suspicion));
+  }
+
+  private forgetOutdated(me: Leader): void {
+    for (const [node, { term, matchIndex }] of this.suspicions) {
+      if (term !== me.currentTerm || matchIndex !== matchIndexOf(me, node))
+        this.suspicions.delete(node);
+    }
+  }
+}
+
+/** Undefined unless this node leads, and sends to that one. */
+const matchIndexOf = (me: Leader, node: NodeId) =>
+  me.role === 'leader' && me.peers.includes(node) ? me.matchIndex[node] : undefined;
+
+const warningAbout = (node: NodeId, { matchIndex }: Suspicion) =>
+  `${node} has lost entries: it acknowledged the log up to index ${matchIndex}, and no longer has all of that. ` +
+  `Its vote could now cost acknowledged writes. Stop ${node}, ${replacementOf(node)}.`;

@@ -1,0 +1,186 @@
+// Runs each node of a cluster as a process of this computer, and breaks what it is asked to break.
+
+import type { ChildProcess } from 'node:child_process';
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
+import type { NodeId, NodeState } from '../../lib/node/contract.ts';
+import type { ClusterFile } from './cluster-file.ts';
+
+/** What `GET /` says. */
+interface Status {
+  readonly id: NodeId;
+  readonly role: string;
+  readonly currentTerm: number;
+  readonly voters: readonly NodeId[];
+  readonly pid: number;
+}
+
+export class Processes {
+  readonly cluster: ClusterFile;
+  private readonly program: readonly string[];
+  private readonly say: (text: string) => void;
+  private readonly running = new Map<NodeId, ChildProcess>();
+  private readonly started = new Set<NodeId>();
+  private changing: Promise<unknown> = Promise.resolve();
+
+  /** The program is a file and its arguments. It gets the name of the node as one more. `say` takes what there is to tell. */
+  constructor(cluster: ClusterFile, program: readonly string[], say: (text: string) => void) {
+    this.say = say;
+    this.cluster = cluster;
+    this.program = program;
+  }
+
+  start(id: NodeId): void {
+    if (this.running.has(id)) throw new Error(`${id} is already running`);
+    if (!this.cluster.nodes[id]) throw new Error(`There is no node ${id}`);
+    const [file = '', ...args] = this.program;
+    const child = fork(file, [...args, id], {
+      execArgv: [],
+      stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
+    });
+    child.stdout?.setEncoding('utf8').on('data', (text: string) => this.say(text.trimEnd()));
+    this.running.set(id, child);
+    this.started.add(id);
+    child.on('exit', () => {
+      this.running.delete(id);
+      this.say(`${id} has ended.`);
+    });
+  }
+
+  /** Ends a node without any warning, as `kill -9` does. */
+  async crash(id: NodeId): Promise<void> {
+    const child = this.processOf(id);
+    child.kill('SIGKILL');
+    await once(child, 'exit');
+  }
+
+  pause(id: NodeId): void {
+    if (process.platform === 'win32')
+      throw new Error('Windows cannot pause a process. Use crash or cut, or run this in WSL.');
+    this.processOf(id).kill('SIGSTOP');
+  }
+
+  resume(id: NodeId): void {
+    if (process.platform !== 'win32') this.processOf(id).kill('SIGCONT');
+  }
+
+  /** Cuts the links from a node to others: to some, or to all and back. */
+  async cut(id: NodeId, to?: readonly NodeId[]): Promise<void> {
+    const others = [...this.running.keys()].filter((other) => other !== id);
+    await this.administer(id, { cut: to ?? others });
+    if (!to) await Promise.all(others.map((other) => this.administer(other, { cut: [id] })));
+  }
+
+  async heal(): Promise<void> {
+    const healAll = [...this.running.keys()].map((id) => this.administer(id, { cut: [] }));
+    // A node that does not answer yet has just started, and sends to everyone.
+    await Promise.allSettled(healAll);
+  }
+
+  /** Makes the disk of a node full. The node ends at its next write. */
+  async fill(id: NodeId): Promise<void> {
+    await this.administer(id, { isFull: true });
+  }
+
+  /** Makes a node a voter, and starts it if it is not running. */
+  async add(id: NodeId): Promise<void> {
+    if (!this.running.has(id)) this.start(id);
+    await this.inTurn(async () => {
+      const end = performance.now() + 30_000;
+      while (!(await this.statusOf(id))) {
+        this.processOf(id);
+        if (performance.now() > end) throw new Error(`${id} does not answer.`);
+        await setTimeout(50);
+      }
+      await this.change((voters) => [...voters.filter((voter) => voter !== id), id]);
+    });
+  }
+
+  async remove(id: NodeId): Promise<void> {
+    await this.inTurn(() => this.change((voters) => voters.filter((voter) => voter !== id)));
+  }
+
+  /** The addresses of the nodes that are running. */
+  urls(): readonly string[] {
+    return [...this.running.keys()].map((id) => this.urlOf(id));
+  }
+
+  /** Ends all nodes, also those that are paused. */
+  async stop(): Promise<void> {
+    await Promise.all([...this.running.keys()].map((id) => this.crash(id)));
+  }
+
+  /** The leader, once there is one. Throws if that takes too long. */
+  async leader(withinMs = 10_000): Promise<Status> {
+    const end = performance.now() + withinMs;
+    while (performance.now() < end && this.running.size > 0) {
+      const all = await Promise.all([...this.running.keys()].map((id) => this.statusOf(id)));
+      const leader = all.find((status) => status?.role === 'leader');
+      if (leader) return leader;
+      await setTimeout(50);
+    }
+    throw new Error('There is no leader.');
+  }
+
+  /** The state of each node that was ever started; null if it does not answer. */
+  async states(): Promise<Readonly<Record<NodeId, NodeState | null>>> {
+    const states = [...this.started].sort().map(async (id) => {
+      return [id, (await this.readFrom<NodeState>(id, '?all')) ?? null] as const;
+    });
+    return Object.fromEntries(await Promise.all(states));
+  }
+
+  /** Each change of the voters starts from the result of the one before. */
+  private inTurn(change: () => Promise<void>): Promise<void> {
+    const done = this.changing.then(change);
+    this.changing = done.catch(() => undefined);
+    return done;
+  }
+
+  private async change(next: (voters: readonly NodeId[]) => readonly NodeId[]): Promise<void> {
+    const { id, voters } = await this.leader();
+    await this.administer(id, { voters: next(voters) });
+  }
+
+  private async administer(id: NodeId, order: object): Promise<void> {
+    // If the node is not running, its port may belong to another program.
+    this.processOf(id);
+    const request = {
+      method: 'POST',
+      body: JSON.stringify(order),
+      signal: AbortSignal.timeout(10_000),
+    };
+    const response = await fetch(this.urlOf(id), request).catch(() => {
+      throw new Error(`${id} does not answer.`);
+    });
+    if (!response.ok) throw new Error((await response.text()).trim());
+  }
+
+  /** Undefined if the node does not answer, or if a node of another cluster has its port. */
+  private async statusOf(id: NodeId): Promise<Status | undefined> {
+    const status = await this.readFrom<Status>(id);
+    return status?.pid === this.running.get(id)?.pid ? status : undefined;
+  }
+
+  /** What a node says about itself; undefined if it does not answer. */
+  private async readFrom<T>(id: NodeId, query = ''): Promise<T | undefined> {
+    try {
+      const response = await fetch(this.urlOf(id) + query, { signal: AbortSignal.timeout(500) });
+      return (await response.json()) as T;
+    } catch {
+      return undefined;
+    }
+  }
+
+  urlOf(id: NodeId): string {
+    const { host = '', port = 0 } = this.cluster.nodes[id]?.clients ?? {};
+    return `http://${host}:${port}/`;
+  }
+
+  private processOf(id: NodeId): ChildProcess {
+    const child = this.running.get(id);
+    if (child) return child;
+    throw new Error(`${id} is not running`);
+  }
+}

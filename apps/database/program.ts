@@ -1,0 +1,89 @@
+// Runs a program in any language as the node of a real cluster (docs/protocol.md). Unlike in grading, one process answers
+// everything, for as long as the node runs.
+
+import type { NodeId, NodeState, RaftNode, StepResult } from '../../lib/node/contract.ts';
+import { timeoutEvent } from '../../lib/node/contract.ts';
+import { AnswerTooLong, Process, shortened } from '../../lib/sandbox/process.ts';
+import { UsageError } from '../../lib/terminal/flags.ts';
+import { isObject } from '../../lib/terminal/json-file.ts';
+import { pageCommand } from '../../lib/terminal/typed.ts';
+import { LogText } from './log-text.ts';
+
+const secondsPerAnswer = 10;
+
+/** The program has crashed, or has not followed the protocol. The message names it. */
+export class ProgramFailed extends UsageError {}
+
+/** The program ends with this process, however that ends. */
+export class ProgramNode implements RaftNode {
+  private readonly command: string;
+  private readonly process: Process;
+  /** In a replay, one program is every node. */
+  private readonly logs = new Map<NodeId, LogText>();
+
+  /** Runs a shell command in the current folder. */
+  constructor(command: string) {
+    this.command = command;
+    this.process = new Process({ command, folder: process.cwd() });
+  }
+
+  init(...[id, peers, saved]: Parameters<RaftNode['init']>): NodeState {
+    return this.ask(id, JSON.stringify({ init: { id, peers, saved } }), 'init').state;
+  }
+
+  step(...[state, event]: Parameters<RaftNode['step']>): StepResult<NodeState> {
+    return this.ask(state.id, this.logOf(state.id).stepRequest(state, event), event.type);
+  }
+
+  stop(): void {
+    this.process.stop();
+  }
+
+  private logOf(id: NodeId): LogText {
+    const log = this.logs.get(id) ?? new LogText();
+    this.logs.set(id, log);
+    return log;
+  }
+
+  private ask(id: NodeId, request: string, name: string): StepResult<NodeState> {
+    try {
+      const line = this.process.ask(request, secondsPerAnswer);
+      return checked(this.logOf(id).parse(line), line);
+    } catch (error) {
+      const why = error instanceof Error ? error.message : String(error);
+      const advice =
+        error instanceof AnswerTooLong
+          ? '. Each answer has the whole log, so that may have grown too long. For a new cluster, choose another --data.'
+          : '';
+      throw new ProgramFailed(`'${this.command}' failed on ${name}: ${why}${advice}`);
+    }
+  }
+}
+
+function checked(answer: unknown, line: string): StepResult<NodeState> {
+  const { state, effects = [] } = isObject(answer) ? answer : {};
+  if (!isObject(state) || !Array.isArray(effects))
+    throw new Error(`expected {"state": …, "effects": […]}, but it printed: ${shortened(line)}`);
+  if (typeof state.id !== 'string' || typeof state.role !== 'string')
+    throw new Error(`expected a state with id and role, but it printed: ${shortened(line)}`);
+  for (const effect of effects) {
+    if (isEffect(effect)) continue;
+    const found = shortened(JSON.stringify(effect));
+    throw new Error(
+      `expected an effect of the protocol (${pageCommand('protocol')}), but it printed: ${found}`,
+    );
+  }
+  return { effects, ...(answer as Pick<StepResult<NodeState>, 'state'>) };
+}
+
+/** Whether the host can carry it out. */
+function isEffect(effect: unknown): boolean {
+  if (!isObject(effect)) return false;
+  const { type, message, fields, timer, index, command } = effect;
+  if (type === 'send') return isObject(message) && typeof message.to === 'string';
+  if (type === 'persist') return isObject(fields);
+  if (type === 'apply') return typeof index === 'number' && typeof command === 'string';
+  if (type === 'restartTimer' || type === 'stopTimer')
+    return typeof timer === 'string' && Object.hasOwn(timeoutEvent, timer);
+  return type === 'answer';
+}

@@ -1,0 +1,85 @@
+// Starts a node of a cluster in this process: its disk, its connections, and its HTTP.
+
+import { createServer } from 'node:http';
+import type { Server } from 'node:net';
+import { join } from 'node:path';
+import type { MembershipState } from '../../chapters/11-membership/state.ts';
+import type { NodeId, NodeState, RaftNode } from '../../lib/node/contract.ts';
+import { diskOf } from '../../lib/node/disk.ts';
+import type { Address, ClusterFile } from './cluster-file.ts';
+import { wholeOf } from './disk-format.ts';
+import type { DiskFile } from './disk.ts';
+import { lockFolder, openFolder, ownerOf } from './folder.ts';
+import { Host } from './host.ts';
+import { Front } from './http.ts';
+import { limitedDatabase } from './limits.ts';
+import { LostEntries } from './lost-entries.ts';
+import { Peers } from './peers.ts';
+import { Recorder } from './record.ts';
+import { withSessionsKept } from './unlimited-sessions.ts';
+import { applyVersion } from './versions.ts';
+
+export interface Settings {
+  readonly cluster: ClusterFile;
+  /** The folder of the cluster. Each node has a folder of its own in it. */
+  readonly data: string;
+  /** The fields in which the node does not start like any other, the first time. */
+  readonly start?: Partial<NodeState>;
+  /** Called after the node has changed its role. */
+  readonly changed: (state: NodeState) => void;
+  /** Called with what an operator has to know. */
+  readonly warn: (text: string) => void;
+  /** Makes the disk break its promise. */
+  readonly losesUnsynced?: boolean;
+}
+
+/** Throws UsageError if the node must not start with its folder. */
+export async function startNode(node: RaftNode, id: NodeId, settings: Settings): Promise<void> {
+  const { cluster, data, start, changed, warn, losesUnsynced } = settings;
+  const addresses = cluster.nodes[id];
+  if (!addresses) throw new Error(`There is no node ${id} in the file of the cluster`);
+  const life = Date.now();
+  const isOwn = node !== limitedDatabase;
+  const peers = new Peers(id, cluster, life, { applyVersion, isOwn }, warn);
+  let host: Host | undefined;
+  // In someone else's node, we don't know what the state and the rejections mean.
+  const lost = isOwn ? undefined : new LostEntries(() => host?.state as MembershipState, warn);
+  const server = peers.listen((message, sent) => {
+    if (host && (!lost || lost.admits(message))) host.handle(message, sent);
+  });
+  const unlock = await lockFolder(data, id);
+  const owner = ownerOf(id, cluster);
+  let disk: DiskFile;
+  try {
+    await listen(server, addresses.peers);
+    disk = openFolder(data, owner, losesUnsynced, isOwn ? undefined : withSessionsKept);
+  } catch (error) {
+    server.close();
+    unlock();
+    throw error;
+  }
+  const recorder = new Recorder(join(data, id, 'record.jsonl'));
+  const others = cluster.voters.filter((other) => other !== id);
+  const state = disk.saved
+    ? node.init(id, others, disk.saved)
+    : { ...node.init(id, others), ...start };
+  const { lines: line, isNew } = disk;
+  recorder.start(state, { life, ...owner, line, isNew, isOwn });
+  if (!disk.saved) disk.write([wholeOf(diskOf(state).synced)]);
+  host = new Host(node, state, {
+    disk,
+    recorder,
+    changed,
+    compacted: (before, after) => front.used.keep(before, after),
+    send: (message) => peers.send(message),
+    answer: (answer) => front.answer(answer),
+  });
+  const front = new Front(id, cluster, host, peers, disk, node === limitedDatabase);
+  if (lost) front.warnings = () => lost.warnings();
+  await listen(createServer(front.listener), addresses.clients);
+}
+
+const listen = (server: Server, { host, port }: Address): Promise<void> =>
+  new Promise((resolve, reject) => {
+    server.on('error', reject).listen(port, host, resolve);
+  });

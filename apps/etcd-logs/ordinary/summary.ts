@@ -1,0 +1,307 @@
+// Says what etcd's ordinary logs show: who led when, what triggered each change, and how long nobody led.
+
+import { electionSafety } from '../../../lib/checks/election-properties.ts';
+import type { Line, Section } from '../../../lib/terminal/section.ts';
+import { firstWhere } from '../search.ts';
+import { between, sayDuration } from '../times.ts';
+import { sayCampaign, vainCampaignsIn } from './campaigns.ts';
+import type { Ending } from './endings.ts';
+import { endingOf } from './endings.ts';
+import type { Fact, Logs } from './facts.ts';
+import { sayWhen } from './facts.ts';
+import { LaterTerms } from './later-terms.ts';
+import { refusalLines } from './refusals.ts';
+import type { Reign, Reigns } from './reigns.ts';
+import { leaderIn, reignsIn } from './reigns.ts';
+import type { Change, Warning, WarningKind } from './warnings.ts';
+import { sayWarnings, warningsAt } from './warnings.ts';
+
+/** What a lesson can explain. */
+export type Topic = 'slow disk' | 'lost disk' | 'lost majority' | 'broken link' | 'reading logs';
+
+/** The line that sends a reader to the lesson about a topic. */
+export type LessonLine = (topic: Topic) => Line;
+
+/** A lost peer has no topic, because a crash and a broken link both look like that. */
+const topics: Partial<Record<WarningKind, Topic>> = {
+  'slow disk': 'slow disk',
+  'late heartbeat': 'slow disk',
+  'lost entries': 'lost disk',
+};
+
+interface Told {
+  readonly reign: Reign;
+  readonly ending: Ending | undefined;
+  /** True if it won an election that a newer term had already overtaken. That is part of the search for a leader, not another loss. */
+  readonly isOvertaken: boolean;
+  /** The first line of any member in a later term. */
+  readonly later: Fact | undefined;
+}
+
+/** The most important part comes first. */
+export function ordinarySummaryOf(logs: Logs, lessonLine: LessonLine): Section[] {
+  const { facts, warnings } = logs;
+  const { reigns, conflict } = reignsIn(facts);
+  const laterTerms = new LaterTerms(facts);
+  const told = reigns.map((reign, index): Told => {
+    const next = reigns[firstWhere(reigns, ({ term }) => term > reign.term)];
+    const ending = endingOf(reign, next, laterTerms.of(reign.leader, reign.term));
+    const isOvertaken =
+      ending?.trigger === 'newer term' &&
+      laterTerms.wasAhead(ending.at?.other ?? '', reign.term, reign.start?.time) &&
+      index > 0 &&
+      !!next;
+    return { reign, ending, isOvertaken, later: laterTerms.ofAny(reign.term) };
+  });
+  const writers = new Set(facts.map(({ node }) => node));
+  const missing = [
+    ...new Set(
+      facts.flatMap(({ kind, other, former }) =>
+        kind === 'removes' ? [] : [other ?? [], former ?? []].flat(),
+      ),
+    ),
+  ]
+    .filter((id) => !writers.has(id))
+    .sort();
+  const lasting = told.filter(({ isOvertaken }) => !isOvertaken).map(({ reign }) => reign);
+  // Another leader of the same term is no successor.
+  const nextOf = ({ reign }: Told) => lasting[firstWhere(lasting, ({ term }) => term > reign.term)];
+  const changes = told.map((each) => changeOf(each, nextOf(each)));
+  const near = warningsAt(changes, warnings);
+  const lines = told.flatMap((each, index) => [
+    ...linesOf(each, nextOf(each), missing.length === 0),
+    ...(changes[index] ? hintLines(near[index] ?? [], each.ending, lessonLine) : []),
+  ]);
+  return [
+    ...conflictSection(conflict, logs),
+    memberSection(facts, missing),
+    {
+      heading: 'Who led when, and why',
+      lines:
+        lines.length > 0 ? lines : [noLeader(facts), ...hintLines(warnings, undefined, lessonLine)],
+    },
+    ...lossSection(told),
+    campaignSection(facts, lessonLine),
+    { heading: 'Refused votes', lines: refusalLines(facts) },
+    ...temporarySection(logs),
+    limits(conflict !== undefined),
+  ].filter((section) => section.lines.length > 0);
+}
+
+function changeOf(
+  { reign: { leader, term }, ending, isOvertaken }: Told,
+  next: Reign | undefined,
+): Change | undefined {
+  if (!ending || isOvertaken) return undefined;
+  // If the next leader is known only from a later log, the warnings in between are from no particular time.
+  const to = next?.start?.kind === 'leads' || !ending.at ? next?.start?.time : undefined;
+  return { leader, term, from: ending.at?.time, to };
+}
+
+/** etcd's own warnings, and the lessons about them. */
+function hintLines(
+  warnings: readonly Warning[],
+  ending: Ending | undefined,
+  lessonLine: LessonLine,
+): Line[] {
+  const about = new Set(warnings.flatMap(({ kind }) => topics[kind] ?? []));
+  if (ending?.trigger === 'lost majority') about.add('lost majority');
+  if (about.size === 0) about.add('reading logs');
+  const quotes = sayWarnings(warnings).map((says): Line => ['', says]);
+  const intro = ending
+    ? 'From about that time; they may or may not be the cause:'
+    : 'In these logs:';
+  return [
+    ...(quotes.length > 0 ? [['warnings', intro] as const, ...quotes] : []),
+    ...[...about].map(lessonLine),
+  ];
+}
+
+function campaignSection(facts: readonly Fact[], lessonLine: LessonLine): Section {
+  const campaigns = vainCampaignsIn(facts);
+  const lines = campaigns.map((each): Line => [`term ${each.first.term}`, sayCampaign(each)]);
+  if (campaigns.some(({ minority }) => minority))
+    lines.push([
+      '',
+      "A member that doesn't answer may be down, slow, or cut off, or may still hear from a leader.",
+    ]);
+  if (campaigns.some(({ minority, isBack }) => minority && !isBack))
+    lines.push(lessonLine('lost majority'));
+  if (campaigns.some(({ isBack }) => isBack)) lines.push(lessonLine('broken link'));
+  return { heading: 'Elections in vain', lines };
+}
+
+function temporarySection({ temporary }: Logs): Section[] {
+  const lines = temporary.map(([first, last]): Line => {
+    const [from, to] = [Math.min(first.line, last.line), Math.max(first.line, last.line)];
+    return ['', `${from === to ? `line ${from}` : `lines ${from} to ${to}`} of ${first.file}`];
+  });
+  if (lines.length === 0) return [];
+  const why =
+    'When k3s or RKE2 starts, it runs one member alone on a copy of its data. That is not your cluster.';
+  return [{ heading: 'Left out: a temporary etcd', lines: [['', why], ...lines] }];
+}
+
+function conflictSection(conflict: Reigns['conflict'], logs: Logs): Section[] {
+  if (!conflict) return [];
+  const lines = conflict.map((fact): Line => [
+    `line ${fact.line}`,
+    `${leaderIn(fact)} leads term ${fact.term}, says ${fact.file}`,
+  ]);
+  const heading = `Broken: ${electionSafety.name} (${electionSafety.paper})`;
+  return [
+    {
+      heading,
+      isBad: true,
+      lines: [...lines, ...causeLines(conflict, logs)],
+    },
+  ];
+}
+
+/** A cluster that was forced keeps its ID, and counts on from the term of its one member. */
+function causeLines([first, second]: readonly [Fact, Fact], { forced }: Logs): Line[] {
+  const before = forced.filter(({ term, time }) =>
+    term === undefined
+      ? !(between(first.time, time) > 0 && between(second.time, time) > 0)
+      : term < first.term,
+  );
+  const ofLeader = before.findLast(
+    ({ node }) => node === leaderIn(first) || node === leaderIn(second),
+  );
+  const cause = ofLeader ?? before.at(-1);
+  if (!cause) return [['', 'Unless these logs are from different clusters.']];
+  const { node = 'A member', time, line, file } = cause;
+  return [
+    [
+      `line ${line}`,
+      `${node} was forced to start a new cluster (--force-new-cluster)${time ? ` at ${time.text}` : ''}, says ${file}`,
+    ],
+    [
+      '',
+      `That made it the only voter, without asking the others. If they kept running, there were two clusters, and each could elect a leader for the same term. Raft's guarantees don't hold across a forced restart. If both clusters took writes, their data may differ.`,
+    ],
+  ];
+}
+
+function memberSection(facts: readonly Fact[], missing: readonly string[]): Section {
+  const files = new Map<string, Set<string>>();
+  for (const { node, file } of facts)
+    files.set(node, (files.get(node) ?? new Set<string>()).add(file));
+  return {
+    heading: 'Members',
+    lines: [
+      ...[...files]
+        .map(([node, names]): Line => ['', `${node} in ${[...names].join(', ')}`])
+        .sort((a, b) => a[1].localeCompare(b[1])),
+      ...missing.map((node): Line => ['', `${node}, only mentioned by others`]),
+    ],
+  };
+}
+
+function noLeader(facts: readonly Fact[]): Line {
+  const elections = facts.filter(({ kind }) => kind === 'campaigns');
+  const [first, last] = [elections[0], elections.at(-1)];
+  const tried =
+    first && last
+      ? first === last
+        ? ` ${first.node} started an election at ${sayWhen(first)}.`
+        : ` Members started ${elections.length} elections, such as at ${sayWhen(first)} and at ${sayWhen(last)}.`
+      : '';
+  return ['', `These logs name no leader.${tried}`];
+}
+
+function linesOf(
+  { reign, ending, isOvertaken, later }: Told,
+  next: Reign | undefined,
+  hasAll: boolean,
+): Line[] {
+  const { leader, term, start, voters, isTermUnsure } = reign;
+  const label = `term ${isTermUnsure ? '≤' : ''}${term}`;
+  if (isOvertaken && start)
+    return [
+      [
+        label,
+        `${leader} won at ${sayWhen(start)}, but gave way: ${ending?.at?.other} was already in term ${ending?.at?.term}.`,
+      ],
+    ];
+  const since = !start
+    ? "led; the logs don't show since when"
+    : start.kind === 'leads'
+      ? `leads from ${sayWhen(start)}`
+      : `leads, as ${start.node} learns at ${sayWhen(start)}`;
+  const votes = voters.length > 0 ? `, with votes from ${voters.join(' ')}` : '';
+  const first: Line = [label, `${leader} ${since}${votes}`];
+  if (!ending) {
+    const but = later ? `, but ${later.node} was in term ${later.term} by ${sayWhen(later)}` : '';
+    return [first, ['', `The logs show no end of this leadership${but}.`]];
+  }
+  if (ending.isUnsure)
+    return [
+      first,
+      [
+        '',
+        `${ending.says} The logs name no later leader, and don't show whether ${leader} went on leading the others.`,
+      ],
+    ];
+  return [
+    first,
+    ['', `End: ${ending.trigger}. ${ending.says}`],
+    ['', sayGap(reign, ending, next, hasAll)],
+  ];
+}
+
+function sayGap(
+  reign: Reign,
+  { at, isNoticed }: Ending,
+  next: Reign | undefined,
+  hasAll: boolean,
+): string {
+  if (!next) return 'The logs name no later leader.';
+  const [from, to] = [at?.time, next.start?.time];
+  const ms = between(from, to);
+  const isRough = from?.isWholeSeconds === true || to?.isWholeSeconds === true;
+  if (Number.isNaN(ms)) return "The logs don't show how long nobody led.";
+  if (ms <= (isRough ? -1000 : -100))
+    return "The clocks disagree, so the logs don't show how long nobody led.";
+  // A member whose log is missing may have led a term in between, or long before another one heard of it.
+  const isSure = next.start?.kind === 'leads' && (hasAll || next.term === reign.term + 1);
+  const noticed = isNoticed ? ', plus the time that it took to notice' : '';
+  return `${isSure ? 'Nobody led' : 'No leader is known'} for ${sayDuration(ms, isRough)}${noticed}.`;
+}
+
+function lossSection(told: readonly Told[]): Section[] {
+  const losses = told.flatMap(({ reign, ending, isOvertaken }) =>
+    ending && !ending.isUnsure && !isOvertaken
+      ? [{ term: reign.term, trigger: ending.trigger }]
+      : [],
+  );
+  if (losses.length === 0) return [];
+  const lines = [...new Set(losses.map(({ trigger }) => trigger))].map((trigger): Line => {
+    const terms = losses.filter((each) => each.trigger === trigger).map(({ term }) => term);
+    return [
+      `${terms.length}`,
+      `${trigger} (${terms.length === 1 ? 'term' : 'terms'} ${terms.join(', ')})`,
+    ];
+  });
+  return [
+    { heading: `${losses.length} ${losses.length === 1 ? 'loss' : 'losses'} of leadership`, lines },
+  ];
+}
+
+const limits = (isBroken: boolean): Section => ({
+  heading: 'What such logs cannot show',
+  lines: [
+    [
+      'silence',
+      'Why a leader was not heard. Heartbeats are not logged. A warning from that time is a hint, not proof, and trouble may leave no warning.',
+    ],
+    [
+      'safety',
+      `Anything about replication, commits, or clients.${isBroken ? '' : ' No term has two leaders in these logs; no other property of Raft was checked.'}`,
+    ],
+    [
+      'times',
+      'Exact durations. Times come from the clock of each member and may be whole seconds, so leaders are ordered by term.',
+    ],
+  ],
+});

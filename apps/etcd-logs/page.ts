@@ -1,0 +1,69 @@
+// Writes what a log shows as a page of its own: the summary, a diagram, and every step. It needs no other file and no network.
+
+import { diagramOf } from '../../lib/diagram/diagram.ts';
+import { markup } from '../../lib/diagram/markup.ts';
+import { wholePage } from '../../lib/diagram/whole-page.ts';
+import { changesBetween, sayChange } from '../../lib/trace/describe.ts';
+import type { Trace, TraceStep } from '../../lib/trace/trace.ts';
+import { statesOf } from '../../lib/trace/trace.ts';
+import { sayActBriefly } from '../../lib/trace/words.ts';
+import type { Line, Section } from '../../lib/terminal/section.ts';
+
+const style = `
+:root { color-scheme: light dark; }
+body { max-width: 56rem; margin: 2rem auto; padding: 0 1rem; font: 16px/1.5 system-ui, sans-serif; }
+h2.bad { color: #c0362c; }
+dl { display: grid; grid-template-columns: max-content 1fr; gap: 0.2rem 1.5rem; }
+dt, .quiet { opacity: 0.7; }
+dd { margin: 0; }
+svg { max-width: 100%; height: auto; }
+li { margin: 0.6rem 0; }
+`;
+
+/** The page as HTML. Without a trace, it has only the summary. */
+export function logPage(
+  title: string,
+  summary: readonly Section[],
+  trace?: Trace,
+  placeOf = (line: number) => `line ${line}`,
+): string {
+  const parts = [
+    `<h1>${markup(title)}</h1>`,
+    ...summary.map(
+      ({ heading, isBad, lines }) =>
+        `<h2${isBad ? ' class="bad"' : ''}>${markup(heading)}</h2>\n<dl>\n${lines
+          .map(lineItem)
+          .join('\n')}\n</dl>`,
+    ),
+    ...(trace
+      ? [
+          '<h2>What happened</h2>',
+          `<p>${markup(trace.header.about)}</p>`,
+          diagramOf(trace),
+          `<ol>\n${trace.steps.map((step) => stepItem(step, trace, placeOf(step.time))).join('\n')}\n</ol>`,
+        ]
+      : []),
+  ];
+  return wholePage(title, style, parts.join('\n'));
+}
+
+function lineItem([label, text, { linkText, address = text } = {}]: Line): string {
+  const content = linkText ? `<a href="${markup(address)}">${markup(linkText)}</a>` : markup(text);
+  return `<dt>${markup(label)}</dt><dd>${content}</dd>`;
+}
+
+/** What a step did: on the node that acted, and on those that followed. */
+function stepItem(step: TraceStep, trace: Trace, place: string): string {
+  const before = statesOf(trace)[step.step - 1];
+  const all = { ...(step.node !== undefined && { [step.node]: step.changed }), ...step.others };
+  const changes = Object.entries(all).flatMap(([node, changed]) => {
+    const says = changesBetween(before?.[node], changed).map(sayChange).join(', ');
+    return says === '' ? [] : [`${node}: ${says}`];
+  });
+  return [
+    `<li id="step-${step.step}"><b>${markup(sayActBriefly(step))}</b> <span class="quiet">${markup(place)}</span>`,
+    ...(step.note === undefined ? [] : [`<br>${markup(step.note)}`]),
+    ...changes.map((each) => `<br><span class="quiet">${markup(each)}</span>`),
+    '</li>',
+  ].join('');
+}

@@ -1,0 +1,139 @@
+// Grades the capstone: finds the program that a student has begun, and judges it by one milestone after the other.
+
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, extname, join } from 'node:path';
+import { milestones } from '../../chapters/capstone/milestones.ts';
+import { inStages, isReached } from '../../chapters/capstone/reached.ts';
+import type { Report } from '../../lib/report/report.ts';
+import type { Assignment } from '../../lib/scenario/assignment.ts';
+import { UsageError } from '../../lib/terminal/flags.ts';
+import { quoted } from '../../lib/terminal/typed.ts';
+import type { Grading } from './grade.ts';
+import { grade } from './grade.ts';
+import { executable, python, pythonNames } from './installed.ts';
+import { Refused } from './intake/items.ts';
+import { blankFiles } from './intake/own-program.ts';
+import type { ProgramFlags } from './programs.ts';
+import { commandsFrom, programAt } from './programs.ts';
+import type { Asked, Submission } from './submissions.ts';
+import { emptySubmission, shownPath, submissionAt } from './submissions.ts';
+
+/** An editor or git may change the ends of lines. */
+const words = (text: string) => text.replace(/\s+/g, ' ').trim();
+
+/** The file in this folder that is no longer blank. If there are several, the one that was saved last. */
+export const begunIn = (folder: string): string | undefined =>
+  blankFiles()
+    .map(([name, blank]) => ({ file: join(folder, name), blank }))
+    .filter(({ file }) => existsSync(file))
+    .filter(({ file, blank }) => words(readFileSync(file, 'utf8')) !== words(blank))
+    .map(({ file }) => file)
+    .sort((one, other) => statSync(other).mtimeMs - statSync(one).mtimeMs)[0];
+
+/** The milestones, and then the extensions, if some were chosen. */
+export const stagesWith = (features: Assignment | undefined): readonly Assignment[] =>
+  features === undefined || features.name === 'figure-2'
+    ? milestones
+    : [
+        ...milestones,
+        {
+          ...features,
+          title: 'Extensions',
+          adds: `${features.name.split('+').slice(1).join(', ')}. What each asks for: npx raft-notebook notebook grading`,
+        },
+      ];
+
+/** What starts a file, unless it is a script for our own sandbox. */
+function usualFlags(file: string): ProgramFlags {
+  const name = quoted(basename(file));
+  if (extname(file) === '.py') return { exec: `${python() ?? pythonNames()[0]} ${name}` };
+  const raft = executable('raft');
+  return extname(file) === '.go' ? { build: `go build -o ${raft} ${name}`, exec: `./${raft}` } : {};
+}
+
+/** A file or a folder, and how to start the program there, if its name does not tell. */
+export interface Work extends ProgramFlags {
+  readonly path: string;
+}
+
+/** Looks for the program once, so that every stage judges the same one. */
+function submissionsOf({ path, ...flags }: Work): (stage: Assignment) => Promise<Submission> {
+  const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory();
+  const file = isFolder ? (begunIn(path) ?? join(path, 'raft.ts')) : path;
+  const title = flags.exec ?? shownPath(file);
+  const isGiven = flags.exec !== undefined || flags.build !== undefined;
+  const commands = commandsFrom(isGiven ? flags : usualFlags(file), { chapters: milestones });
+  if (!isGiven && isFolder && !existsSync(file))
+    throw new UsageError(`You have begun no raft.ts, raft.py, or raft.go in ${path}.`);
+  return async (stage) => {
+    const asked = { chapters: [stage] };
+    try {
+      const found = commands
+        ? programAt(dirname(file), asked, commands, '')
+        : submissionAt(file, asked);
+      return { ...(await found), title };
+    } catch (error) {
+      // An editor may remove the file for a moment while it saves.
+      if (error instanceof Refused) return emptySubmission(title, asked, error.message);
+      throw error;
+    }
+  };
+}
+
+/** Hears of each stage that is reached, with the report on it alone. */
+type OnReached = (stage: Assignment, report: Report) => void;
+
+/** A student's own work. */
+export const gradeStages = async (
+  work: Work,
+  stages: readonly Assignment[],
+  grading: Grading,
+  onReached?: OnReached,
+): Promise<Report> => inOrder(submissionsOf(work), stages, grading, onReached);
+
+/** The report on what was handed in. A capstone takes the same way as in its student's `grade capstone`. */
+export async function gradeHandedIn(
+  submission: Submission,
+  { isCapstone }: Asked,
+  grading: Grading,
+): Promise<Report> {
+  const { chapters, exercises, close } = submission;
+  const only = (stage: Assignment) => ({
+    ...submission,
+    chapters: [stage],
+    exercises: new Map([...exercises].filter(([each]) => each === stage)),
+  });
+  try {
+    if (!isCapstone || exercises.size === 0) return await grade(submission, grading);
+    return await inOrder(only, chapters, grading);
+  } finally {
+    await close?.();
+  }
+}
+
+/** The extensions may run on the same chapter as the last milestone, and their runs must not replace its. */
+const runsOf = (stage: Assignment, { runs }: Grading): Grading['runs'] =>
+  runs && !milestones.includes(stage) ? { folder: join(runs.folder, 'extensions') } : runs;
+
+/** Stops at the first stage that is not reached. The report has the tests of all stages. */
+async function inOrder(
+  submissionFor: (stage: Assignment) => Submission | Promise<Submission>,
+  stages: readonly Assignment[],
+  grading: Grading,
+  onReached?: OnReached,
+): Promise<Report> {
+  const reports: Report[] = [];
+  for (const stage of stages) {
+    // The types are the same for each stage.
+    const skipTypes = grading.skipTypes || reports.length > 0;
+    const runs = runsOf(stage, grading);
+    const report = await grade(await submissionFor(stage), { ...grading, skipTypes, runs });
+    reports.push(report);
+    if (!isReached(stage, report.tests)) break;
+    onReached?.(stage, report);
+  }
+  const rest = { title: '', chapters: stages.slice(reports.length), exercises: new Map() };
+  const tests = [...reports, await grade(rest, grading)].flatMap((report) => report.tests);
+  const files = new Map(reports.flatMap((report) => [...(report.files ?? [])]));
+  return inStages(stages, { submission: '', ...reports.at(-1), files, tests });
+}

@@ -1,0 +1,25 @@
+// Runs a course's own tests on a submission. Only a course that has some loads this.
+
+import { runSuite } from '../../lib/grader/suite.ts';
+import type { Unscored } from '../../lib/report/manifest.ts';
+import type { JsonNode } from '../../lib/sandbox/json-node.ts';
+import type { Assignment } from '../../lib/scenario/assignment.ts';
+import type { Job } from './job.ts';
+import { suiteFileAt } from './suite-file.ts';
+import { writeRun } from './write-run.ts';
+
+export async function courseResults(
+  assignment: Assignment,
+  suite: string,
+  node: JsonNode,
+  { seed, runs, hidden }: Job,
+): Promise<readonly Unscored[]> {
+  // A file that has changed since it was tried is no mistake of the student.
+  const file = await suiteFileAt(suite).catch((cause: unknown) => {
+    throw new Error(`${suite} can no longer be loaded`, { cause });
+  });
+  return runSuite(assignment, file, node, seed, {
+    hidden,
+    write: runs && ((run) => writeRun(run, runs, run.header.steps)),
+  });
+}

@@ -1,0 +1,202 @@
+// Makes each chapter's exercise from its rules.
+
+import { posix } from 'node:path';
+import ts from 'typescript';
+import { gradedChapters as chapters } from '../../chapters/chapters.ts';
+import { exercisePlans } from '../../chapters/exercise-plans.ts';
+import { solutions } from '../../chapters/solutions.ts';
+import { actionIn } from '../../lib/exercise/earlier-action.ts';
+import { gapsOf, importsFinished, rulesWrittenIn, todosIn } from '../../lib/exercise/gaps.ts';
+import type { Need } from '../../lib/exercise/needs.ts';
+import type { SourceText } from '../../lib/exercise/rule-code.ts';
+import { filledIn, inOrder, join, withGaps } from '../../lib/exercise/rule-code.ts';
+import { helpersOf, namesOf, namesUsed, parse } from '../../lib/exercise/syntax.ts';
+import { textOf } from '../../lib/root.ts';
+import type { RuleInfo } from '../../lib/rules/rule.ts';
+import { exerciseFile, topicFile } from '../../lib/scenario/files.ts';
+import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { aboutExercise, aboutRule, comment } from './exercise-comments.ts';
+
+type Needs = Readonly<Record<string, readonly Need[]>>;
+
+/** The text of a chapter's exercise, before it is formatted. `needs` only go into its comments. */
+export function unformattedExercise(chapter: Chapter, needs: Needs = {}): string {
+  const { rules, leftOut } = solutionOf(chapter);
+  const { finished = [] } = chapter;
+  const given = [...rules].filter(([, rule]) => finished.includes(rule)).map(([name]) => name);
+  const solution = { file: exerciseFile(chapter), text: usingFinished(chapter, given, leftOut) };
+  const parts = partsOf(chapter, parse(solution).statements);
+  // A function that several rules use belongs to the first of them.
+  const order = parts
+    .flatMap(({ declaration, helpers }) => [...helpers, declaration])
+    .flatMap(namesOf);
+  const files = withGaps(
+    [chapter.steps?.length ? { ...solution, text: inOrder(solution, order) } : solution],
+    rules,
+    {
+      comment: (rule, code) => aboutRule(chapter, rule, code, needs[rule.name] ?? []),
+      earlier: ({ refines }, action) => (action === 'also' ? [] : statementsOf(refines, action)),
+      withheld: exercisePlans[chapter.name]?.withheld ?? {},
+    },
+  );
+  const hidden = parts.flatMap((part) => part.hidden.flatMap(namesOf));
+  const used = parts
+    .flatMap(({ declaration, helpers }) => [declaration, ...helpers])
+    .flatMap((each) => [...namesUsed(each)]);
+  const { text } = join(files, leftOut, new Set(used.filter((name) => !hidden.includes(name))));
+  return [
+    `${aboutExercise(chapter, rulesOf(chapter))}\n`,
+    "import { todo } from '../../lib/exercise/todo.ts';",
+    withHeadings(chapter, text, parts),
+    // A later exercise may build on this one.
+    ...(given.length > 0 ? ["export * from './finished.ts';\n"] : []),
+  ].join('\n');
+}
+
+/** Our rules in one text, in which the list takes those that are `given` from finished.ts. */
+function usingFinished(
+  chapter: Chapter,
+  given: readonly string[],
+  leftOut: ReadonlySet<string>,
+): string {
+  const { file, text } = fillingOf(chapter);
+  if (given.length === 0) return text;
+  const statements = [...parse({ file, text }).statements];
+  const isGiven = (each: ts.Statement) => given.includes(namesOf(each)[0] ?? '');
+  const theirs = statements.filter(isGiven).flatMap((each) => helpersOf(each, statements));
+  const names = new RegExp(`(?<![\\w.])(${given.join('|')})\\b`, 'g');
+  const rest = statements
+    .filter((each) => !isGiven(each))
+    .map((each) => each.getFullText().replace(names, 'finished.$1'));
+  const whole = `import * as finished from './finished.ts';\n${rest.join('')}`;
+  return join([{ file, text: whole }], new Set([...leftOut, ...theirs.flatMap(namesOf)])).text;
+}
+
+/** The code of one rule. */
+interface Part {
+  readonly rule: RuleInfo;
+  readonly declaration: ts.Statement;
+  /** The chapter's own functions and constants that it uses. */
+  readonly helpers: readonly ts.Statement[];
+  /** Those that an exercise does not have, because only the body of a function names them. */
+  readonly hidden: readonly ts.Statement[];
+}
+
+/** The rules that these statements of a chapter declare, in the order in which a student writes them. */
+export function partsOf(chapter: Chapter, statements: readonly ts.Statement[]): Part[] {
+  const { rules } = solutionOf(chapter);
+  const isValue = (each: ts.Statement) =>
+    !ts.isInterfaceDeclaration(each) &&
+    !ts.isTypeAliasDeclaration(each) &&
+    !each.getText().includes('rulesFor<');
+  const values = statements.filter((each) => isValue(each) && !rules.has(namesOf(each)[0] ?? ''));
+  const isHidden = (each: ts.Statement) => /^const \w+ = \(|^function /.test(each.getText());
+  const asked = gapsOf(chapter);
+  const order = new Set([...asked, ...rulesWrittenIn(chapter)].map(({ rule }) => rule));
+  return [...order].flatMap((rule) => {
+    const declaration = statements.find((each) => rules.get(namesOf(each)[0] ?? '') === rule);
+    if (!declaration) return [];
+    const helpers = helpersOf(
+      declaration,
+      values,
+      exercisePlans[chapter.name]?.withheld?.[rule.name],
+    );
+    return [{ rule, declaration, helpers, hidden: helpers.filter(isHidden) }];
+  });
+}
+
+/** Puts the goal of each step above the first declaration that belongs to it. */
+function withHeadings({ steps = [] }: Chapter, text: string, parts: readonly Part[]): string {
+  const statements = [...parse({ file: 'exercise.ts', text }).statements];
+  const headings = new Map<ts.Statement | undefined, string>();
+  let start = 0;
+  for (const [place, { goal, about, rules }] of steps.entries()) {
+    const names = parts
+      .filter(({ rule }) => rules.includes(rule.name))
+      .flatMap(({ declaration, helpers }) => [declaration, ...helpers].flatMap(namesOf));
+    const belongs = (each: ts.Statement, at: number) =>
+      at >= start && names.includes(namesOf(each)[0] ?? '');
+    headings.set(
+      statements.find(belongs),
+      `\n\n// ===== Step ${place + 1} of ${steps.length}: ${goal} =====\n${comment(about)}`,
+    );
+    start = statements.findLastIndex(belongs) + 1;
+  }
+  return `${statements.map((each) => (headings.get(each) ?? '') + each.getFullText()).join('')}\n`;
+}
+
+/** True if someone has worked on this exercise, or may have: it has fewer todos, or it is from an earlier release. */
+export const isBegun = (chapter: Chapter, text: string): boolean =>
+  gapCount(text) < gapCount(unformattedExercise(chapter)) ||
+  (chapter.finished !== undefined && !importsFinished(text));
+
+/** The rules that a chapter writes, and what its exercise does without: variants and their rules. */
+export function solutionOf({ name, node }: Chapter) {
+  const rules = new Map<string, RuleInfo>();
+  const leftOut = new Set<string>();
+  for (const [exported, value] of Object.entries(solutions[name] ?? {})) {
+    const rule = node.rules.find((each) => each === value);
+    if (rule) rules.set(exported, rule);
+    else if (value !== node && isRuleOrNode(value)) leftOut.add(exported);
+  }
+  return { rules, leftOut };
+}
+
+/** What a rule does in `then` or `otherwise`, including what it keeps from the rules that it refines. */
+function statementsOf(rule: RuleInfo | undefined, action: string): readonly ts.Statement[] {
+  const declaration = rule && declarationOf(rule);
+  if (!declaration) return [];
+  const also = action === 'then' ? actionIn(declaration, 'also') : undefined;
+  return [
+    ...(actionIn(declaration, action) ?? statementsOf(rule.refines, action)),
+    ...(also ?? []),
+  ];
+}
+
+/** Where a chapter writes this rule. */
+function declarationOf(rule: RuleInfo): ts.Statement | undefined {
+  const chapter = chapters.find(({ node }) => node.rules.includes(rule));
+  if (!chapter) return undefined;
+  const { rules } = solutionOf(chapter);
+  return rulesOf(chapter)
+    .flatMap((file) => [...parse(file).statements])
+    .find((each) => rules.get(namesOf(each)[0] ?? '') === rule);
+}
+
+/** The files with a chapter's rules: the topic file, after those of which it says `export * from './transfer.ts'`. */
+export function rulesOf({ name }: Chapter): SourceText[] {
+  const topic = topicFile(name);
+  const parts = [...textOf(topic).matchAll(/^export \* from '(.+)';/gm)];
+  const files = [...parts.map(([, path = '']) => posix.join(posix.dirname(topic), path)), topic];
+  return files.map((file) => ({ file, text: textOf(file) }));
+}
+
+/** All rules of a chapter in one text, even if they are in several files. */
+export const solutionText = (chapter: Chapter): string => join(rulesOf(chapter)).text;
+
+/** What fills the gaps of a chapter's exercise: its rules without the variants. */
+export function fillingOf(chapter: Chapter): SourceText {
+  const { leftOut } = solutionOf(chapter);
+  return { file: exerciseFile(chapter), text: join(rulesOf(chapter), leftOut).text };
+}
+
+/** Someone's exercise, with our solution wherever a todo is left or a declaration is missing, and the rules that this is about. */
+export function filledInExercise(chapter: Chapter, text: string) {
+  const file = exerciseFile(chapter);
+  // An exercise from an earlier release has no finished rules, and no steps.
+  const blank = unformattedExercise(
+    importsFinished(text) ? chapter : { ...chapter, finished: [], steps: [] },
+  );
+  const todos = todosIn(filledIn({ file, text }, { file, text: blank }));
+  return {
+    text: filledIn({ file, text }, fillingOf(chapter)),
+    unwritten: gapsOf(chapter, text)
+      .map(({ rule }) => rule.name)
+      .filter((name) => todos.has(name)),
+  };
+}
+
+const isRuleOrNode = (value: unknown) =>
+  typeof value === 'object' && value !== null && ('conditions' in value || 'step' in value);
+
+const gapCount = (text: string) => text.split('todo(').length - 1;

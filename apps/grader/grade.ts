@@ -1,0 +1,129 @@
+// Grades one submission.
+
+import { failAll, paperTest } from '../../lib/grader/results.ts';
+import { Screening } from '../../lib/grader/screening.ts';
+import type { Unscored } from '../../lib/report/manifest.ts';
+import { settle } from '../../lib/report/manifest.ts';
+import type { Report } from '../../lib/report/report.ts';
+import type { Assignment } from '../../lib/scenario/assignment.ts';
+import type { Course } from './course.ts';
+import type { JobResult } from './job.ts';
+import { pointsFor } from './points.ts';
+import type { Exercise, Submission } from './submissions.ts';
+import type { Following, Workers } from './workers.ts';
+import type { Runs } from './write-run.ts';
+
+export interface Grading extends Following {
+  readonly course: Course;
+  readonly workers: Workers;
+  readonly seed: number;
+  /** Where the runs that went wrong are written. */
+  readonly runs: Runs | undefined;
+  readonly skipTypes: boolean;
+  /** Whether a script may run without the sandbox. That is only for its author, on their own computer. */
+  readonly skipsSandbox?: boolean;
+  /** Whether a thread would otherwise have nothing to do. */
+  readonly hasSpareThread?: boolean;
+  /** Hears the notes on type errors as soon as they are known. The report has them, too. */
+  readonly onTypes?: (notes: readonly string[]) => void;
+}
+
+/** The report on a submission. A chapter without an exercise has missing tests. Throws if it is cancelled, or if the grader itself fails. */
+export async function grade(submission: Submission, grading: Grading): Promise<Report> {
+  const { seed, course } = grading;
+  const { title, chapters, exercises, problem } = submission;
+  const found = await Promise.all(
+    [...exercises].map(([chapter, exercise]) => gradeChapter(chapter, exercise, grading)),
+  );
+  const tests = settle(
+    pointsFor(chapters, course.points),
+    chapters.map(({ name }) => name),
+    found.flat(),
+  );
+  const files = [...exercises].flatMap(([{ name }, { submitted }]) => {
+    const file =
+      'command' in submitted ? submitted.file : submitted.files.get(submitted.place)?.name;
+    // What --exec starts is a folder.
+    return file === undefined ? [] : [[name, file] as const];
+  });
+  return {
+    submission: title,
+    seed,
+    ...(problem !== undefined && { error: problem }),
+    files: new Map(files),
+    tests: tests.map((test) =>
+      course.hidden.includes(test.id) ? { ...test, visibility: course.visibility } : test,
+    ),
+  };
+}
+
+/** A smaller rubric is judged before a second thread has loaded the grader and warmed up. */
+const minChecksToScreen = 30;
+
+async function gradeChapter(
+  assignment: Assignment,
+  { submitted, notes: onFiles }: Exercise,
+  grading: Grading,
+): Promise<readonly Unscored[]> {
+  const { course, workers, seed, runs, skipTypes, signal, onFirstLook, onTypes } = grading;
+  const { skipsSandbox = false, hasSpareThread = false } = grading;
+  const { name: chapter } = assignment;
+  const isScript = !('command' in submitted);
+  const takesLong = assignment.rubric.checks.length >= minChecksToScreen;
+  const screening = hasSpareThread && isScript && takesLong ? new Screening() : undefined;
+  const worth = [...(course.points.chapters.get(chapter) ?? [])];
+  const waived = worth.flatMap(([test, each]) => (each === 0 ? test : []));
+  const suite = course.suites.get(chapter);
+  const job = {
+    submitted,
+    waived,
+    suite,
+    hidden: course.hidden,
+    chapter,
+    seed,
+    runs,
+    skipsSandbox,
+    shared: screening?.memory,
+  };
+  const beside = async () => {
+    const types =
+      isScript && !skipTypes ? await workers.run({ ...job, kind: 'types' }, { signal }) : undefined;
+    if (types) onTypes?.(notesOnTypes(types));
+    if (screening && !screening.isOver) await workers.run({ ...job, kind: 'screening' });
+    return types;
+  };
+  const [played, types] = await Promise.all([
+    workers.run({ ...job, kind: 'runs' }, { signal, onFirstLook }).finally(() => screening?.end()),
+    beside(),
+  ]);
+  signal?.throwIfAborted();
+  if ('failed' in played) throw new Error(played.failed);
+  const results =
+    'results' in played
+      ? played.results
+      : failAll(assignment, 'stopped' in played ? played.stopped : 'it did not run');
+  const notes = [...onFiles, ...(types ? notesOnTypes(types) : [])];
+  return results.map((result) =>
+    notes.length > 0 && result.id === `${assignment.name}/${paperTest.name}`
+      ? { ...result, notes: [...notes, ...(result.notes ?? [])] }
+      : result,
+  );
+}
+
+const mostTypeErrors = 3;
+
+export const isTypeError = (note: string): boolean => note.startsWith('Type error in ');
+
+/** A program that runs is judged by what it does, so a type error costs nothing. */
+function notesOnTypes(types: JobResult): string[] {
+  if ('stopped' in types) return [`The types could not be checked: ${types.stopped}`];
+  if ('failed' in types) return ['The types could not be checked.'];
+  const mistakes = 'mistakes' in types ? types.mistakes : [];
+  const more = mistakes.length - mostTypeErrors;
+  return [
+    ...mistakes
+      .slice(0, mostTypeErrors)
+      .map(({ file, line, message }) => `Type error in ${file}:${line}: ${message}`),
+    ...(more > 0 ? [`Further type errors: ${more}.`] : []),
+  ];
+}

@@ -1,0 +1,96 @@
+// Chooses the file with the exercise of a chapter, among all that a student has handed in.
+
+import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import { oneLine } from '../../../lib/report/clean.ts';
+import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { list } from '../../../lib/trace/words.ts';
+import type { Found } from './contents.ts';
+import { isSource, originalStemOf, readSource, stemOf } from './sources.ts';
+
+/** More files that could be the exercise are not read. */
+export const maxCandidates = 100;
+
+/** The chapter that a path names, by a folder or by the name of the file; the innermost one. */
+export const namedBy = (path: readonly string[]): Chapter | undefined =>
+  path
+    .map((part) => chapters.find(({ name }) => part.toLowerCase().includes(name)))
+    .findLast((chapter) => chapter !== undefined);
+
+export const isCalledExercise = ({ file }: Found): boolean => /exercise(?!s)/i.test(file.name);
+
+/** The files whose paths say that they are the exercise of this chapter. */
+export const exercisesOf = (chapter: Chapter, files: readonly Found[]): Found[] =>
+  files.filter(
+    (found) =>
+      isSource(found.file.name) &&
+      namedBy(found.path)?.name === chapter.name &&
+      (isCalledExercise(found) || originalStemOf(found.file.name) === chapter.name) &&
+      // In a copy of our repository, these are tests and compiled files.
+      !found.path.slice(0, -1).some((folder) => ['dist', 'suites', 'test'].includes(folder)),
+  );
+
+export interface Choice {
+  readonly found: Found;
+  /** Which other files could have been meant. */
+  readonly note?: string;
+}
+
+/** If the chapter is the only one that counts, no path has to name it. */
+export async function choose(
+  chapter: Chapter,
+  all: readonly Found[],
+  isOnly: boolean,
+): Promise<Choice | undefined> {
+  const unnamed = isOnly
+    ? all.filter(
+        ({ file, path }) => isSource(file.name) && (namedBy(path) ?? chapter).name === chapter.name,
+      )
+    : [];
+  const named = exercisesOf(chapter, all);
+  // Beside a file that names the chapter, only one nearer to the top can be meant.
+  const isRival = ({ path }: Found) =>
+    !namedBy(path) && named.every((each) => path.length < each.path.length);
+  const likely = new Set([...named, ...unnamed.filter(isCalledExercise).filter(isRival)]);
+  // Somebody who knows what an exercise is called has not hidden this one under another name.
+  const isGuess =
+    likely.size === 0 && !all.some((each) => isSource(each.file.name) && isCalledExercise(each));
+  const candidates = isGuess ? unnamed : [...likely];
+  const read = await Promise.all(
+    candidates
+      .toSorted(byPlainness)
+      .slice(0, maxCandidates)
+      .map(async (found) => {
+        const { text } = await readSource(found.file, '');
+        return { found, text: text.trim() };
+      }),
+  );
+  const nodes = read.filter(({ text }) => looksLikeNode(text));
+  const gapsIn = (text: string) => (looksLikeNode(text) ? text.split('todo(').length : 1000);
+  const [best, ...others] = (isGuess && read.length > 1 ? nodes : read).toSorted(
+    (one, other) => gapsIn(one.text) - gapsIn(other.text),
+  );
+  if (!best) return undefined;
+  const shown = ({ found }: typeof best) => oneLine(found.path.join('/'), 80);
+  const rivals = others.filter(({ text }) => text !== best.text).map(shown);
+  if (rivals.length === 0) return { found: best.found };
+  const listed = list([
+    ...rivals.slice(0, 2),
+    ...(rivals.length > 2 ? [`${rivals.length - 2} more`] : []),
+  ]);
+  const note = `It is unclear which file is meant. ${shown(best)} was graded, and not ${listed}.`;
+  return { found: best.found, note };
+}
+
+export const looksLikeNode = (text: string): boolean =>
+  /\bnodeFromRules\b/.test(text) || (/\binit\b/.test(text) && /\bstep\b/.test(text));
+
+/** An unchanged name before that of a copy, then the one nearest to the top, and TypeScript before what was compiled from it. */
+function byPlainness(...both: [Found, Found]): number {
+  const [one = 0, other = 0] = both.map(
+    ({ file: { name }, path }) =>
+      (stemOf(name) === originalStemOf(name) ? 0 : 100) +
+      2 * path.length +
+      (/\.ts$/i.test(name) ? 0 : 1),
+  );
+  return one - other;
+}

@@ -1,0 +1,120 @@
+// Splits the folder or the zip file of a whole class into submissions.
+
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { sourceEnding } from '../../../lib/sandbox/submitted.ts';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+import { namedBy } from './choose.ts';
+import type { Folder, Item } from './items.ts';
+import { folderOf, isLitter, isTar, isZip, itemAt, withoutArchiveEnding } from './items.ts';
+import type { Origin, Student } from './origin.ts';
+import { gradescopeMetadata, isFromPlatform, originsOf } from './platforms.ts';
+
+const maxFilesInClass = 500_000;
+
+/** What one student has handed in. */
+export interface HandedIn {
+  /** Safe as the name of a file, and unique in the class. */
+  readonly name: string;
+  /** The names of its files and folders in the download. */
+  readonly originals: readonly string[];
+  readonly student: Student | undefined;
+  /** Its files and nobody else's, with the names that the student gave them. */
+  readonly folder: Folder;
+}
+
+export interface Class {
+  readonly handedIn: readonly HandedIn[];
+  /** What is no submission, each with the reason. */
+  readonly leftOut: readonly string[];
+  close(): void;
+}
+
+/** `out` is the folder for the results, which may be among the submissions. */
+export async function classAt(path: string, out: string): Promise<Class> {
+  const item = existsSync(path) ? itemAt(path) : undefined;
+  if (!item || (item.kind !== 'folder' && !isZip(item)))
+    throw new UsageError(
+      `--all expects a folder or a zip file of submissions; ${path} is neither.`,
+    );
+  if (item.kind === 'file' && isTar(item))
+    throw new UsageError(
+      `--all expects a folder or a zip file. Unpack ${path}, and name the folder.`,
+    );
+  const { folder, close } =
+    item.kind === 'folder'
+      ? { folder: item, close: () => {} }
+      : await (await import('./zip.ts')).unzip(path, path, maxFilesInClass);
+  const items = topOf(folder, item.kind === 'folder' ? 0 : 3);
+  const originOf = await originsOf(items);
+  const groups = new Map<string, [Item, Origin][]>();
+  const leftOut: string[] = [];
+  for (const each of items) {
+    const origin = originOf(each.name);
+    const reason = origin.student ? undefined : whyLeftOut(each, out);
+    if (reason !== undefined) leftOut.push(`${each.name}: ${reason}`);
+    else groups.set(origin.key, [...(groups.get(origin.key) ?? []), [each, origin]]);
+  }
+  if (groups.size === 0) {
+    close();
+    throw new UsageError(`${path} holds no submissions.`);
+  }
+  const taken = new Set<string>();
+  return {
+    handedIn: [...groups.values()].map((group) => handedInOf(group, taken)),
+    leftOut,
+    close,
+  };
+}
+
+/** People zip the folder with the submissions as often as its content, and Gradescope always does. */
+function topOf(folder: Folder, levels: number): Item[] {
+  const itemsOf = (each: Folder) => each.items().filter((item) => !isLitter(item));
+  const items = itemsOf(folder);
+  const [only] = items;
+  if (items.length > 1 || only?.kind !== 'folder' || isFromPlatform(only.name)) return items;
+  const inner = itemsOf(only).map(({ name }) => name);
+  const isOneStudent = inner.some(
+    (name) =>
+      /^(exercise\b|chapters$|package\.json$)/i.test(name) || namedBy([name])?.name === name,
+  );
+  return inner.some(isFromPlatform) || (levels > 0 && !isOneStudent)
+    ? topOf(only, levels - 1)
+    : items;
+}
+
+function whyLeftOut(item: Item, out: string): string | undefined {
+  if (item.name === gradescopeMetadata) return 'it only says who the students are';
+  if (item.kind === 'folder' && item.path !== undefined && resolve(item.path) === resolve(out))
+    return 'it is the folder for the results';
+  if (item.name.startsWith('.')) return 'its name begins with a dot';
+  return item.kind === 'file' && /\.(md|csv|xlsx?|json|ya?ml)$/i.test(item.name)
+    ? 'it is no source file, and its name names no student'
+    : undefined;
+}
+
+function handedInOf(group: readonly [Item, Origin][], taken: Set<string>): HandedIn {
+  const items = group.map(([item, { ownName = item.name }]) => ({ ...item, name: ownName }));
+  const [[first, { key, student }] = [folderOf('', []), { key: '' }]] = group;
+  const stem = withoutArchiveEnding(first.name.replace(sourceEnding, ''));
+  // A long name from a platform would be cut before the part that tells students apart.
+  const names =
+    student && (group.length > 1 || stem.length > maxNameLength) ? [key] : [stem, first.name];
+  const name =
+    names.map(safeName).find((each) => !taken.has(each.toLowerCase())) ??
+    `${safeName(stem)}-${taken.size}`;
+  taken.add(name.toLowerCase());
+  const [only] = items;
+  const folder = items.length === 1 && only?.kind === 'folder' ? only : folderOf(first.name, items);
+  return { name, originals: group.map(([item]) => item.name), student, folder };
+}
+
+const maxNameLength = 60;
+
+/** Only letters with their marks, digits, emoji, spaces and `.-_`, and not too long. */
+export const safeName = (name: string): string =>
+  name
+    // Cut first, so that half an emoji at the end is replaced, too.
+    .slice(0, maxNameLength)
+    .replace(/[^\p{L}\p{M}\p{N}\p{Extended_Pictographic} ._-]/gu, '_')
+    .replace(/^[-. ]+|^$/, '_');

@@ -1,0 +1,139 @@
+// Collects an exercise with the files of its own submission that it imports: helpers, and the student's earlier chapters.
+
+import { posix } from 'node:path';
+import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import { root, textOf } from '../../../lib/root.ts';
+import type { OwnFile, Submitted } from '../../../lib/sandbox/submitted.ts';
+import { placeMeant } from '../../../lib/sandbox/submitted.ts';
+import { finishedFile, stateFile, topicFile } from '../../../lib/scenario/files.ts';
+import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { choose } from './choose.ts';
+import type { Found } from './contents.ts';
+import type { Folder } from './items.ts';
+import { isSource, originalStemOf, pathsIn, readSource, stemOf } from './sources.ts';
+
+/** All thirteen solutions together have a quarter of this. */
+const maxCharactersInAll = 500_000;
+
+const placeOf = ({ name }: Chapter) => `chapters/${name}/exercise`;
+
+const known = new Map<string, ReadonlySet<string>>();
+
+/** Our files of a chapter. In a checkout, its folder may also have a student's helpers, or a course's tests. */
+function ourFilesOf({ name }: Chapter): ReadonlySet<string> {
+  const files = new Set(known.get(name) ?? [`chapters/${name}/chapter.ts`]);
+  if (known.has(name)) return files;
+  for (const file of files) {
+    for (const [, path = ''] of textOf(file).matchAll(/ from '(\..*\.ts)';$/gm)) {
+      const other = posix.join(file, '..', path);
+      if (other.startsWith(`chapters/${name}/`)) files.add(other);
+    }
+  }
+  known.set(name, files);
+  return files;
+}
+
+/** A submission may have a copy of the whole notebook. It still gets our files, and not those. */
+function isOurs(place: string): boolean {
+  const chapter = chapters.find(({ name }) => place.startsWith(`chapters/${name}/`));
+  return chapter
+    ? ourFilesOf(chapter).has(`${place}.ts`)
+    : /^(api\/node$|lib\/[^/]+\/)/.test(place);
+}
+
+const allowedIn = (chapter: Chapter): string[] => [
+  'apps/api/node.ts',
+  'lib/node/',
+  'lib/rules/',
+  'lib/exercise/todo.ts',
+  ...chapters.filter(({ name }) => name < chapter.name).flatMap((each) => [...ourFilesOf(each)]),
+  // What the nodes of a chapter hold and say is given, and so are its finished rules. The others are not.
+  stateFile(chapter.name),
+  finishedFile(chapter),
+];
+
+/** A submission that is nothing but this text. */
+export const submittedText = (chapter: Chapter, text: string, name = 'exercise.ts'): Submitted => ({
+  files: new Map([[placeOf(chapter), { name, text }]]),
+  place: placeOf(chapter),
+  allowed: allowedIn(chapter),
+  root,
+});
+
+/** `all` are the files of the submission, and `shown` gives the name of one for messages. */
+export async function withImports(
+  chapter: Chapter,
+  exercise: Found,
+  all: readonly Found[],
+  shown: (path: readonly string[]) => string,
+): Promise<{ readonly submitted: Submitted; readonly notes: readonly string[] }> {
+  const files = new Map<string, OwnFile>();
+  const notes: string[] = [];
+  let characters = 0;
+
+  const add = async (place: string, found: Found) => {
+    const file = await readSource(found.file, shown(found.path));
+    const problem = `its files have more than ${maxCharactersInAll} bytes together`;
+    const isTooMuch = (characters += file.text.length) > maxCharactersInAll;
+    files.set(place, isTooMuch ? { name: file.name, text: '', problem } : file);
+    if (isTooMuch) return;
+    for (const path of new Set(pathsIn(file.text))) await follow(path, place, found);
+  };
+
+  const follow = async (path: string, importer: string, from: Found) => {
+    const place = placeMeant(path, importer);
+    if (place === undefined || files.has(place) || files.has(`${place}/index`) || isOurs(place))
+      return;
+    const inProject = path.startsWith('.') ? path : posix.relative(`/${importer}/..`, `/${place}`);
+    const own = beside(from, inProject);
+    if (own) return add(place, own);
+    const index = beside(from, `${inProject}/index`);
+    if (index) return add(`${place}/index`, index);
+    const earlier = chapters.find((each) => placeOf(each) === place && each.name < chapter.name);
+    if (!earlier) return;
+    const elsewhere = await choose(earlier, all, false);
+    if (elsewhere) return add(place, elsewhere.found);
+    const text = `export * from 'raft-notebook/${topicFile(earlier.name)}';`;
+    files.set(place, { name: `${earlier.name}/exercise.ts`, text });
+    notes.push(
+      `It imports ${earlier.name}/exercise.ts, which was not handed in. Our solution stands in for it.`,
+    );
+  };
+
+  await add(placeOf(chapter), exercise);
+  return { submitted: { ...submittedText(chapter, ''), files }, notes };
+}
+
+/** The file at a path from another one, unless that leads out of the submission. */
+function beside(from: Found, relative: string): Found | undefined {
+  const around = [...from.around];
+  const names = posix
+    .normalize(relative)
+    .split('/')
+    .filter((name) => name !== '');
+  const stem = stemOf(names.pop() ?? '');
+  for (const name of names) {
+    const inner = around
+      .at(-1)
+      ?.items()
+      .find(
+        (item): item is Folder =>
+          item.kind === 'folder' && item.name.toLowerCase() === name.toLowerCase(),
+      );
+    if (name === '..') around.pop();
+    else if (inner) around.push(inner);
+    else return undefined;
+  }
+  const sources = (around.at(-1)?.items() ?? [])
+    .filter((item) => item.kind === 'file')
+    .filter(({ name }) => isSource(name))
+    .toSorted(
+      (one, other) => Number(other.name.endsWith('.ts')) - Number(one.name.endsWith('.ts')),
+    );
+  const file =
+    sources.find(({ name }) => stemOf(name) === stem) ??
+    sources.find(({ name }) => originalStemOf(name) === stem);
+  return (
+    file && { file, around, path: posix.join(...from.path, '..', ...names, file.name).split('/') }
+  );
+}

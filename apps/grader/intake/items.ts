@@ -1,0 +1,99 @@
+// Files and folders that somebody has handed in, whether they are on disk or in a zip file. Nothing is read before it is needed.
+
+import { lstatSync, readdirSync, statSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { basename, join, resolve } from 'node:path';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+
+export interface File {
+  readonly kind: 'file';
+  readonly name: string;
+  readonly bytes: number;
+  read(): Promise<Buffer>;
+}
+
+export interface Folder {
+  readonly kind: 'folder';
+  readonly name: string;
+  /** Where it is, if it is on disk. */
+  readonly path?: string;
+  items(): readonly Item[];
+}
+
+/** A link could lead to the work of somebody else, and a pipe could block the grader. So neither is ever opened. */
+interface Link {
+  readonly kind: 'link';
+  readonly name: string;
+}
+
+export type Item = File | Folder | Link;
+
+/** What was handed in cannot be graded: a mistake of who handed it in, and not of who grades it. */
+export class Refused extends UsageError {}
+
+/** Everything could be read, and none of it is what was asked for. */
+export class NoWork extends Refused {}
+
+export const folderOf = (name: string, items: readonly Item[]): Folder => ({
+  kind: 'folder',
+  name,
+  items: () => items,
+});
+
+/** What is at a path that somebody has typed. That may be a link, but links inside it are not followed. */
+export function itemAt(path: string, stat: typeof statSync = statSync): Item {
+  const [name, about] = [basename(resolve(path)), stat(path)];
+  if (about.isFile()) return { kind: 'file', name, bytes: about.size, read: () => readFile(path) };
+  if (!about.isDirectory()) return { kind: 'link', name };
+  const items = () =>
+    readdirSync(path, { withFileTypes: true })
+      .sort(byName)
+      // A file may vanish while an editor saves.
+      .filter(({ name }) => lstatSync(join(path, name), { throwIfNoEntry: false }))
+      .map(({ name }) => itemAt(join(path, name), lstatSync));
+  return { kind: 'folder', name, path, items };
+}
+
+export const byName = (one: { name: string }, other: { name: string }): number =>
+  one.name < other.name ? -1 : Number(one.name > other.name);
+
+/** What operating systems and tools leave behind. */
+export const isLitter = ({ name }: Pick<Item, 'name'>): boolean =>
+  /^(__MACOSX|\._.*|\.DS_Store|\.git|node_modules|Thumbs\.db|desktop\.ini)$/i.test(name);
+
+/** Canvas and browsers mark a copy before the last dot: `a.tar-1.gz`, `a.tar (1).gz`. */
+const tarEnding = /\.(tar|tgz|tar(\.\d+|[^.a-z][^.]*)?\.gz)$/i;
+
+export const isTar = ({ name }: Pick<Item, 'name'>): boolean => tarEnding.test(name);
+
+/** A zip file, or another archive that can be opened. */
+export const isZip = (item: Item): boolean =>
+  item.kind === 'file' && (/\.zip$/i.test(item.name) || isTar(item));
+
+export const withoutArchiveEnding = (name: string): string =>
+  name.replace(/\.zip$/i, '').replace(tarEnding, '');
+
+/** A file in an archive. */
+export interface Packed {
+  readonly folders: readonly string[];
+  readonly item: Item;
+}
+
+/** Without `..`, no path leads out of its folder. */
+export const partsOf = (path: string): string[] =>
+  path.split('/').filter((part) => !['', '.', '..'].includes(part));
+
+export function folderWith(name: string, files: readonly Packed[], depth = 0): Folder {
+  const items = () => {
+    const here: Item[] = [];
+    const below = new Map<string, Packed[]>();
+    for (const file of files) {
+      const folder = file.folders[depth];
+      if (folder === undefined) here.push(file.item);
+      else if (!below.get(folder)?.push(file)) below.set(folder, [file]);
+    }
+    const folders = [...below].map(([each, those]) => folderWith(each, those, depth + 1));
+    return [...here, ...folders].sort(byName);
+  };
+  return { kind: 'folder', name, items };
+}

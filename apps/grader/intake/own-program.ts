@@ -1,0 +1,118 @@
+// Chooses the Raft that a student has written from a blank file, in any of our languages, among all that they have handed in.
+
+import { oneLine } from '../../../lib/report/clean.ts';
+import { textOf } from '../../../lib/root.ts';
+import { list } from '../../../lib/trace/words.ts';
+import { isCalledExercise, looksLikeNode, maxCandidates, namedBy } from './choose.ts';
+import type { Found } from './contents.ts';
+import { isSource, originalStemOf, pathsIn, readSource, stemOf } from './sources.ts';
+
+export type Language = 'TypeScript' | 'Python' | 'Go';
+
+/** JavaScript counts as TypeScript. */
+export function languageOf(name: string): Language | undefined {
+  if (/\.py(\.txt)?$/i.test(name)) return 'Python';
+  if (/\.go(\.txt)?$/i.test(name)) return 'Go';
+  return isSource(name) ? 'TypeScript' : undefined;
+}
+
+/** The nearly blank files by name, as a student's project has them. */
+export const blankFiles = (): [name: string, text: string][] =>
+  ['raft.ts', 'raft.py', 'raft.go'].map((name) => [
+    name,
+    textOf(`starters/capstone/${name}`).replaceAll("from '../../", "from 'raft-notebook/"),
+  ]);
+
+/** Without what differs between releases, editors, and formatters: comments, the start of import paths, spaces, and punctuation. */
+const codeOf = (text: string) =>
+  text
+    .replace(/\/\*[^]*?(\*\/|$)|"""[^]*?("""|$)|(\/\/|#).*/g, '')
+    .replace(/raft-notebook\/|\.\.\/|[\s'";,]/g, '');
+
+export const isBlank = (text: string): boolean =>
+  codeOf(text) === '' || blankFiles().some(([, blank]) => codeOf(blank) === codeOf(text));
+
+/** Whether a file with any name could be a whole program. */
+const looksLikeProgram: Readonly<Record<Language, (text: string) => boolean>> = {
+  // An exercise may have been renamed.
+  TypeScript: (text) => looksLikeNode(text) && !text.includes('todo('),
+  Python: (text) => /\bstdin\b|\binput\(/.test(text) && /\bstep\b/.test(text),
+  Go: (text) => /\bfunc main\(/.test(text) && /\bstep\b/i.test(text),
+};
+
+/** The name without its ending, so that the rules for TypeScript's names apply. */
+const bare = ({ file }: Found) => file.name.replace(/\.(py|go)(\.txt)?$/i, '');
+
+export const isCalledRaft = (found: Found): boolean => originalStemOf(bare(found)) === 'raft';
+
+/** The files that are neither an exercise, nor a test, nor compiled, nor ours. */
+function candidatesIn(all: readonly Found[]): Found[] {
+  // A copy of our repository has many whole Rafts.
+  const isCheckout = all.some(({ path }) => path.join('/').endsWith('chapters/chapters.ts'));
+  const paths = new Set(all.map(({ path }) => path.join('/')));
+  return all.filter((found) => {
+    const folders = found.path.slice(0, -1);
+    const isCompiled = /\.js$/.test(found.file.name) && paths.has(asTypeScript(found.path));
+    if (!languageOf(found.file.name) || isCompiled) return false;
+    if (folders.some((name) => /^(dist|suites|tests?|vendor|site-packages)$/.test(name)))
+      return false;
+    if (isCalledRaft(found)) return !isCheckout || folders.at(-1) === 'capstone';
+    return !isCheckout && !isCalledExercise(found) && !namedBy(found.path);
+  });
+}
+
+const asTypeScript = (path: Found['path']) => path.join('/').replace(/\.js$/, '.ts');
+
+/** The name that `grade capstone` looks for, then a copy of it, then any other. */
+const rankOf = (found: Found) =>
+  Number(!isCalledRaft(found)) + Number(stemOf(bare(found)) !== 'raft');
+
+export interface OwnProgram {
+  readonly found: Found;
+  /** Which other files could have been meant. */
+  readonly note?: string;
+}
+
+/**
+ * Undefined if none is begun. A zip file has no times that can be trusted, so among equal names, the longest program is taken.
+ * `alsoMeant` are other files for the note.
+ */
+export async function ownProgramIn(
+  all: readonly Found[],
+  alsoMeant: readonly Found[] = [],
+): Promise<OwnProgram | undefined> {
+  const begun: { found: Found; text: string }[] = [];
+  const candidates = candidatesIn(all).sort((one, other) => rankOf(one) - rankOf(other));
+  for (const found of candidates.slice(0, maxCandidates)) {
+    const { text, problem } = await readSource(found.file, '');
+    const isMeant =
+      isCalledRaft(found) || looksLikeProgram[languageOf(found.file.name) ?? 'TypeScript'](text);
+    if (isMeant && (problem !== undefined || !isBlank(text))) begun.push({ found, text });
+  }
+  const imported = ({ found }: { found: Found }) =>
+    begun.some(
+      (other) =>
+        other.found !== found &&
+        pathsIn(other.text).some((path) => stemOf(path).endsWith(`/${stemOf(found.file.name)}`)),
+    );
+  const [best, ...others] = begun
+    .filter((each) => isCalledRaft(each.found) || !imported(each))
+    .sort(
+      (one, other) =>
+        rankOf(one.found) - rankOf(other.found) ||
+        codeOf(other.text).length - codeOf(one.text).length,
+    );
+  if (!best) return undefined;
+  const shown = ({ path }: Found) => oneLine(path.join('/'), 80);
+  const rivals = [
+    ...others.filter(({ text }) => text !== best.text).map(({ found }) => found),
+    ...alsoMeant,
+  ].map(shown);
+  if (rivals.length === 0) return { found: best.found };
+  const listed = list([
+    ...rivals.slice(0, 3),
+    ...(rivals.length > 3 ? [`${rivals.length - 3} more`] : []),
+  ]);
+  const note = `Several programs are begun. ${shown(best.found)} was taken, and not ${listed}. If another is meant, grade that file by itself.`;
+  return { found: best.found, note };
+}

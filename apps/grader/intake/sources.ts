@@ -1,0 +1,50 @@
+// Recognizes source files by their names, however they were renamed on the way, and reads them.
+
+import { savedText } from '../../../lib/saved-text.ts';
+import type { OwnFile } from '../../../lib/sandbox/submitted.ts';
+import { sourceEnding } from '../../../lib/sandbox/submitted.ts';
+import type { File } from './items.ts';
+import { Refused } from './items.ts';
+
+/** The longest solution has 15,000. With twice as many as this, code can be nested so deeply that the bundler crashes. */
+const maxCharacters = 100_000;
+
+export const isSource = (name: string): boolean =>
+  (sourceEnding.test(name) && !/\.d\.ts$/i.test(name)) || /^exercise[^.]*(\.txt)?$/i.test(name);
+
+/** `exercise` for `Exercise.TS`. */
+export const stemOf = (name: string): string =>
+  name
+    .replace(sourceEnding, '')
+    .replace(/\.txt$/i, '')
+    .toLowerCase();
+
+/** The same without what browsers, file managers, and Canvas add to the name of a copy: `util (1)`, `util copy`, `util-2`, or a UUID. */
+export const originalStemOf = (name: string): string =>
+  stemOf(name).replace(
+    /( ?\(\d+\)|-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|-\d+|( -)? copy( \d+)?)+$/,
+    '',
+  );
+
+export async function readSource(file: File, name: string): Promise<OwnFile> {
+  const unusable = (problem: string) => ({ name, text: '', problem });
+  const tooLong = unusable(`${file.name} has more than ${maxCharacters} bytes`);
+  // UTF-16 takes two bytes for a character.
+  if (file.bytes > 2 * maxCharacters + 2) return tooLong;
+  try {
+    const text = savedText(await file.read());
+    if (text.length > maxCharacters) return tooLong;
+    return /^(\{\\rtf|%PDF|PK\p{Cc})/u.test(text)
+      ? unusable(`${file.name} is a document or an archive; save the code as plain text`)
+      : { name, text };
+  } catch (error) {
+    if (error instanceof Refused) return unusable(error.message.replace(/\.$/, ''));
+    throw error;
+  }
+}
+
+/** Every path in quotes. That includes all imports, and whatever else it includes does no harm. */
+export const pathsIn = (text: string): string[] =>
+  [...text.matchAll(/['"`]((?:\.\.?|raft-notebook)\/[^'"`\n]*)['"`]/g)].map(
+    ([, path = '']) => path,
+  );

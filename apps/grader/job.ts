@@ -1,0 +1,46 @@
+// What a thread is asked to do with a submission, and what it answers.
+
+import type { FirstLook } from '../../lib/grader/first-look.ts';
+import type { Unscored } from '../../lib/report/manifest.ts';
+import type { Program } from '../../lib/sandbox/process-node.ts';
+import type { Submitted } from '../../lib/sandbox/submitted.ts';
+import type { TypeMistake } from '../../lib/sandbox/type-check.ts';
+import type { Runs } from './write-run.ts';
+
+export interface Job {
+  readonly kind: 'types' | 'runs' | 'screening';
+  /** The name of a chapter, or of a choice of features. */
+  readonly chapter: string;
+  readonly submitted: Submitted | Program;
+  readonly seed: number;
+  /** Where the run of the worst failure is written. */
+  readonly runs: Runs | undefined;
+  /** The file with the course's own tests. */
+  readonly suite: string | undefined;
+  /** Those of them that students must not see, so their runs are not written. */
+  readonly hidden?: readonly string[];
+  /** Whether a script may run without the sandbox. That is only for its author, on their own computer. */
+  readonly skipsSandbox: boolean;
+  /** Whether somebody waits for it, and is told of a first look. */
+  readonly looksFirst?: boolean;
+  /** The memory of a Pulse, if it runs on a thread. */
+  readonly pulse?: SharedArrayBuffer;
+  /** The tests for which the course gives no points. */
+  readonly waived: readonly string[];
+  /** The memory of a Screening, if a second thread helps. */
+  readonly shared?: SharedArrayBuffer | undefined;
+}
+
+/** What a thread tells before it is done. */
+export type Interim =
+  | { readonly firstLook: FirstLook }
+  /** Once the points are known, and before it explains a failure. These results stand if the thread is stopped. */
+  | { readonly interim: readonly Unscored[] };
+
+export type JobResult =
+  | { readonly mistakes: readonly TypeMistake[] }
+  | { readonly results: readonly Unscored[] }
+  /** The limit at which the submission was stopped. */
+  | { readonly stopped: string }
+  /** What went wrong in the grader. It must not become a grade. */
+  | { readonly failed: string };

@@ -1,0 +1,83 @@
+// Carries out a job that judges a submission for one chapter. If an exercise is unfinished, our rules stand in for the rest.
+
+import { assignmentNamed } from '../../chapters/assignments.ts';
+import { gapsOf } from '../../lib/exercise/gaps.ts';
+import { asUnfinished, failAll } from '../../lib/grader/results.ts';
+import { Screening } from '../../lib/grader/screening.ts';
+import type { Unscored } from '../../lib/report/manifest.ts';
+import { LimitError, ProgramError } from '../../lib/sandbox/errors.ts';
+import { ProcessNode } from '../../lib/sandbox/process-node.ts';
+import type { Submitted } from '../../lib/sandbox/submitted.ts';
+import { fileAt, withText } from '../../lib/sandbox/submitted.ts';
+import type { Assignment } from '../../lib/scenario/assignment.ts';
+import type { Interim, Job, JobResult } from './job.ts';
+import type { Judging } from './judge-node.ts';
+import { judgeInFull, lookFirst } from './judge-node.ts';
+import { nodeOf } from './load.ts';
+import { placeOfUse } from './place-of-use.ts';
+import { Cancelled, Pulse } from './pulse.ts';
+import { processRunner, scriptRunner } from './runner.ts';
+
+type Tell = (interim: Interim) => void;
+
+export async function judgeJob(job: Job, tell: Tell = () => {}): Promise<JobResult> {
+  const assignment = assignmentNamed(job.chapter);
+  if (!assignment) throw new Error(`there is no chapter ${job.chapter}`);
+  try {
+    if (job.kind === 'runs') return { results: await gradeRuns(assignment, job, tell) };
+    new Screening(job.shared).screen(assignment, await nodeOf(job.submitted), job.seed);
+    return { results: [] };
+  } catch (error) {
+    if (error instanceof Cancelled) return { results: [] };
+    if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
+    const place =
+      error instanceof ProgramError ? (error.place ?? placeOfUse(error.refused, job)) : undefined;
+    return { results: failAll(assignment, `it cannot be loaded: ${error.message}`, place) };
+  }
+}
+
+async function gradeRuns(assignment: Assignment, job: Job, tell: Tell) {
+  const { submitted } = job;
+  const common = { assignment, job, pulse: new Pulse(job.pulse) };
+  if (!('command' in submitted)) return gradeScript(common, submitted, tell);
+  const node = await nodeOf(submitted);
+  try {
+    const { results } = await inStages({ ...common, runner: processRunner(node) }, tell);
+    if (!(node instanceof ProcessNode && node.wasTooSlow)) return results;
+    return results.map((result) => ({ ...result, wasTooSlow: true as const }));
+  } finally {
+    node.stop();
+  }
+}
+
+async function gradeScript(
+  common: Omit<Judging, 'runner'>,
+  submitted: Submitted,
+  tell: Tell,
+): Promise<readonly Unscored[]> {
+  const { assignment, job } = common;
+  const { name, text: written } = fileAt(submitted, submitted.place);
+  const source = { file: name, text: written };
+  const pulse = job.skipsSandbox ? common.pulse : undefined;
+  const asWritten = { ...common, source, runner: await scriptRunner(submitted, { pulse }) };
+  const { results, hasGap } = await inStages(asWritten, tell);
+  const gaps = gapsOf(assignment, written).length;
+  if (!hasGap || gaps === 0) return results;
+  const { filledInExercise } = await import('./exercises.ts');
+  const { text, unwritten } = filledInExercise(assignment, written);
+  if (unwritten.length === 0 || unwritten.length === gaps) return results;
+  const runner = await scriptRunner(withText(submitted, text), { pulse, written });
+  // The screening was of another program.
+  const filledIn = { ...asWritten, runner, job: { ...job, shared: undefined } };
+  const unfinished = (each: readonly Unscored[]) => asUnfinished(each, unwritten, gaps);
+  const second = await inStages(filledIn, (told) =>
+    tell('interim' in told ? { interim: unfinished(told.interim) } : told),
+  );
+  return unfinished(second.results);
+}
+
+async function inStages(judging: Judging, tell: Tell) {
+  const firstLook = judging.job.looksFirst ? await lookFirst(judging) : undefined;
+  if (firstLook) tell({ firstLook });
+  return judgeInFull(judging, (interim) => tell({ interim }));
+}

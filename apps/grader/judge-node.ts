@@ -1,0 +1,80 @@
+// The two stages in which a job judges a node, wherever that runs: a first look, and then all runs and the course's own tests.
+
+import { assess } from '../../lib/grader/assess.ts';
+import type { Explanation } from '../../lib/grader/explain.ts';
+import { worstOf } from '../../lib/grader/explain.ts';
+import type { FirstLook } from '../../lib/grader/first-look.ts';
+import { firstLookAt, firstLookIn, isTelling } from '../../lib/grader/first-look.ts';
+import { Screening } from '../../lib/grader/screening.ts';
+import { hasThrown } from '../../lib/grader/thrown.ts';
+import { traceOf } from '../../lib/grader/trace.ts';
+import type { Source } from '../../lib/grader/words.ts';
+import type { Unscored } from '../../lib/report/manifest.ts';
+import type { Assignment } from '../../lib/scenario/assignment.ts';
+import type { Job } from './job.ts';
+import { placeOfUse } from './place-of-use.ts';
+import type { Pulse } from './pulse.ts';
+import type { Runner } from './runner.ts';
+
+export interface Judging {
+  readonly assignment: Assignment;
+  readonly job: Job;
+  readonly pulse: Pulse;
+  readonly runner: Runner;
+  readonly source?: Source;
+}
+
+interface Outcome {
+  readonly results: readonly Unscored[];
+  /** Whether the node got to a gap of its exercise. */
+  readonly hasGap: boolean;
+}
+
+/** Undefined if it has nothing to tell. It writes no run, because the second stage would replace that. */
+export const lookFirst = ({ assignment, job, pulse, runner, source }: Judging) =>
+  runner.use(async (node): Promise<FirstLook | undefined> => {
+    const options = { ...firstLookAt(assignment), source, beforeRun: pulse.throwIfCancelled };
+    const { verdict, explained } = assess(assignment, node, job.seed, options);
+    if (!isTelling(verdict)) return undefined;
+    const traced = hasThrown(verdict) ? await runner.traced() : undefined;
+    return firstLookIn(explained({ traced }).results);
+  });
+
+/** If there is a failure to explain, `onPoints` hears the results before that. */
+export const judgeInFull = (
+  { assignment, job, pulse, runner, source }: Judging,
+  onPoints: (results: readonly Unscored[]) => void,
+) =>
+  runner.use(async (node): Promise<Outcome> => {
+    const { seed, shared, waived, suite, runs } = job;
+    const { verdict, unexplained, explained } = assess(assignment, node, seed, {
+      source,
+      waived,
+      screening: shared && new Screening(shared),
+      beforeRun: pulse.throwIfCancelled,
+    });
+    const hasGap = verdict.gap !== undefined;
+    const isRefused = verdict.contract !== undefined;
+    let ofCourse: readonly Unscored[] = [];
+    // Otherwise, all that the course's tests could say has been said.
+    if (suite !== undefined && !hasGap && !isRefused) {
+      const { courseResults } = await import('./course-results.ts');
+      ofCourse = await courseResults(assignment, suite, await runner.fresh(), job);
+    }
+    const place = node.brokenAt ?? (isRefused ? placeOfUse(node.refused, job) : undefined);
+    const complete = (ours: readonly Unscored[]) => [
+      ...ours.map((result) => ({ ...result, ...place })),
+      ...ofCourse,
+    ];
+    const points = complete(unexplained());
+    if (!worstOf(verdict) || hasGap || isRefused) return { hasGap, results: points };
+    onPoints(points);
+    pulse.throwIfCancelled();
+    const traced = hasThrown(verdict) ? await runner.traced() : undefined;
+    const { writeRun } = await import('./write-run.ts');
+    const show = ({ shortest, cause }: Explanation) => {
+      const trace = runs && traceOf(assignment, node, shortest, cause);
+      return runs && trace && writeRun(trace, runs, cause?.step);
+    };
+    return { hasGap, results: complete(explained({ traced, show }).results) };
+  });

@@ -1,0 +1,63 @@
+// Loads the node of a submission: into the sandbox, or as a process.
+
+import { runToEnd } from '../../lib/sandbox/command.ts';
+import { LimitError, ProgramError } from '../../lib/sandbox/errors.ts';
+import type { JsonNode } from '../../lib/sandbox/json-node.ts';
+import type { Program } from '../../lib/sandbox/process-node.ts';
+import { ProcessNode } from '../../lib/sandbox/process-node.ts';
+import { programOf } from '../../lib/sandbox/program.ts';
+import { Sandbox } from '../../lib/sandbox/sandbox.ts';
+import type { Submitted } from '../../lib/sandbox/submitted.ts';
+import type { Assignment } from '../../lib/scenario/assignment.ts';
+import { UsageError } from '../../lib/terminal/flags.ts';
+
+/** Throws ProgramError or LimitError if it cannot be loaded. */
+export const nodeOf = async (submitted: Submitted | Program): Promise<JsonNode> =>
+  'command' in submitted
+    ? new ProcessNode(built(submitted))
+    : Sandbox.load(await programOf(submitted));
+
+/** The same for somebody who has named it on a command line. Throws UsageError. */
+export async function namedNode(
+  submitted: Submitted | Program | undefined,
+  name: string,
+): Promise<JsonNode> {
+  try {
+    if (submitted) return await nodeOf(submitted);
+    throw new ProgramError('it has no exercise');
+  } catch (error) {
+    if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
+    const place = error instanceof ProgramError ? error.place : undefined;
+    throw new UsageError(
+      `${place ? `${place.file}:${place.line}` : name} cannot be loaded: ${error.message}`,
+    );
+  }
+}
+
+/** The node in a file, a folder, or a zip file. Throws UsageError. */
+export async function nodeAt(path: string, assignment: Assignment): Promise<JsonNode> {
+  const { submissionAt } = await import('./submissions.ts');
+  const { exercises } = await submissionAt(path, { chapters: [assignment] });
+  return namedNode(exercises.get(assignment)?.submitted, path);
+}
+
+/** The program after it was compiled. Throws ProgramError if it cannot be. */
+function built(program: Program): Program {
+  const { build, folder, env, maxBuildSeconds } = program;
+  if (build === undefined) return program;
+  const { status, stderr, error } = runToEnd(build, {
+    cwd: folder,
+    env,
+    encoding: 'utf8',
+    timeout: maxBuildSeconds && 1000 * maxBuildSeconds,
+    killSignal: 'SIGKILL',
+  });
+  // The machine may be busy, so this must not become a grade.
+  if (error && 'code' in error && error.code === 'ETIMEDOUT')
+    throw new Error(`building it took more than ${maxBuildSeconds} s`);
+  const lines = stderr.trim().split(/\r?\n/);
+  // The first line with a line number says what to fix.
+  if (status !== 0)
+    throw new ProgramError(lines.find((line) => /:\d+/.test(line)) ?? lines.at(-1) ?? '');
+  return program;
+}

@@ -1,0 +1,63 @@
+// Chooses where the node of a submission runs: as a process, in the sandbox, or, for its author, without the sandbox.
+
+import type { RaftNode } from '../../lib/node/contract.ts';
+import { DirectNode } from '../../lib/sandbox/direct-node.ts';
+import type { JsonNode } from '../../lib/sandbox/json-node.ts';
+import { mappedProgramOf, programOf } from '../../lib/sandbox/program.ts';
+import { Sandbox } from '../../lib/sandbox/sandbox.ts';
+import type { Submitted } from '../../lib/sandbox/submitted.ts';
+import type { Pulse } from './pulse.ts';
+
+export interface Runner {
+  /** Does some work with the node. If the node turns out to need the sandbox, the work is done again there. */
+  use<T>(work: (node: JsonNode) => Promise<T>): Promise<T>;
+  /** The node with its limits unused, as far as that is possible. */
+  fresh(): Promise<JsonNode>;
+  /** The node with errors that say where they were thrown. */
+  traced(): Promise<RaftNode | undefined>;
+}
+
+/** Starting a program takes long, so all work shares one node, and what that has answered. */
+export const processRunner = (node: JsonNode): Runner => ({
+  use: (work) => work(node),
+  fresh: () => Promise.resolve(node),
+  traced: () => Promise.resolve(node),
+});
+
+interface ScriptOptions {
+  /** Given if the script may run without the sandbox. It tells another thread of a step that does not end. */
+  readonly pulse: Pulse | undefined;
+  /** The exercise as its author wrote it, if our rules were filled in. */
+  readonly written?: string;
+}
+
+/** Each piece of work gets a new node, so none changes the result of another. Throws ProgramError or LimitError. */
+export async function scriptRunner(
+  submitted: Submitted,
+  { pulse, written }: ScriptOptions,
+): Promise<Runner> {
+  const program = await programOf(submitted);
+  const loadTraced = async () => {
+    const mapped = await mappedProgramOf(submitted, written);
+    return Sandbox.loadTraced(mapped.program, mapped.map);
+  };
+  // If the program cannot be loaded, the second attempt also says where it fails.
+  const fresh = () => Sandbox.load(program).catch(loadTraced);
+  return {
+    async use(work) {
+      const direct = pulse && DirectNode.load(program, pulse.during);
+      if (direct) {
+        try {
+          const outcome = await work(direct);
+          if (direct.isPure()) return outcome;
+        } catch {
+          // Without JSON in between, a node can return what we cannot read. An error of our own comes again below.
+          pulse.throwIfCancelled();
+        }
+      }
+      return work(await fresh());
+    },
+    fresh,
+    traced: () => loadTraced().catch(() => undefined),
+  };
+}

@@ -1,0 +1,146 @@
+// Runs jobs on threads. A job that uses too much time or memory is stopped, and the next one gets a new thread.
+
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import type { FirstLook } from '../../lib/grader/first-look.ts';
+import type { Interim, Job, JobResult } from './job.ts';
+import { Pulse } from './pulse.ts';
+import { root } from '../../lib/root.ts';
+
+/** While a job runs, the process may use this much CPU time for each thread. Honest jobs need at most half of it. */
+const maxCpuMs = 90_000;
+
+/** A cancelled job ends before its next run, and its thread stays warm. If that takes longer than this, a new thread is faster. */
+const maxMsToCancel = 1000;
+
+const cancelled: JobResult = { stopped: 'it was cancelled' };
+
+/** For somebody who waits for a job. */
+export interface Following {
+  /** Cancels it. Then its result means nothing. */
+  readonly signal?: AbortSignal | undefined;
+  readonly onFirstLook?: ((look: FirstLook) => void) | undefined;
+}
+
+interface Waiting extends Following {
+  readonly job: Job;
+  readonly resolve: (result: JobResult) => void;
+}
+
+const cpuMs = (): number => {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+};
+
+const newThread = (workerData?: 'preload') =>
+  new Worker(join(root, 'dist/apps/grader/worker.js'), {
+    execArgv: [],
+    resourceLimits: { maxOldGenerationSizeMb: 1500 },
+    workerData,
+  });
+
+let early: Worker | undefined;
+
+/** Starts the first thread now, so that it loads the grader while the command is still loading itself. */
+export function startThreadEarly(): void {
+  if (availableParallelism() === 1) return;
+  early = newThread('preload');
+  // The command may turn out not to need it.
+  early.unref();
+}
+
+export class Workers {
+  private readonly idle: Worker[] = [];
+  private readonly waiting: Waiting[] = [];
+  private readonly all = new Set<Worker>();
+  private readonly lastKinds = new WeakMap<Worker, Job['kind']>();
+  private readonly size: number;
+
+  /** Without threads, jobs run in this process. A single one is done sooner that way, because nothing is loaded twice. */
+  constructor(size = availableParallelism()) {
+    this.size = size;
+  }
+
+  run(job: Job, following: Following = {}): Promise<JobResult> {
+    // Without a thread, only the sandbox can end an endless loop.
+    if (this.size === 0)
+      return import('./worker.ts').then(({ work }) => work({ ...job, skipsSandbox: false }));
+    return new Promise((resolve) => {
+      this.waiting.push({ ...following, job, resolve });
+      this.next();
+    });
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all([...this.all].map((worker) => worker.terminate()));
+  }
+
+  private next(): void {
+    while (this.waiting[0]?.signal?.aborted) this.waiting.shift()?.resolve(cancelled);
+    const [next] = this.waiting;
+    if (!next) return;
+    // A thread is fastest at what it has done before. If none has done this, -1 takes the last one.
+    const place = this.idle.findLastIndex((each) => this.lastKinds.get(each) === next.job.kind);
+    const [idle] = this.idle.splice(place, 1);
+    const worker = idle ?? (this.all.size < this.size ? this.start() : undefined);
+    if (!worker) return;
+    this.waiting.shift();
+    this.lastKinds.set(worker, next.job.kind);
+    this.give(worker, next);
+  }
+
+  private start(): Worker {
+    const worker = early ?? newThread();
+    early = undefined;
+    worker.ref();
+    this.all.add(worker);
+    return worker;
+  }
+
+  private give(worker: Worker, waiting: Waiting): void {
+    const { job, resolve, signal, onFirstLook } = waiting;
+    const pulse = new Pulse();
+    let cancelling: NodeJS.Timeout | undefined;
+    const cancel = () => {
+      pulse.cancel();
+      cancelling = setTimeout(() => done(cancelled, true), maxMsToCancel);
+    };
+    const end = cpuMs() + maxCpuMs * this.size;
+    let judged: JobResult | undefined;
+    const done = (result: JobResult, isBroken: boolean) => {
+      clearInterval(watch);
+      clearTimeout(cancelling);
+      signal?.removeEventListener('abort', cancel);
+      worker.off('message', succeed).off('error', fail);
+      if (isBroken) {
+        this.all.delete(worker);
+        void worker.terminate();
+      } else this.idle.push(worker);
+      // The sandbox stops only the step that is at fault, and so comes to the verdict that `grade` gives.
+      const needsSandbox = 'stopped' in result && job.skipsSandbox && !('command' in job.submitted);
+      if (needsSandbox) this.waiting.unshift({ ...waiting, job: { ...job, skipsSandbox: false } });
+      else resolve(isBroken ? (judged ?? result) : result);
+      this.next();
+    };
+    const watch = setInterval(() => {
+      const now = cpuMs();
+      if (now > end || pulse.isStuck(now)) done({ stopped: 'it takes too long' }, true);
+    }, 200);
+    const succeed = (message: Interim | JobResult) => {
+      if ('interim' in message) judged = { results: message.interim };
+      else if ('firstLook' in message) onFirstLook?.(message.firstLook);
+      else done(message, false);
+    };
+    const fail = ({ message, code }: NodeJS.ErrnoException) =>
+      done(
+        code === 'ERR_WORKER_OUT_OF_MEMORY'
+          ? { stopped: 'it needs too much memory' }
+          : { failed: message },
+        true,
+      );
+    worker.on('message', succeed).on('error', fail);
+    signal?.addEventListener('abort', cancel);
+    worker.postMessage({ ...job, pulse: pulse.memory, looksFirst: onFirstLook !== undefined });
+  }
+}

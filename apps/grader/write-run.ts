@@ -1,0 +1,66 @@
+// Writes a run that went wrong as a trace for the stepper, and draws it.
+
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { diagramOf } from '../../lib/diagram/diagram.ts';
+import type { TestResult } from '../../lib/report/report.ts';
+import { writeWhole } from '../../lib/trace/files.ts';
+import { formatTrace } from '../../lib/trace/format.ts';
+import type { Trace } from '../../lib/trace/trace.ts';
+import { quoted, typed } from '../../lib/terminal/typed.ts';
+
+/** The picture of a longer run would tell nobody anything, so it shows only its end. */
+const stepsInPicture = { whole: 150, end: 40 };
+
+/** A longer trace is not put into a page. */
+const maxCharactersInPage = 2_000_000;
+
+export interface Runs {
+  /** The commands in a result have it as it is written here. */
+  readonly folder: string;
+}
+
+/**
+ * Writes `03-voting/safety.trace.jsonl` into a folder. Returns the command that opens it at a step, a picture as SVG, and its text.
+ * A node may do what the format of a trace or a picture has no place for. Then its result goes without them.
+ */
+export function writeRun(
+  trace: Trace,
+  { folder }: Runs,
+  step?: number,
+): Pick<TestResult, 'command' | 'picture' | 'trace' | 'notes'> {
+  const { chapter, scenario, steps } = trace.header;
+  const name = join(chapter, `${scenario}.trace.jsonl`);
+  let text: string;
+  try {
+    text = formatTrace(trace, name);
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    return { notes: [`The stepper cannot show this run: ${reason}`] };
+  }
+  mkdirSync(join(folder, chapter), { recursive: true });
+  writeWhole(join(folder, name), text);
+  const at = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
+  // A path that begins with a dash would be taken for a flag.
+  const path = join(folder, name).replace(/^-/, './-');
+  return {
+    command: `${typed('run')} ${quoted(path)}${at}`,
+    ...(text.length <= maxCharactersInPage && { ...pictureOf(trace, step), trace: text }),
+  };
+}
+
+function pictureOf(trace: Trace, step?: number): Pick<TestResult, 'picture'> {
+  const { steps } = trace.header;
+  const folded = steps > stepsInPicture.whole ? steps - stepsInPicture.end : 0;
+  const shown = trace.steps.map((each) => ({
+    ...each,
+    ...(each.step <= folded && { prologue: true as const }),
+    // A diagram leaves out a step that seems to change nothing, unless it has a note.
+    ...(each.step === step && { note: 'This is where it goes wrong.' }),
+  }));
+  try {
+    return { picture: diagramOf({ ...trace, steps: shown }) };
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,31 @@
+// The faults that a stress run can have, and how `--faults` names them.
+
+import { named } from '../../lib/terminal/flags.ts';
+
+export const allFaults = [
+  'drop',
+  'delay',
+  'duplicate',
+  'partition',
+  'pause',
+  'kill',
+  'restart',
+] as const;
+
+export type Fault = (typeof allFaults)[number];
+
+/** Most programs for Maelstrom have no disk, and a node that forgets breaks Raft at once. */
+export const usualFaults: readonly Fault[] = allFaults.filter((fault) => fault !== 'restart');
+
+/** Reads `all`, `none`, or a list with commas. Throws UsageError. */
+export function faultsIn(text: string): readonly Fault[] {
+  const sets = [
+    ...allFaults.map((name) => ({ name, faults: [name] })),
+    { name: 'all', faults: allFaults },
+    { name: 'none', faults: [] },
+  ];
+  const chosen = text
+    .split(',')
+    .flatMap((name): readonly Fault[] => named(name.trim(), sets, 'fault').faults);
+  return allFaults.filter((fault) => chosen.includes(fault));
+}

@@ -1,0 +1,174 @@
+// The rules of Raft that show in messages, what each needs to understand, and what a proof against one is.
+
+import { appliesInOrder } from '../../../lib/checks/apply-properties.ts';
+import { linearizability } from '../../../lib/checks/client-properties.ts';
+import { electionSafety, oneVotePerTerm } from '../../../lib/checks/election-properties.ts';
+import { onlyLeadersReplicate } from '../../../lib/checks/follower-properties.ts';
+import { commitNeedsOwnTerm } from '../../../lib/checks/leader-properties.ts';
+import {
+  leaderAppendOnly,
+  leaderCompleteness,
+  logMatching,
+  stateMachineSafety,
+} from '../../../lib/checks/log-properties.ts';
+import { votesGoToGoodLogs } from '../../../lib/checks/message-properties.ts';
+import type { Property } from '../../../lib/checks/property.ts';
+import { leadersAreElected } from '../../../lib/checks/vote-properties.ts';
+import type { NodeId } from '../../../lib/node/contract.ts';
+import type { Sent } from './message.ts';
+
+/** What the judge may or may not find in a program's messages. */
+export type Need =
+  | 'RequestVote'
+  | 'lastLogIndex and lastLogTerm'
+  | 'the field voteGranted'
+  | 'AppendEntries'
+  | 'entries with their place and term'
+  | 'the field leaderCommit'
+  | 'the field success';
+
+export interface Check {
+  readonly name: string;
+  /** What went wrong if it is broken. It is the heading of every proof, so it must be true of each. */
+  readonly wrong: string;
+  readonly paper: string;
+  readonly needs: readonly Need[];
+}
+
+const rule = (
+  { name, paper }: Pick<Property, 'name' | 'paper'>,
+  wrong: string,
+  ...needs: Need[]
+): Check => ({
+  name,
+  wrong,
+  paper,
+  needs,
+});
+
+const [entries, lastLog, voteGranted, success, leaderCommit] = [
+  'entries with their place and term',
+  'lastLogIndex and lastLogTerm',
+  'the field voteGranted',
+  'the field success',
+  'the field leaderCommit',
+] as const;
+
+export const checks = {
+  oneVote: rule(oneVotePerTerm, 'A node voted twice in one term', 'RequestVote', voteGranted),
+  upToDate: rule(
+    votesGoToGoodLogs,
+    'A candidate with an outdated log got a vote',
+    lastLog,
+    voteGranted,
+    entries,
+    success,
+  ),
+  majority: rule(
+    leadersAreElected,
+    'A node led without a majority of votes',
+    'RequestVote',
+    voteGranted,
+    'AppendEntries',
+  ),
+  electionSafety: rule(electionSafety, 'Two nodes led the same term', 'AppendEntries'),
+  olderTerm: rule(
+    { name: 'An older term is refused', paper: '§5.1, Fig. 2 RequestVote 1, AppendEntries 1' },
+    'A request from an older term was accepted',
+    'AppendEntries',
+    success,
+  ),
+  previousEntry: rule(
+    { name: 'A follower checks the previous entry', paper: '§5.3, Fig. 2 AppendEntries 2' },
+    'A follower accepted a request without having the previous entry',
+    entries,
+    success,
+  ),
+  entriesAreKept: rule(
+    { name: 'Acknowledged entries are kept', paper: '§5.3, Fig. 2 AppendEntries 3' },
+    'An acknowledged entry was lost',
+    entries,
+    success,
+    leaderCommit,
+  ),
+  onlyLeaders: rule(
+    onlyLeadersReplicate,
+    'A node sent entries as the leader of a term that it had left',
+    entries,
+  ),
+  appendOnly: rule(
+    leaderAppendOnly,
+    'A leader changed or deleted an entry of its own log',
+    entries,
+  ),
+  logMatching: rule(logMatching, 'Two logs share an entry, but differ up to it', entries),
+  completeness: rule(
+    leaderCompleteness,
+    'A leader lacked a committed entry',
+    entries,
+    leaderCommit,
+  ),
+  commitMajority: rule(
+    { name: 'A commit needs a majority', paper: '§5.3, Fig. 2 Leaders 4' },
+    'An entry was committed without a majority',
+    entries,
+    leaderCommit,
+  ),
+  commitOwnTerm: rule(
+    commitNeedsOwnTerm,
+    'A leader committed an older entry by counting its replicas',
+    entries,
+    leaderCommit,
+  ),
+  stateMachineSafety: rule(stateMachineSafety, 'Two different commands were applied at one index'),
+  appliesInOrder: rule(appliesInOrder, 'An entry was applied out of order'),
+  snapshotIsIntact: rule(
+    {
+      name: 'A snapshot reaches the service intact',
+      paper: '§7, Fig. 13 InstallSnapshot 8',
+    },
+    'The service got a wrong snapshot',
+  ),
+  linearizability: rule(
+    linearizability,
+    "No order of the clients' operations explains their answers",
+  ),
+  backsUp: rule(
+    { name: 'A leader backs up after a refusal', paper: '§5.3, Fig. 2 Leaders 3' },
+    'A leader kept repeating a request that was refused',
+  ),
+  catchesUp: rule(
+    { name: 'A follower catches up', paper: '§5.3, §7, Fig. 2 Leaders 3' },
+    'A leader and a follower go around in circles',
+  ),
+  progress: rule(
+    { name: 'The cluster serves again', paper: '§2, §5.6' },
+    'The cluster did not serve again',
+  ),
+} as const;
+
+/** A message, and what it proves. */
+export type Exhibit = readonly [message: Sent, shows: string];
+
+/** Lessons that fit some circles better than the one of their rule. */
+export type Lesson = 'circle' | 'install' | 'discarded';
+
+export interface Proof {
+  readonly rule: Check;
+  /** What happened, in one sentence. */
+  readonly says: string;
+  readonly exhibits: readonly Exhibit[];
+  /** The entries in question, numbered like prevLogIndex. The diagram shows the logs around them. */
+  readonly indexes?: readonly number[];
+  /** The node that has broken its word, if it could have done so by forgetting it in a restart. */
+  readonly promiser?: NodeId;
+  /** A heading that says more than the rule's. */
+  readonly wrong?: string;
+  /** Only if the run shows where to look. It takes the place of the rule's lesson. */
+  readonly remedy?: string;
+  /** One that teaches the remedy. */
+  readonly lesson?: Lesson;
+  readonly isAboutSnapshot?: true;
+  /** What the rule takes for granted, if a working program may do without it. */
+  readonly assumes?: string;
+}

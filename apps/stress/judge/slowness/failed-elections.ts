@@ -1,0 +1,226 @@
+// Counts the elections in a row that nobody wins, and says why as far as the messages show it.
+
+import type { NodeId } from '../../../../lib/node/contract.ts';
+import type { Exhibit } from '../checks.ts';
+import type { AppendEntries, Position, Reply, RequestVote, Sent } from '../message.ts';
+import { is, lastIn, termLedIn } from '../message.ts';
+import type { Advice } from './advice.ts';
+
+/** Each reason in words. If the candidates of a term failed for different ones, the first counts. */
+const reasons = {
+  late: 'delayed messages',
+  lost: 'lost messages',
+  split: 'a split vote',
+  behind: "a candidate's log that was behind",
+  unreachable: 'no majority reachable',
+  unknown: 'no reason that the messages show',
+};
+type Reason = keyof typeof reasons;
+const ranks = Object.keys(reasons);
+
+/** A correct cluster has a few split votes or outdated candidates in a row now and then. */
+const manyFailures = 6;
+/** A message that is on its way for longer than this was held up by the network. */
+const lateMs = 50;
+/** After this many later elections, no more is learned about one. */
+const maxOpenTerms = 64;
+
+interface Candidacy {
+  readonly request: Sent<RequestVote>;
+  /** The replies that have reached the candidate. */
+  readonly replies: Map<NodeId, Sent<Reply>>;
+  /** The voters that have shown a log that is more up-to-date. */
+  readonly ahead: Set<NodeId>;
+  /** A request or reply that was lost, by voter. */
+  readonly lost: Map<NodeId, Sent>;
+  late?: Sent;
+}
+
+interface Election {
+  readonly candidacies: Map<NodeId, Candidacy>;
+  /** Whom each node has voted for. */
+  readonly votes: Map<NodeId, NodeId>;
+}
+
+interface Failure {
+  readonly reason: Reason;
+  readonly exhibits: readonly Exhibit[];
+}
+
+/** The elections between two leaders, with the first example of each reason. */
+interface Series {
+  readonly failures: ReadonlyMap<Reason, Failure & { readonly count: number }>;
+  readonly winner?: Sent;
+}
+
+const countIn = ({ failures }: Series, only: readonly string[] = ranks) =>
+  [...failures.values()].reduce(
+    (sum, each) => sum + (only.includes(each.reason) ? each.count : 0),
+    0,
+  );
+
+/** The failures that the network is not known to have caused. */
+const ownIn = (series: Series) => countIn(series, ['split', 'behind', 'unknown']);
+
+const isAhead = (a: Position, b: Position) => (a.term - b.term || a.index - b.index) > 0;
+
+export class FailedElections {
+  private readonly majority: number;
+  private readonly open = new Map<number, Election>();
+  /** An entry that each node has shown in its latest term. Its log is at least that up-to-date. */
+  private readonly shown = new Map<NodeId, { readonly term: number; readonly last: Position }>();
+  private closed: Series = { failures: new Map() };
+  private worst: Series = { failures: new Map() };
+  /** The elections up to this term are counted. */
+  private closedTerm = -Infinity;
+
+  constructor(size: number) {
+    this.majority = Math.floor(size / 2) + 1;
+  }
+
+  send(sent: Sent, request: Sent | undefined): void {
+    const led = termLedIn(sent);
+    if (led !== undefined && led > this.closedTerm) this.elect(sent, led);
+    if (is(sent, 'RequestVote')) this.ask(sent);
+    if (is(sent, 'AppendEntries')) this.showEntries(sent.from, sent.says);
+    if (!request || !is(sent, 'Reply')) return;
+    if (is(request, 'AppendEntries') && sent.says.success)
+      this.showEntries(sent.from, request.says);
+    if (!is(request, 'RequestVote')) return;
+    const [theirs, own] = [request.says.last, this.shown.get(sent.from)?.last];
+    if (sent.says.voteGranted) this.open.get(request.says.term)?.votes.set(sent.from, sent.to);
+    else if (theirs && own && isAhead(own, theirs)) this.candidacyOf(request)?.ahead.add(sent.from);
+  }
+
+  deliver(sent: Sent, request: Sent | undefined, ms: number): void {
+    const candidacy = this.candidacyOf(request ?? sent);
+    if (!candidacy) return;
+    if (ms - sent.ms > lateMs) candidacy.late ??= sent;
+    if (is(sent, 'Reply')) candidacy.replies.set(sent.from, sent);
+  }
+
+  drop(sent: Sent, request: Sent | undefined): void {
+    this.candidacyOf(request ?? sent)?.lost.set((request ?? sent).to, sent);
+  }
+
+  /** If the cluster is down, the elections since its last leader matter, however few they are. */
+  advice(isDown: boolean): Advice | undefined {
+    // The latest election may still be going on.
+    const current = this.seriesBefore(Math.max(...this.open.keys()));
+    const isCurrent = (isDown && countIn(current) > 0) || ownIn(current) > ownIn(this.worst);
+    const series = isCurrent ? current : this.worst;
+    if (ownIn(series) < manyFailures && !(isDown && isCurrent)) return undefined;
+    const { winner } = series;
+    const failures = [...series.failures.values()].sort((a, b) => b.count - a.count);
+    const why = failures.map(({ reason, count }) => `${count} with ${reasons[reason]}`).join(', ');
+    const count = countIn(series);
+    const main = failures.find(({ reason }) => remedies[reason] !== undefined);
+    return {
+      topic: 'elections',
+      says: winner
+        ? `It took ${count + 1} elections until ${winner.from} led term ${winner.says.term}. The others had no winner: ${why}.`
+        : `${count === 1 ? '1 election' : `${count} elections in a row`} had no winner, and no new leader followed: ${why}.`,
+      exhibits: (main ?? failures[0])?.exhibits ?? [],
+      remedy: main && ownIn(series) >= manyFailures ? remedies[main.reason] : undefined,
+      ...(main?.reason === 'behind' && { lesson: 'timer' }),
+    };
+  }
+
+  private ask(request: Sent<RequestVote>): void {
+    const { term, last } = request.says;
+    if (last) this.show(request.from, term, last);
+    if (term <= this.closedTerm) return;
+    const election: Election = this.open.get(term) ?? { candidacies: new Map(), votes: new Map() };
+    this.open.set(term, election);
+    if (election.candidacies.has(request.from)) return;
+    const candidacy = { request, replies: new Map(), ahead: new Set<NodeId>(), lost: new Map() };
+    election.candidacies.set(request.from, candidacy);
+    election.votes.set(request.from, request.from);
+    if (this.open.size <= maxOpenTerms) return;
+    this.close(Math.min(...this.open.keys()) + 1);
+  }
+
+  private elect(winner: Sent, term: number): void {
+    this.close(term);
+    if (ownIn(this.closed) > ownIn(this.worst)) this.worst = { ...this.closed, winner };
+    this.closed = { failures: new Map() };
+    this.open.delete(term);
+    this.closedTerm = term;
+  }
+
+  private close(beforeTerm: number): void {
+    this.closed = this.seriesBefore(beforeTerm);
+    for (const term of this.open.keys()) if (term < beforeTerm) this.open.delete(term);
+    this.closedTerm = Math.max(this.closedTerm, beforeTerm - 1);
+  }
+
+  private seriesBefore(beforeTerm: number): Series {
+    const failures = new Map(this.closed.failures);
+    for (const [term, election] of this.open) {
+      if (term >= beforeTerm) continue;
+      const [failure] = [...election.candidacies.values()]
+        .map((candidacy) => this.failureOf(candidacy, election))
+        .sort((a, b) => ranks.indexOf(a.reason) - ranks.indexOf(b.reason));
+      if (!failure) continue;
+      const first = failures.get(failure.reason) ?? { ...failure, count: 0 };
+      failures.set(failure.reason, { ...first, count: first.count + 1 });
+    }
+    return { failures };
+  }
+
+  private failureOf(candidacy: Candidacy, { votes }: Election): Failure {
+    const { request, replies, ahead, lost, late } = candidacy;
+    const candidate = request.from;
+    const because = (reason: Reason, ...more: Exhibit[]): Failure => ({
+      reason,
+      exhibits: [[request, `${candidate} asks for votes`], ...more],
+    });
+    if (late) return because('late', [late, 'this is delayed']);
+    const missing = [...lost].filter(([voter]) => !replies.has(voter));
+    const [, loss] = missing[0] ?? [];
+    const given = [...votes.values()].filter((each) => each === candidate).length;
+    if (loss && (given >= this.majority || replies.size + 1 < this.majority)) {
+      const isCutOff = missing.every(([, sent]) => sent.from === candidate);
+      if (replies.size + missing.length + 1 >= this.majority)
+        return because(isCutOff ? 'unreachable' : 'lost', [loss, 'this is lost']);
+    }
+    if (given >= this.majority) return because('unknown');
+    const refusals = [...replies.values()].filter(({ says }) => says.voteGranted === false);
+    const outdated = refusals.find(({ from }) => ahead.has(from));
+    if (outdated)
+      return because('behind', [outdated, `${outdated.from} has shown a more up-to-date log`]);
+    const taken = refusals.find(({ from }) => (votes.get(from) ?? candidate) !== candidate);
+    if (taken) {
+      const chosen = votes.get(taken.from);
+      const whom = chosen === taken.from ? 'itself' : chosen;
+      return because('split', [taken, `${taken.from} votes for ${whom} in this term`]);
+    }
+    return because(
+      'unknown',
+      ...refusals.slice(0, 1).map((no): Exhibit => [no, `${no.from} refuses`]),
+    );
+  }
+
+  private candidacyOf(request: Sent): Candidacy | undefined {
+    if (!is(request, 'RequestVote')) return undefined;
+    return this.open.get(request.says.term)?.candidacies.get(request.from);
+  }
+
+  private showEntries(node: NodeId, says: AppendEntries): void {
+    const last = lastIn(says) ?? says.prev;
+    if (last) this.show(node, says.term, last);
+  }
+
+  private show(node: NodeId, term: number, last: Position): void {
+    const old = this.shown.get(node);
+    if (!old || term > old.term || (term === old.term && isAhead(last, old.last)))
+      this.shown.set(node, { term, last });
+  }
+}
+
+const remedies: Partial<Record<Reason, string>> = {
+  split:
+    'Votes split again and again when nodes time out together. Draw a new random timeout for every election, from a range that is much wider than a round trip (§5.2).',
+  behind:
+    'It is right to refuse such a candidate (§5.4.1), but a node with a better log must then time out. Check that refusing a vote does not reset the election timer.',
+};

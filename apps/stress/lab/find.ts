@@ -1,0 +1,134 @@
+// Finds the Raft for MIT 6.5840 in a student's folder. Of several, it prefers the most complete. In the folder of a later lab, it finds the one that is imported.
+
+import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+import type { Module } from './imports.ts';
+import { packagesOf } from './imports.ts';
+import type { GoFile } from './source.ts';
+import { clusterTestsIn, goFilesIn, hasRaft, isFolder, isHarness } from './source.ts';
+
+export interface Lab extends Module {
+  /** The folder of the package with `Make`. */
+  readonly raft: string;
+  /** Only if a lab that builds on Raft was named, such as kvraft: the folder with its tests. */
+  readonly service?: string;
+  /** The folders of the Rafts that were not chosen, the most complete first. */
+  readonly others: readonly string[];
+}
+
+/** A repository with a copy for each lab has paths such as labs/Lab2/Lab2A/6.5840/src/raft. */
+const maxDepth = 7;
+
+/** Code that the skeleton lacks, for each part of the lab: elections, the log, persistence, and snapshots. */
+const signsOfParts = [
+  /AppendEntr|Heartbeat/i,
+  /\bCommandValid\s*[:=]/,
+  /\.Save\w*\(/,
+  /\bSnapshotValid\s*[:=]|InstallSnapshot"/,
+];
+
+/** Throws UsageError. */
+export function findLab(folder: string): Lab {
+  if (!isFolder(folder)) throw new UsageError(`There is no folder ${folder}.`);
+  const top = realpathSync(folder);
+  const named = serviceIn(top);
+  if (named) return named;
+  const [raft, ...others] = bestFirst(raftsIn(top, maxDepth), top);
+  if (raft === undefined) {
+    // Since 2025, shardctrler and shardgrp are parts of shardkv1, which has their tests.
+    const around = serviceIn(dirname(top));
+    if (around) return around;
+    throw new UsageError(
+      `There is no Raft for 6.5840 in ${folder}: no Go file has func Make(peers []*labrpc.ClientEnd, …). Name the folder with src/raft or src/raft1, or that of a later lab with the course's tests, such as src/kvraft.`,
+    );
+  }
+  return { raft, others, ...moduleOf(raft) };
+}
+
+/** A later lab has tests that start a cluster, and a Raft that is elsewhere. */
+function serviceIn(service: string): Lab | undefined {
+  try {
+    const [own, tests] = [goFilesIn(service), clusterTestsIn(service)];
+    if (tests.length === 0 || own.some(hasRaft)) return undefined;
+    const module = moduleOf(service);
+    const raft = packagesOf([...own, ...tests], module).find((each) =>
+      goFilesIn(each).some(hasRaft),
+    );
+    return raft === undefined ? undefined : { raft, service, others: [], ...module };
+  } catch {
+    // A folder that we may not read is not the lab.
+    return undefined;
+  }
+}
+
+function moduleOf(folder: string): Module {
+  const goMod = goModAbove(folder);
+  return { goMod, module: /^module\s+"?([^\s"]+)/m.exec(goMod?.text ?? '')?.[1] };
+}
+
+/** Says which Raft is tested, and how to test another. */
+export function sayChoice({ raft, service, others }: Lab): string {
+  if (service !== undefined) return `Testing the service in ${service}\non the Raft in ${raft}`;
+  if (others.length === 0) return `Testing the Raft in ${raft}`;
+  return [
+    `Testing the Raft in ${raft}`,
+    'To test one of the others, name its folder:',
+    ...others.map((other) => `  ${other}`),
+  ].join('\n');
+}
+
+function raftsIn(folder: string, depth: number): string[] {
+  try {
+    const isRaft = goFilesIn(folder).some(hasRaft);
+    const below = readdirSync(folder, { withFileTypes: true })
+      .filter(
+        (each) => depth > 0 && each.isDirectory() && !/^(\.|node_modules$|vendor$)/.test(each.name),
+      )
+      .flatMap((each) => raftsIn(join(folder, each.name), depth - 1));
+    return isRaft ? [folder, ...below] : below;
+  } catch {
+    // A folder that we may not read is not the lab.
+    return [];
+  }
+}
+
+function bestFirst(rafts: readonly string[], top: string): string[] {
+  const ranked = rafts.map((raft) => {
+    const code = goFilesIn(raft)
+      .filter((file) => !isHarness(file))
+      // The skeleton's comments have examples of what is to be written.
+      .map(({ text }) => text.replace(/\/\/.*|\/\*[^]*?\*\//g, '').replace(/\s+/g, ' '))
+      .join('');
+    return {
+      raft,
+      isNamed: Number(raft === top),
+      parts: signsOfParts.filter((sign) => sign.test(code)).length,
+      // The later labs import this one, and not raft_old beside it.
+      hasUsualName: Number(/^raft1?$/.test(basename(raft))),
+      // Such as 2d. The copy in a later lab has the later fixes, even if it is shorter.
+      lab:
+        relative(top, raft)
+          .toLowerCase()
+          .match(/(?<=lab[-_ ]?)\d[a-d]?/g)
+          ?.at(-1) ?? '',
+      length: code.length,
+    };
+  });
+  return ranked
+    .sort(
+      (a, b) =>
+        b.isNamed - a.isNamed ||
+        b.parts - a.parts ||
+        b.hasUsualName - a.hasUsualName ||
+        b.lab.localeCompare(a.lab, 'en') ||
+        b.length - a.length,
+    )
+    .map(({ raft }) => raft);
+}
+
+function goModAbove(folder: string): GoFile | undefined {
+  const path = join(folder, 'go.mod');
+  if (existsSync(path)) return { path, text: readFileSync(path, 'utf8') };
+  return dirname(folder) === folder ? undefined : goModAbove(dirname(folder));
+}

@@ -1,0 +1,231 @@
+// The nodes of a stress run: starts, pauses, and kills them, and ends the run with a clear message if one of them misbehaves.
+
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Body, Place } from './judge/recording.ts';
+import { isBody, isCode, isReport, jsonIn } from './judge/recording.ts';
+import type { NodeId } from '../../lib/node/contract.ts';
+import { Program } from './program.ts';
+import type { Recorder } from './recorder.ts';
+
+/** A line of Maelstrom's protocol. The receiver gets `text`, because JavaScript would round long numbers. */
+export interface Printed {
+  readonly from: string;
+  readonly to: string;
+  readonly body: Body;
+  readonly text: string;
+  readonly hasId?: boolean;
+  readonly code?: readonly Place[] | undefined;
+}
+
+export const printedBy = (from: string, to: string, body: Body): Printed => ({
+  from,
+  to,
+  body,
+  text: JSON.stringify({ src: from, dest: to, body }),
+});
+
+/** Maelstrom gives each message a number, beside `src` and `dest`. Some parsers refuse a second one, so a sender's own stays. */
+export const withId = ({ text, hasId }: Printed, id: number): string =>
+  hasId ? text : text.replace('{', `{"id":${id},`);
+
+export interface Launch {
+  /** The shell command that starts a node. */
+  readonly command: string;
+  /** True to run each node in its own folder, and not in the current one. */
+  readonly isContained?: boolean;
+}
+
+export interface Node {
+  readonly id: NodeId;
+  state: 'starting' | 'up' | 'paused' | 'down';
+  program?: Program;
+  /** When it last printed a message. */
+  spokeMs: number;
+  /** Its latest lines of standard error. */
+  log: string[];
+  /** What it has printed in this second. */
+  messages: number;
+  logLines: number;
+}
+
+/** The client that sends `init`. */
+const starter = 'c0';
+/** Where the adapter of a lab sends what its Raft applies. */
+const reportsTo = 'recording';
+const startSeconds = 20;
+const maxLogLinesPerSecond = 1000;
+const keptLogLines = 200;
+const shownLogLines = 6;
+const shownCharacters = 120;
+const maxMessagesPerSecond = { node: 10_000, all: 20_000 };
+const maxBytesPerSecond = 50_000_000;
+/** A burst is no flood. */
+const floodSeconds = 3;
+
+export class Nodes {
+  readonly all: ReadonlyMap<string, Node>;
+  /** Gets every message that a node prints, except `init_ok`. */
+  onMessage: (printed: Printed) => void = () => undefined;
+  private readonly launch: Launch;
+  private readonly folder: string;
+  private readonly recorder: Recorder;
+  private readonly meter = setInterval(() => this.measure(), 1000);
+  private bytes = 0;
+  private floodedSeconds = 0;
+
+  /** Each node gets a folder of its own in `folder`. */
+  constructor(launch: Launch, folder: string, recorder: Recorder) {
+    [this.launch, this.folder, this.recorder] = [launch, folder, recorder];
+    this.all = new Map(
+      recorder.judge.header.nodes.map((id) => [
+        id,
+        { id, state: 'down', spokeMs: 0, log: [], messages: 0, logLines: 0 },
+      ]),
+    );
+  }
+
+  /** The nodes that have not been killed. */
+  get living(): Node[] {
+    return [...this.all.values()].filter(({ state }) => state !== 'down');
+  }
+
+  /** Starts a node, and waits until it has answered `init`. Throws Over. */
+  async start(node: Node): Promise<void> {
+    const { id } = node;
+    const data = join(this.folder, id);
+    mkdirSync(data, { recursive: true });
+    node.state = 'starting';
+    node.program = new Program(
+      this.launch.command,
+      {
+        env: { ...process.env, RAFT_DATA_DIR: data },
+        ...(this.launch.isContained && { cwd: data }),
+      },
+      {
+        printed: (line) => this.read(node, line),
+        logged: (line) => this.log(node, line),
+        failed: (says) => this.fail(node, `${says}.`),
+      },
+    );
+    const body = { type: 'init', msg_id: 1, node_id: id, node_ids: [...this.all.keys()] };
+    const sent = this.recorder.record({ type: 'send', from: starter, to: id, body });
+    this.recorder.record({ type: 'deliver', sent });
+    node.program.write(withId(printedBy(starter, id, body), sent));
+    if (await this.recorder.until(() => node.state === 'up', startSeconds * 1000)) return;
+    this.fail(
+      node,
+      `did not answer init within ${startSeconds} s. It must print init_ok as a line of JSON, and flush its output.`,
+    );
+    await this.recorder.sleep(0);
+  }
+
+  async kill(node: Node): Promise<void> {
+    node.state = 'down';
+    this.recorder.record({ type: 'kill', node: node.id });
+    await node.program?.kill();
+  }
+
+  setPaused(node: Node, isPaused: boolean): void {
+    node.state = isPaused ? 'paused' : 'up';
+    node.program?.signal(isPaused ? 'SIGSTOP' : 'SIGCONT');
+    this.recorder.record({ type: isPaused ? 'pause' : 'resume', node: node.id });
+  }
+
+  async stop(): Promise<void> {
+    clearInterval(this.meter);
+    await Promise.all([...this.all.values()].map(async ({ program }) => program?.kill()));
+  }
+
+  /** Ends the run. The words follow the name of the node. */
+  fail({ id, log }: Node, says: string): void {
+    // Go prints the cause first, and then a long stack.
+    const cause = log.findLastIndex((line) => /^(panic|fatal error|\w*Error): /.test(line));
+    const lines = cause < 0 ? log.slice(-shownLogLines) : log.slice(cause, cause + shownLogLines);
+    const words = lines.length === 0 ? '' : ` From its standard error:\n${lines.join('\n')}`;
+    this.recorder.fail(`${id} ${says}${words}`);
+  }
+
+  private read(node: Node, text: string): void {
+    node.messages++;
+    this.bytes += text.length;
+    if (text.trim() === '') return;
+    const message = jsonIn(text.replace(/^\uFEFF/, ''));
+    if (!isBody(message) || !isBody(message.body) || typeof message.dest !== 'string') {
+      const lack = text.includes('}{')
+        ? 'two messages on one line, as threads do without a lock'
+        : isBody(message)
+          ? 'a message without "dest" or "body"'
+          : 'a line that is no message';
+      const advice =
+        'Only messages belong on standard output, one line of JSON each. Log to standard error.';
+      this.recorder.fail(
+        `${node.id} printed ${lack}:\n${text.slice(0, shownCharacters)}\n${advice}`,
+      );
+      return;
+    }
+    const { dest: to, body } = message;
+    const code = isCode(message.code) ? message.code : undefined;
+    const report = to === reportsTo && { ...body, node: node.id };
+    if (isReport(report)) {
+      // A node that applies its whole log again does not flood the network.
+      node.messages--;
+      this.recorder.record(report);
+      return;
+    }
+    node.spokeMs = this.recorder.ms;
+    if (!this.all.has(to) && !/^c\d+$/.test(to)) {
+      const name = JSON.stringify(to.slice(0, shownCharacters));
+      const advice =
+        to === 'n0'
+          ? 'The names begin at n1 here. If your program counts from n0, add --first-node n0.'
+          : "Maelstrom's services are not available here.";
+      this.recorder.fail(
+        `${node.id} sent a message to ${name}, which is neither a node nor a client. ${advice}`,
+      );
+    } else if (to !== starter)
+      this.onMessage({ from: node.id, to, body, text, hasId: 'id' in message, code });
+    else if (body.type === 'error')
+      this.fail(node, `answered init with ${text.slice(0, 2 * shownCharacters)}`);
+    else if (node.state === 'starting') {
+      node.state = 'up';
+      const sent = this.recorder.record({ type: 'send', from: node.id, to, body });
+      this.recorder.record({ type: 'deliver', sent });
+    }
+  }
+
+  private log(node: Node, line: string): void {
+    const text = line.trimEnd();
+    if (text === '') return;
+    node.log.push(text);
+    if (node.log.length > 2 * keptLogLines) node.log = node.log.slice(-keptLogLines);
+    if (++node.logLines <= maxLogLinesPerSecond)
+      this.recorder.record({ type: 'stderr', node: node.id, text });
+  }
+
+  private measure(): void {
+    const nodes = [...this.all.values()].sort((a, b) => b.messages - a.messages);
+    const [loudest] = nodes;
+    const messages = nodes.reduce((sum, node) => sum + node.messages, 0);
+    const isFlood =
+      messages > maxMessagesPerSecond.all ||
+      (loudest?.messages ?? 0) > maxMessagesPerSecond.node ||
+      this.bytes > maxBytesPerSecond;
+    this.floodedSeconds = isFlood ? this.floodedSeconds + 1 : 0;
+    if (loudest && this.floodedSeconds >= floodSeconds)
+      this.recorder.fail(
+        `The nodes flood the network: ${messages} messages with ${Math.round(this.bytes / 1e6)} MB in one second, ${loudest.messages} of them from ${loudest.id}. Look for a loop that sends without waiting.`,
+      );
+    this.bytes = 0;
+    for (const node of nodes) {
+      const lost = node.logLines - maxLogLinesPerSecond;
+      if (lost > 0)
+        this.recorder.record({
+          type: 'stderr',
+          node: node.id,
+          text: `(${lost} more lines are not recorded)`,
+        });
+      node.messages = node.logLines = 0;
+    }
+  }
+}

@@ -1,0 +1,28 @@
+// Tells the author of a lab that has only elections what was checked, and what was not.
+
+import type { Section } from '../../../lib/terminal/section.ts';
+import { checks } from '../judge/checks.ts';
+import type { Judge } from '../judge/judge.ts';
+
+/** True for a lab that has sent no entry, and whose votes we can read. A names file would turn on no more rules. */
+export const lacksOnlyEntries = ({ electionsOnly, vocabulary }: Judge): boolean =>
+  electionsOnly.isPossible && vocabulary.lacks(checks.oneVote).length === 0;
+
+export function electionsOnlySection({ vocabulary, finding, ending }: Judge): Section {
+  const on = Object.values(checks)
+    .filter((check) => check.needs.length > 0 && vocabulary.lacks(check).length === 0)
+    .map(({ name }) => name);
+  const isClean = !finding && ending?.reason === 'done';
+  return {
+    heading: `This lab has only elections so far${isClean ? `, and breaks none of the ${on.length} rules that could be checked` : ''}`,
+    lines: [
+      [
+        '',
+        'It elects leaders, but no leader sent a command to a follower. If you have written that part, look at Start, and at the entries of your AppendEntries.',
+      ],
+      ['checked', on.join('; ')],
+      ['unchecked', 'the rules for logs, and the answers to clients'],
+      ['restarts', 'They need persistence, so such a lab gets them only if you ask with --faults.'],
+    ],
+  };
+}

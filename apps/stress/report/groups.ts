@@ -1,0 +1,52 @@
+// Says what the judge has seen of each Raft group in a test of a later lab, and what it could not see.
+
+import type { Line, Section } from '../../../lib/terminal/section.ts';
+import { isCrash } from '../judge/crashes.ts';
+import type { Judge } from '../judge/judge.ts';
+import { messageRules } from './coverage.ts';
+
+/** Some tests start a new group for each join. */
+const maxListed = 6;
+
+export const notCleared =
+  "The judge's silence doesn't clear your Raft. Here it sees only the messages between Rafts: not applyCh, the commands, or what a snapshot holds.";
+
+const noGroup =
+  'No server was seen to start. The judge needs labrpc, the persister, and the tester as the course has them.';
+
+/** What it means that the judge has found nothing in a test of a later lab. */
+export function silenceLines({ header: { group, nodes } }: Judge): Line[] {
+  if (nodes.length === 0) return [['', noGroup]];
+  return group === undefined ? [] : [['', notCleared]];
+}
+
+/** ` in gid 100`, or nothing if the run has only one group. */
+export const inGroup = ({ header, groups }: Judge): string =>
+  groups.length > 1 ? ` in ${header.group}` : '';
+
+const brokenIn = ({ finding }: Judge) => (finding && !isCrash(finding.rule) ? finding : undefined);
+
+function sayGroup(judge: Judge): string {
+  const { messages, vocabulary } = judge;
+  const broken = brokenIn(judge);
+  if (broken) return `${broken.rule.wrong}, at ${(broken.ms / 1000).toFixed(3)} s`;
+  if (messages === 0) return 'no message of Raft was seen';
+  const on = messageRules.filter((rule) => vocabulary.lacks(rule).length === 0);
+  return `no broken rule in ${messages.toLocaleString('en-US')} messages; ${on.length} of ${messageRules.length} rules could be checked`;
+}
+
+export function groupSections(shown: Judge): Section[] {
+  const { groups, header } = shown;
+  if (groups.length < 2) return [];
+  const listed = groups.filter((each, at) => at < maxListed || each === shown);
+  const lines = listed.map((each): Line => [each.header.group ?? '', sayGroup(each)]);
+  const rest = groups.filter((each) => !listed.includes(each));
+  const broken = rest.filter(brokenIn).length;
+  if (rest.length > 0)
+    lines.push([
+      `${rest.length} more`,
+      broken ? `a rule is broken in ${broken}` : 'no broken rule',
+    ]);
+  lines.push(['', `The sections below and the diagram show only ${header.group}.`]);
+  return [{ heading: 'Raft groups', lines }];
+}

@@ -1,0 +1,162 @@
+// Says what many runs in virtual time have shown together.
+
+import type { Line, Section } from '../../../lib/terminal/section.ts';
+import type { Judge } from '../judge/judge.ts';
+import type { Tried } from '../virtual/scenario-run.ts';
+import type { Tally } from '../virtual/search.ts';
+import { sayApplied } from './applied.ts';
+import { messageRules, sayCoverage } from './coverage.ts';
+import { adviceSections } from './slowness.ts';
+import type { LessonOf } from './summary.ts';
+import {
+  exhibitLine,
+  lessonLine,
+  messageSections,
+  saySeconds,
+  some,
+  summaryOf,
+  verdictOf,
+} from './summary.ts';
+
+/** `45 s`, `12 min`, or `3.5 h` */
+export function sayDuration(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  if (seconds < 120) return `${seconds} s`;
+  return seconds < 7200 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3600).toFixed(1)} h`;
+}
+
+const uncheckedLine: Line = [
+  'unchecked',
+  "Data races, and how much CPU time your code needs: virtual time can't show them. Run go test -race, too. Other seeds may still fail.",
+];
+
+/** In a few runs, a stall in Start makes writes wait. A lab that waits for its heartbeat does so in most. */
+const minShareOfSlowCommands = 0.25;
+
+export const lastingAdvice = ({ advice, runs }: Pick<Tally, 'advice' | 'runs'>) =>
+  [...advice.values()].filter(
+    (each) => each.first.topic !== 'commands' || each.runs >= minShareOfSlowCommands * runs,
+  );
+
+const interruptionLines = ({ isInterrupted, runs, planned }: Tally): Line[] =>
+  isInterrupted
+    ? [
+        [
+          'stopped',
+          `The search was interrupted after ${runs.toLocaleString('en-US')} of ${some(planned, 'run')}, so the exit code is 2. With --runs, it makes fewer.`,
+        ],
+      ]
+    : [];
+
+/** One run that can't be judged must not hide what the others have shown. */
+function partlySections(tally: Tally): Section[] {
+  const { runs, undecided, firstUndecided, failure } = tally;
+  if (failure || !firstUndecided || undecided === runs) return [];
+  const which = undecided === 1 ? 'that run' : 'the first of them';
+  return [
+    {
+      heading: `No broken rule was found in ${some(runs, 'run')}, but ${undecided.toLocaleString('en-US')} could not be judged to the end`,
+      lines: [
+        ['', `Below is ${which}, with seed ${firstUndecided.seed}.`],
+        ...interruptionLines(tally),
+      ],
+    },
+  ];
+}
+
+/** `judge` has seen the run that is shown. A clean one stands for all runs; any other is reported as it is. */
+export function searchSummary(tally: Tally, judge: Judge, lessonOf: LessonOf): Section[] {
+  const isClean = verdictOf(judge) === 'holds';
+  if (judge.finding) return summaryOf(judge, lessonOf);
+  if (tally.planned === 1) {
+    const note = isClean ? [{ heading: 'In virtual time', lines: [uncheckedLine] }] : [];
+    return [...summaryOf(judge, lessonOf), ...note];
+  }
+  if (!isClean || tally.undecided > 0 || tally.failure)
+    return [...partlySections(tally), ...summaryOf(judge, lessonOf), runsSection(tally)];
+  const advice = lastingAdvice(tally).map(({ first, seed, runs }) => ({
+    ...first,
+    says: `In ${runs.toLocaleString('en-US')} of ${some(tally.runs, 'run')}, first with seed ${seed}: ${first.says}`,
+  }));
+  return [
+    {
+      heading: sayCoverage(judge, `Nothing is broken in ${some(tally.runs, 'run')}`),
+      lines: [
+        ['', 'The answers are linearizable, and the cluster serves at the end of each run.'],
+        ...interruptionLines(tally),
+        uncheckedLine,
+      ],
+    },
+    ...adviceSections(advice, judge, (topic) => lessonLine(topic, lessonOf), exhibitLine),
+    runsSection(tally),
+    ...messageSections(judge).map((each) => ({
+      ...each,
+      heading: `${each.heading}, in the last run`,
+    })),
+  ];
+}
+
+export function runsSection(tally: Tally): Section {
+  const { runs, sums, first, last, undecided, runsByRules } = tally;
+  const rules = [...runsByRules]
+    .sort(([a], [b]) => b - a)
+    .map(([count, times]) => `${count} in ${some(times, 'run')}`);
+  const gaveUp = tally.isHopeless
+    ? '. The search has stopped, because several in a row could not go on'
+    : '';
+  const lines: (Line | false)[] = [
+    [
+      'runs',
+      `${some(runs, 'run')} with ${some(first?.plan.nodes ?? 0, 'node')}, seeds ${first?.seed} to ${last?.seed}`,
+    ],
+    undecided > 0 && ['undecided', `${some(undecided, 'run')}${gaveUp}`],
+    ['time', `${sayDuration(sums.ms)} of virtual time`],
+    ['elections', `${some(sums.elections, 'election')}, ${some(sums.leaders, 'leader')}`],
+    ['traffic', `${some(sums.messages, 'message')}, ${some(sums.answered, 'answered operation')}`],
+    ['applied', sayApplied({ isShown: true, ...sums })],
+    ['faults', first?.plan.faults.join(', ') || 'none'],
+    rules.length > 1 && [
+      'rules',
+      `checked of the ${messageRules.length} for messages: ${rules.join(', ')}`,
+    ],
+  ];
+  return { heading: 'All runs', lines: lines.filter((line) => line !== false) };
+}
+
+/** How the search came to the failure that is shown. */
+export function sayFound({ runs, failure }: Tally, shown: Tried): string {
+  const found = `in run ${runs.toLocaleString('en-US')}, with seed ${failure?.seed}`;
+  return failure && failure !== shown
+    ? `${found}, after ${saySeconds(failure.ms)}. The run above is a simpler one that fails in the same way.`
+    : found;
+}
+
+/** There is none if the two runs of one plan agree. */
+export function unrepeatedSections(first: Tried, second: Tried): Section[] {
+  const say = ({ wrong, verdict, ms, messages }: Tried) =>
+    `${wrong ?? (verdict === 'holds' ? 'Nothing was broken' : 'It could not be judged')}, after ${saySeconds(ms)} and ${some(messages, 'message')}.`;
+  // The first run keeps its last events in a buffer. If it is cut off, they are lost, and even a proof may be among them.
+  const isWhole = ['done', 'proof', 'no-service'].includes(first.ending?.reason ?? '');
+  const isSame = isWhole
+    ? (['verdict', 'rule', 'ms', 'messages'] as const).every((part) => first[part] === second[part])
+    : second.verdict === 'broken' || second.verdict === first.verdict;
+  if (isSame) return [];
+  return [
+    {
+      heading: `Seed ${first.seed} did not give the same run twice`,
+      isBad: true,
+      lines: [
+        ['first', [say(first), first.says ?? first.ending?.says ?? ''].join(' ').trim()],
+        ['second', `${say(second)} The rest of this result is about that run.`],
+        [
+          '',
+          [first, second].some(
+            ({ exitCode, ending }) => exitCode === null && ending?.reason === 'trouble',
+          )
+            ? 'Memory and CPU time vary a little, so a run that comes near their limits is not stopped each time.'
+            : 'A seed repeats only if the lab takes nothing from outside, such as files, its process ID, or crypto/rand.',
+        ],
+      ],
+    },
+  ];
+}

@@ -1,0 +1,47 @@
+// Says where the time went in a slow run: what the messages show, the usual remedy, and the lesson.
+
+import type { Line, Section } from '../../../lib/terminal/section.ts';
+import type { Exhibit } from '../judge/checks.ts';
+import { checks } from '../judge/checks.ts';
+import { crashes } from '../judge/crashes.ts';
+import type { Judge } from '../judge/judge.ts';
+import type { Advice } from '../judge/slowness/advice.ts';
+import type { Topic } from './lessons.ts';
+import { serverLines } from './servers.ts';
+
+/** There is no section for a healthy program, and none beside a proof, which matters more. */
+export function slownessSections(
+  judge: Judge,
+  lessonLine: (topic: Topic) => Line,
+  exhibitLine: (exhibit: Exhibit) => Line,
+): Section[] {
+  const { finding, slowness } = judge;
+  const isDown = finding?.rule === checks.progress;
+  if (finding && !isDown && finding.rule !== crashes.spin) return [];
+  // Of all advice, only a circle can keep a lab busy.
+  const advice = slowness
+    .advice(isDown)
+    .filter(({ topic }) => topic === 'circle' || finding?.rule !== crashes.spin);
+  return adviceSections(advice, judge, lessonLine, exhibitLine);
+}
+
+export function adviceSections(
+  advice: readonly Advice[],
+  { finding, header }: Judge,
+  lessonLine: (topic: Topic) => Line,
+  exhibitLine: (exhibit: Exhibit) => Line,
+): Section[] {
+  const lines = advice.flatMap(({ topic, says, exhibits, remedy, lesson = topic }): Line[] => [
+    [topic, says],
+    ...exhibits.map(exhibitLine),
+    ...(remedy ? [['remedy', remedy] as const, lessonLine(lesson)] : []),
+  ]);
+  if (lines.length === 0) return [];
+  const note: Line = ['', 'This is advice. It does not change the exit code.'];
+  return [
+    {
+      heading: 'Where the time went',
+      lines: [note, ...(finding ? [] : serverLines(header)), ...lines],
+    },
+  ];
+}

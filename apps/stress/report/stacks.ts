@@ -1,0 +1,28 @@
+// Says where a lab's goroutines were when its run ended, in the student's own files and lines.
+
+import type { Line, Section } from '../../../lib/terminal/section.ts';
+import type { Accusation, Judge } from '../judge/judge.ts';
+import { isCrash } from '../judge/crashes.ts';
+import { serverOf } from './servers.ts';
+
+function stackLines({ header, ending, groups }: Judge): Line[] {
+  return (ending?.stacks ?? []).map(({ node = '', group, says, frames }) => {
+    const own = groups.find((each) => each.header.group === group)?.header;
+    const server = serverOf(own ?? header, node);
+    const where = own && groups.length > 1 ? ` in ${group}` : '';
+    const places = frames.map(({ name, file, line }) => `  ${file}:${line} in ${name}`);
+    return [server ? `${node}, ${server}${where}` : node || 'where', [says, ...places].join('\n')];
+  });
+}
+
+export const crashSection = (judge: Judge, { rule, says }: Accusation, time: string): Section => ({
+  heading: `Broken: ${rule.wrong}`,
+  isBad: true,
+  lines: [['', says], ['time', `${time} of virtual time`], ...stackLines(judge)],
+});
+
+/** For a run whose result is no crash, but that has ended with stacks. */
+export function stackSections(judge: Judge): Section[] {
+  const lines = judge.finding && isCrash(judge.finding.rule) ? [] : stackLines(judge);
+  return lines.length > 0 ? [{ heading: 'Goroutines at the end of the run', lines }] : [];
+}

@@ -1,0 +1,240 @@
+// Says what a stress run has shown: the broken rule and its proof, how hard the run was, and what the judge has understood.
+
+import type { Line, Section } from '../../../lib/terminal/section.ts';
+import { isHanded } from '../judge/applies.ts';
+import type { Accusation, Judge } from '../judge/judge.ts';
+import type { Sent } from '../judge/message.ts';
+import { sayFields } from '../judge/message.ts';
+import type { FaultEvent, Recorded } from '../judge/recording.ts';
+import type { Exhibit } from '../judge/checks.ts';
+import type { Topic } from './lessons.ts';
+import { slownessSections } from './slowness.ts';
+import { messageRules, sayCoverage } from './coverage.ts';
+import { saySuspect, suspectsOf } from './names-draft.ts';
+import { groupSections, inGroup, silenceLines } from './groups.ts';
+import { sayLesson } from './lessons.ts';
+import { serverLines } from './servers.ts';
+import { crashSection, stackSections } from './stacks.ts';
+import { isCrash } from '../judge/crashes.ts';
+import { testerSections } from './tester.ts';
+import { sayCode } from './code.ts';
+import { sayApplied } from './applied.ts';
+import { electionsOnlySection, lacksOnlyEntries } from './elections-only.ts';
+
+/** Where our lessons teach a rule. After a restart, the lesson on persistence may matter more. */
+export type LessonOf = (topic: Topic) => string;
+
+export type RunResult = 'holds' | 'broken' | 'undecided';
+
+/** With fewer leaders than this, most bugs have had no chance to show. */
+const fewLeaders = 10;
+
+/** Released recordings may end with this, however few rules were checked. */
+const releasedClaim = ' Up to there, nothing is broken.';
+
+export const saySeconds = (ms: number): string => `${(ms / 1000).toFixed(3)} s`;
+
+export const some = (count: number, thing: string) =>
+  `${count.toLocaleString('en-US')} ${thing}${count === 1 ? '' : 's'}`;
+
+/** `n1 → n2 append_entries: term 3, prev 5 (term 2), entry 6` */
+function saySent(sent: Sent): string {
+  if (isHanded(sent)) return sent.deed;
+  const { from, to, type, says } = sent;
+  const fields = sayFields(says);
+  return `${from} → ${to} ${type}${fields && `: ${fields}`}`;
+}
+
+export const exhibitLine = ([sent, shows]: Exhibit) =>
+  [
+    saySeconds(sent.ms),
+    [saySent(sent), shows, sayCode(sent.code) ?? []].flat().join('\n  '),
+  ] as const;
+
+/** Why the run can't be called clean, although nothing is proven. */
+function doubtOf({ header, ending, history }: Judge): string | undefined {
+  if (!ending) return 'The recording stops before the end of the run.';
+  if (ending.reason === 'trouble')
+    return ending.says?.replace(releasedClaim, '') ?? 'The run could not go on.';
+  if (ending.reason === 'proof')
+    return 'The run was stopped by an accusation that does not stand now. Run it again.';
+  if (header.test !== undefined) return undefined;
+  if (history.answered === 0)
+    return 'No answer came before its client had given up, so linearizability is undecided.';
+  if (history.undecided > 0)
+    return `Linearizability is undecided for ${some(history.undecided, 'key')}, because too many operations overlapped.`;
+  return undefined;
+}
+
+export const verdictOf = (judge: Judge): RunResult =>
+  judge.finding || judge.ending?.failure
+    ? 'broken'
+    : doubtOf(judge) === undefined
+      ? 'holds'
+      : 'undecided';
+
+/** The most important part comes first. */
+export function summaryOf(judge: Judge, lessonOf: LessonOf): Section[] {
+  const { finding, ending, electionsOnly } = judge;
+  const result = finding ? findingSection(judge, finding, lessonOf) : cleanSection(judge);
+  const rest = [
+    ...stackSections(judge),
+    ...groupSections(judge),
+    ...slownessSections(judge, (topic) => lessonLine(topic, lessonOf), exhibitLine),
+    runSection(judge),
+    ...messageSections(judge),
+  ];
+  if (!electionsOnly.isShown) return [...testerSections(judge), result, ...rest];
+  return [
+    ...(finding || ending?.reason !== 'done' ? [result] : []),
+    electionsOnlySection(judge),
+    ...rest,
+  ];
+}
+
+export const lessonLine = (topic: Topic, lessonOf: LessonOf): Line => [
+  'lesson',
+  lessonOf(topic),
+  { linkText: sayLesson(topic) },
+];
+
+function findingSection(judge: Judge, finding: Accusation, lessonOf: LessonOf): Section {
+  if (isCrash(finding.rule)) return crashSection(judge, finding, saySeconds(finding.ms));
+  const { header } = judge;
+  const { rule, says, exhibits, promiser, restartMs, remedy, assumes } = finding;
+  const usual = finding.isAboutSnapshot ? 'snapshot' : rule;
+  const topic = remedy === undefined ? usual : finding.lesson;
+  const restart = `${promiser} was restarted in between, at ${saySeconds(restartMs ?? 0)}. Check that it writes its term, its vote, and its log before it replies, and reads them back (Fig. 2 Persistent state).`;
+  return {
+    heading: `Broken${inGroup(judge)}: ${finding.wrong ?? rule.wrong}`,
+    isBad: true,
+    lines: [
+      ['rule', rule.name],
+      ['', says],
+      ...exhibits.map((exhibit): Line => [...exhibitLine(exhibit), { isDrawn: true }]),
+      ...serverLines(header),
+      ...(restartMs === undefined ? [] : [['restart', restart] as const]),
+      ...(assumes === undefined ? [] : [['assumes', assumes] as const]),
+      ...(remedy === undefined ? [] : [['remedy', remedy] as const]),
+      ...(topic ? [['paper', rule.paper] as const, lessonLine(topic, lessonOf)] : []),
+      ...(restartMs === undefined ? [] : [lessonLine('restart', lessonOf)]),
+    ],
+  };
+}
+
+function cleanSection(judge: Judge): Section {
+  const doubt = doubtOf(judge);
+  if (doubt !== undefined) {
+    const lines = [
+      ['', `${doubt} ${sayCoverage(judge, 'Up to there, nothing is broken')}.`],
+    ] as const;
+    return { heading: 'Could not judge', isBad: true, lines };
+  }
+  if (judge.header.test !== undefined)
+    return {
+      heading: sayCoverage(judge, 'The judge has found no broken rule') + inGroup(judge),
+      lines: silenceLines(judge),
+    };
+  return {
+    heading: sayCoverage(judge, 'Nothing is broken in this run'),
+    lines: [['', 'The answers are linearizable, and the cluster serves at the end.']],
+  };
+}
+
+function runSection(judge: Judge): Section {
+  const { header, elections, history, faults, messages, ms } = judge;
+  const count = (type: Recorded['type']) => faults.get(type) ?? 0;
+  const tally: Record<FaultEvent['type'] | 'drop' | 'copy', readonly [number, string] | undefined> =
+    {
+      partition: [count('partition'), 'partition'],
+      pause: [count('pause'), 'pause'],
+      restart: [count('restart'), 'restart'],
+      kill: [count('kill') - count('restart'), 'kill'],
+      drop: [count('drop'), 'lost message'],
+      copy: [count('copy'), 'duplicate'],
+      heal: undefined,
+      resume: undefined,
+      calm: undefined,
+    };
+  const counts = Object.values(tally).flatMap((each) => (each && each[0] > 0 ? some(...each) : []));
+  const { terms, leaders } = elections;
+  const isFew = verdictOf(judge) === 'holds' && terms.size > 0 && leaders.size < fewLeaders;
+  const advice =
+    isFew && header.test === undefined
+      ? '. That is few: run it longer, or shorten the election timeout.'
+      : '';
+  const seen = `${some(terms.size, 'election')}, ${some(leaders.size, 'leader')}${advice}`;
+  const answered = `, ${some(history.answered, 'answered operation')}`;
+  const isBlind = messages > 0 && terms.size + leaders.size === 0;
+  return {
+    heading: 'The run',
+    lines: [
+      [
+        'time',
+        `${(ms / 1000).toFixed(1)} s with ${some(header.nodes.length, 'node')}, seed ${header.seed}`,
+      ],
+      ['elections', isBlind ? 'unknown, because the messages are not understood' : seen],
+      ['traffic', `${some(messages, 'message')}${header.test === undefined ? answered : ''}`],
+      // In a later lab, the verdict says already that this is not watched.
+      ...(header.group === undefined ? [['applied', sayApplied(judge.applies)] as const] : []),
+      ['faults', counts.join(', ') || 'none'],
+    ],
+  };
+}
+
+const namesAdvice = 'Say what these mean with --names. See: npx raft-notebook notebook stress';
+
+export function messageSections(judge: Judge): Section[] {
+  const { vocabulary, finder, finding, messages } = judge;
+  if (messages === 0 || lacksOnlyEntries(judge)) return [];
+  const off = new Map<string, string[]>();
+  for (const rule of messageRules) {
+    const [lack] = vocabulary.lacks(rule);
+    if (lack !== undefined) off.set(lack, [...(off.get(lack) ?? []), rule.name]);
+  }
+  const words = [...vocabulary.words.values()].sort((a, b) => a.type.localeCompare(b.type, 'en'));
+  const passedOn = words.filter(({ isPassedOn }) => isPassedOn).map(({ type }) => type);
+  const lines: (readonly [string, string])[] = words
+    .filter(({ isPassedOn }) => !isPassedOn)
+    .map(({ type, means, because, unread, count, unpaired }) => {
+      const reading = means ?? `not understood${because ? `, because ${because}` : ''}`;
+      const isOfUse = unread.size > 0 && !means && off.size === 0 && !finding;
+      const doubt =
+        means && unpaired > count / 10
+          ? `; ${Math.round((100 * unpaired) / count)}% prove little, because their request is not certain`
+          : '';
+      const rest = isOfUse ? `; fields not used: ${[...unread.keys()].join(', ')}` : '';
+      return [type, `${reading} (${count.toLocaleString('en-US')})${doubt}${rest}`] as const;
+    });
+  if (passedOn.length > 0)
+    lines.push(['clients', `passed on between nodes: ${passedOn.join(', ')}`]);
+  if (finder.oddEntryTerm !== undefined)
+    lines.push(['entries', `entries.${finder.oddEntryTerm} is read as the term of an entry`]);
+  if (finder.unused.size > 0)
+    lines.push(['names', `in your file, but in no message: ${[...finder.unused].join(', ')}`]);
+  if (finding?.rule.needs.length)
+    lines.push([
+      '',
+      'If one of these is read wrongly, say what it means with --names. See: npx raft-notebook notebook stress',
+    ]);
+  const understood = { heading: 'Messages between nodes', lines };
+  // Beside a service's failure, the names of Raft's messages are noise unless something rests on them.
+  if (off.size === 0 && !finding?.rule.needs.length && judge.header.group !== undefined) return [];
+  // After a proof, there is a bug to fix first. And the run may not have come to some messages.
+  if (off.size === 0 || finding) return [understood];
+  const suspects = suspectsOf(judge);
+  return [
+    understood,
+    {
+      heading: 'Rules that were off',
+      lines: [
+        ...[...off].map(
+          ([lack, names]) =>
+            ['', `No message showed ${lack}, which these need: ${names.join('; ')}.`] as const,
+        ),
+        ...suspects.map((word) => ['cause', saySuspect(word)] as const),
+        ...(suspects.length > 0 ? [['', namesAdvice] as const] : []),
+      ],
+    },
+  ];
+}

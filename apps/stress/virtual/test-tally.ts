@@ -1,0 +1,168 @@
+// Counts how the runs of the course's tests have ended, and says so for each test.
+
+import { basename } from 'node:path';
+import type { Line, Section } from '../../../lib/terminal/section.ts';
+import { messageRules } from '../report/coverage.ts';
+import { notCleared } from '../report/groups.ts';
+import type { RunResult } from '../report/summary.ts';
+import { some } from '../report/summary.ts';
+import type { BuiltTests } from './course-tests.ts';
+import type { TestJob, TestOutcome } from './test-run.ts';
+
+/** The runs of one test that ended in the same way, for the tester and for the judge. */
+interface Group {
+  /** The first of them, and its outcome. */
+  readonly job: TestJob;
+  readonly outcome: TestOutcome;
+  runs: number;
+}
+
+const isUndecided = ({ ending }: TestOutcome) => ending?.reason === 'trouble';
+const isPassed = ({ ending }: TestOutcome) => ending?.reason === 'done' && !ending.failure;
+/** A panic fails a test, too. */
+const isFailed = (outcome: TestOutcome) => !isPassed(outcome) && !isUndecided(outcome);
+const isAccused = ({ breaksRule }: TestOutcome) => breaksRule;
+const isUnchecked = ({ ending }: TestOutcome) => ending?.isHistoryUnchecked === true;
+
+/** Each of these tells more than all after it. */
+const signsOfInterest = [isFailed, isAccused, isUndecided, (each: TestOutcome) => each.hasAdvice];
+const interestIn = (outcome: TestOutcome) =>
+  signsOfInterest.reduce((sum, has) => 2 * sum + Number(has(outcome)), 0);
+
+function wordsOf({ ending, wrong }: TestOutcome): string {
+  if (ending?.reason === 'done') return `tester: ${ending.failure?.words ?? 'passed'}`;
+  return ending?.says ?? wrong ?? 'The run was stopped.';
+}
+
+/** The line of the test that has failed, or that at which the lab crashed. */
+function placeOf({ ending }: TestOutcome): string {
+  const frame = ending?.reason === 'panic' ? ending.stacks?.[0]?.frames[0] : undefined;
+  if (frame) return `${basename(frame.file)}:${frame.line}`;
+  const lines = ending?.failure?.lines.split(', ') ?? [];
+  return lines.find((line) => line.includes('_test.go')) ?? lines[0] ?? '';
+}
+
+/** After its first words, a tester quotes keys and values, which differ in each run. */
+const gistOf = (outcome: TestOutcome) =>
+  wordsOf(outcome).replace(/-?\d+/g, '0').replace(/\n.*/s, '').slice(0, 48);
+
+const runsIn = (groups: readonly Group[], has: (outcome: TestOutcome) => boolean = () => true) =>
+  groups.reduce((sum, { outcome, runs }) => sum + (has(outcome) ? runs : 0), 0);
+
+/** A tester may quote a whole log. The command that repeats the run shows more. */
+const shownCharacters = 160;
+
+export class TestTally {
+  private rules = 0;
+  private last: TestJob | undefined;
+  private readonly byKind = new Map<string, Group>();
+
+  add(job: TestJob, outcome: TestOutcome): void {
+    this.last = job;
+    this.rules = Math.max(this.rules, outcome.rules);
+    const kind = [
+      job.test,
+      gistOf(outcome),
+      placeOf(outcome),
+      outcome.rule,
+      isUnchecked(outcome),
+    ].join('\n');
+    const known = this.byKind.get(kind);
+    const isBetter = !known || (outcome.hasAdvice && !known.outcome.hasAdvice);
+    this.byKind.set(kind, {
+      ...(isBetter ? { job, outcome } : known),
+      runs: (known?.runs ?? 0) + 1,
+    });
+  }
+
+  /** The most telling first. */
+  private get groups(): Group[] {
+    return [...this.byKind.values()].sort(
+      (a, b) => interestIn(b.outcome) - interestIn(a.outcome) || b.runs - a.runs,
+    );
+  }
+
+  /** The run that tells most, or else the last. */
+  get chosen(): TestJob | undefined {
+    const [first] = this.groups;
+    return first && interestIn(first.outcome) > 0 ? first.job : this.last;
+  }
+
+  get verdict(): RunResult {
+    const { groups } = this;
+    if (runsIn(groups, isFailed) + runsIn(groups, isAccused) > 0) return 'broken';
+    return runsIn(groups, isUndecided) > 0 ? 'undecided' : 'holds';
+  }
+
+  /** `3 of 200 runs failed; a rule is broken in 37` */
+  get counts(): string {
+    return sayCounts(this.groups);
+  }
+
+  /** `repeat` gives the command for one run. */
+  sections(
+    { tests, watchesApplyCh, isService }: BuiltTests,
+    repeat: (job: TestJob) => string,
+  ): Section[] {
+    const { groups } = this;
+    const byTest = tests.map(
+      (test) => [test, groups.filter(({ job }) => job.test === test)] as const,
+    );
+    const overview: Section = {
+      heading: `The course's tests: ${this.counts}`,
+      ...(this.verdict !== 'holds' && { isBad: true }),
+      lines: byTest.map(([test, own]) => [test, sayCounts(own)]),
+    };
+    const details = byTest.flatMap(([test, own]) => {
+      const lines = own
+        .filter(({ outcome }) => !isPassed(outcome) || isAccused(outcome))
+        .flatMap((group) => linesOf(group, repeat(group.job)));
+      return lines.length === 0 ? [] : { heading: test, lines };
+    });
+    const applies = watchesApplyCh
+      ? 'checked'
+      : "not checked, because your tester doesn't read it as the course's does";
+    const watched: Section = {
+      heading: 'What the judge has watched',
+      lines: [
+        [
+          'messages',
+          `up to ${this.rules} of the ${messageRules.length} rules could be checked in a run`,
+        ],
+        isService ? ['', notCleared] : ['applyCh', applies],
+      ],
+    };
+    return [overview, ...details, watched];
+  }
+}
+
+function sayCounts(groups: readonly Group[]): string {
+  const [runs, failed, accused, undecided, unchecked] = [
+    undefined,
+    isFailed,
+    isAccused,
+    isUndecided,
+    isUnchecked,
+  ].map((has) => runsIn(groups, has));
+  if (!runs) return 'not run';
+  return [
+    failed || undecided
+      ? `${failed} of ${some(runs, 'run')} failed`
+      : `${some(runs, 'run')} passed`,
+    ...(undecided ? [`${undecided} could not be finished`] : []),
+    ...(accused ? [`a rule is broken in ${accused}`] : []),
+    ...(unchecked ? [`Porcupine ran out of time in ${unchecked}`] : []),
+  ].join('; ');
+}
+
+function linesOf({ outcome, runs }: Group, command: string): Line[] {
+  const words = wordsOf(outcome).replace(/\s+/g, ' ');
+  const cut = words.length > shownCharacters ? `${words.slice(0, shownCharacters)}…` : words;
+  const place = placeOf(outcome);
+  const shown = place === '' ? cut : `${cut} (${place})`;
+  const where = outcome.where && ` (with this seed,${outcome.where})`;
+  return [
+    [some(runs, 'run'), isAccused(outcome) ? `${shown}\njudge: ${outcome.wrong}${where}` : shown],
+    ['', command],
+  ];
+}

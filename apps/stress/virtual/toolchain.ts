@@ -1,0 +1,98 @@
+// Builds programs that run in virtual time with the student's own Go, once it has shown that a seed repeats.
+
+import { execFile } from 'node:child_process';
+import { join, resolve } from 'node:path';
+import { root } from '../../../lib/root.ts';
+import type { Lab } from '../lab/find.ts';
+import type { GoVersions } from '../lab/go.ts';
+import { go, goVersions } from '../lab/go.ts';
+import { writePatch } from './patch.ts';
+
+/** Go 1.22 rewrote the random numbers of the runtime, which the patch replaces. */
+export const oldestGo = 22;
+
+/** The check takes a few milliseconds, unless the patch makes it hang. */
+const checkTimeoutMs = 20_000;
+
+/** This machine can only run a lab in real time. The message is one sentence that says why. */
+export class NoVirtualTime extends Error {
+  readonly reason: 'windows' | 'old-go' | 'patch' | 'unrepeatable';
+
+  constructor(reason: NoVirtualTime['reason'], message: string) {
+    super(message);
+    this.reason = reason;
+  }
+}
+
+export interface Toolchain {
+  readonly versions: GoVersions;
+  /** For `go build` or `go test -c`. */
+  readonly flags: readonly string[];
+}
+
+/** Overrides whatever the user's environment tells Go's runtime. */
+export const runtimeEnvironment = {
+  // One goroutine runs at a time.
+  GOMAXPROCS: '1',
+  // The patch decides when to collect garbage.
+  GOGC: 'off',
+  GOMEMLIMIT: 'off',
+  // No signal interrupts a goroutine. With an old go.mod, math/rand would ignore our seed.
+  GODEBUG: 'asyncpreemptoff=1,randautoseed=1',
+} as const;
+
+/** Writes the patch to the folder `into`, and checks it. Throws NoVirtualTime, or UsageError if there is no Go. */
+export async function virtualToolchain(
+  lab: Lab,
+  into: string,
+  platform = process.platform,
+): Promise<Toolchain> {
+  if (platform === 'win32')
+    throw new NoVirtualTime('windows', 'Virtual time needs Linux, macOS, or WSL.');
+  const versions = await goVersions(lab, into);
+  const name = `Go 1.${versions.installed}`;
+  if (versions.installed < oldestGo) {
+    throw new NoVirtualTime(
+      'old-go',
+      `Virtual time needs Go 1.${oldestGo} or later, but this is ${name}.`,
+    );
+  }
+
+  const cannotPatch = (why: string) =>
+    new NoVirtualTime('patch', `Our patch for virtual time does not fit ${name}: ${why}.`);
+  // Go skips a folder whose name begins with an underscore when it looks for packages.
+  const folder = resolve(into, '_patch');
+  const patch = writePatch((await go(into, 'env', 'GOROOT')).output.trim(), folder);
+  if ('unexpected' in patch) throw cannotPatch(`its ${patch.unexpected} is not as expected`);
+  const flags = ['-tags=faketime', `-overlay=${patch.overlay}`];
+
+  const check = join(folder, 'check');
+  const adapter = join(root, 'apps/stress/adapter');
+  const built = await go(adapter, 'build', ...flags, '-o', check, 'virtual/check/main.go');
+  if (!built.ok) throw cannotPatch(/^[^#\n].*/m.exec(built.output)?.[0] ?? 'it does not compile');
+  if (!(await repeats(check))) {
+    throw new NoVirtualTime(
+      'unrepeatable',
+      `With ${name}, the seed does not decide a run in virtual time.`,
+    );
+  }
+  return { versions, flags };
+}
+
+/** One seed must give the same history with and without prints, and another seed a different one. */
+async function repeats(check: string): Promise<boolean> {
+  const [first, again, other] = await Promise.all([
+    historyOf(check, { RAFT_SEED: '1' }),
+    historyOf(check, { RAFT_SEED: '1', CHECK_PRINTS: '1' }),
+    historyOf(check, { RAFT_SEED: '2' }),
+  ]);
+  return first !== undefined && other !== undefined && first === again && first !== other;
+}
+
+const historyOf = (check: string, settings: Record<string, string>): Promise<string | undefined> =>
+  new Promise((done) => {
+    const env = { ...runtimeEnvironment, ...settings };
+    execFile(check, { env, timeout: checkTimeoutMs, killSignal: 'SIGKILL' }, (error, stdout) => {
+      done(error === null ? stdout : undefined);
+    });
+  });

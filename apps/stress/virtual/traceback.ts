@@ -1,0 +1,92 @@
+// Reads the stacks that Go prints in a crash, with the labels that apps/stress/adapter/virtual/runtime/stacks.go adds.
+
+import type { Frame } from '../judge/recording.ts';
+
+export interface Goroutine {
+  readonly id: number;
+  /** Go's word for it, such as `running` or `chan send`. */
+  readonly state: string;
+  readonly node: string | undefined;
+  readonly group: string | undefined;
+  /** Its server has been killed, but the course's tester lets it run on. */
+  readonly isDead: boolean;
+  /** The virtual time since its last turn. */
+  readonly idleMs: number;
+  /** The innermost first. Each name has the path of its package. */
+  readonly frames: readonly Frame[];
+  /** Only if it waits for a lock. */
+  readonly awaited: Lock | undefined;
+}
+
+export interface Lock {
+  /** The goroutine that has taken it; 0 if that is unknown. */
+  readonly holder: number;
+  readonly heldMs: number;
+  /** Where it was taken, if the run has noted that. */
+  readonly frames: readonly Frame[];
+}
+
+export interface Traceback {
+  /** Such as `panic: runtime error: …`. */
+  readonly message: string | undefined;
+  /** Virtual time. */
+  readonly ms: number;
+  /** In a crash, the one that was running comes first. */
+  readonly goroutines: readonly Goroutine[];
+  /** If not, there were too many goroutines to read them all. */
+  readonly isWhole: boolean;
+}
+
+/** That is about a thousand goroutines. Go takes long to print more. */
+export const maxStacksLength = 900_000;
+
+const maxMessageLength = 500;
+const nsPerMs = 1e6;
+
+/** Undefined if the output has no stacks. */
+export function tracebackIn(output: string): Traceback | undefined {
+  const [before = '', ...labeled] = output.split(/^sim (?=nowNs=\d+ )/m);
+  const nowNs = /\d+/.exec(labeled[0] ?? '')?.[0];
+  if (nowNs === undefined) return undefined;
+  const start = [...before.matchAll(/^(?:panic: |fatal error: |os\.Exit\()/gm)].at(-1)?.index;
+  const message = before.slice(start).split(/\n\n|\n\[signal /)[0];
+  return {
+    message: start === undefined ? undefined : message?.trim().slice(0, maxMessageLength),
+    ms: Math.floor(Number(nowNs) / 1000) / 1000,
+    goroutines: labeled.flatMap((text) => goroutineIn(text) ?? []),
+    isWhole: labeled.join('').length < maxStacksLength,
+  };
+}
+
+function goroutineIn(text: string): Goroutine | undefined {
+  const header = /^goroutine (\d+) .*?\[([^,\]]+).*\]:$/m.exec(text);
+  if (!header) return undefined;
+  const label = new URLSearchParams(text.slice(0, text.indexOf('\n')).replaceAll(' ', '&'));
+  const [stack = ''] = text.slice(header.index).split('\ncreated by ');
+  return {
+    id: Number(header[1]),
+    state: header[2] ?? '',
+    node: label.get('node') ?? undefined,
+    group: label.get('group') ?? undefined,
+    isDead: label.get('isDead') === 'true',
+    idleMs: Number(label.get('idleNs')) / nsPerMs,
+    frames: framesIn(stack),
+    awaited: label.has('holder')
+      ? {
+          holder: Number(label.get('holder')),
+          heldMs: Number(label.get('heldNs')) / nsPerMs,
+          frames: framesIn(text.slice(0, header.index)),
+        }
+      : undefined,
+  };
+}
+
+/** A frame is a line with the function and its arguments, and an indented one with the file. */
+const framesIn = (text: string): Frame[] =>
+  [...text.matchAll(/^(\S.*)\n\t(.+):(\d+)(?: \+0x.*| fp=.*)?$/gm)].map(
+    ([, call = '', file = '', line]) => ({
+      name: call.replace(/\([^()]*\)$/, ''),
+      file,
+      line: Number(line),
+    }),
+  );

@@ -1,0 +1,31 @@
+// Decides what the pictures of a challenge draw: what its solution is about, and what the player adds to that.
+
+import type { Moment } from '../../../../lib/moment/moment.ts';
+import { settingOf } from '../../../../lib/picture/recorded.ts';
+import type { Topics } from '../../../../lib/picture/topics.ts';
+import { topicsIn } from '../../../../lib/picture/topics.ts';
+import { attempt, momentsOfAttempt } from '../../../../lib/scenario/attempt.ts';
+import type { Challenge } from '../../../../lib/scenario/challenge.ts';
+import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import { nodeOf } from '../../../../lib/scenario/scenario.ts';
+
+/** The setting, and the scenes of the solution, for which the stage keeps room. */
+export function stageFor(chapter: Chapter, challenge: Challenge) {
+  const solved = attempt(chapter, challenge, challenge.solution);
+  const { trace } = solved;
+  const setting = settingOf(trace, momentsOfAttempt(solved), nodeOf(chapter, trace.header));
+  const { requests = [], voters, transfer } = challenge.powers;
+  const clients = requests.length > 0 || voters !== undefined || transfer === true;
+  // Here, only the player lets timers run out.
+  const topics = { ...setting.topics, clients, timers: false };
+  const usual = { ...setting, topics };
+  const scenes = momentsOfAttempt(solved)
+    .slice(solved.begins)
+    .map((moment) => ({ ...usual, moment }));
+  return { usual, scenes };
+}
+
+export function topicsOfPlayer(moment: Moment): Topics {
+  const { logs = false, members = false, lastIndex = 0 } = topicsIn(moment, false);
+  return { logs, members, lastIndex };
+}

@@ -1,0 +1,71 @@
+// Puts a live figure in place of each still picture in a lesson, or at the end of a walkthrough, and opens the moment in the page's address.
+
+import { render } from 'preact';
+import { chapters } from '../../../../chapters/chapters.ts';
+import { allScenarios } from '../../../../lib/scenario/scenario.ts';
+import { linkedIn } from '../address.ts';
+import { isEmbedded } from '../lecture/embed.ts';
+import { asRecorded, play } from '../live-run.ts';
+import { Live } from '../live.tsx';
+import { mythRun } from '../myth.ts';
+
+/** `…/traces/03-voting/one-vote-a-term.step-8.svg` */
+const pictureOfRun = /traces\/([a-z0-9-]+\/[a-z0-9-]+)\.step-\d+\.svg$/;
+
+/** The elements that stand for runs, each with `folder/name`. A walkthrough keeps its pictures. */
+function placesInPage(): [Element, string][] {
+  const own = document.querySelector<HTMLElement>('[data-run]');
+  if (own) return [[own, own.dataset.run ?? '']];
+  return [...document.querySelectorAll<HTMLImageElement>('main img')].map((image) => [
+    image.closest('p') ?? image,
+    pictureOfRun.exec(image.src)?.[1] ?? '',
+  ]);
+}
+
+function runNamed(folder: string, name: string) {
+  if (folder === 'myths') return mythRun(name);
+  const chapter = chapters.find((each) => each.name === folder);
+  const scenario = chapter && allScenarios(chapter).find((each) => each.name === name);
+  return scenario && { chapter, scenario };
+}
+
+/** `address` is the part after `#`, and `script` is where the notebook's own script is. */
+export async function startFigures(address: string, script: string): Promise<void> {
+  const { root = '' } = document.querySelector<HTMLElement>('#search')?.dataset ?? {};
+  const figures = placesInPage().flatMap(([place, path]) => {
+    const [folder = '', name = ''] = path.split('/');
+    const found = runNamed(folder, name);
+    return found ? { ...found, place } : [];
+  });
+  const fields = new URLSearchParams(address);
+  const run = fields.get('run');
+  // A lesson may borrow a figure from another chapter, whose nodes have other rules.
+  const lesson = /\/chapters\/([\w-]+)\/[^/]*$/.exec(location.pathname)?.[1];
+  const meant = figures.filter(({ chapter }) => chapter.name === (fields.get('from') ?? lesson));
+  const among = meant.length > 0 ? meant : figures;
+  // A fresh cluster has no picture, so it opens in place of the first one.
+  const linked = among.find(({ scenario }) => scenario.name === run) ?? among[0];
+  for (const figure of figures) {
+    if (isEmbedded() && figure !== linked) continue;
+    const { chapter, scenario, place } = figure;
+    const live = asRecorded(chapter, scenario);
+    // The page of a run has an anchor for each step.
+    const [, step = play(live).points[0]?.step ?? 0] = /^step-(\d+)$/.exec(address) ?? [];
+    const box = document.createElement('div');
+    place.replaceWith(box);
+    render(
+      <Live
+        original={{ live, step: Number(step) }}
+        {...(figure === linked && linkedIn(address, chapter))}
+        isBorrowed={lesson !== undefined && lesson !== chapter.name}
+        protocol={`${root}traces/${chapter.name}/protocol.html`}
+        script={script}
+      />,
+      box,
+    );
+    // Shows each run as soon as it is ready, unless the address leads to a place further down.
+    if (location.hash === '') await new Promise((resolve) => setTimeout(resolve));
+    else if (figure === linked && run !== null && !isEmbedded())
+      requestAnimationFrame(() => box.scrollIntoView());
+  }
+}

@@ -1,0 +1,190 @@
+// A run that a reader controls: a scenario up to some step, and then what the reader did. It is replayed after each
+// change, so that every moment of it can be shown, shared, and undone.
+
+import { chapters } from '../../../chapters/chapters.ts';
+import type { Violation } from '../../../lib/checks/property.ts';
+import { checkerOf } from '../../../lib/checks/checker.ts';
+import type { Run } from '../../../lib/cluster/run.ts';
+import { nodeStepOf } from '../../../lib/cluster/run.ts';
+import { nextAct } from '../../../lib/cluster/schedule.ts';
+import type { Act } from '../../../lib/cluster/step.ts';
+import type { Random, Timing } from '../../../lib/cluster/random.ts';
+import { scriptedTiming, seededTiming } from '../../../lib/cluster/random.ts';
+import type { World } from '../../../lib/cluster/world.ts';
+import { worldOf } from '../../../lib/cluster/world.ts';
+import type { Moment } from '../../../lib/moment/moment.ts';
+import { momentsIn, withViolation } from '../../../lib/moment/moment.ts';
+import { foundAfter, turningPointsOf } from '../../../lib/narrator/turning-points.ts';
+import type { RaftNode } from '../../../lib/node/contract.ts';
+import { settingOf } from '../../../lib/picture/recorded.ts';
+import type { Setting } from '../../../lib/picture/scene.ts';
+import type { Part, RuleNode } from '../../../lib/rules/node.ts';
+import { hasPart, lacking } from '../../../lib/rules/node.ts';
+import {
+  aboutOf,
+  faultsOf,
+  mustHold,
+  nodeOf,
+  record,
+  recordRun,
+} from '../../../lib/scenario/scenario.ts';
+import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Trace, TurningPoint } from '../../../lib/trace/trace.ts';
+
+/** What a reader did: an act, or a number of steps in which the cluster ran by itself. */
+export type ReaderMove = Act | number;
+
+export interface LiveRun {
+  readonly chapter: Chapter;
+  readonly scenario: Scenario;
+  /** How many steps of the scenario happen before the reader's moves; all of them if there are no moves. */
+  readonly upTo?: number;
+  readonly moves: readonly ReaderMove[];
+  /** The parts of the rules that the reader has switched off. */
+  readonly without: readonly Part[];
+  /** A reader's own node, which runs instead of the chapter's. */
+  readonly own?: RaftNode;
+  /** What the grader says about this run. Until the reader moves, no lesser violation is shown: it would tell another story. */
+  readonly verdict?: { readonly violation: Violation | undefined };
+}
+
+/** A live run, played from its start to its end. Index 0 is the start, and n is after step n. */
+export interface Played {
+  readonly trace: Trace;
+  readonly node: RuleNode;
+  readonly moments: readonly Moment[];
+  readonly points: readonly TurningPoint[];
+  readonly setting: Setting;
+  /** The first violation of each property that was violated, by its name. */
+  readonly violations: ReadonlyMap<string, Violation>;
+  /** The answers to choose from, by the step that a question is about. */
+  readonly choices: ReadonlyMap<number, readonly string[]>;
+}
+
+/** The scenario as the chapter shows it. */
+export const asRecorded = (chapter: Chapter, scenario: Scenario): LiveRun => ({
+  chapter,
+  scenario,
+  moves: [],
+  without: [],
+});
+
+/** The node without these parts. A reader may switch off a rule and also one of its conditions. */
+export const lackingAll = (node: RuleNode, parts: readonly Part[]): RuleNode =>
+  parts.reduce((left, part) => (hasPart(left, part) ? lacking(left, part) : left), node);
+
+const known = new WeakMap<LiveRun, Played>();
+
+export function play(live: LiveRun): Played {
+  const played = known.get(live) ?? replay(live);
+  known.set(live, played);
+  return played;
+}
+
+function replay({ chapter, scenario, upTo, moves, without, own, verdict }: LiveRun): Played {
+  const { outcome } = scenario;
+  const node = lackingAll(nodeOf(chapter, scenario), without);
+  const worlds: World[] = [];
+  const violations = new Map<string, Violation>();
+  const choices = new Map<number, readonly string[]>();
+  // A scenario may violate a property that holds only from a later chapter on.
+  const violated = chapters.flatMap(mustHold).filter(({ name }) => name === outcome.violates);
+  const judged = moves.length === 0 ? verdict : undefined;
+  if (judged?.violation) violations.set(judged.violation.property, judged.violation);
+  // What a student wrote may also be wrong before it does harm.
+  const properties = new Set([
+    ...(own && !judged ? faultsOf(chapter) : chapter.properties),
+    ...violated,
+  ]);
+  const checkers = [...properties].map((property) => checkerOf([property]));
+  const watch = (run: Run) => {
+    worlds.push(worldOf(run.cluster));
+    for (const node of run.cluster.nodes) {
+      for (const check of checkers) check({ step: 0, node, state: run.stateOf(node) });
+    }
+    run.listen((step) => {
+      worlds.push(worldOf(run.cluster));
+      if (step.choices) choices.set(run.steps, step.choices);
+      const now = nodeStepOf(run.steps, step, run.cluster);
+      for (const check of now ? checkers : []) {
+        const found = now && check(now);
+        if (found && !violations.has(found.property)) violations.set(found.property, found);
+      }
+      if (run.violation?.later.step === run.steps && !violations.has(run.violation.property)) {
+        violations.set(run.violation.property, run.violation);
+      }
+    });
+  };
+  let isTakenOver = false;
+  let scripted = 0;
+  const timing = (random: Random): Timing => {
+    // A script needs no random timeouts. Nodes that run by themselves do, or they would split every vote.
+    const seeded = seededTiming(random);
+    const isRandom = () => isTakenOver || scenario.seed !== undefined;
+    const current = () => (isRandom() ? seeded : scriptedTiming);
+    return {
+      latency: (message) => current().latency(message),
+      election: () => current().election(),
+      heartbeat: () => current().heartbeat(),
+      contact: () => current().contact(),
+    };
+  };
+  const about = aboutOf(chapter, scenario);
+  const { trace } = recordRun(about, own ?? node, { ...scenario, timing }, (run) => {
+    watch(run);
+    if (without.length > 0) followActs(run, chapter, scenario, upTo);
+    else followUpTo(run, scenario, upTo);
+    isTakenOver = true;
+    scripted = run.steps;
+    for (const move of moves) make(run, move);
+  });
+  // A lesser property, which a scenario may be about, is no cause for alarm.
+  const broken = [...violations.values()].find(
+    ({ property }) => own || chapter.properties.some(({ name }) => name === property),
+  );
+  const moments = withViolation(momentsIn(trace.steps, worlds), broken);
+  const named = trace.header.turningPoints;
+  const points = named
+    ? [...named, ...foundAfter(scripted, moments)]
+    : turningPointsOf(trace, moments);
+  const setting = settingOf(trace, moments, own ?? node);
+  return { trace, node, moments, points, setting, violations, choices };
+}
+
+/** Ends a script at the step at which the reader takes over. */
+class TakenOver extends Error {}
+
+/** Follows a scenario up to the step at which the reader takes over. */
+function followUpTo(run: Run, scenario: Scenario, upTo?: number): void {
+  if (upTo === 0) return;
+  let isFollowing = true;
+  run.listen(() => {
+    if (isFollowing && run.steps === upTo) throw new TakenOver();
+  });
+  try {
+    scenario.script(run);
+  } catch (error) {
+    if (!(error instanceof TakenOver)) throw error;
+  }
+  isFollowing = false;
+}
+
+/** Does what happened in a scenario, as far as it is still possible with other rules. */
+function followActs(run: Run, chapter: Chapter, scenario: Scenario, upTo?: number): void {
+  const { steps } = record(chapter, scenario).trace;
+  for (const { act } of steps.slice(0, upTo)) run.attempt(act);
+}
+
+/** A run that goes on by itself stops after this many steps, so that the page stays fast. */
+export const mostSteps = 500;
+
+function make(run: Run, move: ReaderMove): void {
+  if (typeof move !== 'number') {
+    run.attempt(move);
+    return;
+  }
+  for (let count = 0; count < move && run.steps < mostSteps; count++) {
+    const act = nextAct(run.cluster, run.random);
+    if (act) run.act(act);
+  }
+}

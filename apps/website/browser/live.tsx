@@ -1,0 +1,169 @@
+// A live figure: the cluster, one sentence, and Next. A reader can take the run over, open its details, and present it.
+
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { chapters } from '../../../chapters/chapters.ts';
+import { allPowers, diskPowers, movesIn } from '../../../lib/cluster/moves.ts';
+import { sceneAt } from '../../../lib/picture/recorded.ts';
+import type { Place } from './address.ts';
+import { addressOf, correctionIn, hasAddress } from './address.ts';
+import { Details } from './details.tsx';
+import { Caption } from './figure/caption.tsx';
+import { Controls } from './figure/controls.tsx';
+import { usePlayer } from './figure/player.ts';
+import { useWatch } from './figure/watch.ts';
+import { useClicker, usePresentation } from './lecture/presentation.ts';
+import { Tools } from './lecture/tools.tsx';
+import { runIn } from './opened.ts';
+import { sayPart } from './part-picker.tsx';
+import { isAboutNodes } from './question.tsx';
+import { openRecording } from './recording/open.ts';
+import { Stage } from './stage/stage.tsx';
+
+interface Props {
+  /** The run as it was recorded, where it gets interesting. */
+  readonly original: Place;
+  /** The moment that somebody shared, if any. */
+  readonly shared?: Place | undefined;
+  /** What is wrong with the link that has led here. */
+  readonly warning?: string | undefined;
+  /** True in the lesson of another chapter, where a link has to name the figure's own. */
+  readonly isBorrowed?: boolean;
+  /** Where the page with the code of all rules is. */
+  readonly protocol: string;
+  /** Where the script of the notebook is; searches run it in a worker. */
+  readonly script: string;
+}
+
+const report = (error: unknown) => alert(error instanceof Error ? error.message : String(error));
+
+export function Live({ original, shared, warning, isBorrowed, protocol, script }: Props) {
+  const player = usePlayer(original, shared ?? original);
+  const watching = useWatch(player, report);
+  const presentation = usePresentation();
+  const { isFullSize } = presentation;
+  const [wantsDetails, setDetails] = useState((shared?.live.without.length ?? 0) > 0);
+  const hasDetails = wantsDetails && !isFullSize;
+  const box = useRef<HTMLElement>(null);
+  const { live, played, step, choices, go, change, pause } = player;
+  const { chapter, scenario } = live;
+  const { setting, moments, points } = played;
+  const { steps } = played.trace;
+  // A count that says what is enough would often give the answer away.
+  const isAsking =
+    steps[step]?.question !== undefined ||
+    (step === points[0]?.step && steps.slice(step).some(({ question }) => question));
+  const scene = { ...sceneAt(setting, moments, points, step), isAsking };
+  const scenes = useMemo(
+    () => points.map((each) => sceneAt(setting, moments, points, each.step)),
+    [played],
+  );
+  const { moment } = scene;
+
+  useClicker(isFullSize, (direction, isSingleStep) => {
+    if (!isSingleStep) return direction > 0 ? player.next() : player.previous();
+    pause();
+    return direction > 0 ? player.forward() : go(step - 1);
+  });
+  const answer = (choice: string) => {
+    if (!choices.includes(choice)) return;
+    player.answer(choice);
+    box.current?.querySelector<HTMLElement>('.main')?.focus({ preventScroll: true });
+  };
+  const open = async (file: File | undefined) => {
+    if (!file || isFullSize) return;
+    pause();
+    if (box.current && (await openRecording(file, box.current, script))) return;
+    change({ live: runIn(await file.text(), file.name, chapters), step: 0 });
+  };
+
+  const calls = steps.filter(({ act }) => /request|change|transfer/.test(act.type));
+  const isPointedAt = player.asking === 'asked' && isAboutNodes(choices, moment.world.nodes);
+  // In an embed, this would scroll the page around it.
+  const showAll = () => isFullSize || box.current?.scrollIntoView({ block: 'nearest' });
+  return (
+    <article
+      class={`live figure ${hasDetails ? 'detailed' : ''} ${isFullSize ? 'full-size' : ''}`}
+      ref={box}
+      aria-label={scenario.title}
+      // After the click has changed the figure's height.
+      onClick={() => requestAnimationFrame(showAll)}
+      onDragOver={(event) => event.preventDefault()}
+      onDrop={(event) => {
+        event.preventDefault();
+        open(event.dataTransfer?.files[0]).catch(report);
+      }}
+      onKeyDown={(event) => {
+        const { target: on, key } = event;
+        if (on instanceof HTMLInputElement || on instanceof HTMLSelectElement) return;
+        if (event.altKey || event.ctrlKey || event.metaKey) return;
+        if (key === 'ArrowRight') player.forward();
+        else if (key === 'ArrowLeft') go(step - 1);
+        else if (key === 'w') setDetails(!hasDetails);
+        else return;
+        event.preventDefault();
+      }}
+    >
+      <header>
+        <span class="name">
+          <strong>{scenario.title}</strong>{' '}
+          {live.without.length > 0 && (
+            <span class="wrong">without {live.without.map(sayPart).join(' and ')} </span>
+          )}
+          <span class="quiet">
+            step {step} of {steps.length}
+          </span>
+        </span>
+        <Tools
+          {...{ presentation, scene, pause }}
+          title={scenario.title}
+          name={`${scenario.name}.step-${step}`}
+          hash={hasAddress(live) ? () => addressOf({ live, step }, isBorrowed) : undefined}
+        />
+        {warning && (
+          <p class="warning" role="alert">
+            {warning}
+          </p>
+        )}
+      </header>
+      <Stage
+        scene={scene}
+        others={scenes}
+        mustFit={isFullSize}
+        moves={movesIn(moment.world, {
+          ...allPowers(chapter.node.rules, calls.length + 1),
+          ...(!live.own && diskPowers(chapter.node)),
+        }).filter(
+          ({ on = '', act }) =>
+            act.type !== 'restart' || act.disk || moment.diskFaults[on]?.type !== 'destroyed',
+        )}
+        point={isPointedAt ? answer : undefined}
+        make={({ act }) => player.move(act)}
+        onMenu={(isOpen) => isOpen && pause()}
+      />
+      <footer>
+        <Caption
+          {...{ player, answer }}
+          correction={shared?.live === live ? correctionIn(shared) : undefined}
+        />
+        <Controls player={player}>
+          {!isFullSize && (
+            <button
+              type="button"
+              class="more"
+              aria-expanded={hasDetails}
+              onClick={() => setDetails(!hasDetails)}
+            >
+              Details
+            </button>
+          )}
+        </Controls>
+      </footer>
+      {hasDetails && (
+        <Details
+          {...{ live, played, moment, protocol, script, go, change, ...watching }}
+          open={(file) => void open(file).catch(report)}
+        />
+      )}
+    </article>
+  );
+}

@@ -1,0 +1,276 @@
+// A cluster that runs by itself in continuous time, with a client that keeps writing. What happens depends only on the
+// reader's moves, and not on the frames in which it is shown, so that it can be rewound and shared.
+
+import type { Property, Violation } from '../../../lib/checks/property.ts';
+import { allPowers, diskPowers, movesIn } from '../../../lib/cluster/moves.ts';
+import type { Random } from '../../../lib/cluster/random.ts';
+import { seededTiming } from '../../../lib/cluster/random.ts';
+import { Run } from '../../../lib/cluster/run.ts';
+import { nextAct, nextDueAt } from '../../../lib/cluster/schedule.ts';
+import type { Act, Step } from '../../../lib/cluster/step.ts';
+import type { Flying } from '../../../lib/cluster/world.ts';
+import { worldOf } from '../../../lib/cluster/world.ts';
+import type { Moment } from '../../../lib/moment/moment.ts';
+import { firstMoment, nextMoment } from '../../../lib/moment/moment.ts';
+import { sayOutcome } from '../../../lib/narrator/outcome.ts';
+import type { Event } from '../../../lib/narrator/events.ts';
+import { eventBetween } from '../../../lib/narrator/events.ts';
+import type { RaftNode } from '../../../lib/node/contract.ts';
+import type { Scene } from '../../../lib/picture/scene.ts';
+import type { Topics } from '../../../lib/picture/topics.ts';
+import { topicsIn } from '../../../lib/picture/topics.ts';
+import type { RuleInfo } from '../../../lib/rules/rule.ts';
+import { sayAct } from '../../../lib/trace/words.ts';
+import type { LinkMove } from './link-moves.ts';
+import { withLinkMoves } from './link-moves.ts';
+
+/** Slower than in the lessons' runs, so that the eye can follow a message without waiting long for a timeout. */
+const latency = { low: 15, high: 21 };
+const writeEveryMs = 140;
+
+/** For this long, the picture keeps showing that an entry was committed or deleted. */
+const lingerMs = 90;
+/** The logs have room for this many entries. */
+const entriesShown = 5;
+
+/** A cluster that runs for hours keeps only so many. */
+const mostEvents = 60;
+
+/** A rewind finds the moments of at most this many steps again. Finding one takes longer than the step itself. */
+const checkpointSteps = 100;
+
+/** Shortly before the earliest timeout, because nobody wants to wait for it. */
+const startMs = 130;
+
+export interface Setup {
+  readonly node: RaftNode;
+  readonly rules: readonly RuleInfo[];
+  readonly size: number;
+  /** The run stops when one of them is violated. */
+  readonly properties?: readonly Property[] | undefined;
+  /** True if the reader can cut and mend single links. */
+  readonly cutsLinks?: boolean;
+  /** True if the reader can restart a node with an empty disk. Then nothing that Raft promises is sure anymore. */
+  readonly losesDisks?: boolean;
+  /** The run stops when it has this many steps, moves of the reader, or messages in flight. */
+  readonly most?: { readonly steps: number; readonly moves: number; readonly messages: number };
+}
+
+/** A move of the reader, after how many steps, and when on the virtual clock. */
+export interface Made {
+  readonly step: number;
+  readonly timeMs: number;
+  readonly name: string;
+}
+
+type Recent = readonly [Moment, ...Moment[]];
+
+export class LivingRun {
+  readonly run: Run;
+  /** The moments of the last while, oldest first. */
+  private recent: Recent;
+  /** What `recent` was after every so many steps, also after this one if the run was rewound. */
+  private checkpoints: readonly Recent[] = [];
+  /** True while it replays the steps up to a checkpoint. */
+  private isSkipping = false;
+  private topics: Topics;
+  /** The crashes and elections, also those after this step if the run was rewound. */
+  events: readonly (Event & { readonly step: number })[] = [];
+  /** The latest thing that is worth telling. */
+  news = '';
+  writes = 0;
+  private nextWriteAt = 0;
+  private readonly flights = new Map<number, { readonly from: number; readonly to: number }>();
+
+  /** How many steps there were so far. A move of the reader is one, however many acts it takes. */
+  steps = 0;
+  /** What the latest of them did, in words. */
+  latest = '';
+  /** The reader's moves. After a rewind, the later ones happen again, until the reader makes another. */
+  made: readonly Made[];
+  /** The latest step that the run has seen. */
+  lastStep = 0;
+  /** Time that has passed, but not yet on the clock, which counts whole milliseconds. */
+  private spareMs = 0;
+  private readonly setup: Setup;
+
+  constructor(setup: Setup, made: readonly Made[] = []) {
+    this.setup = setup;
+    this.made = made;
+    const { node, size, properties = [] } = setup;
+    const nodes = [...'ABCDEFG'].slice(0, size);
+    const timing = (random: Random) => seededTiming(random, latency);
+    this.run = new Run(node, { nodes, seed: size, timing, properties });
+    this.run.listen((step) => this.see(step));
+    this.run.cluster.advanceTo(startMs);
+    this.recent = [firstMoment(worldOf(this.run.cluster))];
+    const { majorities = false } = topicsIn(this.recent[0], false);
+    const { hasClient: clients } = this;
+    this.topics = { majorities, clients, logs: clients, timers: true, lastIndex: entriesShown };
+  }
+
+  private get latestMoment(): Moment {
+    return this.recent.at(-1) ?? this.recent[0];
+  }
+
+  /** What there is to see now. */
+  get scene(): Scene {
+    const { latestMoment: moment, topics, violation } = this;
+    const world = { ...moment.world, time: this.run.cluster.now };
+    const broken = violation && { title: `Broken: ${violation.property}`, says: '', marks: [] };
+    const contradiction = moment.contradiction ?? broken;
+    return { topics, moment: { ...moment, world, contradiction }, since: this.recent[0].before };
+  }
+
+  get violation(): Violation | undefined {
+    return this.run.violation;
+  }
+
+  get hasClient(): boolean {
+    return this.setup.rules.some(({ on }) => on === 'ClientRequest');
+  }
+
+  /** True if the run has reached one of its limits. */
+  get isFull(): boolean {
+    const { most } = this.setup;
+    if (!most) return false;
+    const lastMove = this.made[most.moves - 1]?.step ?? Infinity;
+    const messages = this.run.cluster.inFlight.length;
+    return this.steps >= most.steps || this.steps > lastMove || messages >= most.messages;
+  }
+
+  /** What the reader can do now. */
+  get moves(): readonly LinkMove[] {
+    if (this.isFull) return [];
+    const world = worldOf(this.run.cluster);
+    const { node, rules, losesDisks } = this.setup;
+    const powers = allPowers(rules, (this.writes % 9) + 1);
+    const moves = movesIn(world, { ...powers, ...(losesDisks && diskPowers(node)) });
+    return this.setup.cutsLinks ? withLinkMoves(world, moves) : moves;
+  }
+
+  /** Makes the move of that name, if it is possible. What came after this step is gone. */
+  make(name: string): void {
+    const { steps: step } = this;
+    const timeMs = this.run.cluster.now;
+    if (!this.moves.some((each) => each.name === name)) return;
+    this.events = this.events.filter((each) => each.step <= step);
+    this.checkpoints = this.checkpoints.slice(0, Math.floor(step / checkpointSteps) + 1);
+    if (!this.carryOut(name)) return;
+    this.made = [...this.made.filter((each) => each.step < step), { step, timeMs, name }];
+    this.lastStep = this.steps;
+  }
+
+  /** Lets this much virtual time pass. */
+  advance(milliseconds: number): void {
+    const { cluster } = this.run;
+    const endMs = cluster.now + this.spareMs + milliseconds;
+    while (this.step(endMs));
+    if (this.violation || this.isFull) return;
+    cluster.advanceTo(Math.floor(endMs));
+    this.spareMs = endMs % 1;
+  }
+
+  /** Lets the next thing happen. False if nothing does until then. */
+  step(untilMs = Number.MAX_SAFE_INTEGER): boolean {
+    const { run } = this;
+    const { cluster } = run;
+    if (this.isFull) return false;
+    if (this.steps === this.checkpoints.length * checkpointSteps)
+      this.checkpoints = [...this.checkpoints, this.recent];
+    const made = this.made.find(({ step }) => step === this.steps);
+    if (made) {
+      if (made.timeMs > untilMs) return false;
+      cluster.advanceTo(made.timeMs);
+      return this.carryOut(made.name);
+    }
+    const leaders = cluster.nodes.filter(
+      (id) => cluster.isUp(id) && run.stateOf(id).role === 'leader',
+    );
+    const writeAt = this.hasClient && leaders.length > 0 ? this.nextWriteAt : Infinity;
+    const at = Math.min(writeAt, nextDueAt(cluster));
+    if (run.violation || at > untilMs) return false;
+    cluster.advanceTo(at);
+    if (at !== writeAt) return this.count(nextAct(cluster, run.random));
+    this.nextWriteAt = cluster.now + writeEveryMs;
+    // A client cannot know which of two leaders is the old one.
+    const node = run.random.pick(leaders);
+    return this.count({ type: 'request', node, command: `x=${(++this.writes % 9) + 1}` });
+  }
+
+  /** The run after that step, or as near as it gets. An earlier step is replayed from the start, in a new run. */
+  at(step: number): LivingRun {
+    const living = step < this.steps ? new LivingRun(this.setup, this.made) : this;
+    living.lastStep = this.lastStep;
+    living.events = this.events;
+    living.checkpoints = this.checkpoints;
+    const checkpoint = Math.min(Math.floor(step / checkpointSteps), this.checkpoints.length - 1);
+    const recent = this.checkpoints[checkpoint];
+    if (recent && checkpoint * checkpointSteps > living.steps) {
+      living.isSkipping = true;
+      while (living.steps < checkpoint * checkpointSteps && living.step());
+      living.isSkipping = false;
+      living.recent = recent;
+    }
+    while (living.steps < step && living.step());
+    return living;
+  }
+
+  /** How far a message has come, from 0 to 1. */
+  readonly wayOf = ({ id }: Flying): number => {
+    const { from = 0, to = 1 } = this.flights.get(id) ?? {};
+    return Math.min(1, (this.run.cluster.now + this.spareMs - from) / Math.max(1, to - from));
+  };
+
+  private carryOut(name: string): boolean {
+    const move = this.moves.find((each) => each.name === name);
+    if (!move || !this.count(move.act)) return false;
+    const { news } = this;
+    for (const act of move.cutsAgain ?? []) this.run.act(act);
+    this.news = move.says ?? news;
+    if (move.cutsAgain) this.latest = move.says ?? this.latest;
+    return true;
+  }
+
+  /** Carries out an act as the next step. */
+  private count(act: Act | undefined): boolean {
+    const { violation } = this.run;
+    const step = act && this.run.attempt(act);
+    if (!step) return false;
+    // A lost disk takes the node's term back by itself. The reader wants to see what comes of that.
+    if (act.type === 'restart' && act.disk) this.run.violation = violation;
+    this.lastStep = Math.max(this.lastStep, ++this.steps);
+    this.latest = `${sayAct({ act, node: step.node })}.`;
+    return true;
+  }
+
+  private see(step: Step): void {
+    const { act, time, sent = [], copy, envelope, before, after } = step;
+    for (const { id, dueAt, lost } of copy ? [copy] : sent)
+      if (!lost) this.flights.set(id, { from: time, to: dueAt });
+    if (envelope && !copy) this.flights.delete(envelope.id);
+    if (!this.isSkipping) this.remember(step);
+    // Disks and members are drawn from the moment at which the reader meddles with them.
+    if (act.type === 'crash' && this.setup.losesDisks && diskPowers(this.setup.node).wipe)
+      this.topics = { ...this.topics, disks: true };
+    if (act.type === 'change') this.topics = { ...this.topics, members: true };
+    if (['crash', 'restart', 'partition', 'heal'].includes(act.type))
+      this.news = `${sayAct(step)}.`;
+    else if (before?.role !== after?.role) this.news = sayOutcome(step, before, after);
+  }
+
+  private remember(step: Step): void {
+    const { act, time, before, after } = step;
+    const last = this.latestMoment;
+    const moment = nextMoment(last, step, worldOf(this.run.cluster));
+    const [oldest = moment, ...others] = [...this.recent, moment].filter(
+      ({ world }) => world.time >= time - lingerMs,
+    );
+    this.recent = [oldest, ...others];
+    const event =
+      (act.type === 'crash' || before?.role !== after?.role) && eventBetween(last, moment);
+    const isNew = this.steps >= (this.events.at(-1)?.step ?? 0);
+    if (event && isNew && (event.kind === 'election' || act.type === 'crash'))
+      this.events = [...this.events, { ...event, step: this.steps + 1 }].slice(-mostEvents);
+  }
+}

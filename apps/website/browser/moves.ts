@@ -1,0 +1,69 @@
+// Changes a live run: one more move after some step, or other rules.
+
+import { eventBetween } from '../../../lib/narrator/events.ts';
+import type { LiveRun, ReaderMove, Played } from './live-run.ts';
+import { play } from './live-run.ts';
+
+/** The run with one more move after a step. What came after that step is gone. */
+export function withMove(
+  live: LiveRun,
+  { trace }: Played,
+  step: number,
+  next: ReaderMove,
+): LiveRun {
+  const { upTo = trace.steps.length, moves } = live;
+  if (step === trace.steps.length) return { ...live, upTo, moves: joined(moves, next) };
+  if (live.without.length > 0) {
+    // With other rules, some acts of the scenario were not possible, so its steps have other numbers.
+    const acts = trace.steps.slice(0, step).map(({ act }) => act);
+    return { ...live, upTo: 0, moves: [...acts, next] };
+  }
+  const kept = Math.min(step, upTo);
+  return { ...live, upTo: kept, moves: joined(firstSteps(moves, step - kept), next) };
+}
+
+/** How far the cluster may run by itself in search of a turning point. An election of seven nodes fits. */
+const stepsAhead = 80;
+
+/** The run after its cluster has gone on by itself until something important happens, or for one step if nothing does. */
+export function untilTurningPoint(live: LiveRun): LiveRun {
+  const played = play(live);
+  const last = played.trace.steps.length;
+  const { moments } = play(withMove(live, played, last, stepsAhead));
+  const found = moments.findIndex((moment, step) => {
+    const before = moments[step - 1];
+    return step > last && before && eventBetween(before, moment);
+  });
+  return withMove(live, played, last, Math.max(1, found - last));
+}
+
+/** The moves that make up the first steps after the reader took over. */
+function firstSteps(moves: readonly ReaderMove[], count: number): readonly ReaderMove[] {
+  const kept: ReaderMove[] = [];
+  let left = count;
+  for (const move of moves) {
+    if (left <= 0) break;
+    const steps = typeof move === 'number' ? Math.min(move, left) : 1;
+    kept.push(typeof move === 'number' ? steps : move);
+    left -= steps;
+  }
+  return kept;
+}
+
+function joined(moves: readonly ReaderMove[], next: ReaderMove): readonly ReaderMove[] {
+  const last = moves.at(-1);
+  return typeof last === 'number' && typeof next === 'number'
+    ? [...moves.slice(0, -1), last + next]
+    : [...moves, next];
+}
+
+/** The first step at which the second run does something else than the first one. */
+export function firstDifference(one: Played, other: Played): number | undefined {
+  const say = ({ act, changed, effects }: Played['trace']['steps'][number]) =>
+    JSON.stringify([act, changed, effects]);
+  const found = other.trace.steps.find((step, index) => {
+    const before = one.trace.steps[index];
+    return !before || say(before) !== say(step);
+  });
+  return found?.step;
+}

@@ -1,0 +1,24 @@
+// Finds the run of a myth on its page, and the rules that believe the myth.
+
+import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
+import { chapterOf, variantMyths } from '../../../myths/myths.ts';
+import { paperProperties } from '../../../myths/runs.ts';
+import { runIn } from './opened.ts';
+
+interface MythRun {
+  /** The chapter with the rules of the myth in place of its own. */
+  readonly chapter: Chapter;
+  readonly scenario: Scenario;
+}
+
+/** Undefined if the page is not about a myth. A search has found its run, so the page contains the trace. */
+export function mythRun(name: string): MythRun | undefined {
+  const text = document.querySelector('#trace')?.textContent;
+  const myth = variantMyths.find((each) => each.name === name);
+  if (!text || !myth) return undefined;
+  const believing = { ...chapterOf(myth), node: myth.node, properties: paperProperties };
+  const recorded = runIn(text, name, [believing]).scenario;
+  // The figure may be shown without its page, which says that the title is wrong.
+  const scenario = { ...recorded, title: `Myth: ${recorded.title}` };
+  return { chapter: { ...believing, scenarios: [scenario], testScenarios: [] }, scenario };
+}

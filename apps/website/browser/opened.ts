@@ -1,0 +1,51 @@
+// Opens a trace as a live run.
+
+import { differsAt } from '../../../lib/scenario/replay.ts';
+import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
+import { nodeOf } from '../../../lib/scenario/scenario.ts';
+import { parseTrace } from '../../../lib/trace/format.ts';
+import type { LiveRun } from './live-run.ts';
+import { asRecorded } from './live-run.ts';
+import { RecordedNode } from './recorded.ts';
+
+/** The run of a trace, with the acts that it records. Throws TraceError if the text is no trace. */
+export function runIn(text: string, name: string, chapters: readonly Chapter[]): LiveRun {
+  const trace = parseTrace(text, name);
+  const { header, steps } = trace;
+  const chapter = chapters.find((each) => each.name === header.chapter);
+  if (!chapter) throw new Error(`${name}: there is no chapter ${header.chapter}`);
+  const { scenario, title, about, nodes, variant, clockRates, seed, outcome, given } = header;
+  const { story, sites, shows, turningPoints = [] } = header;
+  const recorded: Scenario = {
+    ...{ name: scenario, title, about, nodes, outcome },
+    ...(variant !== undefined && { variant }),
+    ...(clockRates && { clockRates }),
+    ...(seed !== undefined && { seed }),
+    ...(given && { start: header.initial }),
+    ...(story && { story }),
+    ...(sites && { sites }),
+    ...(shows && { shows }),
+    script(run) {
+      const name = () =>
+        run.turningPoints.push(...turningPoints.filter(({ step }) => step === run.steps));
+      name();
+      for (const { act, note, question, prologue, disk } of steps) {
+        const perform = () =>
+          disk === 'destroyed' && act.type === 'crash' ? run.destroy(act.node) : run.act(act);
+        if (disk === 'stalls') run.stallDisk();
+        if (note !== undefined) run.note(note);
+        if (question) run.ask(question.asks, question.answer);
+        if (prologue) run.prologue(perform);
+        else perform();
+        name();
+      }
+    },
+  };
+  // A run that was graded shows what a student's nodes did, and not ours.
+  const isOwn = differsAt(trace, nodeOf(chapter, header)) !== undefined;
+  return {
+    ...asRecorded(chapter, recorded),
+    without: header.without ? [header.without] : [],
+    ...(isOwn && { own: new RecordedNode(trace) }),
+  };
+}

@@ -1,0 +1,46 @@
+// A cluster for somebody who knows none of Raft's words: what the picture leaves out, and the first page's caption.
+
+import type { World } from '../../../lib/cluster/world.ts';
+import { reachesMajority, reachOf, runningIn } from '../../../lib/moment/reach.ts';
+import { gistOf, isRoutine } from '../../../lib/narrator/messages.ts';
+import type { Message, NodeState } from '../../../lib/node/contract.ts';
+import { noOp } from '../../../lib/node/key-value.ts';
+import type { Scene } from '../../../lib/picture/scene.ts';
+
+/** The picture draws no terms for nodes that have none, and no role above a follower. */
+export function withoutTerms(world: World): World {
+  const states = Object.values(world.states).map(({ currentTerm: _term, ...state }): NodeState => ({
+    ...state,
+    role: state.role === 'pre-candidate' ? 'follower' : state.role,
+  }));
+  return { ...world, states: Object.fromEntries(states.map((state) => [state.id, state])) };
+}
+
+/** Empty for a message that needs no words. */
+export function plainWordsOn(message: Message): string {
+  if (message.type === 'PreVote') return 'would you vote?';
+  const gist = gistOf(message);
+  return isRoutine(message) || gist === noOp ? '' : gist.replace('entries', 'writes');
+}
+
+/** Each server shows its data instead of its log. */
+export function plainScene({ moment }: Scene): Scene {
+  const world = withoutTerms(moment.world);
+  return {
+    topics: { clients: true, stores: true, timers: true },
+    moment: { ...moment, world, before: world },
+    wordsOn: plainWordsOn,
+  };
+}
+
+export function sayPlainly(world: World): string {
+  const able = runningIn(world).filter((state) => reachesMajority(world, state));
+  if (able.length === 0)
+    return 'Too few servers can talk to each other. Raft waits, and keeps every finished write.';
+  const leader = able.find(({ role }) => role === 'leader');
+  if (!leader) return 'The servers that can talk have no leader. Soon they will vote for one.';
+  const [reached, all] = [reachOf(world, leader.id).size, world.nodes.length];
+  return reached === all
+    ? `${leader.id} leads, and copies every write to the others.`
+    : `${leader.id} leads. ${reached} of ${all} servers are enough to keep going.`;
+}

@@ -1,0 +1,67 @@
+// The playground's controls for time: a step back, a step forward, a slider over all steps so far, and a link to this moment.
+
+import { worldOf } from '../../../lib/cluster/world.ts';
+import { list } from '../../../lib/trace/words.ts';
+import { Share } from './lecture/share.tsx';
+import { singleCutsIn } from './link-moves.ts';
+import type { Player } from './living.tsx';
+import { Slider } from './slider.tsx';
+
+export function Rewind({
+  living,
+  isRunning,
+  show,
+  hash,
+}: Player & { readonly hash: () => string }) {
+  const { steps, lastStep, latest, isFull, run } = living;
+  const go = (step: number) => show(living.at(Math.max(0, step)));
+  // A disabled button would lose the keyboard's focus, so these stay on and do nothing.
+  const sign = (label: string, text: string, by: number, isOff: boolean) => (
+    <button
+      type="button"
+      aria-label={label}
+      title={label}
+      aria-disabled={isOff}
+      onClick={() => go(steps + by)}
+    >
+      {text}
+    </button>
+  );
+  const cuts = singleCutsIn(worldOf(run.cluster)).map(({ from, to }) => `${from} to ${to}`);
+  return (
+    <div class="rewind">
+      <div class="controls">
+        {sign('One step back', '◀', -1, steps === 0)}
+        {sign('One step forward', '▶', 1, isFull || (steps === lastStep && !!living.violation))}
+        <Slider
+          step={steps}
+          first={0}
+          last={lastStep}
+          marks={living.events.map(({ step, kind, title }) => ({
+            step,
+            label: `${title}, step ${step}`,
+            sign: kind === 'fault' ? '✕' : '♛',
+            isAlarming: kind === 'fault',
+          }))}
+          go={go}
+          // Or the end of the slider would move away under the pointer.
+          onGrab={() => show(living)}
+        />
+        <Share
+          title="The playground"
+          name={`playground.step-${steps}`}
+          scene={living.scene}
+          hash={hash}
+          pause={() => show(living)}
+          canEmbed={false}
+        />
+      </div>
+      <p class="quiet" aria-live={isRunning ? 'off' : 'polite'}>
+        Step {steps}
+        {steps < lastStep && ` of ${lastStep}`}. {!isRunning && latest}{' '}
+        {isFull && <b>The playground can't keep a bigger run. Rewind it, or start over. </b>}
+        {cuts.length > 0 && <span class="wrong">Cut: {list(cuts)}.</span>}
+      </p>
+    </div>
+  );
+}

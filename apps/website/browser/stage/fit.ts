@@ -1,0 +1,52 @@
+// Fits a picture into the room that the page gives it, and keeps its size while a run goes on.
+
+import { useMemo } from 'preact/hooks';
+import type { Size } from '../../../../lib/picture/geometry.ts';
+import { clamp } from '../../../../lib/picture/geometry.ts';
+import { heightOf } from '../../../../lib/picture/picture.ts';
+import type { Scene } from '../../../../lib/picture/scene.ts';
+
+/** The size at which to draw, and how much to enlarge the drawing. */
+interface Fit extends Size {
+  readonly zoom: number;
+}
+
+/** A picture is enlarged only if it keeps this width. */
+const roomyPx = { withLogs: 800, without: 620 };
+const narrowestPx = 340;
+/** If the room is lower than even this needs, the page gives way. Where there is no page, only tiny windows cut a picture off. */
+const leastZooms = { inPage: 0.66, alone: 0.25 };
+
+function fitOf(scenes: readonly Scene[], room: Size, leastZoom: number): Fit {
+  const roomy = scenes.some(({ topics }) => topics.logs) ? roomyPx.withLogs : roomyPx.without;
+  let zoom = Math.min(Math.max(1, room.width / roomy), room.width / narrowestPx);
+  for (;;) {
+    const width = Math.floor(room.width / zoom);
+    const height = Math.max(...scenes.map((scene) => heightOf(scene, width)));
+    // On a large screen, there is height to spare.
+    const sparePx = room.width > roomyPx.withLogs ? clamp(room.height / zoom - height, 0, 70) : 0;
+    if (height * zoom <= room.height || zoom <= leastZoom)
+      return { width, height: Math.floor(height + sparePx), zoom };
+    zoom *= 0.96;
+  }
+}
+
+/** `others` are scenes that will be shown in the same place. The fit changes only for a scene that needs more. */
+export function useFit(
+  scene: Scene,
+  others: readonly Scene[] | undefined,
+  room: Size,
+  mustFit: boolean,
+) {
+  const kept = useMemo<{ fit?: Fit; largest?: Scene }>(
+    () => ({}),
+    [others, mustFit, room.width, room.height, scene.moment.world.nodes.length],
+  );
+  if (room.width === 0) return undefined;
+  if (!kept.fit || heightOf(scene, kept.fit.width) > kept.fit.height) {
+    const scenes = [scene, ...(kept.largest ? [kept.largest] : []), ...(others ?? [])];
+    kept.fit = fitOf(scenes, room, mustFit ? leastZooms.alone : leastZooms.inPage);
+    kept.largest = scene;
+  }
+  return kept.fit;
+}

@@ -1,0 +1,58 @@
+// Shows the frames of a visit in the reader's time. When they are over, the cluster goes on with its heartbeats.
+
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import type { Frame } from '../../../../chapters/tour/play.ts';
+import type { Visit } from '../../../../chapters/tour/stop.ts';
+
+interface Reel {
+  frames: Frame[];
+  /** How long the first of them has been seen. */
+  seconds: number;
+  /** True while they show what has come of a choice. */
+  isPlaying: boolean;
+}
+
+export function useFilm(visit: Visit, isMoving: boolean) {
+  const reel = useMemo<Reel>(() => ({ frames: [], seconds: 0, isPlaying: false }), [visit]);
+  const [, setCount] = useState(0);
+  const redraw = () => setCount((count) => count + 1);
+
+  useLayoutEffect(() => {
+    if (!isMoving) return undefined;
+    let last = performance.now();
+    let request = requestAnimationFrame(function draw(now) {
+      // A tab in the background gets no frames, and does not catch up afterward.
+      reel.seconds += Math.min(0.1, Math.max(0, now - last) / 1000);
+      last = now;
+      while (reel.frames[0] && reel.seconds >= reel.frames[0].seconds)
+        reel.seconds -= reel.frames.shift()?.seconds ?? 0;
+      if (reel.frames.length === 0) {
+        visit.play.rest();
+        Object.assign(reel, { frames: visit.play.takeFrames(), isPlaying: false });
+      }
+      redraw();
+      request = requestAnimationFrame(draw);
+    });
+    return () => cancelAnimationFrame(request);
+  }, [visit, isMoving]);
+
+  /** Changes the visit, and shows what that has filmed. Without a change, it skips to the end. */
+  const show = (change?: () => void) => {
+    change?.();
+    const filmed = visit.play.takeFrames();
+    const frames = isMoving ? filmed : [];
+    Object.assign(reel, { frames, seconds: 0, isPlaying: frames.length > 0 });
+    redraw();
+  };
+
+  const [frame] = reel.frames;
+  const moment = frame?.moment ?? visit.play.moment;
+  const { time } = moment.world;
+  const timeMs = frame ? time + ((frame.untilMs - time) * reel.seconds) / frame.seconds : time;
+  return {
+    moment: { ...moment, world: { ...moment.world, time: timeMs } },
+    /** Undefined once the choice has played out. */
+    says: reel.isPlaying ? frame?.says : undefined,
+    show,
+  };
+}

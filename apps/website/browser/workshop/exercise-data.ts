@@ -1,0 +1,17 @@
+// What the website has for the workshop of each chapter, in `exercise.json`.
+
+import type { Need } from '../../../../lib/exercise/needs.ts';
+import type { ExerciseTexts } from '../../../../lib/exercise/rule-code.ts';
+
+/** What a lesson says about one rule. */
+export interface Lesson {
+  /** Of the heading under which the rule stands. */
+  readonly anchor: string;
+  readonly html: string;
+  readonly needs: readonly Need[];
+}
+
+export interface ExerciseData extends ExerciseTexts {
+  /** By the name of the rule. */
+  readonly lessons: Readonly<Record<string, Lesson>>;
+}

@@ -1,0 +1,138 @@
+// A worker that judges an exercise as the grader does: in the same sandbox, with the same checks, in the same words.
+
+import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { isReached } from '../../../../chapters/capstone/reached.ts';
+import type { Violation } from '../../../../lib/checks/property.ts';
+import { harmPageOf } from '../../../../lib/checks/stakes.ts';
+import { Run } from '../../../../lib/cluster/run.ts';
+import { assess } from '../../../../lib/grader/assess.ts';
+import type { Explanation } from '../../../../lib/grader/explain.ts';
+import { firstLookAt, isTelling } from '../../../../lib/grader/first-look.ts';
+import { hasHarmRun } from '../../../../lib/grader/harm-runs.ts';
+import { hasThrown } from '../../../../lib/grader/thrown.ts';
+import { sayFacts, sayHarm } from '../../../../lib/grader/words.ts';
+import type { SourceMap } from '../../../../lib/sandbox/places.ts';
+import { Sandbox } from '../../../../lib/sandbox/sandbox.ts';
+import { startingFrom } from '../../../../lib/scenario/start.ts';
+import type { Schedule } from '../../../../lib/search/shorten.ts';
+
+export interface Exercise {
+  readonly chapter: string;
+  readonly program: string;
+  readonly map: SourceMap;
+  /** What the student wrote. */
+  readonly text: string;
+  readonly seed: number;
+  /** Whether to play only the shortest runs. Then the answer is undefined if they have nothing to tell. */
+  readonly isFirstLook: boolean;
+}
+
+/** The run that shows a failure. */
+export interface FailingRun extends Schedule {
+  readonly title: string;
+  /** What has failed to happen by its end. Empty if it ends with a violation, which speaks for itself. */
+  readonly outcome: string;
+  /** What the verdict says is broken. */
+  readonly violation: Violation | undefined;
+  /** The step to show first. */
+  readonly step: number;
+  /** The step in which a rule makes the mistake. */
+  readonly cause?: { readonly step: number; readonly rule: string };
+}
+
+/** The worst that has gone wrong. */
+export interface Failed {
+  readonly verdict: string;
+  readonly details: string;
+  /** The page of a stored run in which this mistake does harm. */
+  readonly harm: string | undefined;
+  readonly run: FailingRun | undefined;
+}
+
+export interface Judged {
+  readonly failed: Failed | undefined;
+  /** Whether the next milestone is judged, too. A first look can't tell. */
+  readonly isReached: boolean;
+  readonly notes: readonly string[];
+  /** The first lines that the rules wrote to the console: in the failing run, or else in any run. */
+  readonly printed: readonly string[];
+}
+
+const mostLines = 50;
+
+async function judged(exercise: Exercise): Promise<Judged | undefined> {
+  const { chapter: name, program, map, text, seed, isFirstLook } = exercise;
+  const chapter = assignmentNamed(name);
+  if (!chapter) throw new Error(`there is no chapter ${name}`);
+  const lines: string[] = [];
+  let when = '';
+  const node = await Sandbox.load(program, (line, id) => {
+    if (lines.length < mostLines) lines.push(id ? `${when}${id}: ${line}` : line);
+  });
+  const { verdict, explained } = assess(chapter, node, seed, {
+    ...(isFirstLook && firstLookAt(chapter)),
+    source: { file: 'exercise.ts', text },
+    linksToHarm: true,
+  });
+  if (isFirstLook && !isTelling(verdict)) return undefined;
+  const inAnyRun = [...lines];
+  const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
+  const { explanation, results } = explained({ traced });
+  const failures = results.filter(({ status }) => status !== 'passed');
+  const main = failures.find(({ isMain }) => isMain) ?? failures[0];
+  const run = explanation && runOf(explanation);
+  const check = main?.isMain ? explanation?.shortest.check : undefined;
+
+  lines.length = 0;
+  if (run && inAnyRun.length > 0) {
+    const replay = new Run(startingFrom(run.start, node), { nodes: run.nodes });
+    for (const act of run.acts) {
+      when = `step ${replay.steps + 1}, `;
+      node.forget();
+      replay.attempt(act);
+    }
+  }
+  return {
+    failed: main && {
+      verdict: main.verdict,
+      details: main.details,
+      harm:
+        check && hasHarmRun(chapter, check)
+          ? harmPageOf(check.property).replace(/md$/, 'html')
+          : undefined,
+      run,
+    },
+    isReached: !isFirstLook && isReached(chapter, results),
+    notes: isFirstLook ? [] : results.flatMap(({ notes = [] }) => notes),
+    printed: lines.length > 0 ? lines : inAnyRun,
+  };
+}
+
+function runOf({ shortest, cause }: Explanation): FailingRun | undefined {
+  const { nodes, start, acts, violation, isCut } = shortest;
+  if (acts.length === 0) return undefined;
+  return {
+    nodes,
+    acts,
+    ...(start && { start }),
+    ...(cause && { cause: { step: cause.step, rule: cause.rule } }),
+    title: sayHarm(shortest),
+    violation,
+    outcome: violation
+      ? ''
+      : isCut
+        ? 'From here on, nothing new happens.'
+        : sayFacts(shortest).join(' '),
+    // The step in which a rule leaves something out looks healthy. Only the end shows what fails to happen.
+    step: violation && cause ? cause.step : acts.length,
+  };
+}
+
+onmessage = ({ data }: MessageEvent<{ readonly id: number; readonly asks: Exercise }>) => {
+  const { id, asks } = data;
+  judged(asks).then(
+    (answer) => postMessage({ id, answer }),
+    (error: unknown) =>
+      postMessage({ id, error: error instanceof Error ? error.message : String(error) }),
+  );
+};

@@ -1,0 +1,58 @@
+// The task of the capstone: its milestones, and how far the student has come.
+
+import { milestones } from '../../../../chapters/capstone/milestones.ts';
+import type { Tried } from './checker.ts';
+
+interface Props {
+  /** Those that were judged. The ones before them have passed. */
+  readonly stages: readonly Tried[];
+  readonly root: string;
+  /** Makes one of them the subject of the verdict. */
+  readonly show: (stage: Tried) => void;
+}
+
+export function Milestones({ stages, root, show }: Props) {
+  const last = stages.at(-1);
+  const passed = last ? milestones.indexOf(last.assignment) + Number(last.isReached) : 0;
+  const failing = stages.filter(({ failed }) => failed);
+  const failureIn = (name: string) => {
+    const stage = failing.find(({ assignment }) => assignment.name === name);
+    // Then there is no other verdict to choose.
+    if (!stage || (!stage.isReached && failing.length === 1)) return undefined;
+    return (
+      <span>
+        {stage.isReached && 'But a test fails: '}
+        <button type="button" class="link" onClick={() => show(stage)}>
+          {stage.failed?.verdict}
+        </button>
+      </span>
+    );
+  };
+  return (
+    <>
+      <p class="quiet">
+        Capstone · {passed} of {milestones.length} milestones
+      </p>
+      <h2>Raft from a blank file</h2>
+      <ol class="milestones">
+        {milestones.map(({ name, title, adds }, place) => (
+          <li key={name} class={place > passed ? 'quiet' : ''} aria-current={place === passed}>
+            <b>{title}</b> {place < passed ? '✓' : place === passed && <span>{adds}</span>}
+            {failureIn(name)}
+          </li>
+        ))}
+      </ol>
+      <p>
+        Keep{' '}
+        <a href={`${root}docs/figure-2.html`} target="_blank">
+          our Figure 2
+        </a>{' '}
+        and{' '}
+        <a href={`${root}chapters/capstone/index.html`} target="_blank">
+          the lesson
+        </a>{' '}
+        open beside this page.
+      </p>
+    </>
+  );
+}

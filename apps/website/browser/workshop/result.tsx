@@ -1,0 +1,106 @@
+// The cluster beside an exercise: the run in which the student's rules fail, or that of the step they have just written, or else those rules at work.
+
+import { useMemo } from 'preact/hooks';
+import type { TriedStep } from '../../../../lib/exercise/steps.ts';
+import type { RaftNode } from '../../../../lib/node/contract.ts';
+import type { Chapter, Scenario } from '../../../../lib/scenario/scenario.ts';
+import { startingFrom } from '../../../../lib/scenario/start.ts';
+import { freshCluster } from '../fresh.ts';
+import { Live } from '../live.tsx';
+import type { LiveRun } from '../live-run.ts';
+import { asRecorded } from '../live-run.ts';
+import { Living } from '../living.tsx';
+import type { Tried } from './checker.ts';
+import type { FailingRun } from './judge.ts';
+
+interface Props {
+  readonly chapter: Chapter;
+  readonly root: string;
+  /** Nothing while all rules are ours. */
+  readonly tried: Tried | undefined;
+  readonly step: TriedStep | undefined;
+  /** True if the text has changed since. */
+  readonly isOld: boolean;
+  /** The step that the student has asked for. Each request is a new object. */
+  readonly asked: { readonly step: number } | undefined;
+}
+
+export function Result({ chapter, root, tried, step, isOld, asked }: Props) {
+  const run = tried?.failed?.run;
+  const original = useMemo(() => {
+    if (run) return { live: liveRunOf(run, chapter, tried.node), step: asked?.step ?? run.step };
+    if (!tried || tried.failed || !step) return undefined;
+    return { live: runOfStep(step, chapter, tried.node), step: step.acts.length };
+  }, [run, asked, tried?.failed, step]);
+  const title = !tried
+    ? 'Our rules, until you write yours'
+    : isOld
+      ? 'Your rules, before your last change'
+      : run
+        ? 'Your rules, in the run that went wrong'
+        : original
+          ? `Your rules, in the run of step ${step?.number}`
+          : 'Your rules, running';
+  if (tried?.failed && !original) return <h2 class="quiet">Your rules cannot run yet.</h2>;
+  return (
+    <>
+      <h2 class="quiet">{title}</h2>
+      {original ? (
+        <Live
+          key={original}
+          original={original}
+          protocol={`${root}traces/${chapter.name}/protocol.html`}
+          script={`${root}notebook.js`}
+        />
+      ) : (
+        <Living
+          key={tried?.node}
+          node={tried?.node ?? chapter.node}
+          rules={chapter.node.rules}
+          size={3}
+        />
+      )}
+    </>
+  );
+}
+
+function liveRunOf(
+  { nodes, start, acts, title, outcome, violation, cause }: FailingRun,
+  chapter: Chapter,
+  node: RaftNode,
+): LiveRun {
+  const scenario: Scenario = {
+    ...freshCluster(nodes.length),
+    title,
+    nodes,
+    about: 'These nodes follow your rules.',
+    outcome: { says: outcome, nodes: {} },
+    script(run) {
+      for (const [index, act] of acts.entries()) {
+        if (index + 1 === cause?.step) run.note(`This is where ${cause.rule} goes wrong.`);
+        run.attempt(act);
+      }
+    },
+  };
+  return {
+    ...asRecorded(chapter, scenario),
+    own: startingFrom(start, node),
+    verdict: { violation },
+  };
+}
+
+function runOfStep({ step, acts, works }: TriedStep, chapter: Chapter, node: RaftNode): LiveRun {
+  const { goal, about, nodes, start } = step;
+  const scenario: Scenario = {
+    ...freshCluster(nodes.length),
+    title: goal,
+    nodes,
+    ...(start && { start }),
+    about: 'These nodes follow your rules.',
+    outcome: { says: works ? about : 'The run does not reach its goal.', nodes: {} },
+    script(run) {
+      for (const act of acts) run.attempt(act);
+    },
+  };
+  return { ...asRecorded(chapter, scenario), own: node, verdict: { violation: undefined } };
+}

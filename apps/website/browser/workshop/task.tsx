@@ -1,0 +1,112 @@
+// The rule that a student is writing: the lesson's words for it, what it needs, its hints, and the way to the other rules.
+
+import { useState } from 'preact/hooks';
+import type { Gap } from '../../../../lib/exercise/gaps.ts';
+import type { TriedStep } from '../../../../lib/exercise/steps.ts';
+import { chapterNumber } from '../../../../lib/scenario/files.ts';
+import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import type { Lesson } from './exercise-data.ts';
+
+interface Props {
+  readonly chapter: Chapter;
+  readonly gaps: readonly Gap[];
+  readonly gap: Gap;
+  readonly lesson: Lesson | undefined;
+  /** The rules that are still to be written. */
+  readonly todos: ReadonlyMap<string, number>;
+  readonly steps: readonly TriedStep[];
+  readonly choose: (rule: string) => void;
+}
+
+export function Task({ chapter, gaps, gap: { rule, hint }, lesson, todos, steps, choose }: Props) {
+  const [opened, setOpened] = useState<Readonly<Record<string, number>>>({});
+  const names = gaps.map((each) => each.rule.name);
+  const count = opened[rule.name] ?? 0;
+  const others = names.filter((name) => !steps.some(({ step }) => step.rules.includes(name)));
+  const dots = (those: readonly string[]) => (
+    <span class="dots">
+      {those.map((name) => (
+        <button
+          key={name}
+          type="button"
+          class={todos.has(name) ? '' : 'written'}
+          title={name}
+          aria-label={todos.has(name) ? name : `${name}, written`}
+          aria-current={name === rule.name}
+          onClick={() => choose(name)}
+        />
+      ))}
+    </span>
+  );
+  return (
+    <>
+      <p class="quiet">
+        Chapter {chapterNumber(chapter.name)} · rule {names.indexOf(rule.name) + 1} of{' '}
+        {names.length}
+      </p>
+      <nav class="rules" aria-label="Rules">
+        {steps.map((each) => (
+          <div
+            key={each.number}
+            class={each.works ? 'works' : ''}
+            aria-current={each.step.rules.includes(rule.name) && 'step'}
+          >
+            <span>
+              {each.number}. {each.step.goal}{' '}
+              {each.works && (
+                <b role="img" aria-label="works">
+                  ✓
+                </b>
+              )}
+            </span>
+            {dots(each.step.rules)}
+          </div>
+        ))}
+        {others.length > 0 && (
+          <div>
+            {steps.length > 0 && <span>Other rules</span>}
+            {dots(others)}
+          </div>
+        )}
+      </nav>
+      <h2>{rule.name}</h2>
+      <p>
+        <b>{rule.says}</b>
+      </p>
+      <div aria-live="polite">
+        {hint.slice(0, count).map((each) => (
+          <p key={each} class="hint">
+            {each}
+          </p>
+        ))}
+      </div>
+      {count < hint.length && (
+        <button type="button" onClick={() => setOpened({ ...opened, [rule.name]: count + 1 })}>
+          {count === 0 ? 'Hint' : 'Another hint'}
+        </button>
+      )}
+      {lesson && (
+        <>
+          {lesson.needs.length > 0 && (
+            <dl class="needs" aria-label="You can use">
+              {lesson.needs.map(({ signature, says }) => (
+                <div key={signature}>
+                  <dt>
+                    <code>{signature}</code>
+                  </dt>
+                  <dd>
+                    {says.split('`').map((part, place) => (place % 2 ? <code>{part}</code> : part))}
+                  </dd>
+                </div>
+              ))}
+            </dl>
+          )}
+          <div dangerouslySetInnerHTML={{ __html: lesson.html }} />
+          <p>
+            <a href={`index.html#${lesson.anchor}`}>Read this in the lesson</a>
+          </p>
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,146 @@
+// Says below an exercise what is wrong or missing, what the rules have printed, and what to do next.
+
+import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
+import { todosIn } from '../../../../lib/exercise/gaps.ts';
+import { ruleNamed } from '../../../../lib/scenario/assignment.ts';
+import { chapterNumber } from '../../../../lib/scenario/files.ts';
+import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import type { Tried, Verdict } from './checker.ts';
+
+interface Props {
+  readonly chapter: Chapter;
+  readonly root: string;
+  readonly text: string;
+  readonly verdict: Verdict;
+  readonly toLine: (line: number) => void;
+  readonly toRule: (rule: string) => void;
+  /** Shows the cluster, and in a failing run this step. */
+  readonly toCluster: (step?: number) => void;
+}
+
+export function Says(props: Props) {
+  const { verdict, toLine } = props;
+  return (
+    <>
+      {verdict.mistakes.map(({ from, line, message }) => (
+        <p key={`${from} ${message}`} class="mistake">
+          <button type="button" class="link" onClick={() => toLine(line)}>
+            Line {line}
+          </button>
+          : {withCode(message)}
+        </p>
+      ))}
+      {verdict.kind === 'loading' && (
+        <p class="quiet">Loading the checker… You can start writing.</p>
+      )}
+      {verdict.kind === 'checking' && <h2>Checking…</h2>}
+      {verdict.kind === 'untouched' && (
+        <p class="quiet">
+          Replace every <code>todo</code> of a rule, and it is checked as you type. Until then, ours
+          stands in for it.
+        </p>
+      )}
+      {verdict.kind === 'error' && <h2>{verdict.message}</h2>}
+      {verdict.kind === 'judged' &&
+        // What a run makes of such a line would send a student looking for a mistake about Raft, or on to the next chapter.
+        (verdict.mistakes.length > 0 ? (
+          <details>
+            <summary class="quiet">
+              {verdict.tried.failed ? 'A run fails, too.' : 'No run has failed.'} Fix the code above
+              first.
+            </summary>
+            <Judgment {...props} {...verdict} />
+          </details>
+        ) : (
+          <Judgment {...props} {...verdict} />
+        ))}
+    </>
+  );
+}
+
+/** Code after a colon is a line to write, so it gets a line of its own. */
+const withCode = (message: string) =>
+  message.split('`').map((part, place, all) => {
+    const isLine = /(Write|file): $/.test(all[place - 1] ?? '');
+    return place % 2 ? <code class={isLine ? 'line' : ''}>{part}</code> : part;
+  });
+
+function sayNoFailure(isSolved: boolean, isFirstLook: boolean): string {
+  if (isFirstLook) return 'Nothing wrong so far.';
+  return isSolved ? 'Solved. Every check passes.' : 'Your rules pass every check so far.';
+}
+
+function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boolean }) {
+  const { chapter, root, text, tried, isSolved, toLine, toRule, toCluster } = props;
+  const { failed, notes, printed, isFirstLook } = tried;
+  const [todo] = todosIn(text, chapter).keys();
+  // The capstone is no chapter, and leads to the last one, where the student's node runs for real.
+  const next = chapters.includes(chapter)
+    ? chapters[chapters.indexOf(chapter) + 1]
+    : chapters.at(-1);
+  const blamed = ruleNamed(tried.assignment, failed?.run?.cause?.rule);
+  /** The steps and the lines that a text names are links. */
+  const linked = (words: string, places: RegExp) =>
+    words.split(places).map((part, place) => {
+      const [kind, number] = part.split(/[ :]/);
+      if (place % 2 === 0 || (kind === 'step' && !failed?.run)) return part;
+      const go = kind === 'step' ? toCluster : toLine;
+      return (
+        <button type="button" class="link" onClick={() => go(Number(number))}>
+          {part}
+        </button>
+      );
+    });
+  return (
+    <>
+      <h2>{failed?.verdict ?? sayNoFailure(isSolved, isFirstLook)}</h2>
+      {isFirstLook && <p class="quiet">That is from the shortest runs. Checking the rest…</p>}
+      {printed.length > 0 && (
+        <pre class="printed" tabindex={0} role="group" aria-label="Console">
+          {linked(printed.join('\n'), /^(step \d+)/m)}
+        </pre>
+      )}
+      {failed && <p class="details">{linked(failed.details, /\b((?:step |line |\w+\.ts:)\d+)/)}</p>}
+      {/* A capstone has no rules of its own. */}
+      {blamed && !chapters.includes(chapter) && (
+        <p class="quiet">
+          What we call {blamed.name} is this rule: {blamed.says}
+        </p>
+      )}
+      {printed.length === 0 && !isFirstLook && /^[^/\n]*\bconsole\./m.test(text) && (
+        <p class="quiet">
+          Nothing was printed. A rule runs only when it has no <code>todo</code> left.
+        </p>
+      )}
+      {!failed &&
+        notes.map((note) => (
+          <p key={note} class="quiet">
+            Note: {note}
+          </p>
+        ))}
+      <p class="next">
+        {failed?.harm !== undefined && <a href={root + failed.harm}>See how this does harm</a>}
+        {!failed && todo !== undefined && (
+          <button type="button" class="main" onClick={() => toRule(todo)}>
+            Next rule: {todo}
+          </button>
+        )}
+        {isSolved && (
+          <a
+            class="main"
+            href={next ? `${root}chapters/${next.name}/index.html` : `${root}index.html`}
+          >
+            {next
+              ? `On to chapter ${chapterNumber(next.name)}: ${next.title}`
+              : 'Back to the first page'}
+          </a>
+        )}
+        {(isSolved || failed?.run) && (
+          <button type="button" class="narrow" onClick={() => toCluster()}>
+            {isSolved ? 'See it run' : 'See the run'}
+          </button>
+        )}
+      </p>
+    </>
+  );
+}

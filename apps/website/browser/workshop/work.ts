@@ -1,0 +1,57 @@
+// A student's work as files: where `grade` looks for each exercise, and which exercise a file is.
+
+import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
+import { savedText } from '../../../../lib/saved-text.ts';
+import { chapterNumber, exerciseFile } from '../../../../lib/scenario/files.ts';
+
+/** Texts by the name of a chapter, or `capstone`. */
+export type Work = ReadonlyMap<string, string>;
+
+const capstone = 'capstone';
+
+export const exerciseNames: readonly string[] = [...chapters.map(({ name }) => name), capstone];
+
+/** The key in the browser's storage. */
+export const placeOf = (exercise: string): string => `exercise:${exercise}`;
+
+export const titleOf = (exercise: string): string =>
+  exercise === capstone ? 'the capstone' : `chapter ${chapterNumber(exercise)}`;
+
+export const folder = 'raft-work';
+
+/** As in a student's own project. */
+export const pathOf = (name: string): string =>
+  `${folder}/${name === capstone ? 'capstone/raft.ts' : exerciseFile({ name })}`;
+
+/** A file cannot be loaded. The message is for the student. */
+export class Unloadable extends Error {}
+
+/** The exercise that a path names. A copy, such as `exercise (1).ts`, counts, and so does an extra `.txt`. */
+export function exerciseAt(path: string): string | undefined {
+  const parts = path.toLowerCase().split(/[\\/]/);
+  const [, stem] = /^([^.]+)(\.ts)+(\.txt)?$/.exec(parts.at(-1) ?? '') ?? [];
+  const isNoWork = (part: string) =>
+    /^(__macosx|node_modules|dist|suites|test|starters)$/.test(part);
+  if (stem === undefined || parts.some(isNoWork)) return undefined;
+  if (/^raft\b(?!-[a-z])/.test(stem)) return capstone;
+  const name = parts
+    .map((part) => chapters.find((each) => part.includes(each.name))?.name)
+    .findLast((each) => each !== undefined);
+  return name !== undefined && (/exercise/.test(stem) || stem.includes(name)) ? name : undefined;
+}
+
+/** The same limit as in `grade`. */
+const maxCharacters = 100_000;
+
+/** Throws Unloadable. It is read only if it is small enough. */
+export async function codeIn(name: string, bytes: number, read: () => Promise<ArrayBuffer>) {
+  const tooLong = new Unloadable(`${name} is too long. An exercise may have 100,000 characters.`);
+  // UTF-16 takes two bytes for a character.
+  if (bytes > 2 * maxCharacters + 2) throw tooLong;
+  const text = savedText(new Uint8Array(await read()));
+  if (text.length > maxCharacters) throw tooLong;
+  if (/^(\{\\rtf|%PDF)|\0/.test(text))
+    throw new Unloadable(`${name} is not plain text. Save the code as plain text, and try again.`);
+  // A student's own project imports from the package, which is two folders up from here.
+  return text.replace(/(?<=\bfrom ['"])raft-notebook\//g, '../../');
+}

@@ -1,0 +1,270 @@
+// The workshop on one screen: the task, the editor with the grader's verdict, and a cluster that runs the student's rules.
+
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { gapsOf, lineOf, todosIn } from '../../../../lib/exercise/gaps.ts';
+import { newsIn, sayStep, triedSteps } from '../../../../lib/exercise/steps.ts';
+import type { Mistake } from '../../../../lib/mistakes/mistakes.ts';
+import type { Assignment } from '../../../../lib/scenario/assignment.ts';
+import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import { setSolved } from '../solved.ts';
+import { forget, onStored, store, stored } from '../storage.ts';
+import type { Tried, Verdict } from './checker.ts';
+import { Checker } from './checker.ts';
+import { Editor } from './editor.ts';
+import type { ExerciseData } from './exercise-data.ts';
+import type { FailingRun } from './judge.ts';
+import { Milestones } from './milestones.tsx';
+import { Result } from './result.tsx';
+import { Task } from './task.tsx';
+import { Toolbar } from './toolbar.tsx';
+import { Says } from './verdict.tsx';
+import { placeOf } from './work.ts';
+
+const pauseMs = 400;
+
+/** A narrow screen shows one of them at a time. */
+const panes = ['Task', 'Code', 'Cluster'] as const;
+
+interface Props {
+  /** The name of a chapter, or `capstone`. */
+  readonly name: string;
+  readonly file: string;
+  /** What it is judged against, in order: a chapter, or the milestones. */
+  readonly assignments: readonly [Assignment, ...Assignment[]];
+  /** The exercise with its gaps. */
+  readonly text: string;
+  /** The way from this page to the first one. */
+  readonly root: string;
+}
+
+export function Workshop({ name: exercise, file, assignments, text, root }: Props) {
+  const [chapter] = assignments;
+  const place = placeOf(exercise);
+  const [written, setWritten] = useState(() => stored(place) ?? text);
+  const [isStored, setStored] = useState(true);
+  const todos = todosIn(written, chapter);
+  const [rule, setRule] = useState(() => [...todos.keys()][0]);
+  const [pane, setPane] = useState<(typeof panes)[number]>('Task');
+  const [lessons, setLessons] = useState<ExerciseData['lessons']>({});
+  const [verdict, setVerdict] = useState<Verdict>({ kind: 'loading', mistakes: [] });
+  // Whether the text has changed since the verdict.
+  const [isOld, setOld] = useState(false);
+  const [tried, setTried] = useState<Tried>();
+  const [stages, setStages] = useState<readonly Tried[]>([]);
+  const [asked, setAsked] = useState<{
+    readonly step: number;
+    readonly run: FailingRun | undefined;
+  }>();
+  const box = useRef<HTMLDivElement>(null);
+  const editor = useRef<Editor>(undefined);
+  const gaps = gapsOf(chapter, written);
+  const run = tried?.failed?.run;
+  // They belong to the text that was tried, so they stay as they are while the student types.
+  const { steps, news } = useMemo(() => {
+    const steps = triedSteps(chapter, written, tried?.node);
+    return { steps, news: newsIn(steps, written) };
+  }, [tried?.node]);
+  const isSolved = verdict.kind === 'judged' && verdict.isSolved;
+  // A run that fails beside a type error is shown only on request, like its verdict.
+  const isHeldBack = verdict.mistakes.length > 0 && run !== undefined && asked?.run !== run;
+  const gap = gaps.find((each) => each.rule.name === rule) ?? gaps[0];
+
+  const say = (next: Verdict) => {
+    setOld(false);
+    setVerdict(next);
+    if (next.kind === 'judged' && next.isSolved) setSolved(exercise);
+    // In the middle of a line, the cluster stays as it is.
+    if (next.kind === 'unreadable' || next.kind === 'checking') return;
+    setTried(next.kind === 'judged' ? next.tried : undefined);
+    setStages(next.kind === 'judged' ? next.stages : []);
+  };
+  const follow = (line: number) => {
+    const found = ruleAt(line, editor.current?.text ?? '', chapter);
+    if (found !== undefined) setRule(found);
+  };
+  const choose = (name: string) => {
+    const now = editor.current?.text ?? '';
+    setRule(name);
+    editor.current?.goTo(todosIn(now, chapter).get(name) ?? lineOf(name, now));
+  };
+
+  useEffect(() => {
+    const checker = new Checker(assignments, file, root);
+    // If this fails, the verdict says so.
+    checker.data.then(
+      ({ lessons }) => setLessons(lessons),
+      () => undefined,
+    );
+    let latest = new AbortController();
+    let timer: number | undefined;
+    const judge = async (text: string, { signal }: AbortController) => {
+      const tell = (next: Verdict) => {
+        if (!signal.aborted) say(next);
+      };
+      let mistakes: readonly Mistake[] = [];
+      try {
+        const checked = await checker.check(text);
+        if (signal.aborted) return;
+        mistakes = checked.mistakes;
+        editor.current?.show(mistakes);
+        tell(await checker.judge(text, checked, signal, tell));
+      } catch (error) {
+        const message = error instanceof Error ? error.message : String(error);
+        tell({ kind: 'error', message, mistakes });
+      }
+    };
+    editor.current = new Editor({
+      parent: box.current ?? document.body,
+      text: written,
+      changed(now) {
+        // An exercise as it comes is no work, so loading another one over it needs no question.
+        setStored(now === text ? forget(place) : store(place, now));
+        setWritten(now);
+        setOld(true);
+        latest.abort();
+        latest = new AbortController();
+        clearTimeout(timer);
+        timer = window.setTimeout(() => void judge(now, latest), pauseMs);
+      },
+      moved: follow,
+      complete: (text, at) => checker.complete(text, at),
+    });
+    if (gap) choose(gap.rule.name);
+    void judge(written, latest);
+    // Otherwise, the next key in this tab would overwrite what was loaded in another one.
+    onStored(place, (now = text) => {
+      if (editor.current && editor.current.text !== now) editor.current.text = now;
+    });
+  }, []);
+
+  const replace = (now: string) => {
+    if (!editor.current) return;
+    editor.current.text = now;
+    const [first = gaps[0]?.rule.name] = todosIn(now, chapter).keys();
+    if (first !== undefined) choose(first);
+  };
+  const focus = () => editor.current?.focus();
+  const paneOf = (name: (typeof panes)[number]) => ({
+    class: `pane ${name.toLowerCase()}-pane${name === pane ? ' chosen' : ''}`,
+    'aria-label': name,
+  });
+  return (
+    <div class="workshop">
+      <nav class="tabs" aria-label="Parts of the workshop">
+        {panes.map((name) => (
+          <button
+            key={name}
+            type="button"
+            aria-current={name === pane}
+            onClick={() => setPane(name)}
+          >
+            {name}
+          </button>
+        ))}
+      </nav>
+      <section {...paneOf('Task')}>
+        {!gap && (
+          <Milestones
+            root={root}
+            stages={stages}
+            show={(stage) => {
+              if (verdict.kind === 'judged') setVerdict({ ...verdict, tried: stage });
+              setTried(stage);
+              setPane('Code');
+            }}
+          />
+        )}
+        {gap && (
+          <Task
+            chapter={chapter}
+            gaps={gaps}
+            gap={gap}
+            lesson={lessons[gap.rule.name]}
+            todos={todos}
+            steps={steps}
+            choose={(name) => {
+              choose(name);
+              focus();
+            }}
+          />
+        )}
+        <Toolbar open={exercise} blank={text} written={written} replace={replace} />
+      </section>
+      <section {...paneOf('Code')}>
+        <div class="editor" ref={box} />
+        <aside
+          class={moodOf(verdict)}
+          tabindex={0}
+          aria-label="Verdict"
+          aria-live="polite"
+          aria-busy={isOld && verdict.kind !== 'loading'}
+        >
+          {!isStored && (
+            <p class="warning">This browser can’t save your code. Download it before you leave.</p>
+          )}
+          {isOld && verdict.kind !== 'loading' && verdict.kind !== 'checking' && (
+            <p class="old">Checking… This is from before your last change.</p>
+          )}
+          {news && verdict.kind === 'judged' && (
+            <p class={news.works ? 'step-news works' : 'step-news'}>
+              <b>
+                {news.works && '✓ '}
+                {sayStep(news)}.
+              </b>{' '}
+              {!news.works && 'The run to get working: '}
+              {news.step.about}
+              {news.works && tried?.failed && ' But another run goes wrong:'}
+            </p>
+          )}
+          <Says
+            chapter={chapter}
+            root={root}
+            text={written}
+            verdict={verdict}
+            toLine={(line) => {
+              editor.current?.goTo(line);
+              follow(line);
+              focus();
+            }}
+            toRule={(name) => {
+              choose(name);
+              setPane('Task');
+              focus();
+            }}
+            toCluster={(step) => {
+              if (step !== undefined) setAsked({ step, run });
+              else if (isHeldBack) setAsked({ step: run.step, run });
+              setPane('Cluster');
+            }}
+          />
+        </aside>
+      </section>
+      <section {...paneOf('Cluster')}>
+        <Result
+          chapter={tried?.assignment ?? chapter}
+          root={root}
+          step={isSolved || isHeldBack ? undefined : news}
+          tried={isHeldBack ? undefined : tried}
+          isOld={isOld || verdict.kind === 'unreadable' || verdict.kind === 'checking'}
+          asked={asked?.run === run ? asked : undefined}
+        />
+      </section>
+    </div>
+  );
+}
+
+function moodOf(verdict: Verdict): string {
+  if (verdict.kind === 'error' || verdict.mistakes.length > 0) return 'fails';
+  if (verdict.kind !== 'judged') return '';
+  if (verdict.tried.failed) return 'fails';
+  return verdict.tried.isFirstLook ? '' : 'passes';
+}
+
+/** The rule to whose declaration a line belongs. A rule ends where its call is closed at the start of a line. */
+function ruleAt(line: number, text: string, chapter: Chapter): string | undefined {
+  const lines = text.split('\n');
+  return Object.keys(chapter.hints).find((name) => {
+    const start = lineOf(name, text);
+    return start <= line && !lines.slice(start, line - 1).some((each) => each.startsWith('})'));
+  });
+}

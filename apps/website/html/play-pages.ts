@@ -1,0 +1,62 @@
+// The pages of the website that are made for playing, and not from Markdown: the challenges and the playground.
+
+import { chapters } from '../../../chapters/chapters.ts';
+import { markup } from '../../../lib/diagram/markup.ts';
+import type { Challenge } from '../../../lib/scenario/challenge.ts';
+import { challengePage, chapterNumber } from '../../../lib/scenario/files.ts';
+import type { Page } from './site-frame.ts';
+import { challengesPage, playgroundPage } from './site-frame.ts';
+
+const challenges = chapters.flatMap((chapter) => chapter.challenges ?? []);
+
+export const needsScript = '<noscript><p>This page needs JavaScript.</p></noscript>';
+
+const card = ({ name, title, solution }: Challenge) =>
+  `<li><a href="${name}.html" data-challenge="${name}" data-par="${solution.length}">${markup(title)} <small>par ${solution.length}</small></a></li>`;
+
+function listOfChallenges(): Page {
+  const description =
+    'You are the network: deliver, drop, and copy messages until the nodes do what they should not. In most challenges, one rule is missing.';
+  const sections = chapters.flatMap(({ name, title, challenges = [] }) =>
+    challenges.length === 0
+      ? []
+      : `<h2>${chapterNumber(name)} ${markup(title)}</h2>\n<ul class="cards">${challenges.map(card).join('')}</ul>`,
+  );
+  const content = `<h1>Challenges</h1>\n<p>${description}</p>\n<div class="challenges">${sections.join('\n')}</div>\n`;
+  return { file: challengesPage, title: 'Challenges', description, content, sections: [] };
+}
+
+const pageOf = ({ name, title, about }: Challenge): Page => ({
+  file: challengePage(name),
+  title,
+  description: about,
+  content: `<div id="challenge" data-name="${name}">${needsScript}</div>\n`,
+  sections: [],
+  layout: 'full',
+  script: 'notebook.js',
+});
+
+export const playPages = (): Page[] => [
+  listOfChallenges(),
+  ...challenges.map(pageOf),
+  {
+    file: playgroundPage,
+    title: 'Playground',
+    description:
+      'A running Raft cluster. Crash its nodes, split its network, and switch off its rules.',
+    content: `<h1 class="unseen">Playground</h1>\n<div id="playground">${needsScript}</div>\n`,
+    sections: [],
+    layout: 'full',
+    script: 'notebook.js',
+  },
+];
+
+/** Where `raft-notebook notebook <recording>` leads. */
+export const recordingPage: Page = {
+  file: 'recording.html',
+  title: 'A stress run',
+  content: `<div id="recording">${needsScript}</div>\n`,
+  sections: [],
+  layout: 'wide',
+  script: 'recording.js',
+};

@@ -1,0 +1,140 @@
+// The frame of every page of the website: the way to every chapter, to the sections of the page, and the search.
+
+import { chapters } from '../../../chapters/chapters.ts';
+import { mythsFile, pathBetween } from '../markdown/links.ts';
+import { capstoneLesson, chapterNumber, lessonFile } from '../../../lib/scenario/files.ts';
+import { markup } from '../../../lib/diagram/markup.ts';
+
+/** A heading that a page can be entered at. */
+export interface Section {
+  readonly id: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+export interface Page {
+  /** Its place in the project. */
+  readonly file: string;
+  readonly title: string;
+  readonly sections: readonly Section[];
+  /** Its content as HTML. */
+  readonly content: string;
+  /** The chapter whose exercise the page shows. */
+  readonly exercise?: string | undefined;
+  /** What a link to it shows in a chat. */
+  readonly description?: string | undefined;
+  /** Without one, a column beside the list of chapters. */
+  readonly layout?: 'front' | 'tour' | 'wide' | 'full' | undefined;
+  /** The program that it needs besides that of the frame. */
+  readonly script?: 'notebook.js' | 'front.js' | 'tour.js' | 'recording.js' | undefined;
+}
+
+export const [challengesPage, playgroundPage] = ['challenges/index.html', 'playground.html'];
+
+export const tourPage = 'tour.html';
+
+const tagline = 'Learn Raft by watching it run, breaking it, and writing it yourself.';
+
+/** It runs in the head, so that an embed never shows the page around its figure. Its links open in a new tab. */
+const embedding =
+  "<script>if(new URLSearchParams(location.search).has('embed')){document.documentElement.classList.add('embedded');" +
+  "document.head.append(Object.assign(document.createElement('base'),{target:'_blank'}))}</script>\n";
+
+/** Where GitHub Pages has the website of a repository. A preview needs the whole address of its picture. */
+const websiteOf = (repository = '') =>
+  /^https:\/\/github\.com\/([\w-]+)\/([\w.-]+)$/
+    .exec(repository)
+    ?.slice(1)
+    .join('.github.io/')
+    .replace(/.*/, 'https://$&/');
+
+/** The whole page. `addressOf` says where the website has a file, and `repository` is the address of the code. */
+export function framed(
+  { file, title, sections, content, exercise, description = tagline, layout, script }: Page,
+  addressOf: (file: string) => string,
+  repository?: string,
+): string {
+  const here = addressOf(file);
+  const root = pathBetween(here, 'x').slice(0, -1);
+  const link = (target: string, label: string, chapter?: string) => {
+    const isCurrent = target === file;
+    const current = isCurrent ? ' aria-current="page"' : '';
+    const below = isCurrent && sections.length > 1 ? contentsOf(sections) : '';
+    return `<li><a href="${root}${addressOf(target)}"${current}${chapter ? ` data-chapter="${chapter}"` : ''}>${markup(label)}</a>${below}</li>`;
+  };
+  const links = [
+    link(tourPage, 'Raft in ten minutes'),
+    ...chapters.flatMap(({ name, title }) => [
+      link(lessonFile(name), `${chapterNumber(name)} ${title}`, name),
+      ...(name === '08-persistence' ? [link(capstoneLesson, 'Capstone', 'capstone')] : []),
+    ]),
+    link(challengesPage, 'Challenges'),
+    link(playgroundPage, 'Playground'),
+    link('docs/questions.md', 'Questions and answers'),
+    link(mythsFile, 'Myths about Raft'),
+    link('docs/figure-2.md', 'Figure 2'),
+    link('docs/glossary.md', 'Glossary'),
+    link('about.md', 'Tools and manual'),
+    link('docs/grading.md', 'Grading'),
+    link('CONTRIBUTING.md', 'Contributing'),
+    ...(repository ? [`<li><a href="${repository}">Get the code</a></li>`] : []),
+  ];
+  const workshop = exercise
+    ? `\n<script type="module" src="${root}workshop/start.js"></script>`
+    : '';
+  const tab = (target: string, label: string, isHere: boolean) =>
+    `<a href="${root}${addressOf(target)}"${isHere ? ' aria-current="true"' : ''}>${label}</a>`;
+  const quoted = (text: string) => markup(text).replaceAll('"', '&quot;');
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${markup(title)}</title>
+<meta name="description" content="${quoted(description)}">
+<meta property="og:title" content="${quoted(title)}">
+<meta property="og:description" content="${quoted(description)}">
+<meta property="og:site_name" content="The Raft notebook">
+<meta property="og:image" content="${websiteOf(repository) ?? root}preview.png">
+<meta name="twitter:card" content="summary_large_image">
+${script === 'notebook.js' ? embedding : ''}<link rel="icon" href="${root}icon.svg">
+<link rel="stylesheet" href="${root}site.css">
+<link rel="stylesheet" href="${root}notebook.css">
+${[...(script ? [script] : []), 'frame.js'].map((each) => `<script defer src="${root}${each}"></script>`).join('\n')}${workshop}
+</head>
+<body class="${layout ?? 'column'}">
+<a class="skip" href="#content">Skip to the content</a>
+<header class="top">
+<a class="home" href="${root}index.html"><img src="${root}icon.svg" alt="" width="24" height="24"><span>The Raft notebook</span></a>
+<button type="button" popovertarget="chapters">Lessons</button>
+${tab(challengesPage, 'Challenges', file.startsWith('challenges/'))}
+${tab(playgroundPage, 'Playground', file === playgroundPage)}
+<div id="search" data-root="${root}" data-chapter="${exercise ?? ''}"></div>
+</header>
+<nav id="chapters" popover aria-label="Chapters">
+<ol>
+${links.join('\n')}
+</ol>
+</nav>
+<main id="content">
+${repository ? withCode(content, repository) : content}</main>
+</body>
+</html>
+`;
+}
+
+const contentsOf = (sections: readonly Section[]) =>
+  `<ul>${sections.map(({ id, title }) => `<li><a href="#${id}">${markup(title)}</a></li>`).join('')}</ul>`;
+
+/** The content of a page. If it has commands, the section with the first one says how to get the code, after its first paragraph. */
+function withCode(content: string, repository: string): string {
+  const command = content.search(/>np[mx] /);
+  if (command === -1) return content;
+  const heading = content.lastIndexOf('</h', command);
+  const start = content.indexOf('</p>', heading) + '</p>'.length;
+  const note =
+    '<p><small>The commands on this page need <a href="https://nodejs.org">Node.js</a> 22.12 or newer and ' +
+    `<a href="${repository}">the code</a>. Get it with <code>git clone ${repository}</code>, ` +
+    'and run <code>npm ci</code> in its folder.</small></p>';
+  return `${content.slice(0, start)}\n${note}${content.slice(start)}`;
+}

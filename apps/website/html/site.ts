@@ -1,0 +1,322 @@
+// Builds the pages as a plain website, which also opens without a server.
+
+import { copyFileSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, posix } from 'node:path';
+import type { BuildOptions } from 'esbuild';
+import { buildSync } from 'esbuild';
+import { chapters } from '../../../chapters/chapters.ts';
+import {
+  challengesFile,
+  experimentFile,
+  mythsFile,
+  pathBetween,
+  protocolFile,
+  whatBreaksFile,
+} from '../markdown/links.ts';
+import {
+  capstoneStarter,
+  challengePage,
+  chapterNumber,
+  exerciseFile,
+  lessonFile,
+} from '../../../lib/scenario/files.ts';
+import { highlight } from './highlight.ts';
+import { parser, rewriteAddresses, sectionsOf, titleOf } from './markdown.ts';
+import { filesUnder, pageFiles } from '../markdown/files.ts';
+import { root, textOf } from '../../../lib/root.ts';
+import { knownFindings } from '../markdown/known-findings.ts';
+import { frontPage } from './front-page.ts';
+import { playPages, recordingPage } from './play-pages.ts';
+import type { Entry } from './search-index.ts';
+import { entriesOf } from './search-index.ts';
+import { tour } from './tour-page.ts';
+import type { Page } from './site-frame.ts';
+import { challengesPage, framed } from './site-frame.ts';
+import { capstoneData, exerciseData, languageFiles } from './workshop-files.ts';
+
+/** Walkthroughs and protocols say the same things again and again, so a search would only find those. */
+const isSearched = (file: string) =>
+  !file.startsWith('traces/') || file === mythsFile || file === protocolFile('11-membership');
+
+/** Empties the folder, and builds the website in it. `repository` is the address of the code. */
+export async function buildSite(folder: string, repository?: string): Promise<void> {
+  rmSync(folder, { recursive: true, force: true });
+  await writePages(folder, repository);
+  bundle(folder);
+}
+
+/** Writes every page, and the files to which they link. */
+export async function writePages(folder: string, repository?: string): Promise<void> {
+  const writePage = (page: Page) =>
+    write(folder, addressOf(page.file), framed(page, addressOf, repository));
+  const pages = pageFiles();
+  const others = new Set<string>();
+  for (const file of pages) {
+    writePage(render(textOf(file), shownAs(file), pages, others));
+  }
+  for (const page of [tour, ...playPages()]) writePage(page);
+  writePage(frontPage);
+  writePage(recordingPage);
+  for (const file of ['icon.svg', 'preview.png'])
+    copy(join(root, 'apps/website/html', file), join(folder, file));
+  for (const file of others) {
+    const chapter = exerciseIn(file);
+    if (chapter) {
+      write(folder, file.replace(/ts$/, 'json'), JSON.stringify(exerciseData(chapter)));
+    }
+    if (file === capstoneStarter)
+      write(folder, file.replace(/ts$/, 'json'), JSON.stringify(capstoneData()));
+    if (isCode(file)) writePage(renderCode(file));
+    else copy(join(root, file), join(folder, file));
+  }
+  write(folder, 'search.json', JSON.stringify(searchEntries()));
+}
+
+/** Links to the README lead to the first page, which has the chapters, too. */
+const shownAs = (file: string) => (file === 'README.md' ? 'about.md' : file);
+
+/** The list of all rules in a lesson has nearly every word, and answers no question. */
+const allRules = /^<!-- rules -->$.*?^<!-- \/rules -->$/gms;
+
+/** Everything that the search can find. */
+export function searchEntries(): Entry[] {
+  const written = pageFiles()
+    .filter(isSearched)
+    .flatMap((file) =>
+      entriesOf(
+        markdown.parse(textOf(file).replace(forTerminals, '').replace(allRules, ''), {}),
+        addressOf(shownAs(file)),
+      ),
+    );
+  const played = [tour, ...playPages()].map(({ file, title, description = '' }) => ({
+    address: file,
+    page: file.includes('/') ? 'Challenges' : 'Play',
+    title,
+    text: description,
+  }));
+  return [...written, ...played];
+}
+
+/** Adds the styles and the programs of the pages. */
+function bundle(folder: string): void {
+  buildSync({
+    entryPoints: [join(root, 'apps/website/html/site.css')],
+    outdir: folder,
+    bundle: true,
+    minify: true,
+  });
+  write(folder, 'workshop/language.json', JSON.stringify(languageFiles()));
+  copy(require.resolve('@jitl/quickjs-wasmfile-release-sync/wasm'), join(folder, engine));
+  buildSync({
+    entryPoints: ['start.tsx', 'types.ts', 'judge.ts'].map((file) =>
+      join(root, 'apps/website/browser/workshop', file),
+    ),
+    outdir: join(folder, 'workshop'),
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    minify: true,
+    target: 'es2023',
+  });
+  bundleExperiment(folder);
+  // Last, because it lists all files for readers without a network.
+  buildSync(bundleFor(folder));
+}
+
+/** The paper's experiment has a script of its own, with its worker inside. */
+function bundleExperiment(folder: string): void {
+  const from = (...files: string[]) => ({
+    entryPoints: files.map((file) => join(root, 'apps/website/browser/downtime', file)),
+    bundle: true,
+    minify: true,
+    target: 'es2023',
+  });
+  const [worker] = buildSync({ ...from('worker.ts'), write: false }).outputFiles;
+  const define = { WORKER: JSON.stringify(worker?.text) };
+  buildSync({ ...from('downtime.tsx', 'downtime.css'), outdir: folder, define });
+}
+
+/** The engine of the sandbox. The bundled code looks for it under this name. */
+const engine = 'workshop/emscripten-module.wasm';
+
+/** How the interactive notebook is bundled into the folder of a website. */
+function bundleFor(folder: string): BuildOptions {
+  const files = [
+    ...filesUnder(folder),
+    'notebook.css',
+    'notebook.js',
+    'frame.js',
+    'front.js',
+    'tour.js',
+    'recording.js',
+  ];
+  return {
+    entryPoints: [
+      'notebook.tsx',
+      'frame.tsx',
+      'front.tsx',
+      'tour.tsx',
+      'recording.tsx',
+      'notebook.css',
+      'offline.ts',
+    ].map((file) => join(root, 'apps/website/browser', file)),
+    outdir: folder,
+    bundle: true,
+    minify: true,
+    target: 'es2023',
+    define: { FILES: JSON.stringify(files.filter((file) => /\.\w+$/.test(file))) },
+  };
+}
+
+/** Where the website has a file of the project. A folder's README is its index. */
+function addressOf(file: string): string {
+  if (isCode(file)) return `${file}.html`;
+  return file.replace(/README\.md$/, 'index.html').replace(/\.md$/, '.html');
+}
+
+/** Code becomes a page, because a browser would offer to save the file. Pictures are copied. */
+const isCode = (file: string) => !/\.(md|svg|png|html)$/.test(file);
+
+const markdown = parser((text, language) => {
+  if (language === 'ts') return highlight(text);
+  return language === 'json' ? linesOf(text) : '';
+});
+/** Each line as an element, so that the stylesheet can indent the rest of a long one. */
+const linesOf = (text: string) =>
+  text.replace(/(.+)\n/g, (_, line: string) => `<span>${markdown.utils.escapeHtml(line)}</span>`);
+markdown.renderer.rules.table_open = () => '<div class="table"><table>\n';
+markdown.renderer.rules.table_close = () => '</table></div>\n';
+markdown.renderer.rules.code_inline = (tokens, index) =>
+  `<code>${inPieces(tokens[index]?.content ?? '')}</code>`;
+// No line begins with the dot between two links, or ends within a no-op, a pair such as `B 2` or `t1 x=1`, or a group of nodes.
+// Quotes are curly, as in what the project itself writes.
+markdown.renderer.rules.text = (tokens, index) =>
+  markdown.utils
+    .escapeHtml(tokens[index]?.content ?? '')
+    .replace(/(?<![^\s(])&quot;/g, '“')
+    .replaceAll('&quot;', '”')
+    .replaceAll(' · ', '&nbsp;· ')
+    .replaceAll('no-op', '<span class="piece">no-op</span>')
+    .replace(/\{[^{}]+\}|\bt\d+ |\b[A-Z]( [A-Z]\b)+/g, (pairs) =>
+      pairs.replace(/(?<!,) /g, '&nbsp;'),
+    );
+
+/** Code as HTML that breaks only at spaces and after the slashes of a path, not at hyphens. */
+const inPieces = (text: string): string =>
+  text.replace(/\S+/g, (word) => word.split('/').map(inOnePiece).join('/<wbr>'));
+const longest = 24;
+
+function inOnePiece(word: string): string {
+  const html = markdown.utils.escapeHtml(word);
+  return word.includes('-') && word.length <= longest ? `<span class="piece">${html}</span>` : html;
+}
+
+/** What a reader does in a terminal, and can do on the website without one. Markers have lines of their own. */
+const forTerminals = /^<!-- terminal -->$.*?^<!-- \/terminal -->$/gms;
+/** The same in the comments of an exercise. */
+const aboutCommands = /^\/\/.* npm run .*\n(\/\/\n)?/gm;
+
+/** A page as HTML. Adds the other files that it links to, such as pictures and code, to `others`. */
+function render(text: string, file: string, pages: readonly string[], others: Set<string>) {
+  const tokens = markdown.parse(text.replace(forTerminals, ''), {});
+  rewriteAddresses(tokens, (address) => {
+    if (/^([a-z]+:|#)/.test(address)) return address;
+    const [path = '', anchor] = address.split('#');
+    const target = posix.join(posix.dirname(file), path);
+    if (target === challengesFile)
+      return pathBetween(addressOf(file), anchor ? challengePage(anchor) : challengesPage);
+    if (!pages.includes(target)) {
+      if (!isFile(target)) throw new Error(`${file} links to ${target}, which is no file`);
+      others.add(target);
+    }
+    const there = pathBetween(addressOf(file), addressOf(target));
+    return anchor === undefined ? there : `${there}#${anchor}`;
+  });
+  const title = titleOf(tokens);
+  const sections = sectionsOf(tokens);
+  // Long code, and on a phone a wide picture, scroll sideways, also by keyboard. A picture with a link can have the focus anyway.
+  const content = markdown.renderer
+    .render(tokens, markdown.options, {})
+    .replaceAll('<pre>', '<pre tabindex="0">')
+    .replaceAll('<p><img', '<p tabindex="0"><img')
+    .replace(
+      /<!-- figure: ([\w/-]+) -->/,
+      '<p>Or step through the run yourself:</p>\n<div data-run="$1"></div>',
+    );
+  const data = traceOf(file) + findingsOf(file);
+  const isLive =
+    data !== '' ||
+    (file.startsWith('traces/') ? /data-run/ : /<img src="[^"]*\.svg"/).test(content);
+  const description = sections[0]?.text.replace(/^(.{80,}?[.?!]) .*/s, '$1');
+  const page: Page = {
+    file,
+    title,
+    description,
+    content: content + data + experimentFor(file, content),
+    sections,
+    script: isLive ? 'notebook.js' : undefined,
+  };
+  return page;
+}
+
+/** What brings the paper's experiment to life, for a page that shows its picture. */
+function experimentFor(file: string, content: string): string {
+  const to = (target: string) => pathBetween(addressOf(file), target);
+  if (!content.includes(`<img src="${to(experimentFile)}"`)) return '';
+  return `<link rel="stylesheet" href="${to('downtime.css')}">\n<script defer src="${to('downtime.js')}"></script>\n`;
+}
+
+/** The run of a myth, for the notebook. It contains all other runs itself. */
+function traceOf(file: string): string {
+  const trace = file.replace(/\.md$/, '.trace.jsonl');
+  if (!file.startsWith('traces/myths/') || !isFile(trace)) return '';
+  return `<script type="text/plain" id="trace">${textOf(trace).replaceAll('<', '\\u003c')}</script>\n`;
+}
+
+/** What breaks without the rules of a chapter, for its lesson and for the page about that. */
+function findingsOf(file: string): string {
+  const chapter = chapters.find(({ name }) =>
+    [lessonFile(name), whatBreaksFile(name)].includes(file),
+  );
+  if (!chapter) return '';
+  const findings = JSON.stringify(knownFindings(chapter)).replaceAll('<', '\\u003c');
+  return `<script type="application/json" id="what-breaks" data-chapter="${chapter.name}">${findings}</script>\n`;
+}
+
+function renderCode(file: string): Page {
+  const exercise = exerciseIn(file);
+  const text = exercise ? textOf(file).replace(aboutCommands, '') : textOf(file);
+  const shown = file.endsWith('.ts') ? highlight(text) : markdown.utils.escapeHtml(text);
+  const isProse = !file.includes('.');
+  const lesson = exercise && `Chapter ${chapterNumber(exercise.name)}`;
+  const title = exercise ? `${lesson}: write the rules` : file;
+  const heading = exercise ? `<a href="index.html">${lesson}</a>: write the rules` : inPieces(file);
+  const body = isProse ? markdown.render(text) : `<pre tabindex="0"><code>${shown}</code></pre>\n`;
+  const name = file === capstoneStarter ? 'capstone' : exercise?.name;
+  const content = `<h1>${heading}</h1>\n${body}`;
+  return {
+    file,
+    title,
+    content,
+    sections: [],
+    exercise: name,
+    layout: name === undefined ? undefined : 'wide',
+  };
+}
+
+/** The chapter whose exercise a file is. */
+const exerciseIn = (file: string) => chapters.find((chapter) => file === exerciseFile(chapter));
+
+function isFile(file: string): boolean {
+  return statSync(join(root, file), { throwIfNoEntry: false })?.isFile() ?? false;
+}
+
+function write(folder: string, file: string, text: string): void {
+  mkdirSync(dirname(join(folder, file)), { recursive: true });
+  writeFileSync(join(folder, file), text);
+}
+
+function copy(from: string, to: string): void {
+  mkdirSync(dirname(to), { recursive: true });
+  copyFileSync(from, to);
+}

@@ -1,0 +1,59 @@
+// The page of the tour: a place for each stop, of which one is shown at a time, and the ways to go on.
+
+import { chapters } from '../../../chapters/chapters.ts';
+import { challengePage } from '../../../lib/scenario/files.ts';
+import type { Stop } from '../../../chapters/tour/stop.ts';
+import { stops } from '../../../chapters/tour/stops.ts';
+import { needsScript } from './play-pages.ts';
+import type { Page } from './site-frame.ts';
+import { challengesPage, playgroundPage, tourPage } from './site-frame.ts';
+
+const sectionOf = ({ name, title }: Stop, place: number) =>
+  `<section class="stop" id="${name}"${place > 0 ? ' hidden' : ''}>
+<h2 tabindex="-1">${title}</h2>
+<div class="figure">${needsScript}</div>
+</section>`;
+
+const links = [
+  ...stops.map(
+    ({ name, title }, place) =>
+      `<a href="#${name}" title="${title}" aria-label="${place + 1}: ${title}">${place + 1}</a>`,
+  ),
+  '<a href="#dare" title="The end" aria-label="The end">★</a>',
+];
+
+const head = `<header><h1>Raft in ten minutes</h1>
+<nav class="stops" aria-label="Stops">${links.join('')}</nav></header>`;
+
+const ending = `<section class="ending" id="dare" hidden>
+<h2 tabindex="-1">That is the heart of Raft</h2>
+<ul>
+<li>One <b>leader</b> decides the order of the writes in the <b>log</b>.</li>
+<li>When its <b>heartbeats</b> stop, a server <b>times out</b> and asks for votes. Timers are set at random, so one is usually first.</li>
+<li>It takes a <b>majority</b> to win an election, and to <b>commit</b> a write.</li>
+<li>The higher <b>term</b> wins, and nobody votes for a log that is <b>behind</b> their own.</li>
+</ul>
+<p>Getting servers to agree like this is called consensus. The chapters call a server a node, and a write in a log an entry.</p>
+<h2>Want a hard one?</h2>
+<p>A new leader may find a write that an earlier leader left unfinished, and copy it to a majority. Even that doesn’t commit it: the new leader must also get a write of its own term onto a majority.
+Figure 8 of the Raft paper shows why. In this challenge, leaders skip that rule, and you deliver or lose each message yourself. There are hints, and you can watch a solution.</p>
+<p class="actions"><a class="action" href="${challengePage('figure-8')}?from=tour">Try Figure 8</a></p>
+<h2 id="next">Where to go from here</h2>
+<ul class="cards">
+<li><a href="chapters/${chapters[0]?.name}/index.html"><b>Start chapter 1</b> <small>Build Raft one rule at a time, and write the rules yourself.</small></a></li>
+<li><a href="${challengesPage}"><b>Play more challenges</b> <small>Take a rule away, and find what it was for. The first ones are easy.</small></a></li>
+<li><a href="${playgroundPage}"><b>Open the playground</b> <small>Running servers, and every way to break them.</small></a></li>
+<li><a href="https://raft.github.io/raft.pdf"><b>Read the paper</b> <small>You now know most of its words.</small></a></li>
+</ul>
+</section>`;
+
+export const tour: Page = {
+  file: tourPage,
+  title: 'Raft in ten minutes',
+  description:
+    'Play your way to Raft: crash servers, break the network, and find the rules that keep the data safe.',
+  content: `${head}\n${stops.map(sectionOf).join('\n')}\n${ending}\n`,
+  sections: [],
+  layout: 'tour',
+  script: 'tour.js',
+};

@@ -1,0 +1,92 @@
+// Collects what the workshop needs for an exercise: the lesson's words for each rule, every file that the exercise imports, and
+// the library of the language.
+
+import { posix } from 'node:path';
+import ts from 'typescript';
+import { fillingOf } from '../../grader/exercises.ts';
+import { needsIn } from '../../grader/rule-needs.ts';
+import { rulesWrittenIn } from '../../../lib/exercise/gaps.ts';
+import type { SourceText, Texts } from '../../../lib/exercise/rule-code.ts';
+import { textOf } from '../../../lib/root.ts';
+import { capstoneStarter, lessonFile } from '../../../lib/scenario/files.ts';
+import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { ExerciseData, Lesson } from '../browser/workshop/exercise-data.ts';
+import { parser } from './markdown.ts';
+
+/** What runs inside the sandbox next to an exercise. */
+const host = 'lib/sandbox/inside.ts';
+
+/** The content of a chapter's `exercise.json`. */
+export function exerciseData(chapter: Chapter): ExerciseData {
+  const filling = fillingOf(chapter);
+  const lesson = textOf(lessonFile(chapter.name));
+  const needs = needsIn(chapter);
+  // Work that was saved with an earlier release also has gaps in the rules that now come finished.
+  const lessons = rulesWrittenIn(chapter).map(({ rule: { name } }): [string, Lesson] => [
+    name,
+    { ...wordsFor(name, lesson), needs: needs[name] ?? [] },
+  ]);
+  return {
+    files: importedBy(filling),
+    filling,
+    lessons: Object.fromEntries(lessons),
+  };
+}
+
+/** The same for the capstone, where nothing of ours stands in. */
+export function capstoneData(): ExerciseData {
+  const filling = { file: capstoneStarter, text: textOf(capstoneStarter) };
+  return { files: importedBy(filling), filling, lessons: {} };
+}
+
+const markdown = parser();
+// One link leads to the lesson, which has all the others.
+markdown.renderer.rules.link_open = markdown.renderer.rules.link_close = () => '';
+
+/** What a marker generates, folded answers, the tags around a folded rule, and code. */
+const notProse =
+  /^<!-- (\w+)\b[^\n]*-->$.*?^<!-- \/\1 -->$|^<details>(?:(?!<details>).)*?<\/details>|^<\/?(?:details|summary)>[^\n]*|^```.*?^```/gms;
+
+/** The paragraphs before the fold that has a rule in its lesson. Folds that follow each other without a word share them. */
+function wordsFor(rule: string, lesson: string): Omit<Lesson, 'needs'> {
+  const at = lesson.search(new RegExp(`^<!-- rules: (.*, )?${rule}[ ,]`, 'm'));
+  if (at < 0) throw new Error(`the lesson has no marker for the rule ${rule}`);
+  const before = lesson.slice(0, at);
+  const heading = markdown.parse(before, {}).findLast(({ type }) => type === 'heading_open');
+  const words = before
+    .split(/^<!-- rules: .*?^<!-- \/rules -->$|^#+ [^\n]*/ms)
+    .map((part) => part.replace(notProse, '').trim())
+    .findLast((part) => part !== '');
+  return {
+    anchor: String(heading?.attrGet('id')),
+    html: markdown.render(words ?? ''),
+  };
+}
+
+/** An exercise, what it or our rules for its gaps import, and what steps it in the sandbox. */
+function importedBy({ file, text }: SourceText): Texts {
+  const found = new Set([file, host]);
+  for (const each of found) {
+    for (const { fileName } of ts.preProcessFile(textOf(each) + (each === file ? text : ''))
+      .importedFiles) {
+      if (fileName.startsWith('.')) found.add(posix.join(posix.dirname(each), fileName));
+    }
+  }
+  return Object.fromEntries([...found].map((each) => [each, textOf(each)]));
+}
+
+/** The declarations of the language itself and of what the sandbox adds, without those of a browser or of Node. */
+export function languageFiles(): Texts {
+  const found = new Set(['lib.es2023.d.ts']);
+  const texts: Record<string, string> = {
+    'globals.d.ts': textOf('lib/sandbox/submission-globals.d.ts'),
+  };
+  for (const file of found) {
+    const text = textOf(`node_modules/typescript/lib/${file}`);
+    texts[file] = text;
+    for (const { fileName } of ts.preProcessFile(text).libReferenceDirectives) {
+      found.add(`lib.${fileName}.d.ts`);
+    }
+  }
+  return texts;
+}

@@ -1,0 +1,28 @@
+// Fills the part of a lesson that leads to its exercise.
+
+import { exercisePlans } from '../../../chapters/exercise-plans.ts';
+import { gapsOf } from '../../../lib/exercise/gaps.ts';
+import { chapterNumber } from '../../../lib/scenario/files.ts';
+import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { list } from '../../../lib/trace/words.ts';
+
+const listed = (rules: readonly string[]) => list(rules.map((name) => `\`${name}\``));
+
+export function exerciseLines(chapter: Chapter): readonly string[] {
+  const { name, steps, finished } = chapter;
+  const rules = gapsOf(chapter).map(({ rule }) => rule.name);
+  const task = steps
+    ? `You write ${rules.length} rules in ${steps.length} steps. Each step ends with a run that works, and you are told when it does.`
+    : `You write ${listed(rules)}.`;
+  const guard = exercisePlans[name]?.withheld
+    ? ' One guard is missing, and no todo says where: a failing run will lead you to it.'
+    : '';
+  return [
+    `Open [exercise.ts](exercise.ts), the exercise of chapter ${chapterNumber(name)}. On the website, it opens in an editor that checks your rules as you type. ${task}${finished ? " The chapter's other rules come finished." : ''}${guard}`,
+    ...(steps ? [''] : []),
+    ...(steps ?? []).map(
+      ({ goal, about, rules }, place) =>
+        `${place + 1}. **${goal}.** Write ${listed(rules)}. The run: ${about}`,
+    ),
+  ];
+}

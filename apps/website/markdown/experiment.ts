@@ -1,0 +1,50 @@
+// Makes the still picture of the paper's experiment, for the marker `experiment` of a lesson.
+
+import { chartHeight, chartStyle, drawChart } from '../../../chapters/experiment/chart.ts';
+import { downtimes } from '../../../chapters/experiment/downtime.ts';
+import { growingRandomness } from '../../../chapters/experiment/paper.ts';
+import { sayPaper, sayRange, sayResult } from '../../../chapters/experiment/result.ts';
+import { element, picture, textElement } from '../../../lib/diagram/svg.ts';
+import { experimentFile, pathBetween } from './links.ts';
+import { markdown } from '../../../lib/walkthrough/markdown.ts';
+
+const [width, margin, headHeight] = [680, 24, 88];
+const rowHeight = headHeight + chartHeight - 12;
+
+const style = `
+svg{--page:#ffffff;--text:#1f2328;--muted:#59636e;--line:#d0d7de;--link:#0a55b5;--accent:#8a6d1f;--bad:#c02222;font:13px Helvetica,Arial,'Liberation Sans',sans-serif}
+@media (prefers-color-scheme:dark){svg{--page:#0f141b;--text:#e6ebf1;--muted:#a3adb8;--line:#38414b;--link:#79b8ff;--accent:#d6b656;--bad:#ff8a80}}
+text{fill:var(--text)}
+.panel{fill:var(--page);stroke:var(--line)}
+.heading{font-size:16px;font-weight:bold}
+${chartStyle}
+`.trim();
+
+/** Nobody can drag a picture, so it has three charts, with more and more randomness. */
+export function experimentPicture(lesson: string) {
+  const rows = growingRandomness.map((timeout) => {
+    const result = { timeout, downtimesMs: [...downtimes(timeout)] };
+    const heading = `${timeout.name}: timeouts of ${sayRange(timeout)}`;
+    return { result, heading, sentences: [sayResult(result), sayPaper(result)] };
+  });
+  const parts = rows.map(({ result, heading, sentences }, place) =>
+    element(
+      'g',
+      { transform: `translate(${margin},${place * rowHeight})` },
+      textElement('text', { class: 'heading', y: 34 }, heading),
+      ...sentences.map((text, line) => textElement('text', { y: 56 + 18 * line }, text)),
+      element(
+        'g',
+        { transform: `translate(0,${headHeight})` },
+        drawChart(result, width - 2 * margin),
+      ),
+    ),
+  );
+  const title = 'How long a cluster is without a leader after a crash';
+  const says = rows.map(({ heading, sentences }) => `${heading}. ${sentences.join(' ')}`).join(' ');
+  const height = rows.length * rowHeight + 12;
+  return {
+    svg: picture({ title, says, width, height, style }, parts),
+    line: `![${markdown(`${title}. ${says}`)}](${pathBetween(lesson, experimentFile)})`,
+  };
+}

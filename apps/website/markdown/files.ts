@@ -1,0 +1,34 @@
+// The files of the project as generators see them: which are pages, and what they contain now.
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../../../lib/root.ts';
+
+/** The README, the lessons, the starters, the docs and the generated pages. */
+export function pageFiles(): string[] {
+  const top = ['README.md', 'CONTRIBUTING.md'].filter((file) => existsSync(join(root, file)));
+  const lessons = [...within('chapters'), ...within('starters')].filter((file) =>
+    file.endsWith('/README.md'),
+  );
+  const generated = [...within('docs'), ...within('traces')].filter((file) => file.endsWith('.md'));
+  return [...top, ...lessons, ...generated];
+}
+
+/** Every file in a folder of the project, by its path from the root. */
+export const within = (folder: string): string[] =>
+  filesUnder(join(root, folder)).map((file) => `${folder}/${file}`);
+
+/** Every file under a folder, by its path from there, in order. */
+export const filesUnder = (folder: string): string[] =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .map((file) => file.replaceAll('\\', '/'))
+    .sort();
+
+/** The text of each file by its path from the root of the project. A file without a text is deleted. */
+export type Files = ReadonlyMap<string, string | undefined>;
+
+/** What a file contains now; undefined if there is none. */
+export function currentText(file: string): string | undefined {
+  const path = join(root, file);
+  return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
+}

@@ -1,0 +1,84 @@
+// Fills the marked regions of a lesson: its rules, its runs, and links to the other lessons.
+
+import type { RuleInfo } from '../../../lib/rules/rule.ts';
+import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { indexFile, pathBetween, ruleLink, whatBreaksFile } from './links.ts';
+import { chapterNumber, lessonFile } from '../../../lib/scenario/files.ts';
+import { code, details, event, markdown, table } from '../../../lib/walkthrough/markdown.ts';
+import { blocks } from '../../../lib/trace/words.ts';
+
+/** A rule in words. Its code, with the conditions, is folded, so that a reader can write it first. */
+export function ruleCard(
+  lesson: string,
+  chapter: Chapter,
+  rule: RuleInfo,
+  source: string,
+): readonly string[] {
+  const breaks = `${pathBetween(lesson, whatBreaksFile(chapter.name))}#${rule.name}`;
+  const card = blocks(
+    [`**${code(rule.name)}** on ${event(rule.on)} · ${markdown(rule.paper)}`],
+    [markdown(rule.says)],
+    [`[What breaks without it](${breaks})`],
+    details('Show the code', ['```ts', ...source.split('\n'), '```']),
+  );
+  return card.map((line) => `> ${line}`.trimEnd());
+}
+
+/** The rules for one idea, for those who want them. */
+export const foldedRules = (cards: readonly (readonly string[])[]): readonly string[] =>
+  details(
+    cards.length > 1 ? `The ${cards.length} rules that do this` : 'The rule that does this',
+    blocks(...cards),
+  );
+
+/** Every rule of a chapter in its order, folded. */
+export function rulesInOrder(
+  lesson: string,
+  chapters: readonly Chapter[],
+  chapter: Chapter,
+): readonly string[] {
+  const { rules } = chapter.node;
+  const before = chapter.beside ? [] : chapters.slice(0, chapters.indexOf(chapter));
+  const earlier = before.flatMap(({ node }) => node.rules);
+  const changeOf = (rule: RuleInfo) => {
+    if (earlier.length === 0 || earlier.includes(rule)) return '';
+    return earlier.some(({ name }) => name === rule.name) ? ' (changed)' : ' (new)';
+  };
+  return details(
+    `All ${rules.length} rules in the order in which a node applies them`,
+    rules.map(
+      (rule, index) =>
+        `${index + 1}. ${ruleLink(lesson, chapter, rule)} on ${event(rule.on)}${changeOf(rule)}: ${markdown(rule.says)}`,
+    ),
+  );
+}
+
+/** The way to the runs of a chapter. */
+export const scenarioList = (lesson: string, { name, scenarios }: Chapter): readonly string[] => [
+  `[All ${scenarios.length} runs of this chapter](${pathBetween(lesson, indexFile(name))}) can be read as short stories with pictures.`,
+];
+
+/** All chapters: what each one adds, and what is still broken at its end. */
+export const chapterTable = (page: string, chapters: readonly Chapter[]): readonly string[] =>
+  table(
+    ['chapter', 'adds', 'still broken at its end'],
+    chapters.map((chapter) => [
+      linkTo(page, chapter),
+      markdown(chapter.adds),
+      markdown(chapter.stillBroken),
+    ]),
+  );
+
+/** Links to the lesson before this one, to the list of all lessons, and to the next one. */
+export function neighborLine(lesson: string, chapters: readonly Chapter[], chapter: Chapter) {
+  const index = chapters.indexOf(chapter);
+  const [before, after] = [chapters[index - 1], chapters[index + 1]];
+  return [
+    ...(before ? [linkTo(lesson, before, '← ')] : []),
+    `[All chapters](${pathBetween(lesson, 'README.md')}#the-chapters)`,
+    ...(after ? [linkTo(lesson, after, '', ' →')] : []),
+  ].join(' · ');
+}
+
+const linkTo = (page: string, { name, title }: Chapter, before = '', after = '') =>
+  `[${before}${chapterNumber(name)} ${markdown(title)}${after}](${pathBetween(page, lessonFile(name))})`;

@@ -1,0 +1,112 @@
+// Fills the marked regions of the lessons and the README.
+
+import { posix } from 'node:path';
+import type { RuleInfo } from '../../../lib/rules/rule.ts';
+import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Trace } from '../../../lib/trace/trace.ts';
+import {
+  chapterTable,
+  foldedRules,
+  neighborLine,
+  ruleCard,
+  rulesInOrder,
+  scenarioList,
+} from './lesson.ts';
+import { contradictionLines } from './contradiction.ts';
+import { experimentPicture } from './experiment.ts';
+import { experimentFile } from './links.ts';
+import { exerciseLines } from './exercise.ts';
+import { lessonFile } from '../../../lib/scenario/files.ts';
+import type { Picture } from './pictures.ts';
+import { logsPictures, mainPicture } from './pictures.ts';
+import type { Filler } from './regions.ts';
+import { fillRegions } from './regions.ts';
+import type { Declaration } from './source-files.ts';
+import { sourceFiles, statementText } from './source.ts';
+import { textOf } from '../../../lib/root.ts';
+
+/** The text of the README and of every lesson, by path, and the pictures that they ask for. */
+export function lessonsOf(
+  chapters: readonly Chapter[],
+  traces: readonly Trace[],
+  declarationOf: (rule: RuleInfo) => Declaration,
+): [file: string, text: string][] {
+  const readme = 'README.md';
+  const pictures = new Map<string, string>();
+  const lessons = chapters.map((chapter): [string, string] => {
+    const file = lessonFile(chapter.name);
+    const cardOf = (argument: string) => {
+      const [name, ...helpers] = argument.split(' ');
+      const rule = chapter.node.rules.find((each) => each.name === name);
+      if (!rule) throw new Error(`chapter ${chapter.name} has no rule ${name}`);
+      const found = declarationOf(rule);
+      const source = sourceOf([...declared(found.file, helpers), found]);
+      return ruleCard(file, chapter, rule, source);
+    };
+    const fillers = {
+      ...fillersOf(file, traces, pictures, chapter),
+      rules: (argument?: string) =>
+        argument === undefined
+          ? rulesInOrder(file, chapters, chapter)
+          : foldedRules(argument.split(', ').map(cardOf)),
+      exercise: () => exerciseLines(chapter),
+      scenarios: () => scenarioList(file, chapter),
+      neighbors: () => ['---', '', neighborLine(file, chapters, chapter)],
+    };
+    return [file, fillRegions(textOf(file), file, fillers)];
+  });
+  const fillers = {
+    ...fillersOf(readme, traces, pictures),
+    chapters: () => chapterTable(readme, chapters),
+  };
+  return [[readme, fillRegions(textOf(readme), readme, fillers)], ...lessons, ...pictures];
+}
+
+/** What these names stand for in a file. */
+const declared = (file: string, names: readonly string[]): Declaration[] =>
+  names.map((name) => {
+    const found = sourceFiles.find(file, name);
+    if (!found) throw new Error(`${file} has no ${name}`);
+    return found;
+  });
+
+const sourceOf = (declarations: readonly Declaration[]): string =>
+  declarations.map(({ statement }) => statementText(statement)).join('\n\n');
+
+function fillersOf(
+  file: string,
+  traces: readonly Trace[],
+  pictures: Map<string, string>,
+  chapter?: Chapter,
+): Record<string, Filler> {
+  const runNamed = (name: string): Trace => {
+    const path = name.includes('/') ? name : `${chapter?.name}/${name}`;
+    const found = traces.find(({ header }) => `${header.chapter}/${header.scenario}` === path);
+    if (!found) throw new Error(`there is no recorded run ${path}`);
+    return found;
+  };
+  const shown = (some: readonly Picture[]) =>
+    some.map(({ file: path, svg, line }) => {
+      pictures.set(path, svg);
+      return line;
+    });
+  return {
+    code: (argument = '') => {
+      const [path = '', ...names] = argument.split(' ');
+      const source = sourceOf(declared(posix.join(posix.dirname(file), path), names));
+      return ['```ts', ...source.split('\n'), '```'];
+    },
+    picture: (name = '') => [mainPicture(file, runNamed(name))],
+    terminal: (_, text) => [text],
+    answers: (name = '') => contradictionLines(file, runNamed(name)),
+    logs: (argument = '') => {
+      const [name = '', ...words] = argument.split(' ');
+      return shown(logsPictures(file, runNamed(name), words));
+    },
+    experiment: () => {
+      const { svg, line } = experimentPicture(file);
+      pictures.set(experimentFile, svg);
+      return [line];
+    },
+  };
+}

@@ -1,0 +1,163 @@
+// Writes the page of a recorded run of the book: its walkthrough, with what is at stake before it, and the ways to go on after it.
+
+import type { RuleInfo } from '../../../lib/rules/rule.ts';
+import { replayBehavior } from '../../../lib/scenario/replay.ts';
+import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
+import { nodeOf, propertyNamed } from '../../../lib/scenario/scenario.ts';
+import type { Trace } from '../../../lib/trace/trace.ts';
+import { blocks, list } from '../../../lib/trace/words.ts';
+import { details, markdown } from '../../../lib/walkthrough/markdown.ts';
+import type { Telling, Walkthrough } from '../../../lib/walkthrough/walkthrough.ts';
+import { walkthroughOf } from '../../../lib/walkthrough/walkthrough.ts';
+import { contradictionFiles, contradictionLines } from './contradiction.ts';
+import {
+  challengesFile,
+  generatedNote,
+  indexFile,
+  lessonLink,
+  pageFile,
+  pathBetween,
+  ruleLink,
+} from './links.ts';
+import { inReadingOrder, runLink } from './run-index.ts';
+
+export type PageFiles = [file: string, text: string][];
+
+/** A page and its pictures, by their paths. */
+export function withPictures(
+  page: string,
+  lines: readonly string[],
+  { pictures }: Walkthrough,
+): PageFiles {
+  const folder = page.replace(/[^/]+$/, '');
+  return [
+    [page, `${lines.join('\n')}\n`],
+    ...[...pictures].map(([name, svg]): PageFiles[number] => [folder + name, svg]),
+  ];
+}
+
+/** `chapters` are all, because the run may break a property of a later one. */
+export function walkthroughIn(
+  chapter: Chapter,
+  trace: Trace,
+  chapters: readonly Chapter[],
+): Walkthrough {
+  const { header } = trace;
+  const broken = brokenIn(chapter, trace, chapters);
+  return walkthroughOf(trace, {
+    node: nodeOf(chapter, header),
+    name: header.scenario,
+    linkTo: (rule) => ruleLink(pageFile(header), chapter, rule),
+    ...(broken && { broken }),
+  });
+}
+
+function brokenIn(chapter: Chapter, trace: Trace, chapters: readonly Chapter[]): Telling['broken'] {
+  const { violates } = trace.header.outcome;
+  if (violates === undefined) return undefined;
+  const property = propertyNamed(violates, chapters);
+  const { violation } = replayBehavior(trace, nodeOf(chapter, trace.header), [property]);
+  if (!violation) throw new Error(`${trace.header.scenario} does not violate ${violates}`);
+  const isGuarantee = chapters.some(({ properties }) => properties.includes(property));
+  return { violation, says: property.says, isGuarantee };
+}
+
+export function runFiles(
+  chapter: Chapter,
+  scenario: Scenario,
+  trace: Trace,
+  chapters: readonly Chapter[],
+): PageFiles {
+  const { header } = trace;
+  const page = pageFile(header);
+  const told = walkthroughIn(chapter, trace, chapters);
+  const variant = variantLines(chapter, trace);
+  const lines = blocks(
+    [generatedNote],
+    [`# ${markdown(header.title)}`],
+    [
+      `*${lessonLink(page, chapter)} · [All its runs](${pathBetween(page, indexFile(chapter.name))})*`,
+    ],
+    [markdown(header.story?.stake ?? header.about)],
+    told.story,
+    [header.outcome.violates === undefined ? '## What this run teaches' : '## What went wrong'],
+    [markdown(header.story?.teaches ?? header.outcome.says)],
+    told.violation,
+    contradictionLines(page, trace),
+    ['## Where to go next'],
+    onwardLines(chapter, scenario, chapters),
+    tryLines(trace, `npx tsx chapters/${header.chapter}/run.ts --scenario ${header.scenario}`),
+    variant.length > 0
+      ? details('How the rules of this run differ from those of its chapter', variant)
+      : [],
+    told.appendix,
+  );
+  return [...withPictures(page, lines, told), ...contradictionFiles(trace)];
+}
+
+/** On the website, the live figure takes the place of the command. */
+export const tryLines = ({ header }: Trace, command: string): readonly string[] =>
+  blocks(
+    ['<!-- terminal -->'],
+    ['To step through this run yourself:'],
+    ['```sh', command, '```'],
+    ['<!-- /terminal -->'],
+    [`<!-- figure: ${header.myth === undefined ? header.chapter : 'myths'}/${header.scenario} -->`],
+  );
+
+function onwardLines(
+  chapter: Chapter,
+  scenario: Scenario,
+  chapters: readonly Chapter[],
+): readonly string[] {
+  const page = pageFile({ chapter: chapter.name, scenario: scenario.name });
+  const order = inReadingOrder(chapter);
+  const following = order[order.indexOf(scenario) + 1];
+  const later = chapters[chapters.indexOf(chapter) + 1];
+  const [opening] = later ? inReadingOrder(later) : [];
+  // A reader who has seen each point of a chapter goes on to the next one.
+  const isDone = following?.repeats !== undefined && scenario.repeats === undefined;
+  const challenge = chapters
+    .flatMap(({ challenges = [] }) => challenges)
+    .find(({ name }) => name === scenario.challenge);
+  if (scenario.challenge !== undefined && !challenge)
+    throw new Error(`there is no challenge ${scenario.challenge}`);
+  return [
+    ...(following && !(isDone && later)
+      ? [`- Read the next run, ${runLink(page, chapter, following)}.`]
+      : later && opening
+        ? [`- Go on with the first run of the next chapter, ${runLink(page, later, opening)}.`]
+        : []),
+    ...(challenge
+      ? [
+          `- Try it yourself, in the challenge [${markdown(challenge.title)}](${pathBetween(page, challengesFile)}#${challenge.name}).`,
+        ]
+      : []),
+    `- See the whole idea in ${lessonLink(page, chapter)}.`,
+  ];
+}
+
+/** How the rules of a variant differ from those of the chapter. */
+function variantLines(chapter: Chapter, { header }: Trace): readonly string[] {
+  if (header.variant === undefined) return [];
+  const { rules } = nodeOf(chapter, header);
+  const usual = chapter.node.rules;
+  const link = (rule: RuleInfo) => ruleLink(pageFile(header), chapter, rule);
+  const missing = usual.filter(({ name }) => !rules.some((rule) => rule.name === name)).map(link);
+  const others = rules.filter((rule) => !usual.includes(rule));
+  const changes = others.map((rule) => {
+    const before = usual.find(({ name }) => name === rule.name);
+    const what = before
+      ? `In this run, ${link(before)} is different`
+      : `This run uses ${link(rule)} instead of ${list(missing.splice(0))}`;
+    return `${what}: ${markdown(rule.says)}`;
+  });
+  if (missing.length > 0) changes.push(`This run leaves out ${list(missing)}.`);
+  if (changes.length > 0) return changes.length > 1 ? changes.map((each) => `- ${each}`) : changes;
+  // The same rules in another order: one of them comes earlier than usual.
+  const place = rules.findIndex((rule, index) => rule !== usual[index]);
+  const moved = rules[place];
+  if (!moved) return [];
+  const overtaken = usual.slice(place, usual.indexOf(moved)).map(link);
+  return [`In this run, ${link(moved)} comes before ${list(overtaken)}, not after.`];
+}

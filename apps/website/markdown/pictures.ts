@@ -1,0 +1,74 @@
+// Makes the pictures that a lesson asks for with the markers `picture` and `logs`.
+
+import { momentsOf } from '../../../lib/moment/moment.ts';
+import { mainPointOf, turningPointsOf } from '../../../lib/narrator/turning-points.ts';
+import { sayScene } from '../../../lib/picture/describe.ts';
+import { svgOf } from '../../../lib/picture/file.ts';
+import { logsWidth } from '../../../lib/picture/logs.ts';
+import { sceneAt, settingOf } from '../../../lib/picture/recorded.ts';
+import type { Trace } from '../../../lib/trace/trace.ts';
+import { prologueOf } from '../../../lib/trace/trace.ts';
+import { pathOf } from '../../../lib/scenario/files.ts';
+import { stepAnchor } from '../../../lib/walkthrough/steps.ts';
+import { pictureName } from '../../../lib/walkthrough/walkthrough.ts';
+import { logsFile, pageFile, pathBetween } from './links.ts';
+import { markdown } from '../../../lib/walkthrough/markdown.ts';
+
+export interface Picture {
+  readonly file: string;
+  readonly svg: string;
+  /** The picture in Markdown, linked to the page of the run. */
+  readonly line: string;
+}
+
+/** The main point of a run, from its walkthrough. On the website, the live figure takes its place. */
+export function mainPicture(lesson: string, trace: Trace): string {
+  const { header } = trace;
+  const {
+    step = 0,
+    title = '',
+    says = '',
+  } = mainPointOf(turningPointsOf(trace, momentsOf(trace))) ?? {};
+  const image = `![${markdown(`${title}. ${says}`)}](${pathBetween(lesson, pictureName(pathOf(header), step))})`;
+  return `[${image}](${pathBetween(lesson, pageFile(header))})`;
+}
+
+/** This word after the steps adds the marks for nextIndex. */
+const progress = 'nextIndex';
+/** The key below the logs needs this much. */
+const narrowestPx = 236;
+
+/** The logs after each of these steps, as in `3 9 end` or `start nextIndex`. Each shows what has changed since the one before it. */
+export function logsPictures(lesson: string, trace: Trace, words: readonly string[]): Picture[] {
+  const { header } = trace;
+  const moments = momentsOf(trace);
+  const points = words
+    .filter((word) => word !== progress)
+    .map((word) => ({ step: stepOf(trace, word) }));
+  if (points.length === 0) throw new Error('expected a step, as in <!-- logs: figure-8 9 -->');
+  const usual = settingOf(trace, moments).topics;
+  const topics = { ...usual, clients: false, stores: false, nextIndex: words.includes(progress) };
+  return points.map(({ step }) => {
+    const scene = { ...sceneAt({ topics }, moments, points, step), onlyLogs: true };
+    const title = `The logs in "${header.title}", after step ${step}`;
+    const file = logsFile(header, step);
+    const image = `![${markdown(`${title}. ${sayScene(scene)}`)}](${pathBetween(lesson, file)})`;
+    const width = Math.max(topics.nextIndex ? 280 : narrowestPx, logsWidth(scene) + 16);
+    return {
+      file,
+      svg: svgOf(scene, title, Math.min(width, 736)),
+      line: `[${image}](${pathBetween(lesson, pageFile(header))}#${stepAnchor(Math.max(step, 1))})`,
+    };
+  });
+}
+
+/** The number of a step. `start` is where the run gets interesting, and `end` is its last step. */
+function stepOf(trace: Trace, word: string): number {
+  const { header, steps } = trace;
+  if (word === 'start') return prologueOf(trace);
+  const step = word === 'end' ? steps.length : Number(word);
+  if (Number.isInteger(step) && step >= 0 && step <= steps.length) return step;
+  throw new Error(
+    `${header.scenario} has no step ${word}: expected start, end, or 0 to ${steps.length}`,
+  );
+}

@@ -1,0 +1,44 @@
+// Finds source code: files of the project, the files of a chapter, and the exports in them.
+
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import type ts from 'typescript';
+import type { RuleInfo } from '../../../lib/rules/rule.ts';
+import type { Declaration } from './source-files.ts';
+import { SourceFiles } from './source-files.ts';
+import { root, textOf } from '../../../lib/root.ts';
+import { stateFile, topicFile } from '../../../lib/scenario/files.ts';
+
+/** The exports of a source file, by its path from the root. */
+const load = (file: string): unknown => createRequire(__filename)(join(root, file));
+
+export const sourceFiles = new SourceFiles(textOf);
+
+/** A statement as it is written, with its comment. */
+export const statementText = (statement: ts.Statement): string =>
+  statement.getSourceFile().text.slice(statement.getStart(undefined, true), statement.end);
+
+/** The files that declare the state of each of these chapters, after the fields that all nodes have. */
+export const stateFiles = (chapters: readonly { readonly name: string }[]): string[] => [
+  'lib/node/contract.ts',
+  ...chapters
+    .flatMap(({ name }) => [topicFile(name), stateFile(name)])
+    .filter((file) => existsSync(join(root, file))),
+];
+
+/** Finds the declaration of any rule that one of these files exports. The function throws when none does. */
+export function ruleDeclarations(files: readonly string[]): (rule: RuleInfo) => Declaration {
+  const exports = new Map<unknown, readonly [file: string, name: string]>();
+  for (const file of files) {
+    for (const [name, value] of Object.entries(load(file) ?? {})) {
+      if (!exports.has(value)) exports.set(value, [file, name]);
+    }
+  }
+  return (rule) => {
+    const found = exports.get(rule);
+    const declaration = found && sourceFiles.find(...found);
+    if (!declaration) throw new Error(`the rule ${rule.name} is not exported`);
+    return declaration;
+  };
+}

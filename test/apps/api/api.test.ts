@@ -1,0 +1,90 @@
+// The public API says what is wrong with its arguments, and its page names all of it. test/package.long.ts runs the examples.
+
+import test from 'tape';
+import * as api from '../../../apps/api/index.ts';
+import { within } from '../../../apps/website/markdown/files.ts';
+import { textOf } from '../../../lib/root.ts';
+import { parseTrace } from '../../../lib/trace/format.ts';
+
+test('docs/api.md names every function and class, and each method that it lists exists', (t) => {
+  const page = textOf('docs/api.md');
+  t.deepEqual(
+    Object.keys(api).filter((name) => !new RegExp(`[\`{ ]${name}\\b`).test(page)),
+    [],
+  );
+  const methodsAfter = (heading: string) =>
+    [
+      ...page
+        .split(heading)[1]
+        .split('\n\n')[0]
+        .matchAll(/^\| (.*?) \|/gm),
+    ].flatMap(([, cell]) => [...cell.matchAll(/`(\w+)(?:\(|`)/g)].map(([, name]) => name));
+  const run = new api.Run(api.solution(3), { nodes: ['A'] });
+  t.deepEqual(
+    methodsAfter('| `run.` | what it does |').filter((name) => !(name in run)),
+    [],
+  );
+  t.deepEqual(
+    methodsAfter('| | |').filter((name) => !(name in api.Log.empty)),
+    [],
+  );
+  t.end();
+});
+
+test('a chapter has any of its names, and anything else is refused', (t) => {
+  for (const name of [3, '3', 'voting', '03-voting']) t.equal(api.solution(name), api.solution(3));
+  t.throws(() => api.properties('raft'), /Expected a chapter from 1 to 13, or some of figure-2,/);
+  t.end();
+});
+
+test('a recorded run says what broke, and can be read again', (t) => {
+  const options = { nodes: ['A', 'B', 'C'], chapter: 3, properties: api.properties(3) };
+  const trace = api.record(
+    api.solution(3).without('become-leader', 'has votes from a majority'),
+    options,
+    (run) => run.timeout('A'),
+  );
+  t.match(trace.header.outcome.says, /A leader has a majority/);
+  t.deepEqual(parseTrace(api.render(trace, 'jsonl'), 'trace'), trace);
+  t.end();
+});
+
+test('a run waits for a leader and for a command, also while it is recorded', (t) => {
+  const drive = (run) => {
+    run.commit('x=1');
+    const old = run.leader();
+    run.crash(old);
+    t.notOk(run.isUp(old));
+    const next = run.leader();
+    t.deepEqual(run.leaders(), [next]);
+    t.deepEqual(run.commands(next), ['x=1']);
+    t.ok(run.log(next).length > 1, 'the log also has the entries of new leaders');
+  };
+  const nodes = ['A', 'B', 'C'];
+  drive(new api.Run(api.solution(8), { nodes, seed: 1 }));
+  api.record(api.solution(8), { nodes, seed: 1 }, drive);
+  t.throws(() => new api.Run(api.solution(8), { nodes }).leader(), /Give the run a seed/);
+  t.end();
+});
+
+test('a wait that a violation has stopped names the violation', (t) => {
+  const node = api.solution(3).without('become-leader', 'has votes from a majority');
+  const run = new api.Run(node, { nodes: ['A', 'B', 'C'], seed: 1, properties: api.properties(3) });
+  t.throws(() => run.leader(), /A leader has a majority/);
+  t.end();
+});
+
+test('docs/api.md lists everything of a Log that the rules of a chapter use', (t) => {
+  const rules = within('chapters')
+    .filter((file) => /\/(exercise|bug)\.ts$/.test(file))
+    .map(textOf)
+    .join('');
+  const used = new Set([...rules.matchAll(/\blog\s*\.(\w+)/g)].map(([, name]) => name));
+  const page = textOf('docs/api.md');
+  t.ok(used.has('firstConflict'));
+  t.deepEqual(
+    [...used].filter((name) => name in api.Log.empty && !page.includes(`\`${name}`)),
+    [],
+  );
+  t.end();
+});

@@ -1,0 +1,18 @@
+// Writes the examples of docs/api.md into a folder, beside a Raft that imports the package.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { textOf } from '../../../lib/root.ts';
+
+/** Returns the names of the files. */
+export function writeExamples(folder: string): string[] {
+  const node = textOf('test/plain/figure-2.ts').replace(
+    /'\.\.\/\.\.\/lib\/[^']+'/g,
+    "'raft-notebook'",
+  );
+  writeFileSync(join(folder, 'my-raft.ts'), node);
+  return [...textOf('docs/api.md').matchAll(/^```ts\n(.*?)^```/gms)].map(([, code], place) => {
+    writeFileSync(join(folder, `example-${place}.ts`), code);
+    return `example-${place}.ts`;
+  });
+}

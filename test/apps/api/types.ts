@@ -1,0 +1,98 @@
+// Programs that must compile under --strict: those that use the types of states, and those from before the API had them.
+
+import type { Against, NodeState, RaftNode, TestRun } from '../../../apps/api/index.ts';
+import { logOf, record, Run, solution, underTest } from '../../../apps/api/index.ts';
+
+const options = { nodes: ['A', 'B', 'C'], seed: 1 };
+
+interface Mine extends NodeState {
+  currentTerm: number;
+  beats: number;
+}
+declare const mine: RaftNode<Mine>;
+
+export const typed: boolean[] = [
+  new Run(solution(3), options).stateOf('B').currentTerm > 1,
+  new Run(solution('voting').without('grant-vote'), options).stateOf('B').currentTerm > 1,
+  new Run(solution('04-replication'), options).stateOf('B').log.lastIndex > 1,
+  new Run(solution(13), options).stateOf('B').configuration.length > 1,
+  new Run(solution('figure-2,prevote'), options).stateOf('B').commitIndex > 1,
+  new Run(mine, options).stateOf('B').currentTerm > 1,
+  new Run(mine, options).stateOf('B').beats > 1,
+];
+record(mine, options, (run) => run.stateOf(run.leader()).beats + 1);
+record(solution(3), options, (run) => run.stateOf('A').currentTerm + 1);
+export const named: Run<Mine> = new Run(mine, options);
+
+// @ts-expect-error: chapter 1 has no terms
+export const noTerm: number = new Run(solution(1), options).stateOf('B').currentTerm;
+// @ts-expect-error: chapter 3 has no log
+export const noLog: object = new Run(solution(3), options).stateOf('B').log;
+// @ts-expect-error: there is no such field
+export const noField: unknown = new Run(mine, options).stateOf('B').beets;
+
+// As programs were written for 0.2.0.
+
+const lastIndexIn = (run: Run): number => logOf(run.stateOf('A')).lastIndex;
+const started: TestRun = underTest(3).start();
+export const runs: Run[] = [new Run(mine, options), new Run(solution(8), options), started];
+lastIndexIn(new Run(mine, options));
+record(mine, options, lastIndexIn);
+record(solution(8), options, lastIndexIn);
+export const anyRun = (against: Against, node?: RaftNode): Run =>
+  new Run(node ?? solution(against), options);
+export const either = (isOurs: boolean): Run => new Run(isOurs ? solution(8) : mine, options);
+export const eitherState = (isOurs: boolean) =>
+  new Run(isOurs ? solution(8) : mine, options).stateOf('A').role;
+export const each = [mine, solution(3), solution(12)].map((node) => new Run(node, options));
+
+let ours = solution(4);
+ours = solution(3);
+ours = ours.without('grant-vote');
+export const wrapped: RaftNode = {
+  init: (id, peers, saved) => ours.init(id, peers, saved),
+  step: (state, event) => ours.step(state, event),
+};
+export const stored: ReturnType<typeof solution> = ours;
+
+export class Counting extends Run {
+  termOf(id: string): number {
+    return this.stateOf(id).currentTerm ?? 0;
+  }
+}
+export const counting = new Counting(mine, options);
+
+export class Asking extends Run<Mine> {
+  beatsOfLeader(): number {
+    return this.stateOf(this.leader()).beats;
+  }
+  override stateOf(id: string): Mine {
+    return super.stateOf(id);
+  }
+}
+const lastOf = <State extends NodeState>(run: Run<State>): State => run.stateOf('C');
+export const inferred: number = lastOf(new Run(mine, options)).beats;
+export const letters = named
+  .leader()
+  .split('')
+  .map((letter) => letter.length);
+export const allBeats = options.nodes.map(named.stateOf.bind(named)).map(({ beats }) => beats);
+declare const returned: [ReturnType<Run['leader']>, ReturnType<Run<Mine>['stateOf']>];
+export const fromReturned: [string, Mine] = returned;
+// @ts-expect-error: a leader is a name
+export const noNumber: number = named.leader();
+// @ts-expect-error: the result does not adapt to what is expected
+export const notMine: Mine = new Run(solution(3), options).stateOf('A');
+
+// As programs were written for 0.1.0, whose runs had no type of state and no helpers.
+
+export let reused = new Run(solution(8), options);
+reused = new Run(solution(3), options);
+reused = new Run(mine, options);
+
+export class Searching extends Run {
+  override leader(): string | undefined {
+    return this.cluster.nodes.find((id) => this.stateOf(id).role === 'leader');
+  }
+}
+lastIndexIn(new Searching(solution(3), options));

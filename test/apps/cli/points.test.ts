@@ -1,0 +1,96 @@
+// What `npm run grade` gives for unfinished exercises, type errors, and the points of an earlier version.
+
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import test from 'tape';
+import { passed, testsOf } from '../../../lib/grader/results.ts';
+import { readManifest, settle } from '../../../lib/report/manifest.ts';
+import { scoreOf } from '../../../lib/report/report.ts';
+import { solutionText } from '../../../apps/grader/exercises.ts';
+import { pointsFor } from '../../../apps/grader/points.ts';
+import { chapterNamed } from '../../support.ts';
+import { graded } from './solutions.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-points-'));
+test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+
+const voting = chapterNamed('03-voting');
+const exercise = readFileSync('chapters/03-voting/exercise.ts', 'utf8');
+
+async function gradedText(text: string, ...flags: string[]) {
+  const file = join(folder, 'handed-in.ts');
+  writeFileSync(file, text);
+  const result = await graded(file, '--runs', join(folder, 'my runs'), ...flags);
+  return { ...result, points: Number(/^([\d.]+) of \d+ points: /m.exec(result.text)?.[1]) };
+}
+
+const withGaps = (...rules: [name: string, rule: string][]) =>
+  rules.reduce(
+    (text, [name, rule]) =>
+      text.replace(
+        new RegExp(`(const ${name} = .*?then\\(.*?\\) \\{)`, 's'),
+        `$1 todo('${rule}');`,
+      ),
+    `import { todo } from '../../lib/exercise/todo.ts';\n${solutionText(voting)}`,
+  );
+
+test('five of seven rules earn some points, and at most half', async (t) => {
+  const text = withGaps(['countVote', 'count-vote'], ['grantVote', 'grant-vote']);
+  const result = await gradedText(text, '--chapter', '3', '--skip-types');
+  t.ok(result.points > 5 && result.points <= 15, `${result.points} points`);
+  t.match(result.text, /Still to be written: grant-vote, count-vote\./);
+  t.notOk(result.ok);
+});
+
+test('an untouched exercise earns nothing, and neither does deleting its gaps', async (t) => {
+  const emptied = `import { todo } from '../../lib/exercise/todo.ts';
+export default { init: () => todo('grant-vote'), step: () => todo('grant-vote') };`;
+  for (const text of [exercise, emptied]) {
+    t.equal((await gradedText(text, '--chapter', '3', '--skip-types')).points, 0);
+  }
+});
+
+test('a type error is a note, and the program is judged by what it does', async (t) => {
+  const { text, points } = await gradedText(
+    `${solutionText(voting)}\nconst unused: number = 'one';`,
+    '--chapter',
+    '3',
+  );
+  t.equal(points, 30);
+  t.match(text, /Note: Type error in handed-in\.ts:\d+: This is a /);
+});
+
+test('a verdict from the sandbox has the line, the values, and a command with the real path of its run', async (t) => {
+  const faulty = solutionText(voting).replace(
+    'me.votedFor === null || me.votedFor === request.from',
+    'me.votedFor !== me.id',
+  );
+  const { text } = await gradedText(faulty, '--chapter', '3', '--skip-types');
+  const line =
+    faulty.split('\n').findIndex((each) => each.includes('has not voted for another')) + 1;
+  const unwrapped = text.replace(/\n {2}│ +/g, ' ');
+  t.match(unwrapped, new RegExp(`The cause is in grant-vote \\(.*\\), line ${line}\\.`));
+  t.match(
+    unwrapped,
+    /your 'has not voted for another candidate this term' is true: votedFor is \w/,
+  );
+  t.ok(
+    text.includes(
+      `raft-notebook run '${join(folder, 'my runs', '03-voting', 'safety.trace.jsonl')}'`,
+    ),
+  );
+});
+
+test("a course's points from an earlier version keep their weights and their total", (t) => {
+  const edited = { 'steady-leader': 1, 'even-split': 0, 'scattered-terms': 2.5, safety: 7 };
+  const written = readManifest({ [voting.name]: edited }, 'points.json');
+  const results = testsOf(voting).map((each) => passed(voting, each));
+  const tests = settle(pointsFor([voting], written), [voting.name], results);
+  t.deepEqual(
+    tests.slice(0, 4).map(({ points }) => points),
+    Object.values(edited),
+  );
+  t.deepEqual(scoreOf(tests), { points: 10.5, maxPoints: 10.5 });
+  t.end();
+});

@@ -1,0 +1,42 @@
+// Submissions for the tests of the grader: the solution of each chapter, as a student might hand it in.
+
+import '../../../bin/refresh.js';
+import { namesOf, parse } from '../../../lib/exercise/syntax.ts';
+import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { run } from '../../../lib/terminal/flags.ts';
+import { solutionText as joined } from '../../../apps/grader/exercises.ts';
+import type { Outcome } from '../../../apps/grader/grade-all.ts';
+import { gradeCommand } from '../../../apps/cli/grade.ts';
+
+/** The text of a chapter's solution. */
+export function solutionText(chapter: Chapter): string {
+  const text = joined(chapter);
+  const names = [...text.matchAll(/^export const (\w+)\b.* = nodeFromRules/gm)].map(
+    ([, name]) => name,
+  );
+  return names.length > 1 ? `${text}\nexport default ${names[0]};\n` : text;
+}
+
+/** What `npm run grade` makes of these arguments. */
+export async function graded(...args: string[]): Promise<Outcome> {
+  const outcomes: Outcome[] = [];
+  await run(
+    gradeCommand((outcome) => void outcomes.push(outcome)),
+    args,
+  );
+  const [outcome] = outcomes;
+  if (!outcome) throw new Error('nothing was graded');
+  return outcome;
+}
+
+/** An exercise in which these rules, and the functions that belong to them, are as in `solved`. */
+export function withRules(blank: string, rules: readonly string[], solved: string): string {
+  const written = parse({ file: 'solved.ts', text: solved }).statements;
+  return parse({ file: 'blank.ts', text: blank })
+    .statements.map((each) => {
+      const isAsked = rules.some((rule) => each.getText().includes(`todo('${rule}')`));
+      const ours = isAsked && written.find((other) => namesOf(other)[0] === namesOf(each)[0]);
+      return (ours || each).getFullText();
+    })
+    .join('');
+}

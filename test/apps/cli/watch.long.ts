@@ -1,0 +1,89 @@
+// The two stages of `watch` end with the result of `grade`, whatever a save brings.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import test from 'tape';
+import { chapter as roles } from '../../../chapters/01-roles/chapter.ts';
+import { chapter as voting } from '../../../chapters/03-voting/chapter.ts';
+import { courseAt } from '../../../apps/grader/course.ts';
+import { grade } from '../../../apps/grader/grade.ts';
+import { submissionAt } from '../../../apps/grader/submissions.ts';
+import { Workers } from '../../../apps/grader/workers.ts';
+import { root } from '../../../lib/root.ts';
+import { solutionText } from './solutions.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-watch-'));
+const file = join(folder, 'exercise.ts');
+const workers = new Workers(1);
+test.onFinish(() => rmSync(folder, { recursive: true }));
+
+/** The tests of a report, without their times. */
+async function graded(chapter, text: string, options = {}) {
+  writeFileSync(file, text);
+  const submission = await submissionAt(file, { chapters: [chapter] });
+  const course = await courseAt(undefined, [chapter]);
+  const runs = { folder: join(folder, 'runs') };
+  const { tests } = await grade(submission, {
+    course,
+    workers,
+    seed: 1,
+    runs,
+    skipTypes: true,
+    ...options,
+  });
+  return tests.map((each) => ({ ...each, milliseconds: 0 }));
+}
+
+const vote = 'me.votedFor = request.from;';
+const lead = "me.role = 'leader';";
+const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
+const voter = (code: string) => todo + solutionText(voting).replace(vote, code);
+const leader = (code: string) => solutionText(roles).replace(lead, code);
+
+for (const [what, chapter, text, firstSays] of [
+  ['a correct node', voting, voter(vote), /^$/],
+  ['a mistake', voting, voter(''), /The cause is in grant-vote/],
+  ['an exception', voting, voter("throw new Error('no');"), /It throws at \S*exercise\.ts:\d+/],
+  ['an unfinished exercise', voting, voter("todo('grant-vote');"), /^$/],
+  ['an endless loop', roles, leader('for (;;);'), /it takes too long/],
+] as const) {
+  test(`${what} gets a first look, and then the result that grade gives`, async (t) => {
+    const looks = [];
+    const onFirstLook = ({ failure }) =>
+      looks.push(failure ? failure.verdict + failure.details : '');
+    const watched = await graded(chapter, text, { skipsSandbox: true, onFirstLook });
+    t.deepEqual(watched, await graded(chapter, text));
+    t.match(looks.at(-1), firstSays);
+  });
+}
+
+test('a cancelled grading has no result, and the next one is not affected', async (t) => {
+  const save = new AbortController();
+  const following = { skipsSandbox: true, signal: save.signal, onFirstLook: () => save.abort() };
+  t.equal(await graded(voting, voter(vote), following).catch(({ name }) => name), 'AbortError');
+  t.ok((await graded(roles, leader(lead))).every(({ status }) => status === 'passed'));
+  await workers.stop();
+});
+
+test('watch says that it checks, and a save ends the check of an endless loop', async (t) => {
+  writeFileSync(file, leader('for (;;);'));
+  const child = spawn(process.execPath, [join(root, 'bin/raft-notebook.js'), 'watch', '1', file], {
+    cwd: folder,
+    env: { PATH: process.env.PATH },
+  });
+  t.teardown(() => void child.kill());
+  let said = '';
+  child.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()));
+  const until = async (text: string) => {
+    while (!said.includes(text)) await once(child.stdout, 'data');
+  };
+  await until('Checking');
+  writeFileSync(file, leader(lead));
+  await until('is solved');
+  const last = said.slice(said.lastIndexOf('exercise.ts…'));
+  t.match(last, /Nothing wrong so far[^]*points[^]*is solved/);
+  t.doesNotMatch(last, /too long/);
+});

@@ -1,0 +1,34 @@
+// Folders of a cluster for the tests: empty ones, and those that releases wrote.
+
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import type { Test } from 'tape';
+
+export function emptyFolder(t: Test): string {
+  const data = mkdtempSync(join(tmpdir(), 'folder-'));
+  t.teardown(() => rmSync(data, { recursive: true }));
+  return data;
+}
+
+/** Every file below a folder, by its path in it. */
+export const filesIn = (folder: string): Map<string, Buffer> =>
+  new Map(
+    readdirSync(folder, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map(({ parentPath, name }) => join(parentPath, name))
+      .sort()
+      .map((path) => [relative(folder, path), readFileSync(path)]),
+  );
+
+/** In the usual one, from commit 140f19b3, clients set x to 1, y to "two words", x to 2, and z to 3. The leader B crashed in between, and came back. */
+export function releasedFolder(t: Test, folder = 'cluster'): string {
+  const data = emptyFolder(t);
+  for (const [name, bytes] of filesIn(join(__dirname, '../../released', folder))) {
+    const path = join(data, name.replace(/\.gz$/, ''));
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, gunzipSync(bytes));
+  }
+  return data;
+}

@@ -1,0 +1,90 @@
+// Logs of etcd's Raft library: what breaks a property is found, and nothing else is.
+
+import test from 'tape';
+import type { Report } from '../../../apps/etcd-logs/judge.ts';
+import { allLogChecks } from '../../../apps/etcd-logs/judge.ts';
+import { summaryOf } from '../../../apps/etcd-logs/summary.ts';
+import { judged, linesIn } from './logs.ts';
+
+const broken = ({ violations }: Report): readonly string[] =>
+  [...violations.values()].map(
+    ({ property, earlier, later }) =>
+      `${property}: line ${earlier.step}: ${earlier.says}; line ${later.step}: ${later.says}`,
+  );
+
+const leadersIn = ({ timeline }: Report): readonly string[] =>
+  timeline.reigns.map(
+    (reign) => `${reign.leader.term} ${reign.leader.node}: ${timeline.why(reign)}`,
+  );
+
+test('a leader that is killed is followed by another one', async (t) => {
+  const report = await judged(linesIn('killed'));
+  t.deepEqual(broken(report), []);
+  t.deepEqual(leadersIn(report), [
+    '1 N1: N1 had not heard from any leader',
+    '2 N2: N1 was down: it did nothing after line 549 until it restarted at line 884',
+  ]);
+  t.end();
+});
+
+test('a leader that is cut off is followed by another one', async (t) => {
+  const report = await judged(linesIn('split'));
+  t.deepEqual(broken(report), []);
+  t.equal(
+    leadersIn(report)[1],
+    '2 N3: N4 was cut off from N3: 12 of its messages did not arrive after line 938',
+  );
+  t.end();
+});
+
+test('two leaders of one term are found, and the vote that led to them', async (t) => {
+  const report = await judged(linesIn('two-leaders'));
+  const [first, second] = summaryOf(report);
+  t.equal(first?.heading, 'Broken: Election Safety (§5.2, Fig. 3)');
+  t.deepEqual(first?.lines, [
+    ['line 59', 'N3 leads term 1'],
+    ['line 67', 'N4 leads term 1'],
+  ]);
+  t.equal(second?.heading, 'Also broken: One vote per term (§5.2, Fig. 2 votedFor)');
+  t.end();
+});
+
+/** The log of the killed leader with a mistake in some of its lines, by the property that the mistake breaks. */
+const mistakes: Readonly<Record<string, (line: string, number: number) => string>> = {
+  'A leader has a majority': (line, number) => (number < 24 ? refused(line) : line),
+};
+
+const refused = (line: string) => line.replace('"reject":false', '"reject":true');
+
+test('each property is checked', async (t) => {
+  const lines = linesIn('killed');
+  for (const { property } of allLogChecks) {
+    const mistake = mistakes[property.name];
+    if (!mistake) continue;
+    const { violations } = await judged(lines.map((line, index) => mistake(line, index + 1)));
+    t.ok(violations.has(property.name), property.name);
+  }
+  t.end();
+});
+
+test('damaged and missing lines hide nothing else, and accuse nobody', async (t) => {
+  const lines = linesIn('split');
+  const damaged = lines.flatMap((line, index) =>
+    index % 50 === 7 ? [line.slice(0, 60)] : index % 50 === 20 ? [] : [line],
+  );
+  const report = await judged(damaged);
+  t.deepEqual(broken(report), []);
+  t.deepEqual(
+    report.timeline.reigns.map(({ leader }) => leader.node),
+    ['N4', 'N3'],
+  );
+  t.equal(report.unreadableCount, 48);
+  t.equal(report.unreadable[0]?.line, 8);
+  t.ok(report.gaps >= 47, `${report.gaps} gaps`);
+  // Without these lines, the leader seems to commit what nobody has acknowledged.
+  const silent = lines.filter((line) => !line.includes('"ReceiveAppendEntriesResponse"'));
+  t.deepEqual(broken(await judged(silent)), []);
+  const found = await judged(linesIn('two-leaders').filter((_, index) => index !== 5));
+  t.ok(found.violations.has('Election Safety'));
+  t.end();
+});

@@ -1,0 +1,28 @@
+// The chain of a log's terms tells the same as a list of its entries.
+
+import test from 'tape';
+import { differences, joined, partAt, unknown, withTerm } from '../../../apps/etcd-logs/parts.ts';
+import type { Part } from '../../../apps/etcd-logs/parts.ts';
+
+const termsIn = (log: Part, length: number) =>
+  Array.from({ length }, (_, at) => partAt(log, at + 1)?.term);
+
+/** Each term has two entries. */
+const terms = Array.from({ length: 200 }, (_, at) => Math.floor(at / 2) + 1);
+const long = terms.reduce((log, term, at) => (at % 2 ? log : withTerm(log, at + 1, term)), unknown);
+
+test('every entry of a long log has its term, also after its end is replaced', (t) => {
+  t.deepEqual(termsIn(long, 200), terms);
+  t.deepEqual(termsIn(withTerm(long, 78, 500), 79), [...terms.slice(0, 77), 500, 500]);
+  t.end();
+});
+
+test('two logs are joined and compared from where they part', (t) => {
+  const other = withTerm(withTerm(long, 4, 7), 6, 8);
+  t.deepEqual(termsIn(joined(long, 4, other, 7), 7), [1, 1, 2, 2, 7, 8, 8]);
+  t.deepEqual(termsIn(joined(long, 2, other, 7), 7), termsIn(other, 7));
+  t.deepEqual(differences(withTerm(long, 5, 3), other), [4, 5, 6]);
+  t.deepEqual(differences(long, long), []);
+  t.deepEqual(differences(long, unknown), [1]);
+  t.end();
+});

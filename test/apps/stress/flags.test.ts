@@ -1,0 +1,32 @@
+// Flags of `stress` that make no sense together get one message, before anything is built.
+
+import { join } from 'node:path';
+import test from 'tape';
+import { checkFlagsOfRun } from '../../../apps/cli/stress-flags.ts';
+import { root } from '../../../lib/root.ts';
+import { runStress } from './command.ts';
+
+test('a flag that the kind of run cannot use is refused by its name', (t) => {
+  for (const [flags, says] of [
+    [{ exec: 'true', runs: 2 }, /--runs needs virtual time, which is only for a lab/],
+    [{ exec: 'true', tests: '3A' }, /--tests needs virtual time, which is only for a lab/],
+    [{ realTime: true, runs: 2 }, /--runs needs virtual time\. Leave out --real-time/],
+    [{ realTime: true, tests: '3A' }, /--tests needs virtual time\. Leave out --real-time/],
+    [{ firstNode: 0, runs: 2 }, /Leave out --first-node/],
+    [{ tests: '3A', seconds: 5 }, /--seconds is for our own scenario/],
+    [{ seed: 'x' }, /--seed expects a whole number/],
+  ] as const)
+    t.throws(() => checkFlagsOfRun(flags), says);
+  t.doesNotThrow(() => checkFlagsOfRun({ exec: 'true', realTime: true, seed: '1' }));
+  t.doesNotThrow(() => checkFlagsOfRun({ tests: '3A', runs: 2, seed: '1' }));
+  t.end();
+});
+
+test('a recording takes no flag of a new run', async (t) => {
+  const recording = join(root, 'test/apps/stress/recordings/votes-twice.jsonl.gz');
+  const { code, says } = await runStress(t, [recording, '--real-time']);
+  t.deepEqual(
+    [code, says.trim()],
+    [2, `--real-time is for a new run, but ${recording} is a recording.`],
+  );
+});

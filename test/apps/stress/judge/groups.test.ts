@@ -1,0 +1,91 @@
+// A recording with several Raft groups is judged group by group, and its moment shows the one that matters.
+
+import test from 'tape';
+import type { Happening } from '../../../../apps/stress/judge/recording.ts';
+import { momentPage } from '../../../../apps/stress/report/page.ts';
+import { Tape } from '../report/moments.ts';
+
+class GroupTape extends Tape {
+  private group: string | undefined;
+
+  constructor(...groups: string[]) {
+    super();
+    const later = { version: 3, nodes: [], test: 'TestJoin', firstServer: 0 };
+    this.lines[0] = JSON.stringify({ ...JSON.parse(this.lines[0] ?? ''), ...later });
+    for (const group of groups) this.add({ type: 'group', group, nodes: ['n1', 'n2', 'n3'] });
+  }
+
+  in(group: string | undefined) {
+    this.group = group;
+    return this;
+  }
+
+  override add(happening: Happening) {
+    return super.add({ ...(this.group && { group: this.group }), ...happening });
+  }
+
+  ended(more = {}) {
+    this.in(undefined).add({ type: 'end', reason: 'done', ...more });
+    return this.moment();
+  }
+}
+
+test('two groups may have different leaders in one term', async (t) => {
+  const tape = new GroupTape('the controller', 'gid 100');
+  tape.in('the controller').vote('n1', 'n2', 1);
+  tape.in('gid 100').vote('n3', 'n2', 1);
+  tape.beat('n3', 'n2', 1);
+  const says = JSON.stringify((await tape.ended()).summary);
+  t.doesNotMatch(says, /Broken/);
+  t.match(says, /could be checked[^"]* in gid 100"/, 'an idle group has fewer rules');
+  t.match(says, /silence doesn't clear your Raft/);
+  t.match(says, /"the controller","no broken rule in 2 messages/);
+});
+
+test('the moment shows the first group that broke a rule, and nothing of the others', async (t) => {
+  const tape = new GroupTape('gid 100', 'gid 101');
+  tape.in('gid 100').vote('n1', 'n2', 1);
+  tape.in('gid 101').vote('n1', 'n2', 1);
+  for (const group of ['gid 100', undefined, 'gid 101'])
+    tape.in(group).add({ type: 'stderr', node: group ? 'n2' : 'tester', text: `said by ${group}` });
+  tape.in('gid 100').add({ type: 'kill', node: 'n2' });
+  tape.in('gid 101').vote('n3', 'n2', 1);
+  tape.in('gid 100').vote('n3', 'n2', 1);
+  const page = momentPage(await tape.ended());
+  t.match(page, /Broken in gid 101: /);
+  t.match(page, /<dt>gid 100<\/dt><dd>A node voted twice/, 'the other one is listed');
+  t.match(page, /said by gid 101/);
+  t.match(page, /said by undefined/, 'the clerks belong to no group');
+  t.doesNotMatch(page, /said by gid 100|is killed/);
+  t.doesNotMatch(page, /No partition/, "the tester's are not recorded");
+});
+
+test('a panic shows its own group, but the stacks of a test that hangs choose none', async (t) => {
+  const stacks = [{ node: 'n2', group: 'gid 101', says: 'here', frames: [] }];
+  const shown = async (reason: string) => {
+    const tape = new GroupTape('gid 100', 'gid 101');
+    tape.in('gid 100').vote('n1', 'n2', 1);
+    return tape.ended({ reason, stacks });
+  };
+  const panic = await shown('panic');
+  t.match(panic.program, /gid 101$/);
+  t.match(JSON.stringify(panic.summary), /n2, server 1 in gid 101/);
+  t.match((await shown('done')).program, /gid 100$/);
+});
+
+test('a run in which no group has started has a page, too', async (t) => {
+  const page = momentPage(await new GroupTape().ended());
+  t.match(page, /No server was seen to start/);
+  t.doesNotMatch(page, /NaN|Infinity|undefined/);
+});
+
+test('of many groups, the first few and the one that is shown are listed', async (t) => {
+  const names = Array.from({ length: 12 }, (_, gid) => `gid ${gid}`);
+  const tape = new GroupTape(...names);
+  for (const name of names.slice(9)) {
+    tape.in(name).vote('n1', 'n2', 1);
+    tape.vote('n3', 'n2', 1);
+  }
+  const says = JSON.stringify((await tape.ended()).summary);
+  t.match(says, /"gid 5",[^\]]*\],\["gid 9",[^\]]*\],\["5 more","a rule is broken in 2"/);
+});

@@ -1,0 +1,109 @@
+// A leader that never backs up is accused, and the correct leaders that look most like it are not.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import test from 'tape';
+import { root } from '../../../../../lib/root.ts';
+import { checks } from '../../../../../apps/stress/judge/checks.ts';
+import { runStress, scratchFolder } from '../../command.ts';
+import type { TimedScript } from './timed-script.ts';
+import { led, times } from './timed-script.ts';
+
+const isStuck = (run: TimedScript) => run.broken === checks.backsUp.name;
+
+/** Heartbeats, 100 ms apart, that are all refused. */
+function refused(run: TimedScript, rounds = 40) {
+  times(rounds, () => run.refuse(run.wait(100).probe(100)));
+  return run;
+}
+
+const brief = join(root, 'test/apps/stress/cases/stuck-backoff.jsonl.gz');
+
+test('200 ms of refusals prove nothing, because the leader may still be handling the first', async (t) => {
+  const { code, says } = await runStress(t, [brief, '--out', scratchFolder(t)]);
+  t.equal(code, 2, says);
+});
+
+test('a stuck leader gets exit code 1, even without client operations', async (t) => {
+  const file = join(scratchFolder(t), 'slower.jsonl');
+  const text = String(gunzipSync(readFileSync(brief)));
+  writeFileSync(
+    file,
+    text.replace(/"ms": ?([\d.]+)/g, (_, ms) => `"ms":${20 * ms}`),
+  );
+  const { code, says } = await runStress(t, [file, '--out', scratchFolder(t)]);
+  t.equal(code, 1);
+  t.match(says, /kept repeating a request that was refused.*prevLogIndex 2 .*5#the-idea/);
+});
+
+test('a leader is stuck only after many refusals and much time', (t) => {
+  t.ok(isStuck(refused(led())));
+  t.notOk(isStuck(refused(led(), 25)), 'too few');
+  const quick = led();
+  times(200, () => quick.refuse(quick.wait(0.5).probe(100)));
+  t.notOk(isStuck(quick), 'too quick');
+  const busy = led();
+  times(200, () => [busy.wait(5).probe(100), busy.probe(100)].map((each) => busy.refuse(each)));
+  t.notOk(isStuck(busy), 'a leader that sends more than it hears gets more time');
+  t.end();
+});
+
+test('a leader whose goroutines are stalled gets more time than a stall takes', (t) => {
+  const retried = (run: TimedScript, rounds: number) => {
+    times(rounds, () => run.refuse(run.wait(1).probe(100)));
+    return run;
+  };
+  t.notOk(isStuck(retried(led(), 300)));
+  t.ok(isStuck(retried(led(), 2100)));
+  t.end();
+});
+
+test('only refusals count that reached the leader, in its term, before it asked again', (t) => {
+  const [lost, pipelined, newer] = [led(), led(), led()];
+  times(200, () =>
+    lost.drop(lost.reply(lost.deliver(lost.wait(100).probe(100)), { success: false })),
+  );
+  t.notOk(isStuck(lost), 'lost replies');
+  const requests = Array.from({ length: 200 }, () => pipelined.wait(100).probe(100));
+  for (const request of requests) pipelined.wait(100).refuse(request);
+  t.notOk(isStuck(pipelined), 'requests that were already on their way');
+  times(40, () => newer.answer(newer.wait(100).probe(100), { success: false, term: 3 }));
+  t.notOk(isStuck(newer), 'refusals of the term');
+  t.end();
+});
+
+test('a leader that backs up slowly, or was paused, is not stuck', (t) => {
+  const slow = led();
+  times(90, (round) => slow.refuse(slow.wait(100).probe(100 - round)));
+  t.notOk(isStuck(slow));
+  const paused = refused(led(), 15);
+  paused.see({ type: 'pause', node: 'n1' });
+  paused.wait(5000).see({ type: 'resume', node: 'n1' });
+  t.notOk(isStuck(refused(paused, 16)));
+  t.end();
+});
+
+test('a leader may wait for a lost request while its heartbeats are refused, but not forever', (t) => {
+  const run = led();
+  run.drop(run.probe(99));
+  t.notOk(isStuck(refused(run, 90)));
+  t.ok(isStuck(refused(run, 20)));
+  t.end();
+});
+
+test('a follower may refuse while it installs a snapshot', (t) => {
+  const run = led();
+  const snapshot = { type: 'install_snapshot', term: 2, last_included_index: 90 };
+  run.answer(run.call('n1', 'n2', snapshot), {});
+  t.notOk(isStuck(refused(run, 90)));
+  t.end();
+});
+
+test('a leader is not blamed if the follower refuses what it has acknowledged, or the empty log', (t) => {
+  t.notOk(isStuck(refused(led().store('n1', 'n2', 2, [100, 1], []))));
+  const run = led();
+  times(40, () => run.refuse(run.wait(100).append('n1', 'n2', 2, [0, 0], [])));
+  t.notOk(isStuck(run));
+  t.end();
+});

@@ -1,0 +1,100 @@
+// Recordings of our own nodes with planted bugs are judged again. They stand for what users have stored, so don't regenerate them.
+
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import GithubSlugger from 'github-slugger';
+import test from 'tape';
+import { placeOf } from '../../../apps/stress/report/lessons.ts';
+import { sourceOf } from '../../../apps/cli/log-files.ts';
+import { judgeRecording } from '../../../apps/stress/judge/groups.ts';
+import { headerOf } from '../../../apps/stress/judge/recording.ts';
+import { checks } from '../../../apps/stress/judge/checks.ts';
+import { root, textOf } from '../../../lib/root.ts';
+import { describedBy, labOnly, runStress, scratchFolder } from './command.ts';
+
+const folder = join(root, 'test/apps/stress/recordings');
+const fileOf = (name: string) => join(folder, `${name}.jsonl.gz`);
+
+async function judged(file: string) {
+  const source = await sourceOf(file, 'recording');
+  return judgeRecording(source, (await headerOf(source))!);
+}
+
+test('in the recording of each bug, the first rule named describes it', async (t) => {
+  for (const [bug, fitting] of Object.entries({ ...describedBy, ...labOnly })) {
+    const { finding } = await judged(fileOf(bug));
+    t.ok(finding && fitting.includes(finding.rule), `${bug}: ${finding?.says}`);
+  }
+  t.equal(
+    readdirSync(folder).length,
+    Object.keys({ ...describedBy, ...labOnly }).length + 1,
+    'and one with odd names',
+  );
+});
+
+test("etcd's library is not accused when it tells a stale leader the newer term", async (t) => {
+  const judge = await judged(join(root, 'test/apps/stress/correct/etcd-prevote.jsonl.gz'));
+  t.equal(judge.finding?.says, undefined);
+  t.deepEqual(judge.vocabulary.lacks(checks.olderTerm), [], 'although that rule is on');
+});
+
+test('a names file lets the judge find a bug in a recording that it did not understand', async (t) => {
+  const args = [fileOf('odd-names'), '--out', scratchFolder(t)];
+  const blind = await runStress(t, args);
+  t.equal(blind.code, 0);
+  t.match(
+    blind.says,
+    /None of the \d+ rules for messages could be checked.*melon is not understood\. Fields not read: otter.*--names/,
+  );
+  const named = await runStress(t, [
+    ...args,
+    '--names',
+    join(root, 'test/apps/stress/odd-names.json'),
+  ]);
+  t.equal(named.code, 1);
+  t.match(named.says, /Broken: An entry was committed without a majority/);
+});
+
+test('the result in the documentation is what the command prints', async (t) => {
+  const [, shown = 'nothing'] = /```text\n(.*?)  lesson/s.exec(textOf('docs/stress.md')) ?? [];
+  const { says, code } = await runStress(t, [
+    join(root, 'test/apps/stress/cases/lab-with-lines.jsonl.gz'),
+    '--out',
+    scratchFolder(t),
+  ]);
+  t.equal(code, 1);
+  t.ok(says.includes(shown.replace(/\s+/g, ' ')), says);
+});
+
+test('a recording may be unpacked, saved on Windows, or cut off, but not damaged in the middle', async (t) => {
+  const packed = readFileSync(fileOf('votes-twice'));
+  const text = gunzipSync(packed).toString();
+  const file = join(scratchFolder(t), 'copy');
+  const read = async (bytes: string | Uint8Array) => {
+    writeFileSync(file, bytes);
+    return judged(file).then(({ finding }) => finding?.says ?? 'nothing', String);
+  };
+  const says = await read(packed);
+  const windows = `\ufeff${text.replaceAll('\n', '\r\n')}\r\n`;
+  for (const bytes of [text, windows, Buffer.from(windows, 'utf16le')])
+    t.equal(await read(bytes), says);
+  t.equal(await read(packed.subarray(0, packed.length / 2)), 'nothing');
+  t.match((await runStress(t, [file])).says, /Could not judge The recording stops before the end/);
+  t.match(await read(text.replace('"deliver"', '"deliver')), /Line 3 of recording is damaged/);
+  t.match(await read(text.replace('"version":1', '"version":99')), /from a newer raft-notebook/);
+});
+
+test('each rule leads to a heading of a lesson', (t) => {
+  const others = ['restart', 'catch-up', 'elections', 'timer', 'commands'] as const;
+  for (const topic of [...Object.values(checks), ...others]) {
+    const [chapter, anchor] = placeOf(topic);
+    const slugger = new GithubSlugger();
+    const headings = textOf(`chapters/${chapter}/README.md`).match(/(?<=^#+ ).*/gm) ?? [];
+    t.ok(
+      headings.some((heading) => slugger.slug(heading) === anchor),
+      `${chapter}#${anchor}`,
+    );
+  }
+  t.end();
+});

@@ -1,0 +1,138 @@
+// A result claims no more than was checked, and says what keeps the other rules off.
+
+import test from 'tape';
+import { namesIn } from '../../../../apps/stress/judge/names.ts';
+import { namesDraft } from '../../../../apps/stress/report/names-draft.ts';
+import { summaryOf, verdictOf } from '../../../../apps/stress/report/summary.ts';
+import { begun, Script } from '../judge/script.ts';
+
+const told = ({ judge }: Script) =>
+  summaryOf(judge, () => '')
+    .flatMap(({ heading, lines }) => [heading, ...lines.map(([, text]) => text)])
+    .join('\n');
+
+function finished(run: Script) {
+  const write = run.deliver(run.call('c1', 'n1', { type: 'write', key: 1, value: 1 }));
+  run.deliver(run.reply(write, { type: 'write_ok' }));
+  run.see({ type: 'end', reason: 'done' });
+  return run;
+}
+
+/** Its entries call their term `epoch`. */
+function withEpochs(names?: unknown) {
+  const run = new Script(3, names).elect('n1', 1, 'n2');
+  return run.store('n1', 'n2', 1, [0, 0], [], 0, { entries: [{ epoch: 2 }] });
+}
+
+test('the headline counts the rules, and says that nothing is broken only if elections and logs were checked', (t) => {
+  const mute = new Script().elect('n1', 1, 'n2');
+  mute.append('n1', 'n2', 1, [0, 0], [1]);
+  const cases: [Script, RegExp][] = [
+    [begun(), /^Nothing is broken in this run, and all \d+ rules/],
+    [mute, /^Nothing is broken in this run, but only \d+ of the \d+ rules/],
+    [withEpochs(), /^Only \d+ of the \d+ rules for messages could be checked, and none for logs\n/],
+    [new Script(), /^None of the \d+ rules/],
+  ];
+  for (const [run, headline] of cases) {
+    t.match(told(finished(run)), headline);
+    t.equal(verdictOf(run.judge), 'holds');
+  }
+  t.end();
+});
+
+test('a run that could not be judged claims no more, even if its recording does', (t) => {
+  t.match(told(begun()), /^Could not judge\n.*Up to there, nothing is broken, and all/);
+  const blind = withEpochs();
+  t.doesNotMatch(told(blind), /is broken/);
+  const says = 'The run was interrupted. Up to there, nothing is broken.';
+  blind.see({ type: 'end', reason: 'trouble', says });
+  t.match(told(blind), /interrupted\. Only \d+ of/);
+  t.end();
+});
+
+test('what keeps a rule off is named, and a guess in the draft accuses nobody until it is confirmed', (t) => {
+  const run = withEpochs();
+  t.match(
+    told(run),
+    /because no field of an entry is known to be its term\. Fields not read: entries\.epoch/,
+  );
+  const draft = namesDraft(run.judge, namesIn({ types: { ping: 'Heartbeat' } })) ?? '';
+  t.deepEqual(JSON.parse(draft), {
+    types: { ping: 'Heartbeat' },
+    fields: { 'entries.epoch': 'term?' },
+  });
+  t.equal(withEpochs(JSON.parse(draft)).broken, 'nothing');
+  t.equal(withEpochs(JSON.parse(draft.replace('?', ''))).broken, 'Only a leader sends entries');
+  t.end();
+});
+
+test('a program that only elects is not asked for names', (t) => {
+  const run = new Script().elect('n1', 1, 'n2');
+  run.answer(run.call('n1', 'n2', { type: 'AppendEntries', Term: 1, LeaderId: 0 }), {
+    Success: true,
+  });
+  t.doesNotMatch(told(run), /--names/);
+  t.equal(namesDraft(run.judge, namesIn()), undefined);
+  t.end();
+});
+
+test('two leaders are found in nested fields, and unused fields are not listed after the proof', (t) => {
+  const run = new Script();
+  const payload = {
+    Term: 1,
+    LeaderID: 'n1',
+    PrevLogIndex: 0,
+    PrevLogTerm: 0,
+    Entries: [],
+    LeaderCommit: 0,
+  };
+  for (const node of ['n1', 'n2'])
+    run.send(node, 'n3', { type: 'AppendEntries', term: 1, payload });
+  t.match(told(run), /^Broken: Two nodes led the same term\nElection Safety\n/);
+  t.doesNotMatch(told(run), /LeaderID|were off/);
+  t.end();
+});
+
+test("for etcd's messages, the confirmed draft turns the rules for logs on", (t) => {
+  const run = (names?: unknown) => {
+    const script = new Script(3, names);
+    const raft = { term: 2, logTerm: 1, index: 1, entries: [{ Term: 2, Index: 2 }], commit: 1 };
+    script.send('n1', 'n2', {
+      type: 'MsgApp',
+      raft: { ...raft, snapshot: { metadata: { index: 0 } } },
+    });
+    return script;
+  };
+  const draft = namesDraft(run().judge, namesIn()) ?? '';
+  t.deepEqual(JSON.parse(draft), {
+    types: { MsgApp: 'AppendEntries?' },
+    fields: { 'MsgApp.index': 'prevLogIndex?', 'MsgApp.logTerm': 'prevLogTerm?' },
+  });
+  t.match(told(run()), /need:.*Log Matching/);
+  t.doesNotMatch(told(run(JSON.parse(draft.replaceAll('?', '')))), /Log Matching/);
+  t.end();
+});
+
+test('the draft guesses no meaning that another field has, and no term in a list of numbers', (t) => {
+  const run = new Script();
+  run.append('n1', 'n2', 1, [0, 0], [], 0, { entries: [[7, 1]], appendIndex: 1 });
+  t.deepEqual(JSON.parse(namesDraft(run.judge, namesIn()) ?? '').fields, {
+    'append_entries.appendIndex': '?',
+    'entries.0': '?',
+    'entries.1': '?',
+  });
+  t.end();
+});
+
+test('a vote that is a number is named, and read only when the draft is confirmed', (t) => {
+  const voted = (names?: unknown) => {
+    const run = new Script(3, names);
+    for (const node of ['n1', 'n3']) run.answer(run.ask(node, 'n2', 1), { VoteGranted: 1 });
+    return run;
+  };
+  t.match(told(voted()), /request_vote_res is read only in part\. Fields not read: VoteGranted/);
+  const draft = namesDraft(voted().judge, namesIn()) ?? '';
+  t.equal(voted(JSON.parse(draft)).broken, 'nothing');
+  t.equal(voted(JSON.parse(draft.replace('?', ''))).broken, 'One vote per term');
+  t.end();
+});

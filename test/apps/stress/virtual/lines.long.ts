@@ -1,0 +1,155 @@
+// A proof leads to the faulty line of a lab. The bugs that our test lab lacks are planted in a copy of it.
+
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import test from 'tape';
+import { print } from '../../../../apps/cli/log-files.ts';
+import { root } from '../../../../lib/root.ts';
+import { allFaults } from '../../../../apps/stress/faults.ts';
+import { findLab } from '../../../../apps/stress/lab/find.ts';
+import { sayCode } from '../../../../apps/stress/report/code.ts';
+import { summaryOf } from '../../../../apps/stress/report/summary.ts';
+import { runScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
+import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
+import { ownLab, runStress } from '../command.ts';
+import { withNewGo } from './new-go.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'lines-'));
+process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+const raft = join(folder, 'lab/src/raft');
+cpSync(ownLab, join(folder, 'lab'), { recursive: true });
+cpSync(join(root, 'test/apps/stress/tester'), join(folder, 'lab/src'), { recursive: true });
+
+function plant(file: string, at: string, becomes: string) {
+  const text = readFileSync(join(raft, file), 'utf8');
+  if (!text.includes(at)) throw new Error(`expected ${at} in ${file}`);
+  writeFileSync(join(raft, file), text.replace(at, becomes));
+}
+
+plant(
+  'replication.go',
+  '\t// This bug only shows',
+  'if bug == "alias" { entries = rf.log[prev+1-rf.base:] }\n$&',
+);
+plant('replication.go', 'var reply AppendEntriesReply', '$&; if bug == "alias" { rf.GetState() }');
+plant(
+  'snapshot.go',
+  '\trf.log, rf.base, rf.snapshot =',
+  'if bug == "edge" { log[0].Term = rf.currentTerm }\n$&',
+);
+plant(
+  'snapshot.go',
+  '\t\trf.commit(args.Last',
+  'if bug == "installed-edge" { rf.log[0].Term = args.Term }\n$&',
+);
+plant(
+  'election.go',
+  '\tlastTerm :=',
+  'if bug == "clears-vote" && rf.role == follower {\nrf.votedFor = -1\n}\n$&',
+);
+// The wrapper of the course's skeleton.
+plant('election.go', 'rf.peers[peer].Call("Raft.RequestVote", ', 'rf.sendRequestVote(peer, ');
+plant(
+  'election.go',
+  'func (rf *Raft) becomeLeader',
+  'func (rf *Raft) sendRequestVote(peer int, args *RequestVoteArgs, reply *RequestVoteReply) bool {\nreturn rf.peers[peer].Call("Raft.RequestVote", args, reply)\n}\n$&',
+);
+
+/** `raft.go:12`, for the first line with this code, or for one that many lines below. */
+function lineOf(file: string, code: string, below = 0) {
+  const lines = readFileSync(join(raft, file), 'utf8').split('\n');
+  return `${file}:${lines.findIndex((line) => line.includes(code)) + 1 + below}`;
+}
+
+const sentEntries = `sent at ${lineOf('replication.go', '.Call(')} in sendEntries, from ${lineOf('replication.go', 'go rf.sendEntries')} in replicate`;
+const acknowledged = `AppendEntries ran to its end at ${lineOf('replication.go', 'reply.Success = true', 1)}`;
+
+let program: Promise<string> | undefined;
+
+/** The first proof that has these words. A search must find the same one, without any lines. */
+async function proofOf(t, bug: string, words: string) {
+  mkdirSync(join(folder, 'build'), { recursive: true });
+  program ??= buildScenario(findLab(raft), join(folder, 'build'));
+  const scenario = { program: await program, title: 'lab' };
+  process.env.BUG = bug;
+  t.teardown(() => delete process.env.BUG);
+  for (let seed = 1; seed <= 200; seed++) {
+    const job = { scenario, plan: { seed, seconds: 15, nodes: 3, faults: allFaults } };
+    const { finding } = (await runScenario(job)).judge;
+    if (!finding) continue;
+    const { judge } = await runScenario(job, undefined, join(folder, 'recording.jsonl.gz'));
+    const summary = summaryOf(judge, () => 'a lesson').slice(0, 1);
+    const says = print({ summary }, 1000).replace(/\s+/g, ' ');
+    if (!says.includes(words)) continue;
+    t.deepEqual([judge.finding.rule, judge.finding.ms], [finding.rule, finding.ms]);
+    t.notOk(finding.exhibits.some(([sent]) => sent.code));
+    return says;
+  }
+  return 'no such proof';
+}
+
+function includes(t, says: string, ...parts: string[]) {
+  for (const part of parts) t.ok(says.includes(part), `${part} is in: ${says}`);
+}
+
+test('a lost entry leads to the senders, the returns, and the cut', withNewGo, async (t) => {
+  const says = await proofOf(t, 'truncates-on-late-append', 'refuses in the same term');
+  const refused = `left by the return at ${lineOf('replication.go', 'ConflictIndex = rf.last', 1)}`;
+  const cut = `at ${lineOf('raft.go', 'rf.log = rf.log[:')} in truncateAfter, from ${lineOf('replication.go', 'truncateAfter(prev)')} in AppendEntries`;
+  includes(t, says, sentEntries, acknowledged, refused, 'cuts rf.log from length', cut);
+  t.doesNotMatch(says, /snapshot|changed|assumes/);
+});
+
+test('a second vote leads to the line that cleared the first', withNewGo, async (t) => {
+  const says = await proofOf(t, 'clears-vote', 'voted twice');
+  const cleared = `changes its vote at ${lineOf('election.go', 'rf.votedFor = -1')} in RequestVote`;
+  const asked = `sent at ${lineOf('election.go', 'rf.sendRequestVote(')} in startElection`;
+  includes(t, says, cleared, asked);
+});
+
+test('a request that changed leads to its slice, and not to terms', withNewGo, async (t) => {
+  const says = await proofOf(t, 'alias', 'Only a leader sends entries');
+  const remedy = `Copy the entries at ${lineOf('replication.go', 'entries = rf.log[')}`;
+  includes(t, says, 'Broken: A request changed after it was made', 'had changed from term', remedy);
+  t.doesNotMatch(says, /lesson|still acted/);
+});
+
+test('a wrong term at the edge of a snapshot leads to that snapshot', withNewGo, async (t) => {
+  const taken = await proofOf(t, 'edge', 'has called Snapshot');
+  includes(t, taken, `Snapshot ran to its end at ${lineOf('snapshot.go', 'rf.compact(index', 2)}`);
+  t.match(
+    taken,
+    /Entry (\d+) is the last one in a snapshot.*called Snapshot\(\1\).*is wrong for entry \1/,
+  );
+  const installed = await proofOf(t, 'installed-edge', 'gave it as');
+  const end = lineOf('snapshot.go', 'rf.commit(args.Last', 2);
+  includes(
+    t,
+    installed,
+    'this snapshot ends with entry',
+    `InstallSnapshot ran to its end at ${end}`,
+  );
+});
+
+test('a log that is not applied again is accused with an assumption', withNewGo, async (t) => {
+  includes(t, await proofOf(t, 'keepapplied', 'After a restart'), "replays Raft's log by itself");
+  t.doesNotMatch(await proofOf(t, 'asyncapply', 'Send each entry once'), /assumes/);
+});
+
+test("the course's tests and the page have the lines, too", withNewGo, async (t) => {
+  const args = [raft, '--tests', 'Restarts', '--seed', '1', '--runs', '10', '--out', 'out'];
+  const { says, cwd } = await runStress(t, args, { BUG: 'truncates-on-late-append' });
+  const page = readFileSync(join(cwd, 'out/moment.html'), 'utf8');
+  for (const text of [says, page]) includes(t, text, sentEntries, acknowledged, 'cuts rf.log');
+});
+
+test('in real time, messages and snapshots have their lines', withNewGo, async (t) => {
+  const args = [raft, '--real-time', '--faults', 'none', '--nodes', '3', '--seconds', '3'];
+  const { cwd } = await runStress(t, [...args, '--out', 'out']);
+  const events = String(gunzipSync(readFileSync(join(cwd, 'out/recording.jsonl.gz'))));
+  const places = events.split('\n').map((line) => sayCode(JSON.parse(line || '{}').code));
+  const sent = `sent at ${lineOf('replication.go', '.Call(')} in sendEntries`;
+  includes(t, [...new Set(places)].join(), sent, acknowledged, 'Snapshot ran to its end');
+});

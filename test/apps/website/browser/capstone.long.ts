@@ -1,0 +1,37 @@
+// The capstone in the workshop: a whole node, judged milestone by milestone.
+
+import { capstoneStarter } from '../../../../lib/scenario/files.ts';
+import { forgettingTimer, nodeAfter } from '../../../chapters/capstone/partial.ts';
+import { press, visit } from './in-browser.ts';
+
+visit(
+  'a student gets from the blank file to the last milestone',
+  `${capstoneStarter}.html`,
+  async (t, live, page) => {
+    page.setDefaultTimeout(180_000);
+    const write = async (text: string) => {
+      await page.evaluate(`localStorage.setItem('exercise:capstone', ${JSON.stringify(text)})`);
+      await page.reload();
+    };
+    const current = page.locator('.milestones [aria-current=true] b');
+    await page.locator('aside.fails').waitFor();
+    t.equal(await current.innerText(), 'Elect');
+    // What is cut out leaves type errors, which would fold the verdict away.
+    await write(`// @ts-nocheck\n${forgettingTimer(nodeAfter(1))}`);
+    await page.locator('aside h2', { hasText: 'needs the field log' }).waitFor();
+    t.equal(
+      await current.innerText(),
+      'Replicate',
+      'a departure from the paper holds nothing back',
+    );
+    await page.locator('.milestones').getByRole('button', { name: 'can wait forever' }).click();
+    await page.locator('aside h2', { hasText: 'can wait forever' }).waitFor();
+    await write(nodeAfter(2));
+    await page.getByText('2 of 5 milestones').waitFor();
+    t.equal(await current.innerText(), 'Repair');
+    await press(live, 'Details');
+    await write(nodeAfter(5));
+    await page.getByText('5 of 5 milestones').waitFor();
+    t.match(await page.locator('aside h2').innerText(), /Solved/);
+  },
+);

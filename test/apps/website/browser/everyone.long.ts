@@ -1,0 +1,126 @@
+// The notebook in a real browser, for readers who use only the keyboard, a screen reader, or no plan at all.
+
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from 'playwright-core';
+import type { Test } from 'tape';
+import { chapters } from '../../../../chapters/chapters.ts';
+import { traceText } from '../../../../lib/trace/format.ts';
+import { placeIn } from '../../../../apps/website/browser/address.ts';
+import { play } from '../../../../apps/website/browser/live-run.ts';
+import { at, barriersIn, openDetails, press, roleOf, share, tabTo, visit } from './in-browser.ts';
+
+const lessonOf = (chapter: string) => `chapters/${chapter}/index.html`;
+
+visit(
+  'a reader steps, crashes a node, asks why, and switches off a rule, all by keyboard',
+  `${lessonOf('03-voting')}#run=one-vote-a-term&step=0`,
+  async (t, live, page) => {
+    await tabTo(page, 'One step forward');
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('ArrowRight');
+    t.equal(await roleOf(live, 'B'), 'candidate');
+    await page.keyboard.press('ArrowLeft');
+    t.equal(await roleOf(live, 'B'), 'follower');
+    await page.keyboard.press('w');
+    await live.getByText('✓ is not the leader').waitFor();
+    await tabTo(page, 'A, ', 'Shift+Tab');
+    await page.keyboard.press('Enter');
+    await tabTo(page, 'Crash');
+    await page.keyboard.press('Enter');
+    t.equal(await roleOf(live, 'A'), 'down');
+    // The focus is back on the node, and its menu now begins with Restart.
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Enter');
+    t.equal(await roleOf(live, 'A'), 'follower');
+    await tabTo(page, 'Undo');
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Enter');
+    t.equal(await roleOf(live, 'A'), 'candidate');
+    await tabTo(page, 'Rule start-election');
+    await page.keyboard.press('Space');
+    await live.getByRole('button', { name: 'Without start-election' }).waitFor();
+  },
+);
+
+for (const { name } of chapters) {
+  visit(
+    `${name} can be read in every way, in light and dark`,
+    lessonOf(name),
+    async (t, live, page) => {
+      await at(live, 3);
+      await page.setViewportSize({ width: 390, height: 844 });
+      const width = await page.evaluate('document.documentElement.scrollWidth');
+      t.equal(width, 390, 'on a phone, nothing is wider than the screen');
+      // The other runs of a lesson have the same parts.
+      await page.evaluate(
+        `[...document.querySelectorAll('.live')].slice(1).forEach((each) => each.remove())`,
+      );
+      // Code looks the same everywhere, and has thousands of words.
+      t.deepEqual(
+        await barriersIn(page, name === '01-roles' ? 'document' : "{ exclude: ['pre'] }"),
+        [],
+      );
+    },
+  );
+}
+
+/** `.ci/run` sets a lower number, because ten times 500 clicks take minutes. */
+const clicks = Number(process.env.CLICKS ?? 500);
+
+/** Clicks, chooses, and types something random in a live run. */
+const playAtRandom = (seed: number) => `(async () => {
+  let state = ${seed};
+  const below = (end) => {
+    state = (state * 48271) % 2147483647;
+    return state % end;
+  };
+  const live = document.querySelector('.live');
+  const send = (target, event) => target.dispatchEvent(event);
+  for (let count = 0; count < ${clicks}; count++) {
+    const controls = [
+      ...live.querySelectorAll('button, summary, select, input:not([type=file])'),
+    ].filter((each) => !/^(Save|Copy (a link|the embed)|Download|Find)/.test(each.textContent));
+    const one = controls[below(controls.length)];
+    if (below(4) === 0) {
+      const key = ['ArrowLeft', 'ArrowRight', 'ArrowRight', 'w', 'Escape'][below(5)];
+      send(one, new KeyboardEvent('keydown', { key, bubbles: true }));
+    } else if (one.matches('select')) {
+      one.selectedIndex = below(one.options.length);
+      send(one, new Event('change', { bubbles: true }));
+    } else if (one.matches('[type=range]')) {
+      one.value = below(Number(one.max) + 1);
+      send(one, new Event('input', { bubbles: true }));
+    } else send(one, new MouseEvent('click', { bubbles: true, cancelable: true }));
+    await new Promise((resolve) => setTimeout(resolve));
+  }
+  // A run that still plays would go on between sharing and saving it.
+  for (const name of ['Pause', 'Exit'])
+    [...live.querySelectorAll('button')].find((each) => each.textContent === name)?.click();
+  live.querySelector('.share [aria-expanded=true]')?.click();
+})()`;
+
+/** Saves the run, and replays its address in Node. */
+async function isReplayed(t: Test, live: Locator, page: Page, name: string): Promise<void> {
+  await openDetails(live);
+  await share(live);
+  const [saved] = await Promise.all([page.waitForEvent('download'), press(live, 'Save this run')]);
+  const address = new URL(page.url()).hash.slice(1);
+  // A lesson may begin with a figure of the chapter before it.
+  const owner = new URLSearchParams(address).get('from') ?? name;
+  const chapter = chapters.find((each) => each.name === owner);
+  const place = chapter && placeIn(address, chapter);
+  const replayed = place && traceText(play(place.live).trace);
+  t.ok(replayed === readFileSync(await saved.path(), 'utf8'), 'Node replays it to the same bytes');
+}
+
+for (let seed = 1; seed <= 10; seed++) {
+  const { name = '' } = chapters[seed + 1] ?? {};
+  visit(
+    `a random reader of ${name} reaches only what the engine can`,
+    lessonOf(name),
+    async (t, live, page) => {
+      await page.evaluate(playAtRandom(seed));
+      await isReplayed(t, live, page, name);
+    },
+  );
+}

@@ -1,0 +1,88 @@
+// The search understands learners' questions.
+
+import test from 'tape';
+import { searchEntries } from '../../../../apps/website/html/site.ts';
+import { searchIn } from '../../../../apps/website/browser/find-sections.ts';
+import { laterQuestions, questions } from './questions.ts';
+
+const search = searchIn(searchEntries());
+const foundAmong = (query, ...texts) =>
+  searchIn(texts.map((text) => ({ address: '', page: '', title: '', text })))(query).map(
+    ({ text }) => text,
+  );
+
+test('a section with more of the words comes first, and filler words do not count', (t) => {
+  const texts = ['leader leader leader', 'a leader has a long log', 'why is it what it is'];
+  t.deepEqual(foundAmong('why is the leader log red', ...texts), [texts[1], texts[0]]);
+  t.end();
+});
+
+test('the search finds other forms of a word, and words that are half typed or mistyped', (t) => {
+  const pairs = [
+    ['crashes', 'crash'],
+    ['expiration', 'expire'],
+    ['entries', 'entry'],
+    ['partitioned', 'partitions'],
+    ['committed', 'commits'],
+    ['linearizable', 'linearizability'],
+    ['commitIndex', 'commit index'],
+    ['prevote', 'pre-vote'],
+  ];
+  const both = pairs.flatMap((pair) => [pair, pair.toReversed()]);
+  for (const [query, text] of [...both, ['lineariza', 'linearizable'], ['quorom', 'quorum']])
+    t.deepEqual(foundAmong(query, text, 'something else'), [text], query);
+  t.deepEqual(['', ' ?( ', 'xyzzy'].flatMap(search), []);
+  t.end();
+});
+
+test('the search knows the synonyms of the field, in any form', (t) => {
+  const pairs = [
+    ['servers', 'node'],
+    ['machine', 'replicas'],
+    ['quorums', 'majority'],
+    ['died', 'crashes'],
+    ['goes down', 'failure'],
+    ['cut off', 'partitioned'],
+    ['2PC', 'two-phase commit'],
+    ['3', 'three'],
+  ];
+  for (const [query, text] of pairs.flatMap((pair) => [pair, pair.toReversed()]))
+    t.deepEqual(foundAmong(query, text, 'something else'), [text], query);
+  t.deepEqual(foundAmong('server', 'a state machine'), []);
+  t.deepEqual(foundAmong('crash', 'it steps down'), []);
+  t.end();
+});
+
+test("a lesson's list of all rules is not searched", (t) => {
+  const lists = searchEntries().filter(
+    ({ address, text }) => address.startsWith('chapters/') && /All \d+ rules/.test(text),
+  );
+  t.deepEqual(lists, []);
+  t.end();
+});
+
+test('a chapter is found by the usual name of its subject, and a question finds its answer', (t) => {
+  t.equal(search('leader election')[0].address, 'chapters/03-voting/index.html');
+  for (const query of [
+    'why is commitIndex volatile',
+    'uncommitted entry leader crashes',
+    'session expiration',
+  ])
+    t.match(search(query)[0].address, questions[query]);
+  t.match(search('session expiration')[0].excerpt, /a session expires/);
+  t.end();
+});
+
+test("most learners' questions have an answer among the first three results", (t) => {
+  const all = Object.entries({ ...questions, ...laterQuestions });
+  const missed = all
+    .filter(
+      ([query, answer]) =>
+        !search(query)
+          .slice(0, 3)
+          .some(({ address }) => answer.test(address)),
+    )
+    .map(([query]) => query);
+  t.ok(missed.length <= all.length / 5, `${missed.length} missed: ${missed.join('; ')}`);
+  t.end();
+});

@@ -1,0 +1,151 @@
+// A live run is replayed from what the reader did to it.
+
+import test from 'tape';
+import { chapter } from '../../../../chapters/03-voting/chapter.ts';
+import { chapters } from '../../../../chapters/chapters.ts';
+import type { VotingState } from '../../../../chapters/03-voting/voting.ts';
+import type { RaftNode } from '../../../../lib/node/contract.ts';
+import { record, recordRun, scenarioOf } from '../../../../lib/scenario/scenario.ts';
+import { traceText } from '../../../../lib/trace/format.ts';
+import { viewOf } from '../../../../lib/stepper/keys.ts';
+import { momentOfStep, sceneOf } from '../../../../lib/stepper/scene.ts';
+import { screenOf } from '../../../../lib/stepper/screen.ts';
+import { plainText } from '../../../../lib/terminal/text.ts';
+import { addressOf, placeIn } from '../../../../apps/website/browser/address.ts';
+import { knownFindings } from '../../../../apps/website/markdown/known-findings.ts';
+import { brokenRun, hasRun } from '../../../../apps/website/browser/broken-run.ts';
+import { freshCluster } from '../../../../apps/website/browser/fresh.ts';
+import type { LiveRun } from '../../../../apps/website/browser/live-run.ts';
+import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
+import { withMove } from '../../../../apps/website/browser/moves.ts';
+import { runIn } from '../../../../apps/website/browser/opened.ts';
+
+const scenario = scenarioOf(chapter, 'one-vote-a-term');
+const recorded = asRecorded(chapter, scenario);
+const withoutLeader: LiveRun = { ...recorded, upTo: 10, moves: [{ type: 'crash', node: 'A' }, 40] };
+
+test('a run that nobody touches is the recorded run', (t) => {
+  t.deepEqual(play(recorded).trace, record(chapter, scenario).trace);
+  t.end();
+});
+
+test('a run shows every property that it violates, also if a later chapter has it', (t) => {
+  const broken = chapters.flatMap((each) =>
+    each.scenarios.filter(({ outcome }) => outcome.violates).map((one) => asRecorded(each, one)),
+  );
+  for (const live of broken) {
+    const { title, outcome } = live.scenario;
+    t.ok(play(live).violations.has(outcome.violates ?? ''), title);
+  }
+  t.end();
+});
+
+test('the other nodes elect a new leader after the reader has crashed the first one', (t) => {
+  const { moments, violations } = play(withoutLeader);
+  const states = moments.map(({ world }) => world.states);
+  t.equal(states[10]?.A?.role, 'leader');
+  const last = states.at(-1) ?? {};
+  t.ok([last.B, last.C].some((state) => state?.role === 'leader'));
+  t.equal(violations.size, 0);
+  t.end();
+});
+
+test('a reader goes back and does something else, and what came later is gone', (t) => {
+  const fresh = asRecorded(chapter, freshCluster(5));
+  const long = withMove(fresh, play(fresh), 0, 30);
+  const crashed = withMove(long, play(long), 20, { type: 'crash', node: 'B' });
+  t.deepEqual(crashed.moves, [20, { type: 'crash', node: 'B' }]);
+  t.deepEqual(play(crashed).trace.steps.slice(0, 20), play(long).trace.steps.slice(0, 20));
+  const fork = withMove(recorded, play(recorded), 7, 1);
+  t.deepEqual(play(fork).trace.steps.slice(0, 7), play(recorded).trace.steps.slice(0, 7));
+  t.equal(play(fork).trace.steps.length, 8);
+  t.end();
+});
+
+test('the same schedule without a condition shows every property that breaks', (t) => {
+  const rule = 'grant-vote';
+  const condition = 'has not voted for another candidate this term';
+  const { violations } = play({ ...recorded, without: [{ rule, condition }] });
+  t.deepEqual([...violations.keys()], ['One vote per term', 'Election Safety']);
+  t.equal(violations.get('Election Safety')?.later.says, 'A leads term 1');
+  t.end();
+});
+
+test('the address of a moment leads back to the same run', (t) => {
+  const without = [{ rule: 'count-vote', condition: 'the voter has not been counted yet' }];
+  const place = { live: { ...withoutLeader, without }, step: 12 };
+  const found = placeIn(addressOf(place), chapter);
+  t.deepEqual(found, place);
+  t.deepEqual(found && play(found.live).trace, play(place.live).trace);
+  t.end();
+});
+
+test('an address that makes no sense leads to the recorded run, or to none', (t) => {
+  t.equal(placeIn('run=unknown&step=3', chapter), undefined);
+  const found = placeIn(
+    'run=one-vote-a-term&step=x&moves=[-1,{}]&without=[{"rule":"no"}]',
+    chapter,
+  );
+  t.deepEqual(found, { live: recorded, step: 0 });
+  t.end();
+});
+
+test('the stepper in the terminal gives the address of the moment that it shows', (t) => {
+  const scene = sceneOf(chapter, play(recorded).trace);
+  const moment = momentOfStep(scene.moments, 8);
+  const view = { ...viewOf(0, moment), panel: 'help' as const };
+  const { lines } = screenOf(scene, view, 1, { columns: 120, rows: 60 });
+  const [, address] = /#([\w=&-]+)/.exec(plainText(lines.join('\n'))) ?? [];
+  const place = placeIn(address ?? '', chapter);
+  t.equal(place?.live.scenario, scenario);
+  t.equal(place?.step, 8);
+  t.end();
+});
+
+test("a graded run shows what a student's nodes did, and not ours", (t) => {
+  const votesTwice = chapter.node.without(
+    'grant-vote',
+    'has not voted for another candidate this term',
+  );
+  const own: RaftNode = {
+    init: (id, peers) => votesTwice.init(id, peers),
+    step(state, event) {
+      const { effects, state: after } = votesTwice.step(state as VotingState, event);
+      return { effects, state: after };
+    },
+  };
+  const { nodes, outcome, title, about } = scenario;
+  const { trace } = recordRun(
+    {
+      chapter: chapter.name,
+      scenario: 'safety',
+      title,
+      about,
+      outcome,
+    },
+    own,
+    { nodes },
+    scenario.script,
+  );
+  const { trace: opened, violations } = play(
+    runIn(traceText(trace), 'safety.trace.jsonl', [chapter]),
+  );
+  t.deepEqual(opened.steps, trace.steps);
+  t.ok(violations.has('Election Safety'));
+  t.end();
+});
+
+test('each run that shows what breaks without a part ends in what its page says', (t) => {
+  for (const each of chapters.slice(0, 6)) {
+    const wrong = knownFindings(each)
+      .filter(hasRun)
+      .filter((finding) => {
+        const { trace, violations } = play(brokenRun(each, finding));
+        return 'violates' in finding
+          ? !violations.has(finding.violates)
+          : trace.steps.every(({ prologue }) => prologue);
+      });
+    t.deepEqual(wrong, [], each.name);
+  }
+  t.end();
+});

@@ -1,0 +1,72 @@
+// The tour in a real browser.
+
+import { stops } from '../../../../chapters/tour/stops.ts';
+import { barriersIn, outOfSight, press, roleOf, tabTo, visit } from './in-browser.ts';
+
+const screens = [
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+];
+
+visit(
+  'a reader who always takes the first choice finishes the tour on any screen, and sees the picture with its buttons',
+  'index.html',
+  async (t, live, page) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.locator('.hero .action.main').click();
+    for (const screen of screens) {
+      await page.setViewportSize(screen);
+      await page.goto(page.url().replace(/#.*/, ''));
+      for (const { name, steps } of stops) {
+        await page.locator(`#${name} .live`).waitFor();
+        for (const { task } of steps) {
+          const parts = ['.cluster', '.says', '.choices'].map((part) => live.locator(part));
+          t.deepEqual(await outOfSight(...parts), [], name);
+          if (task) await live.locator('.row button').first().click();
+          while (/choosing|failed/.test(await live.getAttribute('data-state')))
+            await press(live, 'Show me');
+          t.deepEqual(await outOfSight(...parts), [], name);
+          await live.locator('.choices .main').click();
+        }
+      }
+      await page.getByRole('link', { name: 'Try Figure 8' }).waitFor();
+      t.equal(await page.evaluate('document.documentElement.scrollWidth'), screen.width);
+    }
+  },
+);
+
+visit(
+  'each anchor of the tour opens its stop, without barriers',
+  'tour.html',
+  async (t, _, page) => {
+    const released = 'why election majority commit cut-off heal restriction dare next'.split(' ');
+    for (const anchor of [...released, 'challenge']) {
+      await page.goto(page.url().replace(/#.*|$/, `#${anchor}`));
+      await page.reload();
+      t.ok(await page.locator(`#${anchor}`).isVisible(), anchor);
+      t.equal(await page.locator('main > section:visible').count(), 1);
+      t.deepEqual(await barriersIn(page), [], anchor);
+    }
+  },
+);
+
+visit(
+  'the tour is played by keyboard or in the picture, and moves between clicks unless the reader wants less motion',
+  'tour.html#election',
+  async (t, live, page) => {
+    await live.locator('.picture').getByText('heartbeat').first().waitFor();
+    await tabTo(page, 'Crash B');
+    await page.keyboard.press('Enter');
+    await live.locator('button:focus', { hasText: 'Try again' }).waitFor();
+    await page.keyboard.press('Enter');
+    await live.locator('.row button:focus').waitFor();
+    await live.locator('.node[data-target="A"]').click();
+    await live.getByText('and took over').waitFor();
+    t.equal(await roleOf(live, 'B'), 'leader');
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.reload();
+    const before = await live.locator('.picture').innerHTML();
+    await page.waitForTimeout(500);
+    t.equal(await live.locator('.picture').innerHTML(), before);
+  },
+);

@@ -1,0 +1,119 @@
+// A student downloads their work in a real browser, hands it in, and loads it again.
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { chapter as roles } from '../../../../chapters/01-roles/chapter.ts';
+import { chapter as voting } from '../../../../chapters/03-voting/chapter.ts';
+import { chapter as replication } from '../../../../chapters/04-replication/chapter.ts';
+import { graded, solutionText } from '../../cli/solutions.ts';
+import { visit } from './in-browser.ts';
+
+const pageOf = ({ name }) => `chapters/${name}/exercise.ts.html`;
+const storedIn = (page, { name }) => page.evaluate(`localStorage.getItem('exercise:${name}')`);
+
+/** Chapter 4 with the assignments of Figure 2. */
+const asInThePaper = solutionText(replication).replace(
+  /me\.(\w+Index) = \{ \.\.\.me\.\w+, (\[.*\]): (.*) \};/g,
+  'me.$1$2 = $3;',
+);
+
+async function verdictIn(page) {
+  const verdict = page.getByRole('complementary', { name: 'Verdict' });
+  const heading = verdict.filter({ hasNotText: /Checking|Loading/ }).locator('h2');
+  return heading.textContent({ timeout: 120_000 });
+}
+
+async function load(page, file, said) {
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    page.getByRole('button', { name: 'Load work' }).click(),
+  ]);
+  await chooser.setFiles(file);
+  await page.locator('.news').getByText(said).waitFor();
+}
+
+visit(
+  'grade says of a download what the workshop has said, and it loads into an empty browser',
+  pageOf(roles),
+  async (t, _, page, { address }) => {
+    const work = new Map([
+      [roles, solutionText(roles)],
+      [voting, solutionText(voting).replace('me.votedFor = request.from;', '')],
+      [replication, asInThePaper],
+    ]);
+    t.match(asInThePaper, /me\.matchIndex\[reply\.from\] = /);
+    const verdicts = [];
+    for (const [chapter, text] of work) {
+      await page.goto(address + pageOf(chapter));
+      await page.locator('.cm-content').press('ControlOrMeta+a');
+      await page.keyboard.insertText(text);
+      verdicts.push(await verdictIn(page));
+    }
+    t.equal(await page.locator('.mistake').count(), 0);
+    const hasLibrary = () =>
+      page.evaluate(
+        `performance.getEntriesByType('resource').some(({ name }) => name.includes('work-zip'))`,
+      );
+    t.notOk(await hasLibrary(), 'the zip library waits until it is needed');
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Download all work' }).click(),
+    ]);
+    t.ok(await hasLibrary());
+    const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-test-'));
+    t.teardown(() => rmSync(folder, { recursive: true }));
+    const zip = join(folder, download.suggestedFilename());
+    await download.saveAs(zip);
+
+    const out = ['--seed', '1', '--out', join(folder, 'graded')];
+    const { text: result } = await graded(zip, ...out);
+    const isFull = ({ name }) => new RegExp(`^${name}: (\\d+) of \\1 points`, 'm').test(result);
+    t.deepEqual([...work.keys()].map(isFull), [true, false, true]);
+    t.deepEqual(
+      verdicts.map((each) => each.startsWith('Solved')),
+      [true, false, true],
+    );
+    t.ok(result.replace(/\s+│/g, '').includes(verdicts[1]), 'the failure is the same');
+    t.doesNotMatch(result, /Type error|changes the state/);
+
+    await page.evaluate('localStorage.clear()');
+    await page.reload();
+    await load(page, zip, 'Loaded chapter 1, chapter 3, and chapter 4.');
+    for (const [chapter, text] of work) t.equal(await storedIn(page, chapter), text);
+    t.equal(await verdictIn(page), verdicts[2]);
+  },
+);
+
+visit(
+  'loading asks before it replaces different work, also in another tab',
+  pageOf(roles),
+  async (t, _, first, { browser, address }) => {
+    const context = await browser.newContext();
+    const [page, other] = [await context.newPage(), await context.newPage()];
+    await other.goto(address + pageOf(voting));
+    await page.goto(address + pageOf(roles));
+    const answers = [false, true];
+    const asked = [];
+    page.on('dialog', (dialog) => {
+      asked.push(dialog.message());
+      return answers.shift() ? dialog.accept() : dialog.dismiss();
+    });
+    const version = (text) => ({
+      name: '03-voting.ts',
+      mimeType: 'text/plain',
+      buffer: Buffer.from(text),
+    });
+    await load(page, version('// one'), 'Loaded chapter 3.');
+    await load(page, { ...version('PK'), name: 'work.zip' }, 'work.zip is damaged');
+    await load(page, version('// one'), 'Loaded chapter 3.');
+    t.deepEqual(asked, []);
+    await load(page, version('// two'), 'Kept your code for chapter 3.');
+    t.equal(await storedIn(page, voting), '// one');
+    await load(page, version('// two'), 'Loaded chapter 3.');
+    t.equal(await storedIn(page, voting), '// two');
+    t.match(asked[0], /different code for chapter 3/);
+    await other.locator('.cm-content').getByText('// two').waitFor();
+    await context.close();
+  },
+);

@@ -1,0 +1,315 @@
+// The workshop and the search in a real browser.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Locator, Page } from 'playwright-core';
+import { chapter as roles } from '../../../../chapters/01-roles/chapter.ts';
+import { chapter as voting } from '../../../../chapters/03-voting/chapter.ts';
+import { chapter as replication } from '../../../../chapters/04-replication/chapter.ts';
+import { chapter as paxos } from '../../../../chapters/12-paxos/chapter.ts';
+import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { typeCheck } from '../../../../lib/sandbox/type-check.ts';
+import { solutionText, withRules } from '../../cli/solutions.ts';
+import { visit } from './in-browser.ts';
+
+const first = 'chapters/01-roles/exercise.ts.html';
+const third = 'chapters/03-voting/exercise.ts.html';
+const withoutTimer = solutionText(roles).replace('act.restartHeartbeatTimer();', '');
+
+const verdictOf = (page: Page) => page.getByRole('complementary', { name: 'Verdict' });
+const paneOf = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+/** Waits for a final verdict with these words. */
+const says = (page: Page, words: string | RegExp) =>
+  verdictOf(page)
+    .filter({ hasNotText: /Checking/ })
+    .getByText(words)
+    .waitFor({ timeout: 120_000 });
+const textOf = async (part: Locator) => (await part.textContent()) ?? '';
+
+/** Replaces all that is in the editor. */
+async function write(page: Page, text: string): Promise<void> {
+  await page.locator('.cm-content').press('ControlOrMeta+a');
+  await page.keyboard.insertText(text);
+}
+
+visit(
+  'a student solves an exercise, breaks it again, and sees the run that shows why',
+  third,
+  async (t, live, page) => {
+    const solution = solutionText(voting);
+    const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
+    const saved = todo + solution.replace('me.votedFor = request.from;', "todo('grant-vote');");
+    await page.evaluate(`localStorage.setItem('exercise:03-voting', ${JSON.stringify(saved)})`);
+    await page.reload();
+    await says(page, 'pass every check so far');
+    t.match(await textOf(paneOf(page, 'Task')), /rule 3 of 7.*If the same candidate asks again/s);
+
+    await write(page, solution.replace(/me.votedFor === null \|\| .*from/, 'true'));
+    await says(page, 'The cause is in grant-vote');
+    await live.getByText('This is where grant-vote goes wrong').waitFor();
+    const harm = verdictOf(page).getByRole('link', { name: 'See how this does harm' });
+    const address = new URL((await harm.getAttribute('href')) ?? '', page.url());
+    t.ok((await page.request.get(address.href)).ok(), 'a link leads to the harm');
+    t.doesNotMatch(await textOf(verdictOf(page)), /npx/);
+
+    await write(page, solution);
+    await says(page, 'Solved');
+    await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
+    t.equal(await page.locator('.live:not(.living)').count(), 0, 'the failing run is gone');
+    t.equal(await page.evaluate(`localStorage.getItem('solved')`), '03-voting');
+    await verdictOf(page).getByRole('link', { name: 'On to chapter 4' }).click();
+    await page.waitForURL('**/04-replication/index.html');
+  },
+);
+
+visit(
+  'the verdict comes in two stages, and a change cancels the old work',
+  third,
+  async (t, _, page) => {
+    await says(page, 'Replace every');
+    // A stage may be over before a test could look at it.
+    await page.evaluate(`{
+    const verdict = document.querySelector('.workshop aside');
+    window.said = [];
+    new MutationObserver(() => said.push(verdict.textContent))
+      .observe(verdict, { subtree: true, childList: true, characterData: true });
+  }`);
+    const said = async () => (await page.evaluate<string[]>('said.splice(0)')).join('\n');
+    const solution = solutionText(voting);
+    await write(page, solution.replace('me.votedFor = request.from;', ''));
+    await says(page, 'The cause is in grant-vote');
+    t.match(
+      await said(),
+      /^Checking… This is from before[^]*Checking the rest…[^]*The cause is in[^]*\nA safeguard fails/,
+    );
+
+    await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
+    await page.waitForFunction(`said.some((each) => each.endsWith('Checking…'))`);
+    await write(page, solution);
+    await says(page, 'Solved');
+    t.match(await said(), /\nNothing wrong so far\..*Checking the rest…\nSolved[^\n]*$/);
+  },
+);
+
+visit('the picture shows the violation that the verdict names', third, async (t, live, page) => {
+  await write(page, solutionText(voting).replace('me.votedFor = me.id;', ''));
+  await says(page, 'The cause is in start-election');
+  const details = await textOf(verdictOf(page).locator('.details'));
+  const facts = [...details.matchAll(/step (\d+): (.*)/g)].slice(0, 2);
+  await verdictOf(page)
+    .getByRole('button', { name: `step ${facts[1]?.[1]}`, exact: true })
+    .first()
+    .click();
+  const shown = live.locator('.note.wrong');
+  await shown.first().waitFor();
+  t.equal(await shown.count(), 1);
+  for (const [, , fact = ''] of facts) t.ok((await textOf(shown)).includes(fact), fact);
+});
+
+visit('an exception has its line, also while our rules stand in', third, async (t, _, page) => {
+  const solution = solutionText(voting);
+  const throwing = solution.replace('me.votedFor = me.id;', "throw new Error('no');");
+  const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
+  const unfinished = todo + throwing.replace('me.votedFor = request.from;', "todo('grant-vote');");
+  for (const text of [throwing, unfinished]) {
+    await write(page, text);
+    const line = 1 + text.split('\n').findIndex((each) => each.includes("Error('no')"));
+    await verdictOf(page)
+      .getByRole('button', { name: `exercise.ts:${line}` })
+      .waitFor({ timeout: 120_000 });
+    t.match(await textOf(verdictOf(page)), /It throws at/);
+  }
+});
+
+visit(
+  'a student can import what our own rules import',
+  'chapters/12-paxos/exercise.ts.html',
+  async (t, _, page) => {
+    await write(page, solutionText(paxos));
+    await says(page, 'Solved');
+    t.equal(await page.locator('.mistake').count(), 0);
+  },
+);
+
+visit('the run of a missed goal shows what fails to happen', first, async (t, live, page) => {
+  await write(page, withoutTimer);
+  await says(page, 'A healthy leader does not stay');
+  t.match(await textOf(live), /No message was lost, but now A is follower/);
+  t.doesNotMatch(await textOf(live), /goes wrong/, 'it is not at the first, healthy step');
+  await verdictOf(page).getByRole('button', { name: 'step 1', exact: true }).click();
+  await live.getByText('This is where become-leader goes wrong').waitFor();
+});
+
+visit(
+  'the task and its hints stay while a student types, and completion offers what the chapter has',
+  first,
+  async (t, _, page) => {
+    const task = paneOf(page, 'Task');
+    await says(page, 'Replace every');
+    await task.getByRole('button', { name: 'become-leader' }).click();
+    await task.getByRole('button', { name: 'Hint' }).click();
+    // This gives the editor the focus, with the rule's todo selected.
+    await task.getByRole('button', { name: 'become-leader' }).click();
+    await page.keyboard.type('me.');
+    await says(page, 'A name is missing here');
+    await page.locator('.cm-completionLabel').first().waitFor();
+    t.deepEqual(await page.locator('.cm-completionLabel').allTextContents(), [
+      'id',
+      'peers',
+      'role',
+    ]);
+    t.match(await textOf(page.getByRole('option').first()), /The name of this node/);
+    t.match(await textOf(task), /rule 2 of 4.*ask anyone.*reacts to any event/s);
+    t.doesNotMatch(await textOf(task), /me\.role ===/, 'the solution is not shown');
+  },
+);
+
+visit('common type errors are put into plain words', third, async (t, _, page) => {
+  const line = 'me.votedFor = request.from;';
+  const mistakes = {
+    'me.votedfor = null;': 'Write: me.votedFor = null;',
+    'me.votesGranted.push(me.id);': 'Write: me.votesGranted = [...me.votesGranted, me.id];',
+    "act.reply({ type: 'RequestVoteReply', term: 1 });": 'term: 1, voteGranted: … });',
+    "me.currentTerm = 'one';": 'This is a string, but it must be a number.',
+    'act.send(me.id);': 'act.send takes (to, body). Write: act.send(me.id, …);',
+    'ballot = null;': 'Nothing here is called ballot.',
+  };
+  const text = solutionText(voting).replace(line, Object.keys(mistakes).join('\n'));
+  await write(page, text);
+  await says(page, 'Nothing here is called');
+  const said = await textOf(verdictOf(page));
+  for (const words of Object.values(mistakes)) t.ok(said.includes(words), words);
+  const inTerminal = await typeCheck(submittedText(voting, text));
+  t.deepEqual(
+    await page.locator('.mistake').allTextContents(),
+    inTerminal.map(({ line, message }) => `Line ${line}: ${message.replaceAll('`', '')}`),
+    'watch and grade say the same',
+  );
+  t.notOk(await verdictOf(page).locator('h2').isVisible(), 'the failing run is folded away');
+});
+
+visit('console.log shows its first lines', first, async (t, _, page) => {
+  const log = "console.log('now', me.role, me.peers); me.role = 'leader';";
+  const printed = page.getByRole('group', { name: 'Console' });
+  await write(page, withoutTimer.replace("me.role = 'leader';", log));
+  await says(page, 'A healthy leader does not stay');
+  t.match(await textOf(printed), /^step 1, A: now candidate \["B","C","D","E"\]\nstep 6, /);
+  t.equal(await page.locator('.mistake').count(), 0, 'it type-checks');
+  const loop = `for (let i = 0; i < 1000; i++) ${log}`;
+  await write(page, solutionText(roles).replace("me.role = 'leader';", loop));
+  await says(page, 'Solved');
+  t.equal((await textOf(printed)).split('\n').length, 50);
+});
+
+/** True if all of it is on the screen, and not scrolled out of its pane. */
+async function isInSight(part: Locator, height: number): Promise<boolean> {
+  const [box, pane] = await Promise.all([
+    part.boundingBox(),
+    paneOf(part.page(), 'Cluster').boundingBox(),
+  ]);
+  return box !== null && pane !== null && box.y >= pane.y && box.y + box.height <= height;
+}
+
+for (const [width, height] of [
+  [1280, 800],
+  [390, 844],
+] as const) {
+  visit(
+    `at ${width}×${height}, the cluster, its sentence, and its controls are visible together, in light and dark`,
+    first,
+    async (t, live, page) => {
+      await page.setViewportSize({ width, height });
+      await page.addScriptTag({ path: require.resolve('axe-core') });
+      const open = async (name: string) => {
+        if (width < 1000) await page.getByRole('button', { name, exact: true }).click();
+        for (const colorScheme of ['light', 'dark'] as const) {
+          await page.emulateMedia({ colorScheme });
+          const found = await page.evaluate(`axe.run().then(({ violations }) => violations
+            .filter(({ impact }) => /serious|critical/.test(impact))
+            .map(({ id, nodes }) => id + ': ' + nodes[0].html))`);
+          t.deepEqual(found, [], `no serious findings in ${colorScheme}`);
+        }
+      };
+      if (width < 1000) await open('Task');
+      for (const [text, verdict] of [
+        [withoutTimer, 'does not stay'],
+        [solutionText(roles), 'Solved'],
+      ] as const) {
+        if (width < 1000) await open('Code');
+        await write(page, text);
+        await says(page, verdict);
+        const scroller = `document.querySelector('.cm-scroller')`;
+        t.ok(
+          await page.evaluate(`${scroller}.scrollWidth <= ${scroller}.clientWidth`),
+          'lines wrap',
+        );
+        const control = live.getByRole('button', { name: /^(Play|Pause)$/ });
+        await open('Cluster');
+        await control.click();
+        for (const part of [live.locator('.cluster'), live.locator('.story'), control])
+          t.ok(await isInSight(part, height), `${String(part)} is in sight`);
+      }
+      const size = `[document.documentElement.scrollWidth, document.documentElement.scrollHeight]`;
+      t.deepEqual(await page.evaluate(size), [width, height], 'the page does not scroll');
+    },
+  );
+}
+
+visit(
+  'the search finds other forms of a word, and Enter opens the first result',
+  first,
+  async (t, _, page) => {
+    const search = page.getByRole('searchbox');
+    await search.fill('linearizable');
+    const result = page.locator('search a').first();
+    const address = new URL((await result.getAttribute('href')) ?? '', page.url());
+    t.match(await textOf(page.locator('search ul')), /linearizability/i);
+    await search.press('Enter');
+    await page.waitForURL(address.href);
+  },
+);
+
+visit(
+  'opened as a file, the workshop and the search say what to do',
+  first,
+  async (t, _, __, { browser, folder }) => {
+    // The browser complains in the console of this page.
+    const page = await browser.newPage();
+    await page.goto(pathToFileURL(join(folder, first)).href);
+    await page.getByRole('searchbox').fill('term');
+    t.match(await textOf(page.locator('main')), /The editor needs a web server/);
+    t.match(await textOf(page.locator('search ul')), /The search needs a web server/);
+    await page.close();
+  },
+);
+
+visit(
+  'a step that is written says that it works, and shows its run',
+  'chapters/04-replication/exercise.ts.html',
+  async (t, _, page) => {
+    const task = paneOf(page, 'Task');
+    await task.getByText('sendEntries(me, peer: NodeId, act)').waitFor();
+    const blank = readFileSync(
+      join(__dirname, '../../../../chapters/04-replication/exercise.ts'),
+      'utf8',
+    );
+    await write(page, withRules(blank, replication.steps[0].rules, solutionText(replication)));
+    await says(page, 'Step 1 works: A write reaches the followers');
+    await paneOf(page, 'Cluster').getByText('in the run of step 1').waitFor();
+    t.equal(await task.getByRole('img', { name: 'works' }).count(), 1);
+  },
+);
+
+visit(
+  'rules that pass every check are not called solved while a line is wrong',
+  third,
+  async (t, _, page) => {
+    await says(page, 'Replace every');
+    await write(page, `${solutionText(voting)}\nexport const count: number = 'three';\n`);
+    await says(page, 'No run has failed. Fix the code above first.');
+    const solved = page.getByText('Solved. Every check passes.');
+    await solved.waitFor({ state: 'attached' });
+    t.notOk(await solved.isVisible());
+  },
+);

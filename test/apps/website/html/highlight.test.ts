@@ -1,0 +1,34 @@
+// The colors of code on the website.
+
+import test from 'tape';
+import { highlight } from '../../../../apps/website/html/highlight.ts';
+import { textOf } from '../../../../lib/root.ts';
+
+test('keywords, strings, numbers and comments get a color, and names do not', (t) => {
+  const html = highlight("// say\nconst text: string = `a ${x} b` + 'c' + 1; /* end */");
+  const colored = [...html.matchAll(/<span class="(\w+)">([^<]*)<\/span>/g)].map(
+    ([, look, text]) => `${look} ${text?.trim()}`,
+  );
+  t.deepEqual(colored, [
+    'comment // say',
+    'keyword const',
+    'keyword string',
+    'string `a ${',
+    'string } b`',
+    "string 'c'",
+    'number 1',
+    'comment /* end */',
+  ]);
+  t.end();
+});
+
+test('code keeps every character', (t) => {
+  const text = textOf('chapters/09-clients/clients.ts');
+  const plain = highlight(text)
+    .replace(/<[^>]+>/g, '')
+    .replaceAll('&lt;', '<')
+    .replaceAll('&gt;', '>')
+    .replaceAll('&amp;', '&');
+  t.equal(plain, text);
+  t.end();
+});

@@ -1,0 +1,63 @@
+// The website: every link in it leads somewhere, and all markup of the pages becomes HTML.
+
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, posix } from 'node:path';
+import test from 'tape';
+import { filesUnder, pageFiles } from '../../../../apps/website/markdown/files.ts';
+import { writePages } from '../../../../apps/website/html/site.ts';
+
+/** A browser shows these files, and offers to save all others. */
+const isShown = /\.(html|svg|png)$/;
+
+/** Styles and programs. The tests in a browser load them. */
+const isBundle = /\.(css|js)$/;
+
+test('every link leads to a file that a browser shows, and to an anchor in it', async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'raft-site-'));
+  const repository = 'https://example.com/raft';
+  await writePages(folder, repository);
+  const files = new Set(filesUnder(folder));
+  const shown = new Map(
+    [...files]
+      .filter((file) => file.endsWith('.html'))
+      .map((file) => [file, readFileSync(join(folder, file), 'utf8')]),
+  );
+  t.ok(shown.size >= pageFiles().length, 'every page is there');
+  t.match(
+    shown.get('index.html'),
+    /action main" href="tour.html/,
+    'the first page offers the tour',
+  );
+  const idsIn = new Map(
+    [...shown].map(([file, text]) => [
+      file,
+      new Set([...text.matchAll(/\bid="([^"]+)"/g)].map(([, id]) => id)),
+    ]),
+  );
+  for (const [file, text] of shown) {
+    const broken = [...text.matchAll(/\b(?:href|src)="([^"]+)"/g)]
+      .map(([, address = '']) => address)
+      .filter((address) => !/^[a-z]+:/.test(address) && !isBundle.test(address))
+      .filter((address) => {
+        const [path = '', anchor] = address.replace(/\?[^#]*/, '').split('#');
+        const target = path === '' ? file : posix.join(posix.dirname(file), path);
+        if (!files.has(target) || !isShown.test(target)) return true;
+        return anchor !== undefined && !idsIn.get(target)?.has(anchor);
+      });
+    const plain = text.replace(/<(code|pre|svg|script)\b.*?<\/\1>/gs, '').replace(/<[^>]+>/g, '\n');
+    const unread = plain.split('\n').filter((line) => /\*\*|~~|\]\(|^\|/.test(line));
+    t.equal([...broken, ...unread].join('\n'), '', file);
+  }
+  const lessons = [...shown].filter(([file]) => /^chapters\/[^/]+\/index/.test(file));
+  const forTerminals = lessons.filter(([, text]) => /npm run (watch|hint)/.test(text));
+  t.deepEqual(forTerminals, [], 'no lesson sends its reader to a terminal for the exercise');
+  const unexplained = [...shown]
+    .filter(([, text]) => />np[mx] /.test(text) && !text.includes(`git clone ${repository}`))
+    .map(([file]) => file);
+  t.deepEqual(unexplained, [], 'every page with commands says how to get the code');
+  const contributing = shown.get('CONTRIBUTING.html')?.replace(/<[^>]+>/g, '') ?? '';
+  t.ok(contributing.includes('&lt;!-- terminal --&gt;'), 'a marker in code stays');
+  rmSync(folder, { recursive: true });
+  t.end();
+});

@@ -1,0 +1,67 @@
+// The page of questions: each answer links to what shows it, and the search finds it.
+
+import { posix } from 'node:path';
+import test from 'tape';
+import { currentText } from '../../../../apps/website/markdown/files.ts';
+import { parser } from '../../../../apps/website/html/markdown.ts';
+import { searchEntries } from '../../../../apps/website/html/site.ts';
+import { textOf } from '../../../../lib/root.ts';
+import { searchIn } from '../../../../apps/website/browser/find-sections.ts';
+
+const entries = searchEntries();
+const search = searchIn(entries);
+const answers = entries.filter(({ address }) => address.startsWith('docs/questions.html#'));
+
+/** Whether the page exists, and has the heading or the anchor. */
+function lands(link) {
+  const [path, anchor] = link.split('#');
+  const text = currentText(posix.join('docs', path));
+  if (text === undefined || anchor === undefined) return text !== undefined;
+  const hasHeading = parser()
+    .parse(text, {})
+    .some((token) => token.attrGet('id') === anchor);
+  return hasHeading || text.includes(`id="${anchor}"`);
+}
+
+test('every answer links to a run or to a section of a lesson, and the links land', (t) => {
+  const written = textOf('docs/questions.md').split(/^### /m).slice(1);
+  t.equal(written.length, answers.length, 'the search has every answer');
+  for (const answer of written) {
+    const [question] = answer.split('\n');
+    const links = [...answer.matchAll(/\]\((\.\.\/(?:traces\/|chapters\/[^)]+#)[^)]+)\)/g)];
+    t.ok(links.length > 0, question);
+    for (const [, link] of links) t.ok(lands(link), link);
+  }
+  t.end();
+});
+
+test('each question finds its own answer first, and shows how that begins', (t) => {
+  t.ok(answers.length >= 30);
+  for (const { address, title, text } of answers) {
+    const [first] = search(title);
+    t.equal(first.address, address, title);
+    t.equal(first.excerpt.slice(0, 40), text.slice(0, 40));
+  }
+  t.end();
+});
+
+test('a question in other words finds the same answer first', (t) => {
+  const otherWords = {
+    'How is Raft different from two-phase commit?': [
+      'raft vs 2PC',
+      'is log replication just a two phase commit',
+    ],
+    'Can a cluster have only two nodes?': ['2 node cluster', 'does it work with just 2 machines'],
+    'Do more nodes make a cluster faster?': [
+      'will adding servers improve performance',
+      'are bigger clusters quicker',
+    ],
+    'What if the leader commits an entry and then crashes before it tells the followers?': [
+      'leader dies after committing',
+      'master fails right after commit, is the write lost',
+    ],
+  };
+  for (const [question, queries] of Object.entries(otherWords))
+    for (const query of queries) t.equal(search(query)[0].title, question, query);
+  t.end();
+});

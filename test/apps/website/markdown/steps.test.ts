@@ -1,0 +1,56 @@
+// The steps on the page of a run.
+
+import test from 'tape';
+import { pageFiles } from '../../../../apps/website/markdown/files.ts';
+import { textOf } from '../../../../lib/root.ts';
+
+test('a page cites the paper where a step first names a rule', (t) => {
+  const pages = pageFiles().filter((file) => file.startsWith('traces/'));
+  const uncited = pages.flatMap((file) => {
+    const known = new Set<string>();
+    const named = textOf(file).matchAll(/^- \[`([a-z-]+)`\]\([^)]*protocol\.md#\1\)(.{2})/gm);
+    return [...named].flatMap(([, rule = '', next]) => {
+      const isFirst = !known.has(rule);
+      known.add(rule);
+      return isFirst && next !== ' (' ? [`${file}: ${rule}`] : [];
+    });
+  });
+  t.deepEqual(uncited, []);
+  t.end();
+});
+
+test('of a node that is down at the end, a page shows only what a crash leaves', (t) => {
+  const text = textOf('traces/08-persistence/executed-twice.md');
+  const crashed = [...text.matchAll(/^\| `(\w+)` \| (.*?) \|/gm)].filter(
+    ([, , says]) => says !== '–',
+  );
+  t.match(text, /^\| +\| A \(down\) \|/m);
+  t.deepEqual(
+    crashed.map(([, field]) => field),
+    ['currentTerm', 'votedFor', 'log'],
+  );
+  t.end();
+});
+
+test('a protocol page names the chapter at each rule that is new or changed in it', (t) => {
+  const text = textOf('traces/11-membership/protocol.md');
+  const listed = [...text.matchAll(/^(New|Changed) in this chapter: (.*)$/gm)].flatMap(
+    ([, , rules = '']) => [...rules.matchAll(/`([a-z-]+)`/g)].map(([, rule]) => rule),
+  );
+  const sections = text.split('\n### ').filter((section) => /^Listens to .*\[11\]/m.test(section));
+  t.ok(listed.includes('start-election'));
+  t.deepEqual(sections.map((section) => section.split('\n')[0]).sort(), listed.sort());
+  t.end();
+});
+
+test('folded steps always have a summary that is a sentence', (t) => {
+  const summaries = pageFiles().flatMap((file) =>
+    [...textOf(file).matchAll(/<summary>(Steps \d.*)<\/summary>/g)].map(([, says = '']) => says),
+  );
+  t.ok(summaries.length > 0);
+  t.deepEqual(
+    summaries.filter((says) => !/: .*[.!?]$/.test(says)),
+    [],
+  );
+  t.end();
+});

@@ -1,0 +1,16 @@
+// In no chapter, milestone, or choice of features does a node earn points by stopping. STOPPING=03-voting,prevote tries only some.
+
+import test from 'tape';
+import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { milestones } from '../../../chapters/capstone/milestones.ts';
+import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import { featureNames } from '../../../chapters/features.ts';
+import { rewardedIn } from './stopping.ts';
+
+test('a node that stops after its first election, or knows runs by heart, never gets more than a third', (t) => {
+  const names = [...chapters, ...milestones].map(({ name }) => name);
+  const all = [...names, ...featureNames, featureNames.join('+')];
+  for (const name of process.env.STOPPING?.split(',') ?? all)
+    t.deepEqual(rewardedIn(assignmentNamed(name)), [], name);
+  t.end();
+});

@@ -1,0 +1,221 @@
+// The package as a new user gets it: from a tarball, from a git URL, or globally, in an empty folder with a space in its name.
+
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import test from 'tape';
+import { filesUnder } from '../apps/website/markdown/files.ts';
+import { root, textOf } from '../lib/root.ts';
+import { writeExamples } from './apps/api/examples.ts';
+import { solutionText } from './apps/cli/solutions.ts';
+import { chapterNamed } from './support.ts';
+
+const home = realpathSync.native(mkdtempSync(join(tmpdir(), 'raft-package-')));
+// Windows keeps a folder until the last process in it has ended.
+test.onFinish(() => rmSync(home, { recursive: true, force: true, maxRetries: 10 }));
+
+/** As in a terminal, and not inside an npm script of ours. */
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(
+    ([name]) => !/^(npm_(?!config_(registry|cache|userconfig))|INIT_CWD)/i.test(name),
+  ),
+);
+
+/** npm is a batch file on Windows, which only a shell can start. */
+const npm = (cwd: string, ...args: string[]) =>
+  execFileSync('npm', process.platform === 'win32' ? args.map((each) => `"${each}"`) : args, {
+    cwd,
+    env,
+    stdio: 'pipe',
+    shell: process.platform === 'win32',
+  });
+
+const node = (cwd: string, ...args: string[]) =>
+  spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
+
+/** Packing builds dist/ again, so it must not happen in a checkout in which other tests run. */
+function copyOfCheckout(name: string): string {
+  const copy = join(home, name);
+  const listed = execFileSync(
+    'git',
+    ['ls-files', '-z', '--cached', '--others', '--exclude-standard'],
+    { cwd: root, encoding: 'utf8' },
+  );
+  for (const file of listed
+    .split('\0')
+    .filter((each) => each !== '' && existsSync(join(root, each))))
+    cpSync(join(root, file), join(copy, file));
+  return copy;
+}
+
+function tarball(): string {
+  const copy = join(home, 'packed');
+  if (!existsSync(copy)) {
+    copyOfCheckout('packed');
+    symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
+    npm(copy, 'pack');
+  }
+  return join(
+    copy,
+    readdirSync(copy).find((file) => file.endsWith('.tgz')),
+  );
+}
+
+function gitUrl(): string {
+  const cwd = copyOfCheckout('repository');
+  const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com'];
+  for (const args of [['init'], ['add', '.'], [...author, 'commit', '-m', 'Test']])
+    execFileSync('git', args, { cwd, stdio: 'pipe' });
+  return `git+${pathToFileURL(cwd).href}`;
+}
+
+/** Does what `init` says, and returns the folder of the new project. */
+function followInit(t: test.Test, cwd: string, bin: string): string {
+  const steps = /\n {2}cd first\n {2}npm install\n {2}npx raft-notebook watch 1\n/;
+  t.match(node(cwd, bin, 'init', 'first').stdout, steps);
+  const project = join(cwd, 'first');
+  npm(project, 'install', '--prefer-offline', '--no-audit');
+  t.match(inProject(project, 'watch', '1', '--once').stdout, /Hint: npx raft-notebook hint 1/);
+  return project;
+}
+
+const inProject = (project: string, ...args: string[]) =>
+  node(project, 'node_modules/raft-notebook/bin/raft-notebook.js', ...args);
+
+const isThere = (...[program, ...args]: string[]) =>
+  Boolean(process.env.NO_SKIPS) || spawnSync(program, args).status === 0;
+
+test('installed globally, it makes a project that has its own copy, and grades a capstone', (t) => {
+  const prefix = join(home, 'global');
+  npm(home, 'install', '--global', '--prefix', prefix, '--prefer-offline', '--no-audit', tarball());
+  const modules = String(npm(home, 'root', '--global', '--prefix', prefix)).trim();
+  const project = followInit(t, prefix, join(modules, 'raft-notebook/bin/raft-notebook.js'));
+  const own = join(project, 'node_modules/raft-notebook');
+  t.equal(realpathSync(own), own, 'it is no link, for which npm would write to the global copy');
+  if (isThere('python3', '--version')) {
+    cpSync(join(root, 'test/plain/raft.py'), join(project, 'capstone/raft.py'));
+    const { stdout, stderr } = inProject(project, 'grade', 'capstone', 'elect');
+    t.match(stdout + stderr, /passes Elect/);
+  }
+  if (isThere('go', 'version')) {
+    appendFileSync(join(project, 'capstone/raft.go'), '// Begun.\n');
+    const { stdout, stderr } = inProject(project, 'grade', 'capstone', 'capstone/raft.go');
+    t.match(stdout + stderr, /the state needs the field currentTerm/);
+  }
+  t.end();
+});
+
+for (const [kind, source, flags] of [
+  ['a tarball', tarball, []],
+  ['a git URL', gitUrl, ['--allow-git=root']],
+] as const) {
+  test(`installed from ${kind}, it runs a chapter, grades a student's project, serves the notebook, and has an API`, async (t) => {
+    const folder = join(home, `from ${kind}`);
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'package.json'), '{}');
+    npm(folder, 'install', '--prefer-offline', '--no-audit', ...flags, source());
+    const installed = join(folder, 'node_modules/raft-notebook');
+    const stamps = () =>
+      filesUnder(installed).map((file) => `${file} ${statSync(join(installed, file)).mtimeMs}`);
+    const before = stamps();
+    const deadLinks = filesUnder(installed)
+      .filter((file) => file.endsWith('.md') && !file.startsWith('node_modules/'))
+      .flatMap((file) =>
+        [...readFileSync(join(installed, file), 'utf8').matchAll(/\]\(([^):#\s]+)[#)]/g)]
+          .filter(([, path]) => !existsSync(join(installed, file, '..', path)))
+          .map(([, path]) => `${file} links to ${path}`),
+      );
+    t.deepEqual(deadLinks, []);
+    const bin = join(installed, 'bin/raft-notebook.js');
+    t.deepEqual(
+      readdirSync(join(folder, 'node_modules')).filter((name) =>
+        /lint|fmt|playwright|tsx|axe/.test(name),
+      ),
+      [],
+    );
+    t.match(String(npm(folder, 'exec', '--no', 'raft-notebook')), /New here\?/);
+    t.match(node(folder, bin, 'run', 'voting', '--print').stdout, /A clean election/);
+    t.match(
+      node(folder, bin, 'run', 'a-leader-has-a-majority', '--print').stdout,
+      /Election Safety/,
+    );
+    t.match(node(folder, bin, 'run', 'longest-log-leads', '--print').stdout, /Outcome/);
+    t.equal(node(folder, bin, 'watch', '3').status, 2, 'there are no exercises yet');
+
+    node(folder, bin, 'init', 'my raft');
+    const project = join(folder, 'my raft');
+    const exercise = join(project, 'chapters/03-voting/exercise.ts');
+    t.match(node(project, bin, 'watch', '3', '--once').stdout, /Hint: npx raft-notebook hint 3/);
+    const solved = solutionText(chapterNamed('03-voting'))
+      .replaceAll("'../../", "'raft-notebook/")
+      .replaceAll("'../", "'raft-notebook/chapters/");
+    writeFileSync(exercise, solved);
+    rmSync(join(project, 'chapters/13-database'), { recursive: true });
+    t.match(
+      node(folder, bin, 'init', 'my raft').stdout,
+      /^Added chapters\/13-database\/exercise\.ts, chapters\/13-database\/bug\.ts\. /,
+    );
+    t.equal(readFileSync(exercise, 'utf8'), solved);
+    const { stdout } = node(join(project, 'chapters'), bin, 'grade', '3');
+    t.match(stdout, /30 of 30 points/);
+    t.doesNotMatch(stdout, /Note:/);
+    t.match(node(project, bin, 'run', '3', '--exercise', '--print').stdout, /with your node/);
+    const tsc = join(folder, 'node_modules/typescript/bin/tsc');
+    t.equal(node(project, tsc).stdout, '', 'an editor finds all types');
+
+    const server = spawn(process.execPath, [bin, 'notebook'], { cwd: folder, env });
+    t.teardown(() => server.kill());
+    const [address] = /http\S+/.exec(String(await once(server.stdout, 'data')));
+    for (const page of ['chapters/03-voting/index.html', 'notebook.js', 'workshop/judge.js']) {
+      t.equal((await fetch(address.replace('localhost', '127.0.0.1') + page)).status, 200, page);
+    }
+
+    node(folder, bin, 'init', 'my course', '--course');
+    const course = ['grade', exercise, '--course', 'my course'];
+    t.match(node(folder, bin, ...course).stdout, /35 of 35 points/);
+    const tape = join(folder, 'node_modules/tape/bin/tape');
+    t.match(node(folder, tape, 'my course/03-voting/course.ts').stdout, /# pass +1\n/);
+
+    const examples = writeExamples(folder);
+    const strict = ['--noEmit', '--strict', '--module', 'nodenext', '--allowImportingTsExtensions'];
+    const types = textOf('test/apps/api/types.ts').replaceAll(
+      '../../../apps/api/index.ts',
+      'raft-notebook',
+    );
+    writeFileSync(join(folder, 'types.ts'), types);
+    t.equal(
+      node(folder, tsc, ...strict, ...examples, 'types.ts').stdout,
+      '',
+      'the examples have the right types',
+    );
+    for (const example of examples) {
+      const { status, stdout, stderr } = node(
+        folder,
+        '--require',
+        require.resolve('tsx/cjs'),
+        example,
+      );
+      t.ok(status === 0 && stdout.includes('# ok'), `${example} ${stderr}`);
+    }
+    const imported = "import { Run } from 'raft-notebook'; console.log(typeof Run)";
+    t.equal(node(folder, '--input-type=module', '--eval', imported).stdout.trim(), 'function');
+    followInit(t, folder, bin);
+    t.deepEqual(stamps(), before, 'nothing has written into the installation');
+  });
+}
