@@ -12,7 +12,7 @@ import { shortLogs } from '../lib/trials/falling-behind.ts';
 import { repairsLogs, replicates, successor } from '../lib/trials/logs.ts';
 import { removeAndAdd } from '../lib/trials/members.ts';
 import { powerFailure } from '../lib/trials/restarts.ts';
-import { stormsWithClients, stormsWithRestarts } from '../lib/trials/storms.ts';
+import { stormsWithClients, stormsWithRestarts } from '../lib/trials/survive-storms.ts';
 import { rubric as upToRepair } from './05-conflict-backoff/rubric.ts';
 import { chapter as chapter6 } from './06-partitions/chapter.ts';
 import { checkQuorum, commitRule } from './06-partitions/rubric.ts';

@@ -55,7 +55,7 @@ test("Goal: A node that comes back disturbs nobody", async (t) => {
 });
 
 // Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a bare majority serves its clients, and every node catches up. (§5.2, §5.4.3, §5.6, thesis §3.8)
-// Its code is in lib/trials/storms.ts.
+// Its code is in lib/trials/survive-storms.ts.
 test("Goal: Survives storms and restarts", async (t) => {
   t.equal(missed('storms-with-restarts'), undefined);
 });

@@ -85,7 +85,7 @@ test("Goal: A snapshot arrives, whatever interrupts it", async (t) => {
 });
 
 // Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a bare majority serves its clients, every node catches up, and every kind of request gets its answer. (§5.6, §8, thesis §6.3, §6.4)
-// Its code is in lib/trials/storms.ts.
+// Its code is in lib/trials/survive-storms.ts.
 test("Goal: Serves its clients through storms and restarts", async (t) => {
   t.equal(missed('storms-with-clients'), undefined);
 });

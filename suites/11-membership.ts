@@ -109,7 +109,7 @@ test("Goal: Two nodes, and a change that only one of them stores", async (t) => 
 });
 
 // Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a bare majority serves its clients, and members leave and join, even after a request to add a node that is down. (§6, §8, thesis §3.10, §4.1, §4.2, §4.3)
-// Its code is in lib/trials/storms.ts.
+// Its code is in lib/trials/survive-storms.ts.
 test("Goal: Changes its members through storms and restarts", async (t) => {
   t.equal(missed('storms-with-changes'), undefined);
 });

@@ -8,7 +8,7 @@ import type { Line } from '../../lib/terminal/section.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
 import type { Lab } from '../stress/lab/find.ts';
 import { readPrints } from '../stress/report/prints.ts';
-import { some, summaryOf, verdictOf } from '../stress/report/summary.ts';
+import { plural, summaryOf, verdictOf } from '../stress/report/summary.ts';
 import { buildTests } from '../stress/virtual/course-tests.ts';
 import { guardedFolder } from '../stress/virtual/guard.ts';
 import { Pool } from '../stress/virtual/pool.ts';
@@ -115,10 +115,12 @@ async function count(
   const pool = new Pool();
   try {
     progress.clear();
-    progress.show(`Starting ${some(runs * firsts.length, 'run')}. Ctrl-C reports what has ended.`);
+    progress.show(
+      `Starting ${plural(runs * firsts.length, 'run')}. Ctrl-C reports what has ended.`,
+    );
     for await (const [job, outcome] of pool.results(task, jobs(), signal)) {
       tally.add(job, outcome);
-      progress.show(`Of ${some(runs * firsts.length, 'run')}, so far: ${tally.counts}`);
+      progress.show(`Of ${plural(runs * firsts.length, 'run')}, so far: ${tally.counts}`);
     }
   } finally {
     await pool.stop();

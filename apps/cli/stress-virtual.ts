@@ -12,7 +12,7 @@ import {
   searchSummary,
   unrepeatedSections,
 } from '../stress/report/search.ts';
-import { saySeconds, some } from '../stress/report/summary.ts';
+import { saySeconds, plural } from '../stress/report/summary.ts';
 import { guardedFolder } from '../stress/virtual/guard.ts';
 import { Pool } from '../stress/virtual/pool.ts';
 import { buildScenario } from '../stress/virtual/scenario.ts';
@@ -71,7 +71,7 @@ async function findRun({
   const pool = new Pool();
   const tryPlans = tryingIn(pool, scenario, signal);
   const showRuns = (done: number, ms: number) =>
-    progress.show(`${done} of ${some(runs, 'run')} done, ${sayDuration(ms)} of virtual time`);
+    progress.show(`${done} of ${plural(runs, 'run')} done, ${sayDuration(ms)} of virtual time`);
   const showBest = ({ seed, ms }: Tried) =>
     progress.show(`Seed ${seed} fails after ${saySeconds(ms)}. Looking for a simpler run`);
   try {

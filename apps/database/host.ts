@@ -1,6 +1,7 @@
 // Runs a node for real. The node only says what to do. The host does it, in the same order, and tells the node what happens.
 
 import type {
+  ClientAnswer,
   Effect,
   Message,
   NodeEvent,
@@ -12,8 +13,6 @@ import type {
 import { isMessage, timeoutEvent } from '../../lib/node/contract.ts';
 import type { DiskFile } from './disk.ts';
 import type { Recorder, Sent } from './record.ts';
-
-export type Answer = Extract<Effect, { type: 'answer' }>;
 
 /** Like the simulated cluster, three heartbeats fit into the shortest election timeout (§5.6). */
 const heartbeatMs = 75;
@@ -31,7 +30,7 @@ export interface Surroundings {
   readonly recorder: Recorder;
   /** Sends a message if possible. It may be lost. */
   readonly send: (message: Message) => void;
-  readonly answer: (answer: Answer) => void;
+  readonly answer: (answer: ClientAnswer) => void;
   /** Called after a step in which the node has got a new snapshot. */
   readonly compacted?: (before: NodeState, after: NodeState) => void;
   /** Called after the node has changed its role. */

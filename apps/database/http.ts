@@ -2,13 +2,13 @@
 
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
-import type { ClientCommand, LocalEvent, NodeId } from '../../lib/node/contract.ts';
+import type { ClientAnswer, ClientCommand, LocalEvent, NodeId } from '../../lib/node/contract.ts';
 import { isRead } from '../../lib/node/key-value.ts';
 import { changesMembers, fixedMembers } from './abilities.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { deleted, full, noSession, register, useLimits } from './commands.ts';
 import type { DiskFile } from './disk.ts';
-import type { Answer, Host } from './host.ts';
+import type { Host } from './host.ts';
 import type { Peers } from './peers.ts';
 import {
   allowOnly,
@@ -37,7 +37,7 @@ interface Reply {
 
 interface Waiter {
   readonly command: string | undefined;
-  readonly tell: (answer: Answer) => void;
+  readonly tell: (answer: ClientAnswer) => void;
 }
 
 export class Front {
@@ -85,7 +85,7 @@ export class Front {
   };
 
   /** Passes on what the node tells a client. */
-  answer(answer: Answer): void {
+  answer(answer: ClientAnswer): void {
     const key = keyOf(answer);
     const waiting = this.waiting.get(key) ?? [];
     this.waiting.delete(key);
@@ -133,7 +133,7 @@ export class Front {
   }
 
   /** Puts `useLimits` into the log before this leader's first write, unless it is known to be there. */
-  private request(command: ClientCommand): Promise<Answer | undefined> {
+  private request(command: ClientCommand): Promise<ClientAnswer | undefined> {
     const { state } = this.host;
     if (this.isOurs && state.role === 'leader' && !isRead(command.command) && !usesLimits(state))
       this.host.handle({ type: 'ClientRequest', command: useLimits });
@@ -151,7 +151,7 @@ export class Front {
     if (isRival || this.used.isReused(this.host.state, command)) throw reused();
   }
 
-  private async executeOnce(command: ClientCommand): Promise<Answer | undefined> {
+  private async executeOnce(command: ClientCommand): Promise<ClientAnswer | undefined> {
     const answer = await this.request(command);
     // Another command with this number may have been in the log, but not yet applied.
     const isOther =
@@ -161,7 +161,7 @@ export class Front {
   }
 
   /** Executes a command under a name of this node. */
-  private async execute(command: string): Promise<Answer | undefined> {
+  private async execute(command: string): Promise<ClientAnswer | undefined> {
     const name = this.unused.pop() ?? {
       client: `${this.id}${this.peers.life}n${++this.names}`,
       sequence: 0,
@@ -174,7 +174,7 @@ export class Front {
     return answer;
   }
 
-  private replyTo(command: string, answer: Answer | undefined, path: string): Reply {
+  private replyTo(command: string, answer: ClientAnswer | undefined, path: string): Reply {
     if (!answer) {
       return {
         status: 504,
@@ -214,7 +214,7 @@ export class Front {
     return { status: 307, text: `${leader} leads: ${location}`, location };
   }
 
-  private ask(event: LocalEvent, key: string): Promise<Answer | undefined> {
+  private ask(event: LocalEvent, key: string): Promise<ClientAnswer | undefined> {
     return new Promise((resolve) => {
       const giveUp = () => {
         const others = (this.waiting.get(key) ?? []).filter((each) => each.tell !== tell);
@@ -223,7 +223,7 @@ export class Front {
         resolve(undefined);
       };
       const timer = setTimeout(giveUp, answerMs);
-      const tell = (answer: Answer) => {
+      const tell = (answer: ClientAnswer) => {
         clearTimeout(timer);
         resolve(answer);
       };

@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../lib/node/contract.ts';
 import { etcdReader, nodeNames } from './etcd.ts';
-import type { Report } from './judge.ts';
-import { judge } from './judge.ts';
+import type { Report } from './check-trace.ts';
+import { judge } from './check-trace.ts';
 import type { Source } from '../../lib/lines.ts';
 import { UnusableLog } from '../../lib/lines.ts';
 import type { Observation, Unreadable } from './observation.ts';

@@ -4,8 +4,8 @@ import { electionSafety } from '../../lib/checks/election-properties.ts';
 import type { Violation } from '../../lib/checks/property.ts';
 import type { Section } from '../../lib/terminal/section.ts';
 import { onlyTerms } from './check.ts';
-import type { Report } from './judge.ts';
-import { allLogChecks } from './judge.ts';
+import type { Report } from './check-trace.ts';
+import { allLogChecks } from './check-trace.ts';
 import type { Reign } from './timeline.ts';
 
 /** Leaders seldom change. If there are more of them, only the first and the last are shown. */

@@ -11,7 +11,7 @@ import type {
   Trace,
   TraceStep,
 } from '../../lib/trace/trace.ts';
-import type { Report } from './judge.ts';
+import type { Report } from './check-trace.ts';
 import type { Known, Scene, States, Story } from './story.ts';
 import { violationsIn } from './summary.ts';
 

@@ -1,7 +1,7 @@
 // Waits until a cluster without faults serves its clients, and ends the run if it doesn't. Each function throws Over then.
 
 import { performance } from 'node:perf_hooks';
-import { some } from './report/summary.ts';
+import { plural } from './report/summary.ts';
 import type { Lookout } from './lookout.ts';
 import { fairWeather } from './network.ts';
 import type { Stage } from './stage.ts';
@@ -27,7 +27,7 @@ export async function awaitFirstWrite({ recorder, lookout }: Stage): Promise<voi
   const seen =
     recorder.judge.messages === 0
       ? 'The nodes sent each other nothing.'
-      : `The messages show ${some(elections.terms.size, 'election')} and ${some(elections.leaders.size, 'leader')}.`;
+      : `The messages show ${plural(elections.terms.size, 'election')} and ${plural(elections.leaders.size, 'leader')}.`;
   const told = progress.error ? `The last answer was ${progress.error}.` : 'No write was answered.';
   recorder.fail(
     `No write succeeded in ${firstWriteSeconds} s, even without faults. ${seen} ${told}`,

@@ -16,7 +16,7 @@ import { departure, unsafe } from '../../lib/checks/stakes.ts';
 import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';
 import { powerFailure } from '../../lib/trials/restarts.ts';
-import { stormsWithRestarts } from '../../lib/trials/storms.ts';
+import { stormsWithRestarts } from '../../lib/trials/survive-storms.ts';
 import { rubric as before } from '../07-prevote/rubric.ts';
 
 /** Also for Paxos. */

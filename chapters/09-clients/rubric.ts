@@ -13,7 +13,7 @@ import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';
 import { exactlyOnce, readsAtOldLeader, retries, usesLeases } from '../../lib/trials/clients.ts';
 import { readsAfterElection } from '../../lib/trials/re-election.ts';
-import { stormsWithClients } from '../../lib/trials/storms.ts';
+import { stormsWithClients } from '../../lib/trials/survive-storms.ts';
 import { rubric as before } from '../08-persistence/rubric.ts';
 
 export const sessions: Feature = {

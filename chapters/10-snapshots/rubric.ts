@@ -20,7 +20,7 @@ import {
   snapshotAgain,
   voteAfterSnapshot,
 } from '../../lib/trials/late-snapshots.ts';
-import { stormsWithClients } from '../../lib/trials/storms.ts';
+import { stormsWithClients } from '../../lib/trials/survive-storms.ts';
 import { rubric as before } from '../09-clients/rubric.ts';
 
 export const snapshots: Feature = {

@@ -34,7 +34,7 @@ import {
   removeAndAdd,
   unreachableNode,
 } from '../../lib/trials/members.ts';
-import { stormsWithChanges } from '../../lib/trials/storms.ts';
+import { stormsWithChanges } from '../../lib/trials/survive-storms.ts';
 import { underLoad } from '../../lib/trials/transfers.ts';
 import { rivalOfSuccessor } from '../../lib/trials/rivals.ts';
 import { rubric as before } from '../10-snapshots/rubric.ts';

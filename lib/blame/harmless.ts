@@ -1,14 +1,12 @@
 // Differences between two correct nodes, which never do harm.
 
 import { sameContent } from '../node/canonical.ts';
-import type { Effect, Message, NodeState, Saved, Write } from '../node/contract.ts';
+import type { ClientAnswer, Effect, Message, NodeState, Saved, Write } from '../node/contract.ts';
 import { afterWrite, afterWrites, diskOf } from '../node/disk.ts';
 import { keyOf } from '../node/key-value.ts';
 import { logOf } from '../node/log.ts';
 import type { HandledStep } from './evidence.ts';
 import type { Fields } from './fields.ts';
-
-type Answer = Extract<Effect, { type: 'answer' }>;
 
 /** What our nodes do only from some chapter on. */
 interface ChapterFeatures {
@@ -200,7 +198,7 @@ export function withAllEntries(
 }
 
 /** An answer without the result, unless our node would give one. */
-export function withoutResult(answer: Answer, ours: readonly Effect[]): Effect {
+export function withoutResult(answer: ClientAnswer, ours: readonly Effect[]): Effect {
   const { result = null } = answer;
   return (
     ours.find((each) => !('result' in each) && sameContent({ ...each, result }, answer)) ?? answer

@@ -1,4 +1,4 @@
-// Mixes a student's rules with ours, and finds the steps in which one of them does something else than its counterpart.
+// Mixes a student's rules with ours, and finds the steps in which one of them does something different from its counterpart.
 
 import { differences, sameContent } from '../node/canonical.ts';
 import type { Effect, NodeEvent, NodeState, RaftNode, StepResult } from '../node/contract.ts';
@@ -96,7 +96,7 @@ export class RuleMixer {
     }
   }
 
-  /** The rules that do something else than ours in a step. */
+  /** The rules that do something different from ours in a step. */
   differencesIn(step: HandledStep): RuleDifference[] {
     const found: RuleDifference[] = [];
     const { event } = step;

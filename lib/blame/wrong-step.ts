@@ -1,4 +1,4 @@
-// Picks the step in which a node went wrong, among all those in which it did something else than ours.
+// Picks the step in which a node went wrong, among all those in which it did something different from ours.
 
 import { messagesIn } from '../checks/effects.ts';
 import { differences, sameContent } from '../node/canonical.ts';

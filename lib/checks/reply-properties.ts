@@ -12,7 +12,7 @@ import { field, ledBefore, termOf } from './steps.ts';
 const endlessRoundTrips = 30;
 
 /** An AppendEntries that a leader sent in answer to a reply. */
-interface Answer {
+interface FollowUp {
   readonly step: number;
   /** The follower when it sent that reply. */
   readonly follower: NodeState;
@@ -32,7 +32,7 @@ export const exchangesEnd = everyStep({
   says: 'A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever.',
   needsHistory: true,
   watch() {
-    const answers = new WeakMap<NodeEvent, Answer>();
+    const answers = new WeakMap<NodeEvent, FollowUp>();
     return ifCompleted(({ step, node, state, event, received, effects }, before) => {
       if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received) return undefined;
       // A leader that is only ever rejected misses a goal, once the nodes have to repair their logs.

@@ -4,7 +4,7 @@ import type { Cluster } from './cluster.ts';
 import type { Random } from './random.ts';
 import type { Act, Step } from './step.ts';
 import { keyOf } from '../node/key-value.ts';
-import type { ClientCommand, Effect, NodeId } from '../node/contract.ts';
+import type { ClientAnswer, ClientCommand, NodeId } from '../node/contract.ts';
 
 /** All times are virtual milliseconds. */
 export interface Habits {
@@ -36,8 +36,6 @@ const usual: Habits = {
   late: 0,
   isAnonymous: false,
 };
-
-type Answer = Extract<Effect, { type: 'answer' }>;
 
 class Client {
   readonly name: string;
@@ -103,12 +101,12 @@ class Client {
     }
   }
 
-  private waitsFor({ command, client, sequence }: Answer): boolean {
+  private waitsFor({ command, client, sequence }: ClientAnswer): boolean {
     if (this.habits.isAnonymous) return command === this.waiting.command;
     return client === this.name && sequence === this.waiting.sequence;
   }
 
-  private hear({ applied, leaderId, result }: Answer, node: NodeId, time: number): void {
+  private hear({ applied, leaderId, result }: ClientAnswer, node: NodeId, time: number): void {
     this.leader = applied ? node : leaderId;
     if (!applied) {
       // Who knows no leader may know one a little later.

@@ -1,11 +1,11 @@
 // Puts the steps of a diagram into rows, each with the narrator's words for what happens in it.
 
 import { worldsOf } from '../moment/worlds.ts';
-import type { Deed } from '../narrator/changes.ts';
-import { sayDeeds } from '../narrator/changes.ts';
+import type { VerbPhrase } from '../narrator/changes.ts';
+import { sayPhrases } from '../narrator/changes.ts';
 import { gistOf } from '../narrator/messages.ts';
 import { sayDisk, tell } from '../narrator/narrator.ts';
-import { deedsIn, sayOutcome } from '../narrator/outcome.ts';
+import { phrasesIn, sayOutcome } from '../narrator/outcome.ts';
 import { refusalIn } from '../narrator/refusals.ts';
 import type { Trace, TraceStep } from '../trace/trace.ts';
 import { crashesWithin, statesOf } from '../trace/trace.ts';
@@ -27,7 +27,7 @@ export function rowsOf(trace: Trace, { steps, messages }: Selection): Row[] {
   const isSilent = (record: TraceStep) => {
     const { step, node = '' } = record;
     const [before, after] = [states[step - 1]?.[node], states[step]?.[node]];
-    return !senders.has(step) && before && after && deedsIn(record, before, after).length === 0;
+    return !senders.has(step) && before && after && phrasesIn(record, before, after).length === 0;
   };
   const joins = (row: readonly TraceStep[], next: TraceStep) =>
     row.every((step) => {
@@ -59,7 +59,7 @@ const areAlike = ({ message: one }: SentMessage, { message: other }: SentMessage
 function sayRow(trace: Trace, steps: readonly TraceStep[]): string {
   const worlds = worldsOf(trace);
   const sentences: string[] = [];
-  const doers = new Map<string, { readonly deeds: Deed[]; readonly nodes: string[] }>();
+  const doers = new Map<string, { readonly phrases: VerbPhrase[]; readonly nodes: string[] }>();
   // Of the replies that a node counts, the last has the result.
   const latest = new Map(steps.map((step) => [step.node, step]));
   for (const happened of latest.values()) {
@@ -73,21 +73,21 @@ function sayRow(trace: Trace, steps: readonly TraceStep[]): string {
     if (!was || !is || act.type === 'observed') continue;
     const refusal = refusalIn(happened, is);
     // The lifeline shows a new term.
-    const deeds = [...deedsIn(happened, was, is), ...(refusal ? [refusal.deed] : [])].filter(
+    const phrases = [...phrasesIn(happened, was, is), ...(refusal ? [refusal.phrase] : [])].filter(
       ([verb], _, all) => verb !== 'move' || all.length === 1,
     );
-    const key = sayDeeds(deeds);
-    if (act.type !== 'deliver' && deeds.length > 0) sentences.push(`${node} ${key}.`);
+    const key = sayPhrases(phrases);
+    if (act.type !== 'deliver' && phrases.length > 0) sentences.push(`${node} ${key}.`);
     else if (refusal?.why && latest.size === 1) sentences.push(`${node} ${key}: ${refusal.why}.`);
-    else if (deeds.length > 0)
-      doers.set(key, { deeds, nodes: [...(doers.get(key)?.nodes ?? []), node] });
+    else if (phrases.length > 0)
+      doers.set(key, { phrases, nodes: [...(doers.get(key)?.nodes ?? []), node] });
     else if (latest.size === 1) sentences.push(sayOutcome(happened, was, is));
     if (act.type === 'deliver' && crashesWithin(happened))
       sentences.push(`${node} crashes midway.`);
     if (happened.disk) sentences.push(sayDisk(happened));
   }
   const done = [...doers.values()].map(
-    ({ deeds, nodes }) => `${list(nodes.toSorted())} ${sayDeeds(deeds, nodes.length > 1)}.`,
+    ({ phrases, nodes }) => `${list(nodes.toSorted())} ${sayPhrases(phrases, nodes.length > 1)}.`,
   );
   const isIdle = steps.every(
     ({ changed = {}, effects = [] }) => Object.keys(changed).length + effects.length === 0,

@@ -8,8 +8,8 @@ import { JsonNode } from '../sandbox/json-node.ts';
 import type { Assignment } from '../scenario/assignment.ts';
 import type { Explanation } from './explain.ts';
 import { explain } from './explain.ts';
-import type { Options as Judging, Verdict } from './judge.ts';
-import { judge } from './judge.ts';
+import type { Options as Judging, Verdict } from './judge-by-rubric.ts';
+import { judge } from './judge-by-rubric.ts';
 import type { Context } from './results.ts';
 import { resultsOf } from './results.ts';
 

@@ -12,7 +12,7 @@ import { runActs, shorten } from '../search/shorten.ts';
 import { actsUntilRepeat, shortenMiss } from '../search/shorten-miss.ts';
 import { expect, Missed, missedIn, startOf } from '../trials/trial.ts';
 import { Budget } from './budget.ts';
-import type { Failure, Verdict } from './judge.ts';
+import type { Failure, Verdict } from './judge-by-rubric.ts';
 import { play } from './play.ts';
 
 export interface Explanation {

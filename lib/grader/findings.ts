@@ -5,7 +5,7 @@ import { harmRunOf } from '../checks/stakes.ts';
 import type { Assignment } from '../scenario/assignment.ts';
 import type { TraceHeader } from '../trace/trace.ts';
 import { hasHarmRun } from './harm-runs.ts';
-import type { Failure } from './judge.ts';
+import type { Failure } from './judge-by-rubric.ts';
 import { sayFacts, sayHarm, sayRule, sayStep } from './words.ts';
 
 /** `end` is the last step of the trace. */

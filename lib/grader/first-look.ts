@@ -3,7 +3,7 @@
 
 import type { Unscored } from '../report/manifest.ts';
 import type { Assignment } from '../scenario/assignment.ts';
-import type { Verdict } from './judge.ts';
+import type { Verdict } from './judge-by-rubric.ts';
 import type { Plan } from './plans.ts';
 import { plansOf } from './plans.ts';
 import { play } from './play.ts';

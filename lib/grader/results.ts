@@ -8,7 +8,7 @@ import { isAboutSafety } from '../checks/stakes.ts';
 import { codeOfCheck, codeOfGoal } from './checks-code.ts';
 import type { Stall } from './at-work.ts';
 import type { Explanation } from './explain.ts';
-import type { Failure, Verdict } from './judge.ts';
+import type { Failure, Verdict } from './judge-by-rubric.ts';
 import { placesOfThrow } from './thrown.ts';
 import type { Source } from './words.ts';
 import { placeOf, sayExplained, sayFacts, sayHarm, sayNote, sayThrown } from './words.ts';

@@ -5,7 +5,7 @@ import type { RaftNode } from '../node/contract.ts';
 import type { Place } from '../sandbox/errors.ts';
 import { ThrownError } from '../sandbox/errors.ts';
 import { startingFrom } from '../scenario/start.ts';
-import type { Failure, Verdict } from './judge.ts';
+import type { Failure, Verdict } from './judge-by-rubric.ts';
 
 /** A node that throws when it starts has no run. */
 const mayBeThrown = ({ violation, acts }: Failure): boolean =>

@@ -11,7 +11,7 @@ import type { EffectRecord } from '../trace/trace.gen.ts';
 import type { Trace } from '../trace/trace.ts';
 import { ContractKeeper } from './contract.ts';
 import { findingsOf } from './findings.ts';
-import type { Failure } from './judge.ts';
+import type { Failure } from './judge-by-rubric.ts';
 import { paperTest, safetyTest } from './results.ts';
 import { sayFacts, sayHarm } from './words.ts';
 import { isAboutSafety } from '../checks/stakes.ts';

@@ -15,7 +15,7 @@ import { sayEffect, sayFields, sayMessage, sayValues } from '../trace/words.ts';
 import type { Explanation } from './explain.ts';
 import { contrastOf, contrastOfParts } from './contrast.ts';
 import { hasHarmRun } from './harm-runs.ts';
-import type { Failure } from './judge.ts';
+import type { Failure } from './judge-by-rubric.ts';
 
 /** The file that was handed in. */
 export interface Source {

@@ -1,7 +1,7 @@
 // Follows what clients and administrators have asked, and what they were told.
 
 import type { World } from '../cluster/world.ts';
-import type { Effect, NodeId } from '../node/contract.ts';
+import type { ClientAnswer, NodeId } from '../node/contract.ts';
 import type { Happened } from './happened.ts';
 
 export interface Exchange {
@@ -29,7 +29,6 @@ export const administrator = 'admin';
 const mostKept = 24;
 
 type Request = Pick<Exchange, 'client' | 'sequence' | 'command'>;
-type Answer = Extract<Effect, { type: 'answer' }>;
 
 export const isOpen = ({ status }: Exchange): boolean =>
   status === 'waiting' || status === 'abandoned';
@@ -73,7 +72,7 @@ export function exchangesAfter(
     .map((each) => (isAbandoned(each) ? { ...each, status: 'abandoned', changedAt: step } : each));
 }
 
-function noteAnswer(all: Exchange[], answer: Answer, node: NodeId, step: number): void {
+function noteAnswer(all: Exchange[], answer: ClientAnswer, node: NodeId, step: number): void {
   const { command, sequence, applied, result, leaderId } = answer;
   const { client = /^(voters|leader) /.test(command) ? administrator : undefined } = answer;
   const request = { client, sequence, command };

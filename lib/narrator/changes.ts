@@ -9,10 +9,10 @@ import { logOf } from '../node/log.ts';
 import { isEntry, list } from '../trace/words.ts';
 
 /** A verb in its plain form, and the rest: `commit`, `entry 3`. */
-export type Deed = readonly [verb: string, rest: string];
+export type VerbPhrase = readonly [verb: string, rest: string];
 
 /** Only the event tells whether a new snapshot is the node's own. */
-export function changesOf(before: NodeState, after: NodeState, event?: NodeEvent): Deed[] {
+export function changesOf(before: NodeState, after: NodeState, event?: NodeEvent): VerbPhrase[] {
   return [
     ...roleChanges(before, after),
     ...(event?.type === 'InstallSnapshot'
@@ -22,34 +22,37 @@ export function changesOf(before: NodeState, after: NodeState, event?: NodeEvent
   ];
 }
 
-function roleChanges(before: NodeState, { id, role, currentTerm, votedFor }: NodeState): Deed[] {
-  const deeds: Deed[] = [];
+function roleChanges(
+  before: NodeState,
+  { id, role, currentTerm, votedFor }: NodeState,
+): VerbPhrase[] {
+  const phrases: VerbPhrase[] = [];
   const isNewTerm = currentTerm !== before.currentTerm;
   const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
   if (role !== before.role || (isNewTerm && role !== 'follower'))
-    deeds.push(['become', `${role === 'leader' ? role : `a ${role}`}${inTerm}`]);
-  else if (isNewTerm) deeds.push(['move', `to term ${currentTerm}`]);
+    phrases.push(['become', `${role === 'leader' ? role : `a ${role}`}${inTerm}`]);
+  else if (isNewTerm) phrases.push(['move', `to term ${currentTerm}`]);
   if (votedFor && votedFor !== id && (votedFor !== before.votedFor || isNewTerm))
-    deeds.push(['vote', `for ${votedFor}`]);
-  return deeds;
+    phrases.push(['vote', `for ${votedFor}`]);
+  return phrases;
 }
 
-function logChanges(before: NodeState, after: NodeState): Deed[] {
-  const deeds: Deed[] = [];
+function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
+  const phrases: VerbPhrase[] = [];
   const [old, log] = [logOf(before), logOf(after)];
   const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
-  if (from <= old.lastIndex) deeds.push(['delete', sayEntries(from, old.lastIndex, old)]);
+  if (from <= old.lastIndex) phrases.push(['delete', sayEntries(from, old.lastIndex, old)]);
   const appended = from <= log.lastIndex && sayEntries(from, log.lastIndex, log);
-  if (appended) deeds.push(['append', appended]);
+  if (appended) phrases.push(['append', appended]);
   const [first, last] = [(before.commitIndex ?? 0) + 1, after.commitIndex ?? 0];
-  if (first > last) return deeds;
+  if (first > last) return phrases;
   const committed = sayEntries(first, last, logWith(last, before, after));
   // Two entries may go by the same words.
-  deeds.push(['commit', committed === appended && first !== from ? `entry ${first}` : committed]);
-  return deeds;
+  phrases.push(['commit', committed === appended && first !== from ? `entry ${first}` : committed]);
+  return phrases;
 }
 
-function snapshotChanges(before: NodeState, after: NodeState, verb: string): Deed[] {
+function snapshotChanges(before: NodeState, after: NodeState, verb: string): VerbPhrase[] {
   const [had, has] = [before, after].map(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0);
   if (has && has !== had) return [[verb, `a snapshot up to entry ${has}`]];
   const { lastIncludedIndex } = logOf(after);
@@ -59,15 +62,15 @@ function snapshotChanges(before: NodeState, after: NodeState, verb: string): Dee
 }
 
 /** Paxos agrees on a single value. */
-function valueChanges(before: NodeState, after: NodeState): Deed[] {
+function valueChanges(before: NodeState, after: NodeState): VerbPhrase[] {
   const [accepted, chosen] = ['accepted', 'chosen'].map(
     (name) => !sameContent(fieldOf(before, name), fieldOf(after, name)) && fieldOf(after, name),
   );
-  const deeds: Deed[] = [];
+  const phrases: VerbPhrase[] = [];
   if (isEntry(accepted))
-    deeds.push([after.role === 'leader' ? 'propose' : 'accept', accepted.command]);
-  if (typeof chosen === 'string') deeds.push(['learn', `that ${chosen} is chosen`]);
-  return deeds;
+    phrases.push([after.role === 'leader' ? 'propose' : 'accept', accepted.command]);
+  if (typeof chosen === 'string') phrases.push(['learn', `that ${chosen} is chosen`]);
+  return phrases;
 }
 
 /** The log in which to look up a committed entry. A snapshot may have replaced it in the same step. */
@@ -81,11 +84,11 @@ export function logWith(index: number, before: NodeState, after: NodeState): Log
 const irregular: Readonly<Record<string, string>> = { have: 'has', go: 'goes', would: 'would' };
 
 /** `moves to term 2 and votes for A`; of several nodes, `move to term 2 and vote for A`. */
-export function sayDeeds(deeds: readonly Deed[], areSeveral = false): string {
+export function sayPhrases(phrases: readonly VerbPhrase[], areSeveral = false): string {
   const form = (verb: string) => (areSeveral ? verb : (irregular[verb] ?? `${verb}s`));
   const does = (verb: string, rest: string) =>
-    deeds.some((each) => each[0] === verb && each[1] === rest);
-  const said = deeds.flatMap(([verb, rest]) => {
+    phrases.some((each) => each[0] === verb && each[1] === rest);
+  const said = phrases.flatMap(([verb, rest]) => {
     if (areSeveral && verb === 'become') return rest.replace(/^(?:a )?([\w-]+)/, 'become $1s');
     if (!does('append', rest)) return `${form(verb)} ${rest}`;
     if (verb !== 'append') return [];

@@ -192,7 +192,7 @@ const sayDeposed = ({ was, is, isTold }: Change): string =>
 
 /**
  * What matters about the way from one moment to a later one, or nothing.
- * `told` is the node whose deeds the sentence before has told.
+ * `told` is the node whose actions the sentence before has told.
  */
 export function sayConsequence(before: World, after: World, told?: NodeId): string {
   const changes = runningIn(after).flatMap((is) => {

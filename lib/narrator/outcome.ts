@@ -1,41 +1,42 @@
 // Says what has come of a step: what its node has changed, answered, or refused.
 
-import type { Effect, NodeState } from '../node/contract.ts';
+import type { ClientAnswer, NodeState } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
 import { list, sayResult } from '../trace/words.ts';
 import type { Happened } from '../moment/happened.ts';
 import { fieldOf, isNo } from '../moment/happened.ts';
-import type { Deed } from './changes.ts';
-import { changesOf, sayDeeds } from './changes.ts';
+import type { VerbPhrase } from './changes.ts';
+import { changesOf, sayPhrases } from './changes.ts';
 import { refusalIn } from './refusals.ts';
 
 /** `B moves to term 2 and votes for A.` Empty if there is nothing to tell. */
 export function sayChanges(before?: NodeState, after?: NodeState): string {
   const did = before && after ? changesOf(before, after) : [];
-  return did.length > 0 ? `${after?.id} ${sayDeeds(did)}.` : '';
+  return did.length > 0 ? `${after?.id} ${sayPhrases(did)}.` : '';
 }
 
 /** What the node of a step has changed, granted, and answered. */
-export function deedsIn(step: Happened, before: NodeState, after: NodeState): Deed[] {
+export function phrasesIn(step: Happened, before: NodeState, after: NodeState): VerbPhrase[] {
   const { act, event, effects = [] } = step;
   if (act.type === 'restart') return restartOf(before, after, act.disk);
-  const grants = effects.flatMap((effect): Deed[] =>
+  const grants = effects.flatMap((effect): VerbPhrase[] =>
     effect.type === 'send' && effect.message.type === 'PreVoteReply' && !isNo(effect.message)
       ? [['would', `vote for ${effect.message.to}`]]
       : [],
   );
-  const waits: Deed[] = hasGrown('waitingReads', before, after)
+  const waits: VerbPhrase[] = hasGrown('waitingReads', before, after)
     ? [['wait', 'for a majority to confirm that it still leads']]
     : [];
   // A refusal of a request already says no.
   const isRefused = event && !isMessage(event) && refusalIn(step, after);
   const answers = effects.filter(
-    (each): each is Answer => each.type === 'answer' && !(isRefused && each.leaderId === after.id),
+    (each): each is ClientAnswer =>
+      each.type === 'answer' && !(isRefused && each.leaderId === after.id),
   );
   return [...changesOf(before, after, event), ...grants, ...waits, ...answersOf(answers, after)];
 }
 
-function restartOf(before: NodeState, after: NodeState, disk?: 'lost' | 'forced'): Deed[] {
+function restartOf(before: NodeState, after: NodeState, disk?: 'lost' | 'forced'): VerbPhrase[] {
   if (disk === 'lost') return [['have', 'forgotten everything that it had stored or promised']];
   const { role, currentTerm, votedFor } = after;
   const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
@@ -44,15 +45,13 @@ function restartOf(before: NodeState, after: NodeState, disk?: 'lost' | 'forced'
     ...(!disk && before.votedFor && !votedFor ? [`its vote for ${before.votedFor}`] : []),
     ...changes.flatMap(([verb, rest]) => (verb === 'delete' ? rest : [])),
   ].map((what) => what.replace(`for ${after.id}`, 'for itself'));
-  const deeds: Deed[] = [['come', `back as a ${role}${inTerm}`]];
-  if (lost.length > 0) deeds.push(['have', `lost ${list(lost)}`]);
-  return [...deeds, ...changes.filter(([verb]) => verb === 'append')];
+  const phrases: VerbPhrase[] = [['come', `back as a ${role}${inTerm}`]];
+  if (lost.length > 0) phrases.push(['have', `lost ${list(lost)}`]);
+  return [...phrases, ...changes.filter(([verb]) => verb === 'append')];
 }
 
-type Answer = Extract<Effect, { type: 'answer' }>;
-
 /** `answer`, `Ann “x=1 is done” and “y=2 is done”`. */
-export function answersOf(answers: readonly Answer[], { id }: NodeState): Deed[] {
+export function answersOf(answers: readonly ClientAnswer[], { id }: NodeState): VerbPhrase[] {
   const told = new Map<string, string[]>();
   for (const { command, applied, leaderId, result, ...answer } of answers) {
     // Nobody has asked for a joint configuration, and the change is not done with it.
@@ -72,7 +71,7 @@ export function sayOutcome(step: Happened, before?: NodeState, after?: NodeState
   if (!before || !after) return '';
   const { act, effects = [], fired = [] } = step;
   const { id } = after;
-  const did = deedsIn(step, before, after);
+  const did = phrasesIn(step, before, after);
   const refusal = refusalIn(step, after);
   const heard = sayHeard(step, before, after);
   const isReset = effects.some((each) => each.type === 'restartTimer' && each.timer === 'election');
@@ -80,8 +79,8 @@ export function sayOutcome(step: Happened, before?: NodeState, after?: NodeState
     did.push(['reset', 'its election timer']);
   const isAlone = before.role !== after.role && fired.some(({ rule }) => rule === 'step-down');
   const because = isAlone ? ', because it has not heard from a majority' : '';
-  const done = did.length > 0 && `${sayDeeds(did)}${because}.`;
-  const refused = refusal && `${sayDeeds([refusal.deed])}${refusal.why && `: ${refusal.why}`}.`;
+  const done = did.length > 0 && `${sayPhrases(did)}${because}.`;
+  const refused = refusal && `${sayPhrases([refusal.phrase])}${refusal.why && `: ${refusal.why}`}.`;
   const own = (act.type === 'deliver' ? [done, refused] : [refused, done]).filter(Boolean);
   const sentences = own.map(
     (says, place) => `${place > 0 || heard.startsWith(`${id} `) ? 'It' : id} ${says}`,

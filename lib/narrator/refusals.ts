@@ -4,7 +4,7 @@ import type { NodeEvent, NodeState } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
 import type { Happened } from '../moment/happened.ts';
 import { isNo } from '../moment/happened.ts';
-import type { Deed } from './changes.ts';
+import type { VerbPhrase } from './changes.ts';
 
 type Reason = (me: NodeState, field: (name: string) => string) => string;
 
@@ -36,7 +36,7 @@ export const reasons: Readonly<Record<string, Reason>> = {
   'the next leader is another voter': () => 'only another voter can take over',
 };
 
-function deedOf(event: NodeEvent): Deed {
+function phraseOf(event: NodeEvent): VerbPhrase {
   if (!isMessage(event)) return ['refuse', 'the request'];
   const { type, from } = event;
   const entries: unknown = Reflect.get(event, 'entries');
@@ -49,7 +49,7 @@ function deedOf(event: NodeEvent): Deed {
 }
 
 export interface Refusal {
-  readonly deed: Deed;
+  readonly phrase: VerbPhrase;
   /** `it has already voted for C in term 2`. Empty if the rules don't tell. */
   readonly why: string;
 }
@@ -60,7 +60,7 @@ export function refusalIn(step: Happened, me: NodeState): Refusal | undefined {
   const field = (name: string) => String(Reflect.get(event, name));
   if (fired.some(({ rule }) => rule === 'disregard-candidate')) {
     const why = reasons['does not hear from a leader']?.(me, field) ?? '';
-    return { deed: ['ignore', field('from')], why };
+    return { phrase: ['ignore', field('from')], why };
   }
   const reason = fired
     .map(({ rule, refused }) => reasons[refused ?? rule])
@@ -70,5 +70,5 @@ export function refusalIn(step: Happened, me: NodeState): Refusal | undefined {
   const isRefusal = isMessage(event)
     ? saysNo || fired.some(({ rule }) => rule.startsWith('refuse-stale'))
     : turnsAway && reason !== undefined;
-  return isRefusal ? { deed: deedOf(event), why: reason?.(me, field) ?? '' } : undefined;
+  return isRefusal ? { phrase: phraseOf(event), why: reason?.(me, field) ?? '' } : undefined;
 }

@@ -8,8 +8,8 @@ import { sameContent } from '../node/canonical.ts';
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { list } from '../trace/words.ts';
-import type { Deed } from './changes.ts';
-import { changesOf, sayDeeds } from './changes.ts';
+import type { VerbPhrase } from './changes.ts';
+import { changesOf, sayPhrases } from './changes.ts';
 
 /** Nodes of which the same can be said, in the order of the first of each. */
 function alike<T>(states: readonly NodeState[], of: (state: NodeState) => T): [NodeId[], T][] {
@@ -101,7 +101,7 @@ function sayState(world: World, hasLogs: boolean): string {
 /** More would not be read. */
 const mostSentences = 3;
 
-function deedsBetween(first: Moment, last: Moment, id: NodeId): Deed[] {
+function phrasesBetween(first: Moment, last: Moment, id: NodeId): VerbPhrase[] {
   const [was, is] = [first.world.states[id], last.world.states[id]];
   const wasDown = first.world.down.has(id);
   if (last.world.down.has(id)) return wasDown ? [] : [['go', 'down']];
@@ -126,13 +126,13 @@ export function sayChangesIn(moments: readonly Moment[]): string {
   const leads = ({ role }: NodeState) => Number(role === 'leader');
   const nodes = alike(
     statesIn(world).sort((a, b) => leads(b) - leads(a)),
-    ({ id }) => deedsBetween(first, last, id),
+    ({ id }) => phrasesBetween(first, last, id),
   )
-    .filter(([, deeds]) => deeds.length > 0)
+    .filter(([, phrases]) => phrases.length > 0)
     .slice(0, mostSentences)
-    .map(([ids, deeds]) => ({
-      says: `${list(ids)} ${sayDeeds(deeds, ids.length > 1)}.`,
-      step: Math.min(...ids.map((id) => settledAt((moment) => deedsBetween(first, moment, id)))),
+    .map(([ids, phrases]) => ({
+      says: `${list(ids)} ${sayPhrases(phrases, ids.length > 1)}.`,
+      step: Math.min(...ids.map((id) => settledAt((moment) => phrasesBetween(first, moment, id)))),
     }));
   const linksIn = (moment: Moment) => [...moment.world.cut].sort();
   const split = islandsOf(world).length > 1 ? 'The network splits.' : sayCuts(world);

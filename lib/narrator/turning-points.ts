@@ -6,12 +6,12 @@ import { withViolation } from '../moment/moment.ts';
 import type { Trace, TraceStep, TurningPoint } from '../trace/trace.ts';
 import { crashesIn } from '../trace/trace.ts';
 import { list } from '../trace/words.ts';
-import { sayDeeds } from './changes.ts';
+import { sayPhrases } from './changes.ts';
 import { sayConsequence } from './consequence.ts';
 import type { Event, Turn } from './events.ts';
 import { eventKinds, turnsAfter } from './events.ts';
 import { sayDisk, tell } from './narrator.ts';
-import { deedsIn } from './outcome.ts';
+import { phrasesIn } from './outcome.ts';
 import { sayEnding } from './summary.ts';
 
 /** More would not be a story. A change of the network only leads up to something, so it gets a point only in a run with few. */
@@ -150,15 +150,15 @@ function sayWhy({ kind, moment }: Turn): string {
     const led = was?.role === 'leader' && `${node} was the leader.`;
     return [led, why, sayDisk(happened)].filter(Boolean).join(' ');
   }
-  const deeds = was && is ? deedsIn(happened, was, is) : [];
+  const phrases = was && is ? phrasesIn(happened, was, is) : [];
   // That a node comes back as a follower is news only if it has led, or has lost something.
   if (kind === 'fault')
-    return was?.role === 'leader' || deeds.some(([verb]) => verb === 'have')
+    return was?.role === 'leader' || phrases.some(([verb]) => verb === 'have')
       ? tell(moment).outcome
       : why;
   if (why === '') return tell(moment).outcome;
-  const answers = deeds.filter(([verb]) => verb === 'answer');
-  return answers.length > 0 ? `${why} ${node} ${sayDeeds(answers)}.` : why;
+  const answers = phrases.filter(([verb]) => verb === 'answer');
+  return answers.length > 0 ? `${why} ${node} ${sayPhrases(answers)}.` : why;
 }
 
 const counted: Record<Event['kind'], readonly [one: string, several: string]> = {

@@ -137,6 +137,8 @@ export type Effect =
       readonly leaderId: NodeId | null;
     } & CommandResult);
 
+export type ClientAnswer = Extract<Effect, { type: 'answer' }>;
+
 /** Whose command was applied, and the result (chapter 9). */
 export interface CommandResult {
   readonly client?: string;

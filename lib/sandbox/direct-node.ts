@@ -6,7 +6,7 @@ import { GapError } from '../exercise/todo.ts';
 import type { NodeEvent, NodeState, StepResult } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import type { Ask } from './inside.ts';
-import type { Answer, Question } from './json-node.ts';
+import type { NodeOutput, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
 import { scriptOf } from './script.ts';
 
@@ -85,7 +85,7 @@ export class DirectNode extends JsonNode {
     }
   }
 
-  protected ask(question: Question): Answer {
+  protected ask(question: Question): NodeOutput {
     const asked = this.linesFor(question);
     const text = this.during(() => this.program(asked));
     this.answers.set(asked, text);

@@ -40,7 +40,7 @@ export interface Question {
 }
 
 /** What a node answers. */
-export type Answer = StepResult<NodeState>;
+export type NodeOutput = StepResult<NodeState>;
 
 /** What else inside.ts may say. */
 interface Said {
@@ -81,7 +81,7 @@ export abstract class JsonNode implements RaftNode {
 
   /** Undefined unless the node is a list of rules. */
   byRule(): ByRule | undefined {
-    const { rules }: Answer & Said = this.ask({
+    const { rules }: NodeOutput & Said = this.ask({
       id: '',
       state: '{}',
       event: '{}',
@@ -94,7 +94,7 @@ export abstract class JsonNode implements RaftNode {
           this.resultOf({ ...this.questionOf(state, event), want: { stepBy } }),
         conditionsOf: (conditionsOf, state, event) => {
           const question = { ...this.questionOf(state, event), want: { conditionsOf } };
-          const { conditions = [] }: Answer & Said = this.ask(question);
+          const { conditions = [] }: NodeOutput & Said = this.ask(question);
           return conditions;
         },
       }
@@ -111,7 +111,7 @@ export abstract class JsonNode implements RaftNode {
   stop(): void {}
 
   /** Asks what was not asked before. Throws if there is no answer. */
-  protected abstract ask(question: Question): Answer;
+  protected abstract ask(question: Question): NodeOutput;
 
   /** The value of a text that the node wrote. */
   protected parse(text: string): unknown {
@@ -140,7 +140,7 @@ export abstract class JsonNode implements RaftNode {
   }
 
   /** What inside.ts answered. Throws what the node threw. */
-  protected answerIn(text: string, placesIn?: (stack: string) => readonly Place[]): Answer {
+  protected answerIn(text: string, placesIn?: (stack: string) => readonly Place[]): NodeOutput {
     const {
       threw,
       stack = '',
@@ -149,7 +149,7 @@ export abstract class JsonNode implements RaftNode {
       refused,
       mutates,
       ...answer
-    } = this.parse(text) as Answer & Said;
+    } = this.parse(text) as NodeOutput & Said;
     if (gap !== undefined) throw new GapError(gap);
     this.refused ??= refused;
     if (broken !== undefined) throw new ContractError(broken);

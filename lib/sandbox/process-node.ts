@@ -9,7 +9,7 @@ import { compareEffects } from '../scenario/effects.ts';
 import type { NodeAnswer } from '../trace/trace.gen.ts';
 import { sayEffect, sayValue } from '../trace/words.ts';
 import { ContractError } from './errors.ts';
-import type { Answer, Question } from './json-node.ts';
+import type { NodeOutput, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
 import type { Launch } from './pipes.ts';
 import {
@@ -64,7 +64,7 @@ export class ProcessNode extends JsonNode {
   }
 
   /** Throws ContractError if the program does not speak the protocol, and ProgramEnded if it fails in a step. */
-  protected ask({ id, state, event }: Question): Answer {
+  protected ask({ id, state, event }: Question): NodeOutput {
     if (this.broken) throw this.broken;
     const isInit = event === '';
     const request = isInit ? `{"init":${state}}` : `{"step":{"state":${state},"event":${event}}}`;

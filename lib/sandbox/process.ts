@@ -19,7 +19,7 @@ const newline = 10;
 const carriageReturn = 13;
 const bytes = Buffer.allocUnsafe(maxBytes);
 
-/** The program did something else than to answer with one line. */
+/** The program did something other than answer with one line. */
 export class WrongAnswer extends Error {}
 
 /** The program printed something that is no answer, as a rule to debug. */

@@ -9,7 +9,7 @@ import { newQuickJSWASMModule, newVariant, RELEASE_SYNC } from 'quickjs-emscript
 import type { NodeId } from '../node/contract.ts';
 import type { Place } from './errors.ts';
 import { LimitError, ProgramError } from './errors.ts';
-import type { Answer, Question } from './json-node.ts';
+import type { NodeOutput, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
 import { Memory } from './memory.ts';
 import type { SourceMap } from './places.ts';
@@ -100,7 +100,7 @@ export class Sandbox extends JsonNode {
     this.memory.save();
   }
 
-  protected ask(question: Question): Answer {
+  protected ask(question: Question): NodeOutput {
     if (this.fatal) throw this.fatal;
     this.memory.reset();
     this.asking = question.id;

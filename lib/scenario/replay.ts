@@ -56,7 +56,7 @@ function repeat(run: Run): void {
   }
 }
 
-/** The first step at which a node does something else than was recorded; 0 if a node already starts differently. */
+/** The first step at which a node does something other than what was recorded; 0 if a node already starts differently. */
 export function differsAt({ header, steps }: Trace, node: RaftNode): number | undefined {
   const { nodes, given, initial, clockRates } = header;
   const options = { nodes, ...(given && { start: initial }), ...(clockRates && { clockRates }) };

@@ -6,8 +6,8 @@ import { flawOf } from '../scenario/challenge.ts';
 import { lessonFile } from '../scenario/files.ts';
 import { hintsFor } from '../scenario/hints.ts';
 import { sayMoves } from '../scenario/move-words.ts';
-import type { Rescue } from '../scenario/rescue.ts';
-import { rescueIn, sayRealOutcome } from '../scenario/rescue.ts';
+import type { Prevention } from '../scenario/prevention.ts';
+import { preventionIn, sayRealOutcome } from '../scenario/prevention.ts';
 import type { Chapter } from '../scenario/scenario.ts';
 import { findingOf } from '../scenario/win.ts';
 import { beside, styled, wrap } from '../terminal/text.ts';
@@ -42,8 +42,8 @@ export function gameStage(chapter: Chapter, challenge: Challenge, names: string[
 /** The same moves, made against nodes that lack nothing. */
 export function realStage(chapter: Chapter, { challenge, played: flawed }: Game): Stage {
   const played = attempt(chapter, challenge, namesIn(flawed.moves), true);
-  const rescue = rescueIn(chapter, challenge, played);
-  const game: Game = { challenge, played, shows: 'real rules', rescue };
+  const prevention = preventionIn(chapter, challenge, played);
+  const game: Game = { challenge, played, shows: 'real rules', prevention };
   const turnAt = () => 'These are your moves against the real rules. r goes back to your run.';
   return { scene: sceneWith(chapter, played.trace), turnAt, game };
 }
@@ -63,7 +63,7 @@ export function solutionStage(chapter: Chapter, challenge: Challenge): Stage {
   return { scene: sceneWith(chapter, played.trace, [start, ...points]), turnAt, game };
 }
 
-export const sayRescue = ({ says, because }: Rescue): string => `${says} ${because}`;
+export const sayPrevention = ({ says, because }: Prevention): string => `${says} ${because}`;
 
 /** The lines of the goals say what the nodes lack and how it ends, so the steps don't. */
 function sceneWith(chapter: Chapter, trace: Trace, points: TurningPoint[] = []): Scene {
@@ -102,7 +102,7 @@ const lossAt = ({ played: { lost, moves } }: Game, step: number) =>
   lost && step >= (moves[lost.afterMove]?.ends ?? 0) ? lost : undefined;
 
 function newsAt(game: Game, step: number): Labeled[] {
-  const { played, shows, rescue } = game;
+  const { played, shows, prevention } = game;
   const news: Labeled[] = [];
   const lost = lossAt(game, step);
   const finding = step >= (played.wonAt ?? Infinity) && findingOf(played);
@@ -111,7 +111,7 @@ function newsAt(game: Game, step: number): Labeled[] {
     news.push(['Lost', styled('bad', says)]);
   }
   if (finding) news.push(['Result', styled('accent', finding.says)]);
-  if (rescue?.step === step) news.push(['Saved', styled('good', sayRescue(rescue))]);
+  if (prevention?.step === step) news.push(['Saved', styled('good', sayPrevention(prevention))]);
   if (shows === 'real rules' && step === played.trace.steps.length)
     news.push(['Outcome', sayRealOutcome(played)]);
   return news;

@@ -1,7 +1,7 @@
 // Opens a challenge of a chapter, after the moves that the command line names: to play on a terminal, or as plain text.
 
 import { flawOf } from '../scenario/challenge.ts';
-import { sayRealOutcome } from '../scenario/rescue.ts';
+import { sayRealOutcome } from '../scenario/prevention.ts';
 import type { Chapter } from '../scenario/scenario.ts';
 import { named, nearestTo, UsageError } from '../terminal/flags.ts';
 import { wrap } from '../terminal/text.ts';
@@ -11,7 +11,7 @@ import {
   isWon,
   lessonLines,
   realStage,
-  sayRescue,
+  sayPrevention,
   sayScore,
 } from './game.ts';
 import { viewOf } from './keys.ts';
@@ -57,8 +57,10 @@ function afterTyped(session: Session, typed: string, index: number): Session {
   throw new UsageError(`${which} is not possible at that point. ${hint}`);
 }
 
-function sayReal({ played, rescue }: Game): string {
-  const saved = rescue ? ` Raft saves you at step ${rescue.step}: ${sayRescue(rescue)}` : '';
+function sayReal({ played, prevention }: Game): string {
+  const saved = prevention
+    ? ` Raft saves you at step ${prevention.step}: ${sayPrevention(prevention)}`
+    : '';
   return sayRealOutcome(played) + saved;
 }
 

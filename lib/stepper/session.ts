@@ -119,9 +119,12 @@ const playBindings: readonly PlayBinding[] = [
       const { stage, view, hints } = session;
       if (!stage.game) return session;
       const real = realStage(stage.scene.chapter, stage.game);
-      const rescue = real.game?.rescue;
-      const at = viewOf(view.scene, rescue && momentOfStep(real.scene.moments, rescue.step));
-      const notice = `${rescue ? 'Here the real rules save you' : 'Your moves against the real rules'}. → plays on, and r goes back to your run.`;
+      const prevention = real.game?.prevention;
+      const at = viewOf(
+        view.scene,
+        prevention && momentOfStep(real.scene.moments, prevention.step),
+      );
+      const notice = `${prevention ? 'Here the real rules save you' : 'Your moves against the real rules'}. → plays on, and r goes back to your run.`;
       return notify({ stage: real, view: at, hints, before: session }, notice);
     },
   },

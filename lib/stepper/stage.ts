@@ -7,7 +7,7 @@ import { worldOf } from '../cluster/world.ts';
 import type { Attempt } from '../scenario/attempt.ts';
 import type { Challenge } from '../scenario/challenge.ts';
 import { differsAt } from '../scenario/replay.ts';
-import type { Rescue } from '../scenario/rescue.ts';
+import type { Prevention } from '../scenario/prevention.ts';
 import { recordRun } from '../scenario/scenario.ts';
 import type { Scene } from './scene.ts';
 import { sceneOf } from './scene.ts';
@@ -35,7 +35,7 @@ export interface Game {
   /** The reader's moves, the same moves against the real rules, or the known solution. */
   readonly shows: 'own run' | 'real rules' | 'solution';
   /** Where the real rules prevent the win. */
-  readonly rescue?: Rescue | undefined;
+  readonly prevention?: Prevention | undefined;
 }
 
 /** The stages to step through; each is made when it is first shown. */

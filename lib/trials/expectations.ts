@@ -2,7 +2,7 @@
 
 import type { Run } from '../cluster/run.ts';
 import type { Load } from '../cluster/schedule.ts';
-import type { ClientCommand, Effect, NodeId, NodeState } from '../node/contract.ts';
+import type { ClientAnswer, ClientCommand, NodeId, NodeState } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { expect, miss, missedIn } from './trial.ts';
 
@@ -102,14 +102,12 @@ export const keepLeader = (run: Run, forMs: number, load: Load = {}): Leader =>
     return leader;
   });
 
-type Answer = Extract<Effect, { type: 'answer' }>;
-
 /** What becomes of a command that a client sends. */
 export class Command {
   readonly request: ClientCommand;
   /** Its index in the log of the leader that was asked last. */
   index: number | undefined;
-  answer: Answer | undefined;
+  answer: ClientAnswer | undefined;
   private readonly run: Run;
   private asked: (Leader & { readonly atMs: number }) | undefined;
 
@@ -137,7 +135,7 @@ export class Command {
   }
 
   /** Waits for an answer that it was applied. */
-  untilAnswered(among?: readonly NodeId[]): Answer {
+  untilAnswered(among?: readonly NodeId[]): ClientAnswer {
     const { id, waitedMs } = this.until(() => this.answer?.applied === true, among);
     if (this.answer?.applied) return this.answer;
     const { commitIndex = 0 } = this.run.stateOf(id);

@@ -49,7 +49,7 @@ export class Storm {
   play(): void {
     const { run, mix, abilities } = this;
     const early = this.fillStore();
-    this.rage();
+    this.injectFaults();
     withFewest(
       run,
       { rest: mix.minority, leader: this.seed % 2 === 0 ? 'stays' : 'goes' },
@@ -77,7 +77,7 @@ export class Storm {
     return requests[0];
   }
 
-  private rage(): void {
+  private injectFaults(): void {
     const { run, mix, abilities } = this;
     const { changes, transfers = false } = abilities;
     const clients = this.clientsFor(run, mix.isLossy ? { deaf: 0.1, late: 0.1 } : {});

@@ -4,7 +4,7 @@ import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
 import { attempt } from '../../lib/scenario/attempt.ts';
 import { flawOf } from '../../lib/scenario/challenge.ts';
-import { rescueIn, sayRealOutcome } from '../../lib/scenario/rescue.ts';
+import { preventionIn, sayRealOutcome } from '../../lib/scenario/prevention.ts';
 import { findingOf } from '../../lib/scenario/win.ts';
 
 const all = chapters.flatMap((chapter) =>
@@ -15,11 +15,11 @@ function endingOf(name: string, moves?: readonly string[]) {
   const { chapter, challenge } = all.find((each) => each.challenge.name === name);
   const won = attempt(chapter, challenge, moves ?? challenge.solution);
   const real = attempt(chapter, challenge, moves ?? challenge.solution, true);
-  return { won, real, rescue: rescueIn(chapter, challenge, real) };
+  return { won, real, prevention: preventionIn(chapter, challenge, real) };
 }
 
 /** The step, what the node does, and the condition that is not met, if one decides. */
-const rescues = {
+const preventions = {
   'old-beats-new': [6, 'B rejects the message from A. It does not become a follower in term 2.'],
   'counted-twice': [
     13,
@@ -77,9 +77,9 @@ const rescues = {
 
 test('in each challenge with a flaw, the real rules say where and how they prevent the win', (t) => {
   for (const { challenge } of all.filter((each) => flawOf(each.challenge))) {
-    const { step, says, because } = endingOf(challenge.name).rescue;
+    const { step, says, because } = endingOf(challenge.name).prevention;
     const condition = /has the condition “(.*)”/.exec(because)?.slice(1) ?? [];
-    t.same([step, says, ...condition], rescues[challenge.name], challenge.name);
+    t.same([step, says, ...condition], preventions[challenge.name], challenge.name);
     t.ok(because.startsWith(`The rule ${flawOf(challenge).rule} `));
   }
   t.end();
@@ -89,9 +89,9 @@ test('a difference that has no part in the win is not where Raft saves you', (t)
   // The real B refuses its pre-vote first, but that reply never arrives.
   const start = ['heal', 'heartbeat A', 'talk A C', 'timeout C'];
   const detour = ['deliver PreVote C B', 'drop PreVoteReply B C'];
-  const { won, rescue } = endingOf('comeback', [...start, ...detour, 'talk A C']);
+  const { won, prevention } = endingOf('comeback', [...start, ...detour, 'talk A C']);
   t.ok(won.wonAt && won.moves.every(({ isPossible }) => isPossible));
-  t.equal(rescue.says, 'A refuses to give C its pre-vote.');
+  t.equal(prevention.says, 'A refuses to give C its pre-vote.');
   t.end();
 });
 

@@ -8,8 +8,8 @@ import { canonical } from '../../lib/node/canonical.ts';
 import { attempt } from '../../lib/scenario/attempt.ts';
 import { record } from '../../lib/scenario/scenario.ts';
 import { disksOf } from '../../lib/trace/trace.ts';
-import { LivingRun } from '../../apps/website/browser/living-run.ts';
-import { addressOf, open, setupOf } from '../../apps/website/browser/playground-address.ts';
+import { Simulation } from '../../apps/website/browser/playground/simulation.ts';
+import { addressOf, open, setupOf } from '../../apps/website/browser/playground/address.ts';
 import { chapterNamed } from '../support.ts';
 
 const chapter = chapterNamed('14-operations');
@@ -44,11 +44,11 @@ test('a new cluster cannot be forced on a node whose voters never change', (t) =
 test('the playground loses disks once nodes have them, and its links keep that', (t) => {
   const wiped = (name) => {
     const options = { chapter: chapterNamed(name), size: 3, without: [] };
-    const living = new LivingRun(setupOf(options));
-    living.advance(600);
-    living.make('crash B');
-    living.make('wipe B');
-    return open(addressOf(options, living)).shared.living.latest;
+    const simulation = new Simulation(setupOf(options));
+    simulation.advance(600);
+    simulation.make('crash B');
+    simulation.make('wipe B');
+    return open(addressOf(options, simulation)).shared.simulation.latest;
   };
   t.equal(wiped('07-prevote'), 'B crashes.');
   t.equal(wiped('08-persistence'), 'B restarts with an empty disk.');
@@ -56,13 +56,13 @@ test('the playground loses disks once nodes have them, and its links keep that',
 });
 
 test('the playground goes on after a lost disk, until it does harm', (t) => {
-  const living = new LivingRun(setupOf({ chapter, size: 3, without: [] }));
-  living.advance(600);
-  for (const node of 'ABC') living.make(`crash ${node}`);
-  for (const node of 'ABC') living.make(`wipe ${node}`);
-  t.equal(living.violation, undefined);
-  living.advance(2000);
-  t.ok(living.violation);
+  const simulation = new Simulation(setupOf({ chapter, size: 3, without: [] }));
+  simulation.advance(600);
+  for (const node of 'ABC') simulation.make(`crash ${node}`);
+  for (const node of 'ABC') simulation.make(`wipe ${node}`);
+  t.equal(simulation.violation, undefined);
+  simulation.advance(2000);
+  t.ok(simulation.violation);
   t.end();
 });
 

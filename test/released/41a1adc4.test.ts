@@ -16,7 +16,7 @@ import type { Trace } from '../../lib/trace/trace.ts';
 import { correctionIn, isDamaged, placeIn } from '../../apps/website/browser/address.ts';
 import { play } from '../../apps/website/browser/live-run.ts';
 import { runIn } from '../../apps/website/browser/opened.ts';
-import { open, setupOf } from '../../apps/website/browser/playground-address.ts';
+import { open, setupOf } from '../../apps/website/browser/playground/address.ts';
 import { graded, withRules } from '../apps/cli/solutions.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
 import { chapterNamed } from '../support.ts';
@@ -97,7 +97,7 @@ test('a link to the playground with a cut and a wiped disk leads to the same run
   const then = storedJson('links/playground.json.gz');
   const { shared, warning } = open(hashOf('playground'));
   t.equal(warning, undefined);
-  const { acts } = shared.living.run;
+  const { acts } = shared.simulation.run;
   const at = then.acts.findIndex((act, place) => !sameContent(act, acts[place]));
   if (at >= 0) t.deepEqual(acts[at], then.acts[at], `the link first differs at act ${at + 1}`);
   else t.equal(acts.length, then.acts.length);

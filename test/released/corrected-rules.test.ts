@@ -11,7 +11,7 @@ import { insist } from '../../lib/trials/transfers.ts';
 import { nodesNamed, others } from '../../lib/trials/trial.ts';
 import { addressOf, correctionIn, placeIn } from '../../apps/website/browser/address.ts';
 import { play } from '../../apps/website/browser/live-run.ts';
-import { open } from '../../apps/website/browser/playground-address.ts';
+import { open } from '../../apps/website/browser/playground/address.ts';
 import { chapterNamed } from '../support.ts';
 
 const chapters = ['11-membership', '13-database'].map(chapterNamed);

@@ -198,16 +198,16 @@ function unconfirmedIn({ report: { node, index }, unconfirmedBy }: Applied): Exh
 /** A report in a proof. It stays within its node, so it has the form of a message from the node to itself. */
 export interface Handed extends Sent {
   /** What the node does, in words that begin with its name. */
-  readonly deed: string;
+  readonly description: string;
 }
 
-export const isHanded = (sent: Sent): sent is Handed => 'deed' in sent;
+export const isHanded = (sent: Sent): sent is Handed => 'description' in sent;
 
 export function handedIn(report: Report & { readonly ms: number }, line: number): Handed {
   const { ms, node, type } = report;
   const code = 'code' in report ? report.code : undefined;
   const sent = sentOf({ type: 'send', ms, from: node, to: node, body: { type }, code }, line);
-  return { ...sent, deed: `${node} ${sayReport(report)}` };
+  return { ...sent, description: `${node} ${sayReport(report)}` };
 }
 
 const exhibitOf = (report: Placed, shows: string): Exhibit => [

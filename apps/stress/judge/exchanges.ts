@@ -35,7 +35,7 @@ function groupOf(requests: readonly Asked[]): string {
   return `${areVotes} ${Math.min(...terms)} ${Math.max(...terms)}`;
 }
 
-/** True if a reply without `in_reply_to` is about something else than this request. */
+/** True if a reply without `in_reply_to` is about something other than this request. */
 function isAboutOther({ to, success, matchIndex = 0 }: Reply, { request: { says } }: Asked) {
   if (says.kind !== 'AppendEntries') return false;
   // Some programs answer a snapshot with the reply to AppendEntries, but none does the opposite.

@@ -123,10 +123,10 @@ export interface Frame {
 
 /** A line of a lab. It has a call or a go statement, an assignment, a return, or the brace at the end of a function. */
 export interface Place extends Frame {
-  readonly does: (typeof deeds)[number];
+  readonly does: (typeof lineActions)[number];
 }
 
-const deeds = ['call', 'assign', 'return', 'end'] as const;
+const lineActions = ['call', 'assign', 'return', 'end'] as const;
 
 /** A field of a request is a slice that was cut at `place` and `ms`, and some of its entries are no longer what they were then. */
 export interface Changed {
@@ -186,7 +186,7 @@ const isFrame = (value: unknown) =>
   isBody(value) && isText(value.name) && isText(value.file) && Number.isInteger(value.line);
 
 const isPlace = (value: unknown) =>
-  isBody(value) && isFrame(value) && deeds.some((each) => each === value.does);
+  isBody(value) && isFrame(value) && lineActions.some((each) => each === value.does);
 
 export const isCode = (value: unknown): value is Place[] => isAll(value, isPlace);
 

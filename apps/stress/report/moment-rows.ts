@@ -139,7 +139,12 @@ export class Rows {
       exhibit: mine.length > 0 ? { number: lines.indexOf(line) + 1, shows } : undefined,
     };
     this.shown.set(line, message);
-    this.add('send', ms, isHanded(decoded) ? decoded.deed : `${from} → ${to} ${type}`, message);
+    this.add(
+      'send',
+      ms,
+      isHanded(decoded) ? decoded.description : `${from} → ${to} ${type}`,
+      message,
+    );
   }
 
   see(event: Recorded, line: number): void {

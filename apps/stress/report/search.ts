@@ -13,7 +13,7 @@ import {
   lessonLine,
   messageSections,
   saySeconds,
-  some,
+  plural,
   summaryOf,
   verdictOf,
 } from './summary.ts';
@@ -43,7 +43,7 @@ const interruptionLines = ({ isInterrupted, runs, planned }: Tally): Line[] =>
     ? [
         [
           'stopped',
-          `The search was interrupted after ${runs.toLocaleString('en-US')} of ${some(planned, 'run')}, so the exit code is 2. With --runs, it makes fewer.`,
+          `The search was interrupted after ${runs.toLocaleString('en-US')} of ${plural(planned, 'run')}, so the exit code is 2. With --runs, it makes fewer.`,
         ],
       ]
     : [];
@@ -55,7 +55,7 @@ function partlySections(tally: Tally): Section[] {
   const which = undecided === 1 ? 'that run' : 'the first of them';
   return [
     {
-      heading: `No broken rule was found in ${some(runs, 'run')}, but ${undecided.toLocaleString('en-US')} could not be judged to the end`,
+      heading: `No broken rule was found in ${plural(runs, 'run')}, but ${undecided.toLocaleString('en-US')} could not be judged to the end`,
       lines: [
         ['', `Below is ${which}, with seed ${firstUndecided.seed}.`],
         ...interruptionLines(tally),
@@ -76,11 +76,11 @@ export function searchSummary(tally: Tally, judge: Judge, lessonOf: LessonOf): S
     return [...partlySections(tally), ...summaryOf(judge, lessonOf), runsSection(tally)];
   const advice = lastingAdvice(tally).map(({ first, seed, runs }) => ({
     ...first,
-    says: `In ${runs.toLocaleString('en-US')} of ${some(tally.runs, 'run')}, first with seed ${seed}: ${first.says}`,
+    says: `In ${runs.toLocaleString('en-US')} of ${plural(tally.runs, 'run')}, first with seed ${seed}: ${first.says}`,
   }));
   return [
     {
-      heading: sayCoverage(judge, `Nothing is broken in ${some(tally.runs, 'run')}`),
+      heading: sayCoverage(judge, `Nothing is broken in ${plural(tally.runs, 'run')}`),
       lines: [
         ['', 'The answers are linearizable, and the cluster serves at the end of each run.'],
         ...interruptionLines(tally),
@@ -100,19 +100,22 @@ export function runsSection(tally: Tally): Section {
   const { runs, sums, first, last, undecided, runsByRules } = tally;
   const rules = [...runsByRules]
     .sort(([a], [b]) => b - a)
-    .map(([count, times]) => `${count} in ${some(times, 'run')}`);
+    .map(([count, times]) => `${count} in ${plural(times, 'run')}`);
   const gaveUp = tally.isHopeless
     ? '. The search has stopped, because several in a row could not go on'
     : '';
   const lines: (Line | false)[] = [
     [
       'runs',
-      `${some(runs, 'run')} with ${some(first?.plan.nodes ?? 0, 'node')}, seeds ${first?.seed} to ${last?.seed}`,
+      `${plural(runs, 'run')} with ${plural(first?.plan.nodes ?? 0, 'node')}, seeds ${first?.seed} to ${last?.seed}`,
     ],
-    undecided > 0 && ['undecided', `${some(undecided, 'run')}${gaveUp}`],
+    undecided > 0 && ['undecided', `${plural(undecided, 'run')}${gaveUp}`],
     ['time', `${sayDuration(sums.ms)} of virtual time`],
-    ['elections', `${some(sums.elections, 'election')}, ${some(sums.leaders, 'leader')}`],
-    ['traffic', `${some(sums.messages, 'message')}, ${some(sums.answered, 'answered operation')}`],
+    ['elections', `${plural(sums.elections, 'election')}, ${plural(sums.leaders, 'leader')}`],
+    [
+      'traffic',
+      `${plural(sums.messages, 'message')}, ${plural(sums.answered, 'answered operation')}`,
+    ],
     ['applied', sayApplied({ isShown: true, ...sums })],
     ['faults', first?.plan.faults.join(', ') || 'none'],
     rules.length > 1 && [
@@ -134,7 +137,7 @@ export function sayFound({ runs, failure }: Tally, shown: Tried): string {
 /** There is none if the two runs of one plan agree. */
 export function unrepeatedSections(first: Tried, second: Tried): Section[] {
   const say = ({ wrong, verdict, ms, messages }: Tried) =>
-    `${wrong ?? (verdict === 'holds' ? 'Nothing was broken' : 'It could not be judged')}, after ${saySeconds(ms)} and ${some(messages, 'message')}.`;
+    `${wrong ?? (verdict === 'holds' ? 'Nothing was broken' : 'It could not be judged')}, after ${saySeconds(ms)} and ${plural(messages, 'message')}.`;
   // The first run keeps its last events in a buffer. If it is cut off, they are lost, and even a proof may be among them.
   const isWhole = ['done', 'proof', 'no-service'].includes(first.ending?.reason ?? '');
   const isSame = isWhole

@@ -34,12 +34,12 @@ const releasedClaim = ' Up to there, nothing is broken.';
 
 export const saySeconds = (ms: number): string => `${(ms / 1000).toFixed(3)} s`;
 
-export const some = (count: number, thing: string) =>
+export const plural = (count: number, thing: string) =>
   `${count.toLocaleString('en-US')} ${thing}${count === 1 ? '' : 's'}`;
 
 /** `n1 → n2 append_entries: term 3, prev 5 (term 2), entry 6` */
 function saySent(sent: Sent): string {
-  if (isHanded(sent)) return sent.deed;
+  if (isHanded(sent)) return sent.description;
   const { from, to, type, says } = sent;
   const fields = sayFields(says);
   return `${from} → ${to} ${type}${fields && `: ${fields}`}`;
@@ -62,7 +62,7 @@ function doubtOf({ header, ending, history }: Judge): string | undefined {
   if (history.answered === 0)
     return 'No answer came before its client had given up, so linearizability is undecided.';
   if (history.undecided > 0)
-    return `Linearizability is undecided for ${some(history.undecided, 'key')}, because too many operations overlapped.`;
+    return `Linearizability is undecided for ${plural(history.undecided, 'key')}, because too many operations overlapped.`;
   return undefined;
 }
 
@@ -156,25 +156,27 @@ function runSection(judge: Judge): Section {
       resume: undefined,
       calm: undefined,
     };
-  const counts = Object.values(tally).flatMap((each) => (each && each[0] > 0 ? some(...each) : []));
+  const counts = Object.values(tally).flatMap((each) =>
+    each && each[0] > 0 ? plural(...each) : [],
+  );
   const { terms, leaders } = elections;
   const isFew = verdictOf(judge) === 'holds' && terms.size > 0 && leaders.size < fewLeaders;
   const advice =
     isFew && header.test === undefined
       ? '. That is few: run it longer, or shorten the election timeout.'
       : '';
-  const seen = `${some(terms.size, 'election')}, ${some(leaders.size, 'leader')}${advice}`;
-  const answered = `, ${some(history.answered, 'answered operation')}`;
+  const seen = `${plural(terms.size, 'election')}, ${plural(leaders.size, 'leader')}${advice}`;
+  const answered = `, ${plural(history.answered, 'answered operation')}`;
   const isBlind = messages > 0 && terms.size + leaders.size === 0;
   return {
     heading: 'The run',
     lines: [
       [
         'time',
-        `${(ms / 1000).toFixed(1)} s with ${some(header.nodes.length, 'node')}, seed ${header.seed}`,
+        `${(ms / 1000).toFixed(1)} s with ${plural(header.nodes.length, 'node')}, seed ${header.seed}`,
       ],
       ['elections', isBlind ? 'unknown, because the messages are not understood' : seen],
-      ['traffic', `${some(messages, 'message')}${header.test === undefined ? answered : ''}`],
+      ['traffic', `${plural(messages, 'message')}${header.test === undefined ? answered : ''}`],
       // In a later lab, the verdict says already that this is not watched.
       ...(header.group === undefined ? [['applied', sayApplied(judge.applies)] as const] : []),
       ['faults', counts.join(', ') || 'none'],

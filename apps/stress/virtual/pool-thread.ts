@@ -4,9 +4,13 @@ import { join } from 'node:path';
 import { parentPort } from 'node:worker_threads';
 import { root } from '../../../lib/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import type { Answer, Order, Task } from './pool.ts';
+import type { ThreadReply, Order, Task } from './pool.ts';
 
-async function answer(file: string, job: unknown, signal: AbortSignal): Promise<Answer<unknown>> {
+async function answer(
+  file: string,
+  job: unknown,
+  signal: AbortSignal,
+): Promise<ThreadReply<unknown>> {
   try {
     const { task } = require(join(root, 'dist', file)) as { task: Task<unknown, unknown> };
     return { result: await task.work(job, signal) };

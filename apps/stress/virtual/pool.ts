@@ -17,7 +17,7 @@ export interface Task<Job, Result> {
 
 export type Order = { readonly file: string; readonly job: unknown } | 'cancel';
 
-export type Answer<Result> =
+export type ThreadReply<Result> =
   | { readonly result: Result }
   | { readonly error: unknown; readonly isUsageError: boolean };
 
@@ -42,20 +42,20 @@ export class Pool {
     signal?: AbortSignal,
   ): AsyncGenerator<readonly [Job, Result]> {
     const waiting = jobs[Symbol.iterator]();
-    const started: (readonly [Job, Promise<Answer<Result>>])[] = [];
+    const started: (readonly [Job, Promise<ThreadReply<Result>>])[] = [];
     const busy = new Set<Worker>();
     let isOver = signal?.aborted ?? false;
     const cancel = () => {
       isOver = true;
       for (const thread of busy) thread.postMessage('cancel' satisfies Order);
     };
-    const ask = async (job: Job): Promise<Answer<Result>> => {
+    const ask = async (job: Job): Promise<ThreadReply<Result>> => {
       const thread = this.idle.pop() ?? newThread();
       busy.add(thread);
       thread.ref();
       thread.postMessage({ file, job } satisfies Order);
       try {
-        const [answer] = (await once(thread, 'message')) as [Answer<Result>];
+        const [answer] = (await once(thread, 'message')) as [ThreadReply<Result>];
         thread.unref();
         this.idle.push(thread);
         return answer;

@@ -1,7 +1,7 @@
 // Chooses the goroutines that explain the end of a run, and keeps only the student's own frames of them.
 
 import type { Frame, Stack } from '../judge/recording.ts';
-import { some } from '../report/summary.ts';
+import { plural } from '../report/summary.ts';
 import type { Goroutine, Lock } from './traceback.ts';
 
 const maxFrames = 6;
@@ -87,14 +87,14 @@ export function stacksOfGroups(groups: readonly Goroutine[][], isWhole: boolean)
     const [first] = group;
     if (!first) return [];
     const isOne = group.length === 1;
-    const who = `${isWhole || isOne ? '' : 'at least '}${some(group.length, 'goroutine')}`;
+    const who = `${isWhole || isOne ? '' : 'at least '}${plural(group.length, 'goroutine')}`;
     const idleMs = group.reduce((most, each) => Math.max(most, each.idleMs), 0);
     const since = idleMs < 1000 ? '' : ` (${isOne ? '' : 'up to '}${sayMs(idleMs)} so far)`;
     const does = isRunning(first) ? 'runs' : `${isOne ? 'waits' : 'wait'} ${waitOf(first)}${since}`;
     return stackOf(first, `${who} ${does}`);
   });
   const rest = groups.length - maxStacks;
-  return rest > 0 ? [...stacks, { says: `and ${some(rest, 'more place')}`, frames: [] }] : stacks;
+  return rest > 0 ? [...stacks, { says: `and ${plural(rest, 'more place')}`, frames: [] }] : stacks;
 }
 
 /** The most numerous first. */

@@ -1,7 +1,7 @@
 // Chooses the goroutines that show what is waiting where, when a test of a later lab never ends.
 
 import type { Frame, Stack } from '../judge/recording.ts';
-import { some } from '../report/summary.ts';
+import { plural } from '../report/summary.ts';
 import { isStudents, stackOf, stacksOfGroups, waitOf } from './stacks.ts';
 import type { Goroutine } from './traceback.ts';
 
@@ -63,5 +63,5 @@ function withOwners(stack: Stack, place: readonly Goroutine[], hasGroups: boolea
   if (servers.size === 1) return stack;
   const groups = [...new Set(place.map(({ group }) => group ?? ''))].sort();
   const where = hasGroups ? `, in ${groups.join(', ')}` : '';
-  return { node: some(servers.size, 'server'), says: stack.says + where, frames: stack.frames };
+  return { node: plural(servers.size, 'server'), says: stack.says + where, frames: stack.frames };
 }

@@ -5,7 +5,7 @@ import type { Line, Section } from '../../../lib/terminal/section.ts';
 import { messageRules } from '../report/coverage.ts';
 import { notCleared } from '../report/groups.ts';
 import type { RunResult } from '../report/summary.ts';
-import { some } from '../report/summary.ts';
+import { plural } from '../report/summary.ts';
 import type { BuiltTests } from './course-tests.ts';
 import type { TestJob, TestOutcome } from './test-run.ts';
 
@@ -147,8 +147,8 @@ function sayCounts(groups: readonly Group[]): string {
   if (!runs) return 'not run';
   return [
     failed || undecided
-      ? `${failed} of ${some(runs, 'run')} failed`
-      : `${some(runs, 'run')} passed`,
+      ? `${failed} of ${plural(runs, 'run')} failed`
+      : `${plural(runs, 'run')} passed`,
     ...(undecided ? [`${undecided} could not be finished`] : []),
     ...(accused ? [`a rule is broken in ${accused}`] : []),
     ...(unchecked ? [`Porcupine ran out of time in ${unchecked}`] : []),
@@ -162,7 +162,7 @@ function linesOf({ outcome, runs }: Group, command: string): Line[] {
   const shown = place === '' ? cut : `${cut} (${place})`;
   const where = outcome.where && ` (with this seed,${outcome.where})`;
   return [
-    [some(runs, 'run'), isAccused(outcome) ? `${shown}\njudge: ${outcome.wrong}${where}` : shown],
+    [plural(runs, 'run'), isAccused(outcome) ? `${shown}\njudge: ${outcome.wrong}${where}` : shown],
     ['', command],
   ];
 }

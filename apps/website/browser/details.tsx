@@ -16,7 +16,7 @@ import { Properties } from './properties.tsx';
 import { isReal } from './real-cluster.ts';
 import { Rules } from './rules.tsx';
 import { download } from './saved.ts';
-import { searchedNodes } from './search.ts';
+import { searchedNodes } from './violation-search.ts';
 import { Timeline } from './timeline.tsx';
 import { WhatIf } from './what-if.tsx';
 

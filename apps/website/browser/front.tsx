@@ -2,10 +2,11 @@
 
 import { render } from 'preact';
 import { persistence } from '../../../chapters/08-persistence/persistence.ts';
-import { Living } from './living.tsx';
+import { SimulationView } from './playground/simulation-view.tsx';
 
-const box = document.querySelector('#living');
-if (box) render(<Living node={persistence} rules={persistence.rules} size={5} isSimple />, box);
+const box = document.querySelector('#simulation');
+if (box)
+  render(<SimulationView node={persistence} rules={persistence.rules} size={5} isSimple />, box);
 
 // Released links may lead to a figure that this page had. Chapter 1 has the same one.
 if (location.hash.startsWith('#run='))

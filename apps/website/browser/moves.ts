@@ -57,7 +57,7 @@ function joined(moves: readonly ReaderMove[], next: ReaderMove): readonly Reader
     : [...moves, next];
 }
 
-/** The first step at which the second run does something else than the first one. */
+/** The first step at which the second run does something different from the first one. */
 export function firstDifference(one: Played, other: Played): number | undefined {
   const say = ({ act, changed, effects }: Played['trace']['steps'][number]) =>
     JSON.stringify([act, changed, effects]);

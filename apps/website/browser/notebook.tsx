@@ -7,8 +7,8 @@ import { Game } from './challenges/game.tsx';
 import { markWaysBack, showWayBack } from './challenges/way-back.ts';
 import { startFigures } from './figure/start.tsx';
 import { isEmbedded, showWholePage } from './lecture/embed.ts';
-import { Playground } from './playground.tsx';
-import { answerSearch } from './search.ts';
+import { Playground } from './playground/playground.tsx';
+import { answerSearch } from './violation-search.ts';
 import { startWhatBreaks } from './what-breaks.tsx';
 
 /** A file that is dropped beside a run opens in the first one, instead of leaving the page. */

@@ -5,8 +5,8 @@ import type { Act } from '../../../lib/cluster/step.ts';
 import type { Part } from '../../../lib/rules/node.ts';
 import type { Chapter } from '../../../lib/scenario/scenario.ts';
 import { PartPicker } from './part-picker.tsx';
-import type { Answer } from './search.ts';
-import { search } from './search.ts';
+import type { SearchUpdate } from './violation-search.ts';
+import { search } from './violation-search.ts';
 
 interface Props {
   readonly chapter: Chapter;
@@ -17,7 +17,7 @@ interface Props {
 }
 
 export function WhatIf({ chapter, without, toggle, script, show }: Props) {
-  const [answer, setAnswer] = useState<Answer>();
+  const [answer, setAnswer] = useState<SearchUpdate>();
   const stop = useRef<() => void>(undefined);
   const reset = () => {
     stop.current?.();

@@ -28,7 +28,7 @@ These five servers run it right now. Try to stop them.</p>
 <a class="action" id="continue" href="chapters/${chapters[0]?.name}/index.html">Start chapter 1</a></p>
 <p><small>${chapters.length} chapters · ${challengeCount} challenges · nothing to install</small></p>
 </div>
-<div id="living"></div>
+<div id="simulation"></div>
 </section>
 <h2 id="the-chapters">The chapters</h2>
 <p>Start with rules that are too simple, see them fail, and fix them, one idea at a time. You can write the rules yourself, right in the browser.</p>

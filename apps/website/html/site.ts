@@ -108,7 +108,7 @@ function bundle(folder: string): void {
   write(folder, 'workshop/language.json', JSON.stringify(languageFiles()));
   copy(require.resolve('@jitl/quickjs-wasmfile-release-sync/wasm'), join(folder, engine));
   buildSync({
-    entryPoints: ['start.tsx', 'types.ts', 'judge.ts'].map((file) =>
+    entryPoints: ['start.tsx', 'types.ts', 'grading-worker.ts'].map((file) =>
       join(root, 'apps/website/browser/workshop', file),
     ),
     outdir: join(folder, 'workshop'),

@@ -195,7 +195,7 @@ class States {
     this.numberOf({});
   }
 
-  /** The state after an operation; undefined when the operation was told something else than it would be told here. */
+  /** The state after an operation; undefined when the operation was told something other than what it would be told here. */
   after(state: number, operation: number): number | undefined {
     const step = state * this.operations.length + operation;
     const known = this.successors.get(step);

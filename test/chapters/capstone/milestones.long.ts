@@ -6,7 +6,7 @@ import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { milestones } from '../../../chapters/capstone/milestones.ts';
 import { withFeatures } from '../../../chapters/features.ts';
 import { isReached } from '../../../chapters/capstone/reached.ts';
-import { judge } from '../../../lib/grader/judge.ts';
+import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { play } from '../../../lib/grader/play.ts';
 import { resultsOf } from '../../../lib/grader/results.ts';

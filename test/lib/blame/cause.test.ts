@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { explain } from '../../../lib/grader/explain.ts';
-import { judge } from '../../../lib/grader/judge.ts';
+import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import type { RuleNode } from '../../../lib/rules/node.ts';

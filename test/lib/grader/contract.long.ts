@@ -7,7 +7,7 @@ import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { writeRun } from '../../../apps/grader/write-run.ts';
 import { explain } from '../../../lib/grader/explain.ts';
-import { judge } from '../../../lib/grader/judge.ts';
+import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { traceOf } from '../../../lib/grader/trace.ts';
 import { logOf } from '../../../lib/node/log.ts';

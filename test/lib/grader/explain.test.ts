@@ -4,7 +4,7 @@ import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { Budget } from '../../../lib/grader/budget.ts';
 import { explain } from '../../../lib/grader/explain.ts';
-import { judge } from '../../../lib/grader/judge.ts';
+import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { byRule } from '../../../lib/rules/by-rule.ts';
 import { LimitError } from '../../../lib/sandbox/errors.ts';

@@ -5,7 +5,7 @@ import { pointsFor } from '../../../apps/grader/points.ts';
 import { writeRun } from '../../../apps/grader/write-run.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { explain } from '../../../lib/grader/explain.ts';
-import { judge } from '../../../lib/grader/judge.ts';
+import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { resultsOf, testsOf } from '../../../lib/grader/results.ts';
 import { traceOf } from '../../../lib/grader/trace.ts';

@@ -1,7 +1,7 @@
 // Designs of the family that are correct, but that a check or a trial could easily take for a mistake.
 
 import test from 'tape';
-import { judge } from '../../../lib/grader/judge.ts';
+import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { usesLeases } from '../../../lib/trials/clients.ts';
 import { designOf, features } from '../../plain/family/design.ts';

@@ -5,7 +5,7 @@ import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { explain } from '../../../lib/grader/explain.ts';
 import { byRule } from '../../../lib/rules/by-rule.ts';
-import { judge } from '../../../lib/grader/judge.ts';
+import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { resultsOf, testsOf } from '../../../lib/grader/results.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { messagesIn } from '../../../lib/checks/effects.ts';

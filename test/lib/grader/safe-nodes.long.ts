@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { judge } from '../../../lib/grader/judge.ts';
+import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { membership as slowTransfers } from '../../cases/grader/11-transfer-with-pre-vote.ts';
 import otherNames from '../../cases/grader/correct-with-other-names.ts';

@@ -1,6 +1,6 @@
 // Nodes that break no check because they stop working.
 
-import { judge } from '../../../lib/grader/judge.ts';
+import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { graded } from '../../../tools/zoo.ts';
 

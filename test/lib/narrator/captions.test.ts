@@ -6,7 +6,7 @@ import { chapters } from '../../../chapters/chapters.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { worldOf } from '../../../lib/cluster/world.ts';
 import { asRecorded, play } from '../../../apps/website/browser/live-run.ts';
-import { LivingRun } from '../../../apps/website/browser/living-run.ts';
+import { Simulation } from '../../../apps/website/browser/playground/simulation.ts';
 import { nextCaption } from '../../../lib/narrator/caption.ts';
 import { sayConsequence, sayObstacle } from '../../../lib/narrator/consequence.ts';
 import { isNo } from '../../../lib/moment/happened.ts';
@@ -22,11 +22,11 @@ const told = chapters.flatMap((chapter) =>
 );
 
 function fiveWithLeader() {
-  const living = new LivingRun({ node: persistence, rules: persistence.rules, size: 5 });
-  living.advance(590);
-  const { states } = worldOf(living.run.cluster);
+  const simulation = new Simulation({ node: persistence, rules: persistence.rules, size: 5 });
+  simulation.advance(590);
+  const { states } = worldOf(simulation.run.cluster);
   const leader = Object.values(states).find(({ role }) => role === 'leader').id;
-  return { living, leader, others: Object.keys(states).filter((id) => id !== leader) };
+  return { simulation, leader, others: Object.keys(states).filter((id) => id !== leader) };
 }
 
 test('every rejection in a figure is called one, with its reason', (t) => {
@@ -105,33 +105,33 @@ test('without the step before it, a consequence names the node and what it does'
 });
 
 test('a running cluster says that the majority is gone for as long as it is', (t) => {
-  const { living, others } = fiveWithLeader();
+  const { simulation, others } = fiveWithLeader();
   let caption;
   const look = () =>
-    (caption = nextCaption(caption, worldOf(living.run.cluster), living.news)).says;
+    (caption = nextCaption(caption, worldOf(simulation.run.cluster), simulation.news)).says;
   look();
-  for (const node of others.slice(0, 2)) living.make(`crash ${node}`);
+  for (const node of others.slice(0, 2)) simulation.make(`crash ${node}`);
   t.equal(look(), `${others[1]} crashes.`);
-  living.make(`crash ${others[2]}`);
+  simulation.make(`crash ${others[2]}`);
   const said = new Set([look()]);
   for (let frame = 0; frame < 100; frame++) {
-    living.advance(10);
+    simulation.advance(10);
     said.add(look());
   }
   t.deepEqual(
     [...said],
     ['Two of five is no majority. Raft needs a majority to elect a leader or commit an entry.'],
   );
-  living.make(`restart ${others[0]}`);
+  simulation.make(`restart ${others[0]}`);
   t.match(look(), /^A majority can talk again/);
   t.end();
 });
 
 test('a leader that is cut off is said to commit nothing', (t) => {
-  const { living, leader, others } = fiveWithLeader();
-  const before = worldOf(living.run.cluster);
-  living.run.act({ type: 'partition', groups: [[leader, others[0]], others.slice(1)] });
-  const after = worldOf(living.run.cluster);
+  const { simulation, leader, others } = fiveWithLeader();
+  const before = worldOf(simulation.run.cluster);
+  simulation.run.act({ type: 'partition', groups: [[leader, others[0]], others.slice(1)] });
+  const after = worldOf(simulation.run.cluster);
   t.equal(
     sayConsequence(before, after),
     `${leader} still thinks it leads, but it is down to 2 of 5 nodes, too few to commit an entry.`,

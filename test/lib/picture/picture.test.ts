@@ -8,7 +8,7 @@ import { svgOf } from '../../../lib/picture/file.ts';
 import { pictureOf } from '../../../lib/picture/picture.ts';
 import { sceneAt, settingOf } from '../../../lib/picture/recorded.ts';
 import { nodeOf, recordRun } from '../../../lib/scenario/scenario.ts';
-import { LivingRun } from '../../../apps/website/browser/living-run.ts';
+import { Simulation } from '../../../apps/website/browser/playground/simulation.ts';
 import { chapterNamed, runsOf } from '../../support.ts';
 
 function sceneOf(chapter, trace, step = trace.steps.length) {
@@ -128,7 +128,7 @@ test('what users have named stays text, and is cut to fit', (t) => {
 test('every node and every message in flight has a place, for any size of cluster and any width', (t) => {
   for (const [place, { node }] of [...chapters.entries()].filter(([place]) => place % 3 === 1)) {
     const size = 1 + (place % 7);
-    const living = new LivingRun({
+    const simulation = new Simulation({
       node,
       rules: node.rules,
       size,
@@ -137,9 +137,9 @@ test('every node and every message in flight has a place, for any size of cluste
     });
     const faults = [];
     for (let round = 0; round < 25; round++) {
-      living.advance(37);
-      living.make(living.run.random.pick(living.moves).name);
-      const { scene } = living;
+      simulation.advance(37);
+      simulation.make(simulation.run.random.pick(simulation.moves).name);
+      const { scene } = simulation;
       const { shape, nodes, parcels } = pictureOf(scene, round % 2 ? 340 : 900);
       const flying = new Set(parcels.flatMap(({ messages }) => messages)).size;
       const isWhole = nodes.length === size && flying === scene.moment.world.inFlight.length;

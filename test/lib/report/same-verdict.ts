@@ -16,7 +16,7 @@ const seenIn = ({ tests }: Report): Seen => {
   return { passed, failed: tests.length - passed, ...scoreOf(tests) };
 };
 
-/** The reports of which a reader sees something else than they hold, and what it sees; empty when all is well. */
+/** The reports of which a reader sees something other than what they hold, and what it sees; empty when all is well. */
 export function misread(read: (report: Report) => Seen): string[] {
   return everyReport.flatMap(([name, report]) => {
     const wanted = JSON.stringify(ordered(seenIn(report)));

@@ -14,7 +14,7 @@ import { changeTo, votersOf } from '../../../lib/trials/administrator.ts';
 import { currentLeader, serve } from '../../../lib/trials/expectations.ts';
 import { fewestOf, withFewest } from '../../../lib/trials/fewest.ts';
 import { changesOfMembers, unreachableNode } from '../../../lib/trials/members.ts';
-import { stormsWithChanges } from '../../../lib/trials/storms.ts';
+import { stormsWithChanges } from '../../../lib/trials/survive-storms.ts';
 import { nodesNamed, others, tryOut } from '../../../lib/trials/trial.ts';
 import { tooMany } from '../../bugs/too-many.ts';
 import { raft } from '../../plain/raft.ts';

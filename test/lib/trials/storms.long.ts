@@ -3,7 +3,7 @@
 import test from 'tape';
 import { seededTiming } from '../../../lib/cluster/random.ts';
 import { distantTiming, gradedWorkloads, stormyTiming } from '../../../lib/trials/mixes.ts';
-import { stormsOf } from '../../../lib/trials/storms.ts';
+import { stormsOf } from '../../../lib/trials/survive-storms.ts';
 import { tryOut } from '../../../lib/trials/trial.ts';
 import { chapterNamed } from '../../support.ts';
 

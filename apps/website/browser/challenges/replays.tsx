@@ -5,7 +5,7 @@ import { useMemo } from 'preact/hooks';
 import { movesIn } from '../../../../lib/cluster/moves.ts';
 import { attempt } from '../../../../lib/scenario/attempt.ts';
 import { sayMoves } from '../../../../lib/scenario/move-words.ts';
-import { rescueIn, sayRealOutcome } from '../../../../lib/scenario/rescue.ts';
+import { preventionIn, sayRealOutcome } from '../../../../lib/scenario/prevention.ts';
 import { sayActBriefly } from '../../../../lib/trace/words.ts';
 import { Caption } from './caption.tsx';
 import { Lesson, Task } from './panel.tsx';
@@ -94,14 +94,14 @@ interface RealProps extends Props {
 export function RealRules({ names, leave, children, ...subject }: RealProps) {
   const { chapter, challenge } = subject;
   const played = useMemo(() => attempt(chapter, challenge, names, true), []);
-  const rescue = useMemo(() => rescueIn(chapter, challenge, played), []);
+  const prevention = useMemo(() => preventionIn(chapter, challenge, played), []);
   const { isPresenting } = subject.presentation;
   const { step, isOver, pause, controls } = usePlayback(played, {
     leave,
     isPresenting,
-    halt: rescue?.step,
+    halt: prevention?.step,
   });
-  const saved = rescue?.step === step ? rescue : undefined;
+  const saved = prevention?.step === step ? prevention : undefined;
   const record = played.trace.steps[step - 1];
   const caption = (
     <>

@@ -13,21 +13,24 @@ import {
   sayResult,
 } from '../../../../chapters/experiment/result.ts';
 import { RangeSlider } from './range.tsx';
-import type { Answer, Question } from './worker.ts';
+import type { Measurement, Question } from './worker.ts';
 
 /** The code of the worker. The website puts it here, because a page that was opened from a disk may not load a worker's file. */
 declare const WORKER: string;
 
 /** The latest answer of the worker, which may still be about earlier timeouts. */
-function useAnswer({ lowMs, highMs }: Range, isWanted: boolean): Answer | 'failed' | undefined {
-  const [answer, setAnswer] = useState<Answer | 'failed'>();
+function useAnswer(
+  { lowMs, highMs }: Range,
+  isWanted: boolean,
+): Measurement | 'failed' | undefined {
+  const [answer, setAnswer] = useState<Measurement | 'failed'>();
   const worker = useRef<Worker>(undefined);
   useEffect(() => {
     if (!isWanted) return;
     worker.current ??= new Worker(
       URL.createObjectURL(new Blob([WORKER], { type: 'text/javascript' })),
     );
-    worker.current.onmessage = ({ data }: MessageEvent<Answer>) => setAnswer(data);
+    worker.current.onmessage = ({ data }: MessageEvent<Measurement>) => setAnswer(data);
     worker.current.onerror = () => setAnswer('failed');
     // A chart that changes many times a second is an animation.
     const reportEveryMs = matchMedia('(prefers-reduced-motion: reduce)').matches ? 2000 : 0;

@@ -9,7 +9,7 @@ export interface Question {
   readonly reportEveryMs: number;
 }
 
-export interface Answer extends Result {
+export interface Measurement extends Result {
   readonly isComplete: boolean;
 }
 
@@ -21,7 +21,7 @@ onmessage = ({ data: { timeout, reportEveryMs } }: MessageEvent<Question>) => {
   const crashes = downtimes(timeout);
   const downtimesMs: number[] = [];
   const report = (isComplete: boolean) =>
-    postMessage({ timeout, downtimesMs, isComplete } satisfies Answer);
+    postMessage({ timeout, downtimesMs, isComplete } satisfies Measurement);
   let reportedAt = performance.now();
   const slice = () => {
     const end = performance.now() + sliceMs;

@@ -1,4 +1,4 @@
-// A stop of the tour: the living cluster, one caption, and what the reader can do now.
+// A stop of the tour: the running cluster, one caption, and what the reader can do now.
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Choice, Stop } from '../../../../chapters/tour/stop.ts';

@@ -9,7 +9,7 @@ import type { Assignment } from '../../../../lib/scenario/assignment.ts';
 import { Asked } from './ask.ts';
 import type { Completion } from './completions.ts';
 import type { ExerciseData } from './exercise-data.ts';
-import type { Exercise, Judged } from './judge.ts';
+import type { Exercise, Judged } from './grading-worker.ts';
 import type { Checked, TypeQuestion } from './types.ts';
 
 /** A student's rules, ready to run, and what the grader says about them. */
@@ -59,7 +59,7 @@ export class Checker {
     };
     this.ahead = assignments;
     this.types = new Asked(start('types'));
-    this.startRuns = () => new Asked(start('judge'));
+    this.startRuns = () => new Asked(start('grading-worker'));
     this.runs = this.startRuns();
     this.data = load<ExerciseData>(file.replace(/ts$/, 'json'));
     this.ready = Promise.all([this.data, load<Texts>('workshop/language.json')]).then(

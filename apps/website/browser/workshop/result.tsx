@@ -9,9 +9,9 @@ import { freshCluster } from '../fresh.ts';
 import { Live } from '../live.tsx';
 import type { LiveRun } from '../live-run.ts';
 import { asRecorded } from '../live-run.ts';
-import { Living } from '../living.tsx';
+import { SimulationView } from '../playground/simulation-view.tsx';
 import type { Tried } from './checker.ts';
-import type { FailingRun } from './judge.ts';
+import type { FailingRun } from './grading-worker.ts';
 
 interface Props {
   readonly chapter: Chapter;
@@ -53,7 +53,7 @@ export function Result({ chapter, root, tried, step, isOld, asked }: Props) {
           script={`${root}notebook.js`}
         />
       ) : (
-        <Living
+        <SimulationView
           key={tried?.node}
           node={tried?.node ?? chapter.node}
           rules={chapter.node.rules}

@@ -12,7 +12,7 @@ import type { Tried, Verdict } from './checker.ts';
 import { Checker } from './checker.ts';
 import { Editor } from './editor.ts';
 import type { ExerciseData } from './exercise-data.ts';
-import type { FailingRun } from './judge.ts';
+import type { FailingRun } from './grading-worker.ts';
 import { Milestones } from './milestones.tsx';
 import { Result } from './result.tsx';
 import { Task } from './task.tsx';

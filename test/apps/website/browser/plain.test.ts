@@ -3,18 +3,18 @@
 import test from 'tape';
 import { persistence } from '../../../../chapters/08-persistence/persistence.ts';
 import { pictureOf } from '../../../../lib/picture/picture.ts';
-import { LivingRun } from '../../../../apps/website/browser/living-run.ts';
+import { Simulation } from '../../../../apps/website/browser/playground/simulation.ts';
 import { plainScene, sayPlainly } from '../../../../apps/website/browser/plain.ts';
 
 test('the first page says in plain words who leads, and when too few servers are left', (t) => {
-  const living = new LivingRun({ node: persistence, rules: persistence.rules, size: 5 });
+  const simulation = new Simulation({ node: persistence, rules: persistence.rules, size: 5 });
   let drawn = '';
   const captionsFor = (...moves) => {
-    for (const move of moves) living.make(move);
+    for (const move of moves) simulation.make(move);
     const captions = new Set();
     for (let count = 0; count < 120; count++) {
-      living.advance(7);
-      const scene = { ...plainScene(living.scene), wayOf: living.wayOf };
+      simulation.advance(7);
+      const scene = { ...plainScene(simulation.scene), wayOf: simulation.wayOf };
       drawn += JSON.stringify(pictureOf(scene, 640).shape);
       captions.add(sayPlainly(scene.moment.world));
     }

@@ -56,7 +56,7 @@ visit(
     await write(page, solution);
     await says(page, 'Solved');
     await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
-    t.equal(await page.locator('.live:not(.living)').count(), 0, 'the failing run is gone');
+    t.equal(await page.locator('.live:not(.simulation)').count(), 0, 'the failing run is gone');
     t.equal(await page.evaluate(`localStorage.getItem('solved')`), '03-voting');
     await verdictOf(page).getByRole('link', { name: 'On to chapter 4' }).click();
     await page.waitForURL('**/04-replication/index.html');

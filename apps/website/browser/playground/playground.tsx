@@ -1,14 +1,14 @@
 // The playground: a cluster of any size that runs the rules of any chapter, with or without some of them.
 
 import { useMemo, useState } from 'preact/hooks';
-import { chapters } from '../../../chapters/chapters.ts';
-import { chapter as persistence } from '../../../chapters/08-persistence/chapter.ts';
-import { chapterNumber } from '../../../lib/scenario/files.ts';
-import { sizes } from './fresh.ts';
-import { Living } from './living.tsx';
-import { PartPicker, toggled } from './part-picker.tsx';
-import type { Options } from './playground-address.ts';
-import { addressOf, open, setupOf } from './playground-address.ts';
+import { chapters } from '../../../../chapters/chapters.ts';
+import { chapter as persistence } from '../../../../chapters/08-persistence/chapter.ts';
+import { chapterNumber } from '../../../../lib/scenario/files.ts';
+import { sizes } from '../fresh.ts';
+import { SimulationView } from './simulation-view.tsx';
+import { PartPicker, toggled } from '../part-picker.tsx';
+import type { Options } from './address.ts';
+import { addressOf, open, setupOf } from './address.ts';
 import { Rewind } from './rewind.tsx';
 
 const usual: Options = { chapter: persistence, size: 5, without: [] };
@@ -60,10 +60,12 @@ export function Playground() {
           toggle={(part) => choose({ without: toggled(without, part) })}
         />
       </div>
-      <Living
+      <SimulationView
         {...setup}
-        shared={shared?.living}
-        controls={(player) => <Rewind {...player} hash={() => addressOf(options, player.living)} />}
+        shared={shared?.simulation}
+        controls={(player) => (
+          <Rewind {...player} hash={() => addressOf(options, player.simulation)} />
+        )}
       />
     </div>
   );

@@ -9,12 +9,12 @@ import type { Attempt } from './attempt.ts';
 import { attempt } from './attempt.ts';
 import type { Challenge } from './challenge.ts';
 import { flawOf } from './challenge.ts';
-import { sayDifference } from './deeds.ts';
+import { sayDifference } from './step-difference.ts';
 import type { Chapter } from './scenario.ts';
 import { nodeOf } from './scenario.ts';
 import type { Mark } from '../moment/contradictions.ts';
 
-export interface Rescue {
+export interface Prevention {
   /** A step of the run with the real rules. */
   readonly step: number;
   /** What the node does, and what it would have done without the real rule. */
@@ -28,11 +28,11 @@ export interface Rescue {
  * The real rules may differ in many steps, such as in each write to a disk. So this corrects one difference after another in
  * the flawed nodes, until the moves no longer win. Undefined if they win against the real rules, too.
  */
-export function rescueIn(
+export function preventionIn(
   chapter: Chapter,
   challenge: Challenge,
   real: Attempt,
-): Rescue | undefined {
+): Prevention | undefined {
   const flaw = flawOf(challenge);
   if (!flaw || real.wonAt !== undefined) return undefined;
   const { without, variant } = challenge;

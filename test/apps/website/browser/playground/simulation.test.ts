@@ -1,34 +1,34 @@
 // A run of the playground can be rewound and shared.
 
 import test from 'tape';
-import { chapter } from '../../../../chapters/08-persistence/chapter.ts';
-import { chapters } from '../../../../chapters/chapters.ts';
-import { randomFrom } from '../../../../lib/cluster/random.ts';
-import { worldOf } from '../../../../lib/cluster/world.ts';
-import { svgOf } from '../../../../lib/picture/file.ts';
-import { LivingRun } from '../../../../apps/website/browser/living-run.ts';
+import { chapter } from '../../../../../chapters/08-persistence/chapter.ts';
+import { chapters } from '../../../../../chapters/chapters.ts';
+import { randomFrom } from '../../../../../lib/cluster/random.ts';
+import { worldOf } from '../../../../../lib/cluster/world.ts';
+import { svgOf } from '../../../../../lib/picture/file.ts';
+import { Simulation } from '../../../../../apps/website/browser/playground/simulation.ts';
 import {
   addressOf,
   most,
   open,
   setupOf,
-} from '../../../../apps/website/browser/playground-address.ts';
+} from '../../../../../apps/website/browser/playground/address.ts';
 
 const usual = { chapter, size: 5, without: [] };
-const start = (options = usual) => new LivingRun(setupOf(options));
+const start = (options = usual) => new Simulation(setupOf(options));
 const cutIn = ({ run }) => [...worldOf(run.cluster).cut].sort();
 const pictureOf = ({ run }) =>
   JSON.stringify(worldOf(run.cluster), (_, value) => (value instanceof Set ? [...value] : value));
 
 /** A reader makes random moves at random times. */
 function played(options, seed, moves = 12) {
-  const [living, random] = [start(options), randomFrom(seed)];
+  const [simulation, random] = [start(options), randomFrom(seed)];
   for (let count = 0; count < moves; count++) {
-    living.advance(random.between(0, 1200) / 7);
-    living.make(random.pick(living.moves).name);
+    simulation.advance(random.between(0, 1200) / 7);
+    simulation.make(random.pick(simulation.moves).name);
   }
-  living.advance(33.3);
-  return living;
+  simulation.advance(33.3);
+  return simulation;
 }
 
 test('what happens in the playground does not depend on the frame rate', (t) => {
@@ -44,59 +44,60 @@ test('a link opens the same moment, in every chapter and after any moves', (t) =
   chapters.forEach((chapter, seed) => {
     const without = seed % 2 ? [{ rule: chapter.node.rules.at(-1).name }] : [];
     const options = { chapter, size: 3 + (seed % 5), without };
-    const living = played(options, seed);
-    const { shared, warning } = open(addressOf(options, living));
+    const simulation = played(options, seed);
+    const { shared, warning } = open(addressOf(options, simulation));
     t.deepEqual([warning, shared.options.without], [undefined, without]);
-    t.equal(pictureOf(shared.living), pictureOf(living), chapter.name);
+    t.equal(pictureOf(shared.simulation), pictureOf(simulation), chapter.name);
   });
   t.end();
 });
 
 test('a rewound run looks as it did, also after a new move has replaced its future', (t) => {
-  const fresh = ({ made, steps }) => new LivingRun(setupOf(usual), made).at(steps);
-  const drawn = (living) => svgOf(living.scene, living.news) + living.scene.moment.step;
-  let living = start().at(450);
+  const fresh = ({ made, steps }) => new Simulation(setupOf(usual), made).at(steps);
+  const drawn = (simulation) =>
+    svgOf(simulation.scene, simulation.news) + simulation.scene.moment.step;
+  let simulation = start().at(450);
   for (const [step, move] of [
     [200, 'crash A'],
     [330, 'cut B'],
     [99, 'crash C'],
   ] as const) {
-    living = living.at(step);
-    living.make(move);
+    simulation = simulation.at(step);
+    simulation.make(move);
     for (const to of [620, 400, 301, 599]) {
-      living = living.at(to);
-      t.ok(drawn(living) === drawn(fresh(living)), `step ${to} after ${move}`);
+      simulation = simulation.at(to);
+      t.ok(drawn(simulation) === drawn(fresh(simulation)), `step ${to} after ${move}`);
     }
   }
   t.end();
 });
 
 test('a rewound run repeats its moves, until the reader makes another', (t) => {
-  let living = start().at(60);
-  const before = pictureOf(living);
-  living = living.at(80);
-  living.make('crash A');
-  const after = pictureOf(living.at(120));
-  living = living.at(60);
-  t.deepEqual([pictureOf(living), living.lastStep], [before, 120]);
-  t.equal(pictureOf(living.at(120)), after);
-  living = living.at(60);
-  living.make('crash B');
-  t.equal(living.lastStep, 61);
-  t.deepEqual([...worldOf(living.at(120).run.cluster).down], ['B']);
+  let simulation = start().at(60);
+  const before = pictureOf(simulation);
+  simulation = simulation.at(80);
+  simulation.make('crash A');
+  const after = pictureOf(simulation.at(120));
+  simulation = simulation.at(60);
+  t.deepEqual([pictureOf(simulation), simulation.lastStep], [before, 120]);
+  t.equal(pictureOf(simulation.at(120)), after);
+  simulation = simulation.at(60);
+  simulation.make('crash B');
+  t.equal(simulation.lastStep, 61);
+  t.deepEqual([...worldOf(simulation.at(120).run.cluster).down], ['B']);
   t.end();
 });
 
 test('a link is cut and mended in one direction, and other links stay as they are', (t) => {
-  const living = start({ ...usual, size: 3 });
-  for (const move of ['cut A B', 'cut B C', 'mend B C']) living.make(move);
-  t.deepEqual([cutIn(living), living.steps], [['A>B'], 3]);
-  living.make('cut C');
-  t.deepEqual(cutIn(living), ['A>B', 'A>C', 'B>C', 'C>A', 'C>B']);
-  living.make('cut C');
-  t.deepEqual(cutIn(living), ['A>B']);
-  living.make('heal');
-  t.deepEqual(cutIn(living), []);
+  const simulation = start({ ...usual, size: 3 });
+  for (const move of ['cut A B', 'cut B C', 'mend B C']) simulation.make(move);
+  t.deepEqual([cutIn(simulation), simulation.steps], [['A>B'], 3]);
+  simulation.make('cut C');
+  t.deepEqual(cutIn(simulation), ['A>B', 'A>C', 'B>C', 'C>A', 'C>B']);
+  simulation.make('cut C');
+  t.deepEqual(cutIn(simulation), ['A>B']);
+  simulation.make('heal');
+  t.deepEqual(cutIn(simulation), []);
   t.end();
 });
 
@@ -121,16 +122,16 @@ test('a link to a huge run is refused, and the biggest runs of the playground op
   while (!flooded.isFull) flooded.make('timeout A');
   t.deepEqual([long.steps, busy.steps], [most.steps, most.moves]);
   t.ok(flooded.steps < most.moves);
-  for (const living of [long, busy, flooded])
-    t.equal(pictureOf(open(addressOf(usual, living)).shared.living), pictureOf(living));
+  for (const simulation of [long, busy, flooded])
+    t.equal(pictureOf(open(addressOf(usual, simulation)).shared.simulation), pictureOf(simulation));
   t.end();
 });
 
 test('a link from the first version of the format opens what it showed then', (t) => {
-  const { living } = open(
+  const { simulation } = open(
     'chapter=08-persistence&nodes=5&moves=0.130.cut+A+B_90.474.crash+C&step=200&time=882&rules=3',
   ).shared;
-  const states = Object.values(worldOf(living.run.cluster).states);
+  const states = Object.values(worldOf(simulation.run.cluster).states);
   t.deepEqual(
     states.map(({ role, currentTerm, commitIndex }) => `${role} ${currentTerm} ${commitIndex}`),
     ['follower 1 6', 'follower 1 6', 'follower 1 3', 'leader 1 6', 'follower 1 6'],

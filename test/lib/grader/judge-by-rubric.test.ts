@@ -3,7 +3,7 @@
 import test from 'tape';
 import { everyStep } from '../../../lib/checks/property.ts';
 import { unsafe } from '../../../lib/checks/stakes.ts';
-import { judge } from '../../../lib/grader/judge.ts';
+import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { resultsOf } from '../../../lib/grader/results.ts';
 import { Screening } from '../../../lib/grader/screening.ts';

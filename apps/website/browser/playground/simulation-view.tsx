@@ -2,26 +2,26 @@
 
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { Speed } from './speed.tsx';
-import type { Setup } from './living-run.ts';
-import { LivingRun } from './living-run.ts';
-import type { Caption } from '../../../lib/narrator/caption.ts';
-import { nextCaption } from '../../../lib/narrator/caption.ts';
-import { Stage } from './stage/stage.tsx';
-import { plainScene, sayPlainly } from './plain.ts';
-import { prefersReducedMotion } from './motion.ts';
+import { Speed } from '../speed.tsx';
+import type { Setup } from './simulation.ts';
+import { Simulation } from './simulation.ts';
+import type { Caption } from '../../../../lib/narrator/caption.ts';
+import { nextCaption } from '../../../../lib/narrator/caption.ts';
+import { Stage } from '../stage/stage.tsx';
+import { plainScene, sayPlainly } from '../plain.ts';
+import { prefersReducedMotion } from '../motion.ts';
 
 /** What further controls can see and do. */
 export interface Player {
-  readonly living: LivingRun;
+  readonly simulation: Simulation;
   readonly isRunning: boolean;
   /** Pauses, and shows this run. */
-  readonly show: (living: LivingRun) => void;
+  readonly show: (simulation: Simulation) => void;
 }
 
 interface Props extends Setup {
   /** A run to begin with, paused. */
-  readonly shared?: LivingRun | undefined;
+  readonly shared?: Simulation | undefined;
   readonly controls?: (player: Player) => ComponentChildren;
   /** For a first visit: it has been running for a while, its words are plain, and a click crashes a node. */
   readonly isSimple?: boolean;
@@ -31,30 +31,33 @@ interface Props extends Setup {
 const virtualMsPerSecond = 42;
 const warmUpMs = 590;
 
-export function Living({ shared, controls, isSimple = false, ...setup }: Props) {
+export function SimulationView({ shared, controls, isSimple = false, ...setup }: Props) {
   const start = () => {
-    const made = new LivingRun(setup);
+    const made = new Simulation(setup);
     if (isSimple) made.advance(warmUpMs);
     made.news = '';
     return made;
   };
   // Other rules start a new run, at the same speed.
-  const shown = useMemo(() => ({ living: shared ?? start() }), [setup.node, setup.size, shared]);
-  const { living } = shown;
+  const shown = useMemo(
+    () => ({ simulation: shared ?? start() }),
+    [setup.node, setup.size, shared],
+  );
+  const { simulation } = shown;
   const [isPlaying, setPlaying] = useState(() => !shared && !prefersReducedMotion());
   const [isInMenu, setInMenu] = useState(false);
   const [speed, setSpeed] = useState(1);
   const [, setFrame] = useState(0);
   const redraw = () => setFrame((frame) => frame + 1);
-  const { violation, moves } = living;
-  const isRunning = isPlaying && !violation && !living.isFull;
-  const setLiving = (to: LivingRun) => {
-    shown.living = to;
+  const { violation, moves } = simulation;
+  const isRunning = isPlaying && !violation && !simulation.isFull;
+  const setSimulation = (to: Simulation) => {
+    shown.simulation = to;
     redraw();
   };
-  const show = (to: LivingRun) => {
+  const show = (to: Simulation) => {
     setPlaying(false);
-    setLiving(to);
+    setSimulation(to);
   };
 
   // It ends at once at a pause. An ordinary effect would let time pass for one more frame.
@@ -65,30 +68,30 @@ export function Living({ shared, controls, isSimple = false, ...setup }: Props) 
       // A tab in the background gets no frames, and does not catch up afterward.
       const seconds = Math.min(0.1, Math.max(0, now - last) / 1000);
       last = now;
-      living.advance(seconds * virtualMsPerSecond * speed);
+      simulation.advance(seconds * virtualMsPerSecond * speed);
       redraw();
       request = requestAnimationFrame(draw);
     });
     return () => cancelAnimationFrame(request);
-  }, [living, isRunning, isInMenu, speed]);
+  }, [simulation, isRunning, isInMenu, speed]);
 
-  const { world } = living.scene.moment;
-  const scene = isSimple ? plainScene(living.scene) : living.scene;
-  const told = useMemo<{ caption?: Caption }>(() => ({}), [living]);
-  told.caption = nextCaption(told.caption, world, living.news);
+  const { world } = simulation.scene.moment;
+  const scene = isSimple ? plainScene(simulation.scene) : simulation.scene;
+  const told = useMemo<{ caption?: Caption }>(() => ({}), [simulation]);
+  told.caption = nextCaption(told.caption, world, simulation.news);
   const invitation = isSimple
     ? 'Click a server to crash or restart it. Drag one away to cut it off.'
     : 'Click a node. Pause to click a message.';
   return (
     <article
-      class="live living"
+      class="live simulation"
       aria-label={isSimple ? 'Five running servers' : 'A running cluster'}
     >
       <Stage
-        scene={{ ...scene, wayOf: isRunning ? living.wayOf : undefined }}
+        scene={{ ...scene, wayOf: isRunning ? simulation.wayOf : undefined }}
         moves={moves}
         make={({ name }) => {
-          living.make(name);
+          simulation.make(name);
           redraw();
         }}
         quickMove={
@@ -113,7 +116,7 @@ export function Living({ shared, controls, isSimple = false, ...setup }: Props) 
           )}
         </p>
         <div class="controls">
-          {!violation && !living.isFull && (
+          {!violation && !simulation.isFull && (
             <button
               type="button"
               class={isSimple ? '' : 'main'}
@@ -124,12 +127,12 @@ export function Living({ shared, controls, isSimple = false, ...setup }: Props) 
           )}
           {!isSimple && <Speed speed={speed} setSpeed={setSpeed} />}
           {!isSimple && (
-            <button type="button" onClick={() => setLiving(start())}>
+            <button type="button" onClick={() => setSimulation(start())}>
               Start over
             </button>
           )}
         </div>
-        {controls?.({ living, isRunning, show })}
+        {controls?.({ simulation, isRunning, show })}
       </footer>
     </article>
   );

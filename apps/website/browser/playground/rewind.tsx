@@ -1,20 +1,20 @@
 // The playground's controls for time: a step back, a step forward, a slider over all steps so far, and a link to this moment.
 
-import { worldOf } from '../../../lib/cluster/world.ts';
-import { list } from '../../../lib/trace/words.ts';
-import { Share } from './lecture/share.tsx';
-import { singleCutsIn } from './link-moves.ts';
-import type { Player } from './living.tsx';
-import { Slider } from './slider.tsx';
+import { worldOf } from '../../../../lib/cluster/world.ts';
+import { list } from '../../../../lib/trace/words.ts';
+import { Share } from '../lecture/share.tsx';
+import { singleCutsIn } from '../link-moves.ts';
+import type { Player } from './simulation-view.tsx';
+import { Slider } from '../slider.tsx';
 
 export function Rewind({
-  living,
+  simulation,
   isRunning,
   show,
   hash,
 }: Player & { readonly hash: () => string }) {
-  const { steps, lastStep, latest, isFull, run } = living;
-  const go = (step: number) => show(living.at(Math.max(0, step)));
+  const { steps, lastStep, latest, isFull, run } = simulation;
+  const go = (step: number) => show(simulation.at(Math.max(0, step)));
   // A disabled button would lose the keyboard's focus, so these stay on and do nothing.
   const sign = (label: string, text: string, by: number, isOff: boolean) => (
     <button
@@ -32,12 +32,12 @@ export function Rewind({
     <div class="rewind">
       <div class="controls">
         {sign('One step back', '◀', -1, steps === 0)}
-        {sign('One step forward', '▶', 1, isFull || (steps === lastStep && !!living.violation))}
+        {sign('One step forward', '▶', 1, isFull || (steps === lastStep && !!simulation.violation))}
         <Slider
           step={steps}
           first={0}
           last={lastStep}
-          marks={living.events.map(({ step, kind, title }) => ({
+          marks={simulation.events.map(({ step, kind, title }) => ({
             step,
             label: `${title}, step ${step}`,
             sign: kind === 'fault' ? '✕' : '♛',
@@ -45,14 +45,14 @@ export function Rewind({
           }))}
           go={go}
           // Or the end of the slider would move away under the pointer.
-          onGrab={() => show(living)}
+          onGrab={() => show(simulation)}
         />
         <Share
           title="The playground"
           name={`playground.step-${steps}`}
-          scene={living.scene}
+          scene={simulation.scene}
           hash={hash}
-          pause={() => show(living)}
+          pause={() => show(simulation)}
           canEmbed={false}
         />
       </div>

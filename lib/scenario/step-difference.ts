@@ -1,8 +1,8 @@
 // Says how two nodes differ in what they do with the same event: `B rejects the message from A. It does not step down.`
 
 import { fieldOf } from '../moment/happened.ts';
-import type { Deed } from '../narrator/changes.ts';
-import { changesOf, sayDeeds } from '../narrator/changes.ts';
+import type { VerbPhrase } from '../narrator/changes.ts';
+import { changesOf, sayPhrases } from '../narrator/changes.ts';
 import { answersOf, hasGrown } from '../narrator/outcome.ts';
 import { sameContent } from '../node/canonical.ts';
 import type { Effect, NodeEvent, NodeState, StepResult } from '../node/contract.ts';
@@ -13,22 +13,22 @@ import { list } from '../trace/words.ts';
 type Result = Required<StepResult<NodeState>>;
 
 /** What the narrator tells, and the bookkeeping that matters only if a node gets it wrong. */
-function allChangesOf(before: NodeState, after: NodeState, event: NodeEvent): Deed[] {
-  const deeds: Deed[] = [];
+function allChangesOf(before: NodeState, after: NodeState, event: NodeEvent): VerbPhrase[] {
+  const phrases: VerbPhrase[] = [];
   if (isMessage(event) && hasGrown('votesGranted', before, after))
-    deeds.push(['count', `this vote from ${event.from}`]);
+    phrases.push(['count', `this vote from ${event.from}`]);
   // The reply tells of a vote.
-  deeds.push(...changesOf(before, after, event).filter(([verb]) => verb !== 'vote'));
+  phrases.push(...changesOf(before, after, event).filter(([verb]) => verb !== 'vote'));
   const [known = 0, commitIndex = 0] = [before.commitIndex, after.commitIndex];
-  if (commitIndex < known) deeds.push(['go', `back to the state after entry ${commitIndex}`]);
+  if (commitIndex < known) phrases.push(['go', `back to the state after entry ${commitIndex}`]);
   if (hasGrown('waitingReads', before, after))
-    deeds.push(['queue', 'the read for a round of heartbeats']);
+    phrases.push(['queue', 'the read for a round of heartbeats']);
   if (!sameContent(fieldOf(before, 'sessions'), fieldOf(after, 'sessions')))
-    deeds.push(['record', "that it has executed the client's command"]);
-  return deeds;
+    phrases.push(['record', "that it has executed the client's command"]);
+  return phrases;
 }
 
-function deedsIn(effect: Effect, state: NodeState): Deed[] {
+function phrasesIn(effect: Effect, state: NodeState): VerbPhrase[] {
   if (effect.type === 'answer')
     return effect.applied ? answersOf([effect], state) : [['refuse', 'the request']];
   if (effect.type === 'persist') {
@@ -38,7 +38,7 @@ function deedsIn(effect: Effect, state: NodeState): Deed[] {
       votedFor && `its vote for ${votedFor}`,
       log?.entries && 'the new entries',
     ];
-    return written.flatMap((what): Deed[] => (what ? [['write', `${what} to disk`]] : []));
+    return written.flatMap((what): VerbPhrase[] => (what ? [['write', `${what} to disk`]] : []));
   }
   if (effect.type !== 'send') return [];
   const { message } = effect;
@@ -58,20 +58,20 @@ export function sayDifference(
   flawed: Result,
 ): string | undefined {
   if (sameContent([real.state, real.effects], [flawed.state, flawed.effects])) return undefined;
-  const deedsOf = ({ state, effects }: Result) => [
+  const phrasesOf = ({ state, effects }: Result) => [
     ...allChangesOf(before, state, event),
-    ...effects.flatMap((effect) => deedsIn(effect, before)),
+    ...effects.flatMap((effect) => phrasesIn(effect, before)),
   ];
   // A write to the disk is only worth a word if nothing else differs.
   const only = (one: Result, other: Result) =>
-    deedsOf(one)
-      .filter((deed) => !deedsOf(other).some((each) => sameContent(each, deed)))
+    phrasesOf(one)
+      .filter((phrase) => !phrasesOf(other).some((each) => sameContent(each, phrase)))
       .filter(([verb], _, all) => verb !== 'write' || all.every(([each]) => each === 'write'));
   const does = only(real, flawed);
-  const omits = only(flawed, real).map((deed) => deed.join(' '));
+  const omits = only(flawed, real).map((phrase) => phrase.join(' '));
   const not = `does not ${omits.join(' or ')}`;
   const { id } = before;
-  if (does.length > 0) return `${id} ${sayDeeds(does)}.${omits.length > 0 ? ` It ${not}.` : ''}`;
+  if (does.length > 0) return `${id} ${sayPhrases(does)}.${omits.length > 0 ? ` It ${not}.` : ''}`;
   if (omits.length > 0) return `${id} ${not}.`;
   const fields = Object.keys(changedFields(flawed.state, real.state));
   return fields.length > 0

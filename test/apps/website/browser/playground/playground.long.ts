@@ -11,7 +11,7 @@ import {
   share,
   tabTo,
   visit,
-} from './in-browser.ts';
+} from '../in-browser.ts';
 
 const paused = 'playground.html#chapter=08-persistence&nodes=5&step=0&time=130&rules=3';
 const stepIn = (page) => page.getByRole('slider', { name: 'Step' });

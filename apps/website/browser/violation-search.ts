@@ -13,7 +13,7 @@ interface Question {
 }
 
 /** What the worker answers: first how far it has come, and then what it has found. */
-export type Answer =
+export type SearchUpdate =
   | { readonly states: number }
   | { readonly found: { readonly property: string; readonly acts: readonly Act[] } | undefined };
 
@@ -22,9 +22,9 @@ const mostStates = 3_000_000;
 const reportEveryMs = 200;
 
 /** Asks a new worker that runs `script`. The function that is returned stops it. */
-export function search(script: string, question: Question, listen: (answer: Answer) => void) {
+export function search(script: string, question: Question, listen: (answer: SearchUpdate) => void) {
   const worker = new Worker(script);
-  worker.onmessage = ({ data }: MessageEvent<Answer>) => {
+  worker.onmessage = ({ data }: MessageEvent<SearchUpdate>) => {
     listen(data);
     if ('found' in data) worker.terminate();
   };
@@ -34,7 +34,7 @@ export function search(script: string, question: Question, listen: (answer: Answ
 
 /** Answers the question that a page asks this worker. */
 export function answerSearch(chapters: readonly Chapter[]): void {
-  const answer = (answer: Answer) => postMessage(answer);
+  const answer = (answer: SearchUpdate) => postMessage(answer);
   onmessage = ({ data }: MessageEvent<Question>) => {
     const chapter = chapters.find(({ name }) => name === data.chapter);
     if (!chapter) throw new Error(`there is no chapter ${data.chapter}`);

@@ -1,8 +1,8 @@
 // Logs of etcd's Raft library: what breaks a property is found, and nothing else is.
 
 import test from 'tape';
-import type { Report } from '../../../apps/etcd-logs/judge.ts';
-import { allLogChecks } from '../../../apps/etcd-logs/judge.ts';
+import type { Report } from '../../../apps/etcd-logs/check-trace.ts';
+import { allLogChecks } from '../../../apps/etcd-logs/check-trace.ts';
 import { summaryOf } from '../../../apps/etcd-logs/summary.ts';
 import { judged, linesIn } from './logs.ts';
 

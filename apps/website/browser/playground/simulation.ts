@@ -1,28 +1,28 @@
 // A cluster that runs by itself in continuous time, with a client that keeps writing. What happens depends only on the
 // reader's moves, and not on the frames in which it is shown, so that it can be rewound and shared.
 
-import type { Property, Violation } from '../../../lib/checks/property.ts';
-import { allPowers, diskPowers, movesIn } from '../../../lib/cluster/moves.ts';
-import type { Random } from '../../../lib/cluster/random.ts';
-import { seededTiming } from '../../../lib/cluster/random.ts';
-import { Run } from '../../../lib/cluster/run.ts';
-import { nextAct, nextDueAt } from '../../../lib/cluster/schedule.ts';
-import type { Act, Step } from '../../../lib/cluster/step.ts';
-import type { Flying } from '../../../lib/cluster/world.ts';
-import { worldOf } from '../../../lib/cluster/world.ts';
-import type { Moment } from '../../../lib/moment/moment.ts';
-import { firstMoment, nextMoment } from '../../../lib/moment/moment.ts';
-import { sayOutcome } from '../../../lib/narrator/outcome.ts';
-import type { Event } from '../../../lib/narrator/events.ts';
-import { eventBetween } from '../../../lib/narrator/events.ts';
-import type { RaftNode } from '../../../lib/node/contract.ts';
-import type { Scene } from '../../../lib/picture/scene.ts';
-import type { Topics } from '../../../lib/picture/topics.ts';
-import { topicsIn } from '../../../lib/picture/topics.ts';
-import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import { sayAct } from '../../../lib/trace/words.ts';
-import type { LinkMove } from './link-moves.ts';
-import { withLinkMoves } from './link-moves.ts';
+import type { Property, Violation } from '../../../../lib/checks/property.ts';
+import { allPowers, diskPowers, movesIn } from '../../../../lib/cluster/moves.ts';
+import type { Random } from '../../../../lib/cluster/random.ts';
+import { seededTiming } from '../../../../lib/cluster/random.ts';
+import { Run } from '../../../../lib/cluster/run.ts';
+import { nextAct, nextDueAt } from '../../../../lib/cluster/schedule.ts';
+import type { Act, Step } from '../../../../lib/cluster/step.ts';
+import type { Flying } from '../../../../lib/cluster/world.ts';
+import { worldOf } from '../../../../lib/cluster/world.ts';
+import type { Moment } from '../../../../lib/moment/moment.ts';
+import { firstMoment, nextMoment } from '../../../../lib/moment/moment.ts';
+import { sayOutcome } from '../../../../lib/narrator/outcome.ts';
+import type { Event } from '../../../../lib/narrator/events.ts';
+import { eventBetween } from '../../../../lib/narrator/events.ts';
+import type { RaftNode } from '../../../../lib/node/contract.ts';
+import type { Scene } from '../../../../lib/picture/scene.ts';
+import type { Topics } from '../../../../lib/picture/topics.ts';
+import { topicsIn } from '../../../../lib/picture/topics.ts';
+import type { RuleInfo } from '../../../../lib/rules/rule.ts';
+import { sayAct } from '../../../../lib/trace/words.ts';
+import type { LinkMove } from '../link-moves.ts';
+import { withLinkMoves } from '../link-moves.ts';
 
 /** Slower than in the lessons' runs, so that the eye can follow a message without waiting long for a timeout. */
 const latency = { low: 15, high: 21 };
@@ -65,7 +65,7 @@ export interface Made {
 
 type Recent = readonly [Moment, ...Moment[]];
 
-export class LivingRun {
+export class Simulation {
   readonly run: Run;
   /** The moments of the last while, oldest first. */
   private recent: Recent;
@@ -199,21 +199,21 @@ export class LivingRun {
   }
 
   /** The run after that step, or as near as it gets. An earlier step is replayed from the start, in a new run. */
-  at(step: number): LivingRun {
-    const living = step < this.steps ? new LivingRun(this.setup, this.made) : this;
-    living.lastStep = this.lastStep;
-    living.events = this.events;
-    living.checkpoints = this.checkpoints;
+  at(step: number): Simulation {
+    const simulation = step < this.steps ? new Simulation(this.setup, this.made) : this;
+    simulation.lastStep = this.lastStep;
+    simulation.events = this.events;
+    simulation.checkpoints = this.checkpoints;
     const checkpoint = Math.min(Math.floor(step / checkpointSteps), this.checkpoints.length - 1);
     const recent = this.checkpoints[checkpoint];
-    if (recent && checkpoint * checkpointSteps > living.steps) {
-      living.isSkipping = true;
-      while (living.steps < checkpoint * checkpointSteps && living.step());
-      living.isSkipping = false;
-      living.recent = recent;
+    if (recent && checkpoint * checkpointSteps > simulation.steps) {
+      simulation.isSkipping = true;
+      while (simulation.steps < checkpoint * checkpointSteps && simulation.step());
+      simulation.isSkipping = false;
+      simulation.recent = recent;
     }
-    while (living.steps < step && living.step());
-    return living;
+    while (simulation.steps < step && simulation.step());
+    return simulation;
   }
 
   /** How far a message has come, from 0 to 1. */

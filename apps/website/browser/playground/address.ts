@@ -1,10 +1,10 @@
 // Puts a moment of the playground into the address of the page, and finds it there again.
 
-import { sameContent } from '../../../lib/node/canonical.ts';
-import { chapters } from '../../../chapters/chapters.ts';
-import type { Part } from '../../../lib/rules/node.ts';
-import { partName } from '../../../lib/rules/node.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { sameContent } from '../../../../lib/node/canonical.ts';
+import { chapters } from '../../../../chapters/chapters.ts';
+import type { Part } from '../../../../lib/rules/node.ts';
+import { partName } from '../../../../lib/rules/node.ts';
+import type { Chapter } from '../../../../lib/scenario/scenario.ts';
 import {
   countIn,
   damagedLink,
@@ -13,11 +13,11 @@ import {
   listIn,
   partsSince,
   rulesSince,
-} from './address.ts';
-import { sizes } from './fresh.ts';
-import { lackingAll } from './live-run.ts';
-import type { Made, Setup } from './living-run.ts';
-import { LivingRun } from './living-run.ts';
+} from '../address.ts';
+import { sizes } from '../fresh.ts';
+import { lackingAll } from '../live-run.ts';
+import type { Made, Setup } from './simulation.ts';
+import { Simulation } from './simulation.ts';
 
 /** Rewinding and opening a link replay the run from its start, and must not keep the page busy for long. */
 export const most = { steps: 10_000, moves: 300, messages: 400 };
@@ -36,23 +36,23 @@ export const setupOf = ({ chapter, size, without }: Options): Setup => {
 };
 
 /** The part of an address after `#`. A move is `step.time.name`. */
-export function addressOf({ chapter, size, without }: Options, living: LivingRun): string {
-  const made = living.made.filter(({ step }) => step < living.steps);
+export function addressOf({ chapter, size, without }: Options, simulation: Simulation): string {
+  const made = simulation.made.filter(({ step }) => step < simulation.steps);
   const moves = made.map(({ step, timeMs, name }) => `${step}.${timeMs}.${name}`);
   return new URLSearchParams({
     chapter: chapter.name,
     nodes: String(size),
     ...(without.length > 0 && { without: JSON.stringify(without) }),
     ...(moves.length > 0 && { moves: moves.join('_') }),
-    step: String(living.steps),
-    time: String(living.run.cluster.now),
+    step: String(simulation.steps),
+    time: String(simulation.run.cluster.now),
     // Last, so that a link that was cut off anywhere lacks it.
     rules: String(latestRevision),
   }).toString();
 }
 
 export interface Opened {
-  readonly shared?: { readonly options: Options; readonly living: LivingRun };
+  readonly shared?: { readonly options: Options; readonly simulation: Simulation };
   /** What is wrong with the link. */
   readonly warning?: string;
 }
@@ -84,26 +84,28 @@ export function open(address: string): Opened {
   if (made.length < moves.length || !isInOrder) return damaged;
   const played = (without: Options['without']) => {
     const options = { chapter, size, without };
-    return { options, living: new LivingRun(setupOf(options), made).at(step) };
+    return { options, simulation: new Simulation(setupOf(options), made).at(step) };
   };
   const asShared = played([...once.values()]);
   // What is newer than the link stays switched on if it has made no difference so far.
   const today = newer.length > 0 ? played(known) : asShared;
-  const { options, living } = isSameRun(today.living, asShared.living) ? today : asShared;
-  const { cluster } = living.run;
-  if (living.steps < step || cluster.now > timeMs) return damaged;
+  const { options, simulation } = isSameRun(today.simulation, asShared.simulation)
+    ? today
+    : asShared;
+  const { cluster } = simulation.run;
+  if (simulation.steps < step || cluster.now > timeMs) return damaged;
   cluster.advanceTo(timeMs);
   const [corrected] = rulesSince(revision, chapter.corrected);
   return {
-    shared: { options, living },
+    shared: { options, simulation },
     ...(corrected && {
       warning: `The rule ${corrected} has been corrected since this link was made, so the run may differ from the one that was shared.`,
     }),
   };
 }
 
-function isSameRun(one: LivingRun, other: LivingRun): boolean {
-  const summaryOf = ({ run }: LivingRun) => [
+function isSameRun(one: Simulation, other: Simulation): boolean {
+  const summaryOf = ({ run }: Simulation) => [
     run.acts,
     run.cluster.inFlight,
     run.cluster.nodes.map((id) => run.stateOf(id)),
