@@ -78,6 +78,7 @@ export const together: readonly Bug[] = [
       rulesFor<Snapshots>().refine(chapter10.installSnapshot, {
         then(me, install, act) {
           const { lastIncludedIndex, lastIncludedTerm } = install;
+          if (!me.receiving) return;
           restore(me, snapshotOf(me.receiving));
           me.receiving = null;
           me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
@@ -100,6 +101,7 @@ export const together: readonly Bug[] = [
       rulesFor<Snapshots>().refine(chapter10.installSnapshot, {
         then(me, install, act) {
           const { lastIncludedIndex, lastIncludedTerm } = install;
+          if (!me.receiving) return;
           restore(me, snapshotOf(me.receiving));
           me.receiving = null;
           me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);

@@ -5,6 +5,7 @@ import type { Snapshots } from '../../../chapters/10-snapshots/state.ts';
 import { sendNext } from '../../../chapters/10-snapshots/state.ts';
 import { membership } from '../../../chapters/11-membership/membership.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import type { RuleNode } from '../../../lib/rules/node.ts';
 import { lacking, partName, partsOf, replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import type { Variant } from '../bug.ts';
@@ -12,7 +13,7 @@ import type { Variant } from '../bug.ts';
 const origin = 'our lesson at commit 140f19b3';
 
 const duringTransfers = (...rules: string[]) =>
-  rules.reduce(
+  rules.reduce<RuleNode>(
     (node, rule) => lacking(node, { rule, condition: 'leadership is not being transferred' }),
     membership,
   );
