@@ -12,7 +12,7 @@ const factors = {
 
 test('a few choices cover every pair of values, and later seeds get others', (t) => {
   const combinations = new Combinations(factors);
-  const { covering } = combinations;
+  const covering = combinations.covering.map((_, seed) => combinations.of(seed));
   const values = Object.entries(factors).flatMap(([name, all]) =>
     all.map((value) => ({ name, value })),
   );
