@@ -182,7 +182,11 @@ for (const [kind, source, flags] of [
     const server = spawn(process.execPath, [bin, 'notebook'], { cwd: folder, env });
     t.teardown(() => server.kill());
     const [address] = /http\S+/.exec(String(await once(server.stdout, 'data')));
-    for (const page of ['chapters/03-voting/index.html', 'notebook.js', 'workshop/grading-worker.js']) {
+    for (const page of [
+      'chapters/03-voting/index.html',
+      'notebook.js',
+      'workshop/grading-worker.js',
+    ]) {
       t.equal((await fetch(address.replace('localhost', '127.0.0.1') + page)).status, 200, page);
     }
 

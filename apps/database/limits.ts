@@ -6,6 +6,7 @@ import { noEntry } from '../../chapters/09-clients/state.ts';
 import { takenApart } from '../../chapters/10-snapshots/state.ts';
 import type { Membership, MembershipState } from '../../chapters/11-membership/state.ts';
 import { compactAfter, compactLog, database } from '../../chapters/13-database/database.ts';
+import { partsAddedTo } from '../../chapters/revisions.ts';
 import type { Effect, Message, NodeId, RaftNode } from '../../lib/node/contract.ts';
 import { noOp } from '../../lib/node/key-value.ts';
 import { tableOf } from '../../lib/node/table.ts';
@@ -156,8 +157,16 @@ const rules = replacing(database, applyWithinLimits, compactInTime);
 
 export const limitedDatabase = limited(rules);
 
-const ofRevision3 = rules.without('catch-up', 'it would not repeat a rejected attempt');
-const earlier = limited(ofRevision3.without('skip-old-acknowledgment').without('read-alone'));
+const limitedAt = (revision: number) =>
+  limited(
+    // From the end, so that a condition goes before its rule does.
+    partsAddedTo(rules, revision).reduceRight(
+      (node, { rule, condition }) => node.without(rule, condition),
+      rules,
+    ),
+  );
+
+const earlier = limitedAt(2);
 
 /** What wrote the records that name no revision of the rules. It timed a catch-up round by rounds of messages alone. */
 export const earlierDatabase: RaftNode<State> = {
@@ -168,6 +177,5 @@ export const earlierDatabase: RaftNode<State> = {
 
 /** What wrote a record that names this revision of the rules. */
 export function databaseAt(revision: number | undefined): RaftNode<State> {
-  if (revision === undefined) return earlierDatabase;
-  return revision === 3 ? limited(ofRevision3) : limitedDatabase;
+  return revision === undefined ? earlierDatabase : limitedAt(revision);
 }

@@ -2,6 +2,7 @@
 
 import { fstatSync, openSync } from 'node:fs';
 import { hostname } from 'node:os';
+import { latestRevision } from '../../chapters/revisions.ts';
 import type { NodeEvent, NodeState } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
 import type { Owner } from './disk-format.ts';
@@ -10,9 +11,6 @@ import { writeAll } from './files.ts';
 
 /** A record ends at this size, and the node goes on without it. It keeps the beginning, because a replay has to start there. */
 export const maxRecordBytes = 100_000_000;
-
-/** The same number as in share links. */
-export const rulesRevision = 4;
 
 /** Names a message: the time when its sender started, and its number since then. */
 export type Sent = readonly [life: number, number: number];
@@ -88,7 +86,7 @@ export class Recorder {
     this.add({
       life,
       version,
-      rules: rulesRevision,
+      rules: latestRevision,
       ...others,
       machine: hostname(),
       clockMs,

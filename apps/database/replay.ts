@@ -1,5 +1,6 @@
 // Replays what a real cluster did on the pure rules. If the rules would have done anything else, it says so.
 
+import { latestRevision } from '../../chapters/revisions.ts';
 import { ImpossibleAct } from '../../lib/cluster/network.ts';
 import type { Timing } from '../../lib/cluster/random.ts';
 import type { Run } from '../../lib/cluster/run.ts';
@@ -10,7 +11,7 @@ import { isMessage, timeoutEvent } from '../../lib/node/contract.ts';
 import type { Happening, Records } from './read-records.ts';
 import { keyOf, receivedIn } from './read-records.ts';
 import type { StartRecord, StepRecord } from './record.ts';
-import { foundBy, rulesRevision } from './record.ts';
+import { foundBy } from './record.ts';
 
 /** The records say when everything happened, so nothing takes any time by itself. */
 export const recordedTiming = (): Timing => ({
@@ -148,7 +149,7 @@ export class Replay {
       );
     if (!ranOwnNode && this.runsOwnNode) throw new Gap(`${node} ran without --node or --exec`);
     // An own node may import our rules, and then it gets their corrections.
-    const isCorrected = ranOwnNode && (start.rules ?? 0) < rulesRevision;
+    const isCorrected = ranOwnNode && (start.rules ?? 0) < latestRevision;
     this.isOld ||= (version ?? 0) < firstExactVersion || isCorrected;
     this.onStart(node, start);
     const isFirst = !this.senders.has(node);

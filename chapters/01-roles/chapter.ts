@@ -2,6 +2,7 @@
 
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { addedTo } from '../revisions.ts';
 import { roles } from './roles.ts';
 import { challenges } from './challenges.ts';
 import { hints } from './hints.ts';
@@ -17,6 +18,7 @@ export const chapter: Chapter = {
   properties: [],
   ...gradedBy(rubric),
   scenarios,
+  added: addedTo(roles),
   challenges,
   hints,
 };

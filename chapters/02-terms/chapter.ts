@@ -3,6 +3,7 @@
 import { termsNeverDecrease } from '../../lib/checks/election-properties.ts';
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { addedTo } from '../revisions.ts';
 import { challenges } from './challenges.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
@@ -18,6 +19,7 @@ export const chapter: Chapter = {
   properties: [termsNeverDecrease],
   ...gradedBy(rubric),
   scenarios,
+  added: addedTo(terms),
   challenges,
   hints,
 };

@@ -3,6 +3,7 @@
 import { electionSafety, oneVotePerTerm } from '../../lib/checks/election-properties.ts';
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { addedTo } from '../revisions.ts';
 import { challenges } from './challenges.ts';
 import { hints } from './hints.ts';
 import { chapter as terms } from '../02-terms/chapter.ts';
@@ -20,6 +21,7 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
+  added: addedTo(voting),
   challenges,
   hints,
 };

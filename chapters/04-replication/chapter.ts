@@ -10,6 +10,7 @@ import {
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { chapter as voting } from '../03-voting/chapter.ts';
+import { addedTo } from '../revisions.ts';
 import { replication } from './replication.ts';
 import { challenges } from './challenges.ts';
 import * as finished from './finished.ts';
@@ -35,6 +36,7 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
+  added: addedTo(replication),
   challenges,
   hints,
   steps,

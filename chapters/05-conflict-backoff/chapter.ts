@@ -3,6 +3,7 @@
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { chapter as replication } from '../04-replication/chapter.ts';
+import { addedTo } from '../revisions.ts';
 import { conflictBackoff, oneByOne } from './conflict-backoff.ts';
 import { challenges } from './challenges.ts';
 import * as finished from './finished.ts';
@@ -22,7 +23,7 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  added: { 'skip-old-acknowledgment': 3, 'catch-up / it would not repeat a rejected attempt': 4 },
+  added: addedTo(conflictBackoff),
   challenges,
   hints,
   finished: Object.values(finished),

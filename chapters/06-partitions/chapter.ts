@@ -3,6 +3,7 @@
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { chapter as conflictBackoff } from '../05-conflict-backoff/chapter.ts';
+import { addedTo } from '../revisions.ts';
 import { partitions } from './partitions.ts';
 import { challenges } from './challenges.ts';
 import * as finished from './finished.ts';
@@ -21,7 +22,7 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  added: { 'skip-old-acknowledgment': 3, 'catch-up / it would not repeat a rejected attempt': 4 },
+  added: addedTo(partitions),
   challenges,
   hints,
   finished: Object.values(finished),

@@ -4,6 +4,7 @@ import { linearizability } from '../../lib/checks/client-properties.ts';
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { chapter as persistence } from '../08-persistence/chapter.ts';
+import { addedTo } from '../revisions.ts';
 import { clients } from './clients.ts';
 import { challenges } from './challenges.ts';
 import * as finished from './finished.ts';
@@ -24,11 +25,7 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  added: {
-    'skip-old-acknowledgment': 3,
-    'read-alone': 3,
-    'catch-up / it would not repeat a rejected attempt': 4,
-  },
+  added: addedTo(clients),
   challenges,
   hints,
   steps,

@@ -3,6 +3,7 @@
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { chapter as clients } from '../09-clients/chapter.ts';
+import { addedTo } from '../revisions.ts';
 import { challenges } from './challenges.ts';
 import * as finished from './finished.ts';
 import { hints } from './hints.ts';
@@ -24,12 +25,7 @@ export const chapter: Chapter = {
   scenarios,
   testScenarios,
   corrected: { 'send-more': 2 },
-  added: {
-    'skip-old-acknowledgment': 3,
-    'read-alone': 3,
-    'postpone-compaction': 3,
-    'catch-up / it would not repeat a rejected attempt': 4,
-  },
+  added: addedTo(snapshots),
   challenges,
   hints,
   steps,

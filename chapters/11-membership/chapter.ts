@@ -3,6 +3,7 @@
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { chapter as snapshots } from '../10-snapshots/chapter.ts';
+import { addedTo } from '../revisions.ts';
 import { challenges } from './challenges.ts';
 import * as finished from './finished.ts';
 import { hints } from './hints.ts';
@@ -29,12 +30,7 @@ export const chapter: Chapter = {
   scenarios,
   testScenarios,
   corrected: { 'send-more': 2, 'transfer-leadership': 2, 'note-slow-round': 3 },
-  added: {
-    'skip-old-acknowledgment': 3,
-    'read-alone': 3,
-    'postpone-compaction': 3,
-    'catch-up / it would not repeat a rejected attempt': 4,
-  },
+  added: addedTo(membership),
   challenges,
   hints,
   steps,

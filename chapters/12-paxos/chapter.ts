@@ -3,6 +3,7 @@
 import { electionSafety, termsNeverDecrease } from '../../lib/checks/election-properties.ts';
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { addedTo } from '../revisions.ts';
 import { hints } from './hints.ts';
 import { promiseNotWritten, withoutPromises } from './mistakes.ts';
 import { paxos } from './paxos.ts';
@@ -25,6 +26,7 @@ export const chapter: Chapter = {
   properties: [oneValueIsChosen, learnedIsChosen, electionSafety, termsNeverDecrease],
   ...gradedBy(rubric),
   scenarios,
+  added: addedTo(paxos),
   hints,
   steps,
 };

@@ -3,6 +3,7 @@
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { chapter as membership } from '../11-membership/chapter.ts';
+import { addedTo } from '../revisions.ts';
 import { database } from './database.ts';
 import * as finished from './finished.ts';
 import { hints } from './hints.ts';
@@ -21,11 +22,7 @@ export const chapter: Chapter = {
   scenarios,
   testScenarios,
   corrected: { 'send-more': 2, 'transfer-leadership': 2, 'note-slow-round': 3 },
-  added: {
-    'skip-old-acknowledgment': 3,
-    'read-alone': 3,
-    'catch-up / it would not repeat a rejected attempt': 4,
-  },
+  added: addedTo(database),
   hints,
   finished: Object.values(finished),
 };

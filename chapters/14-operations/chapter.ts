@@ -3,6 +3,7 @@
 import { gradedBy } from '../../lib/scenario/rubric.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { chapter as membership } from '../11-membership/chapter.ts';
+import { addedTo } from '../revisions.ts';
 import { challenges } from './challenges.ts';
 import { scenarios } from './scenarios.ts';
 import { withoutPreVote } from './without-pre-vote.ts';
@@ -19,7 +20,7 @@ export const chapter: Chapter = {
   ...gradedBy(membership.rubric),
   scenarios,
   // Links of revision 3 to this chapter name no revision, so the earlier additions are not listed.
-  added: { 'catch-up / it would not repeat a rejected attempt': 4 },
+  added: addedTo(membership.node, 3),
   challenges,
   hints: {},
 };

@@ -1,5 +1,6 @@
 // Puts a moment of a live run into the address of the page, and finds it there again.
 
+import { latestRevision } from '../../../chapters/revisions.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
 import type { Part } from '../../../lib/rules/node.ts';
 import { partName, partsOf } from '../../../lib/rules/node.ts';
@@ -15,9 +16,6 @@ export interface Place {
   readonly revision?: number;
 }
 
-/** Says in a link with which rules it was made. A link without it has revision 1. */
-export const latestRevision = 4;
-
 /** The part of an address after `#`. */
 export function addressOf({ live, step }: Place, namesChapter = false): string {
   const { scenario, upTo, moves, without } = live;
@@ -26,7 +24,8 @@ export function addressOf({ live, step }: Place, namesChapter = false): string {
   if (upTo !== undefined) fields.set('up-to', String(upTo));
   if (moves.length > 0) fields.set('moves', JSON.stringify(moves));
   if (without.length > 0) fields.set('without', JSON.stringify(without));
-  if (live.chapter.corrected ?? live.chapter.added) fields.set('rules', String(latestRevision));
+  const hasChanged = Object.keys({ ...live.chapter.corrected, ...live.chapter.added }).length > 0;
+  if (hasChanged) fields.set('rules', String(latestRevision));
   return fields.toString();
 }
 

@@ -3,9 +3,10 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { latestRevision } from '../../../chapters/revisions.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
-import { maxRecordBytes, Recorder, rulesRevision } from '../../../apps/database/record.ts';
+import { maxRecordBytes, Recorder } from '../../../apps/database/record.ts';
 import { emptyFolder, releasedFolder } from './folders.ts';
 
 const recordOf = (data: string, node: string) => join(data, node, 'record.jsonl');
@@ -50,7 +51,7 @@ test('an own node is not accused if our rules have been corrected since it wrote
   const { problem, gap } = replayedAs(3);
   t.equal(problem, undefined);
   t.match(gap ?? '', /an earlier version wrote the record/);
-  t.match(replayedAs(rulesRevision).problem ?? '', /the rules have others/);
+  t.match(replayedAs(latestRevision).problem ?? '', /the rules have others/);
   t.end();
 });
 

@@ -1,19 +1,12 @@
 // Puts a moment of the playground into the address of the page, and finds it there again.
 
+import { latestRevision } from '../../../../chapters/revisions.ts';
 import { sameContent } from '../../../../lib/node/canonical.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { Part } from '../../../../lib/rules/node.ts';
 import { partName } from '../../../../lib/rules/node.ts';
 import type { Chapter } from '../../../../lib/scenario/scenario.ts';
-import {
-  countIn,
-  damagedLink,
-  isPartOf,
-  latestRevision,
-  listIn,
-  partsSince,
-  rulesSince,
-} from '../address.ts';
+import { countIn, damagedLink, isPartOf, listIn, partsSince, rulesSince } from '../address.ts';
 import { sizes } from '../fresh.ts';
 import { lackingAll } from '../live-run.ts';
 import type { Made, Setup } from './simulation.ts';

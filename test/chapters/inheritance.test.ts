@@ -1,0 +1,50 @@
+// Each chapter lists its rules anew, because their order matters. These tests notice what such a list, or that of revisions, leaves out.
+
+import test from 'tape';
+import { partsSince } from '../../apps/website/browser/address.ts';
+import { chapters, gradedChapters } from '../../chapters/chapters.ts';
+import { latestRevision } from '../../chapters/revisions.ts';
+import { lacking, partName, partsOf } from '../../lib/rules/node.ts';
+import { storedJson } from '../released/41a1adc4.ts';
+
+/** The rules of the chapter before that a chapter drops, or writes again from scratch. */
+const droppedOnPurpose = {
+  '05-conflict-backoff': ['refuse-conflict'],
+  '06-partitions': ['advance-commit-index'],
+  '07-prevote': ['start-election', 'request-votes'],
+  '13-database': ['postpone-compaction'],
+};
+
+const descendsFrom = (rule, earlier) =>
+  rule !== undefined && (rule === earlier || descendsFrom(rule.refines, earlier));
+
+test('each chapter of Raft has every rule of the one before, as it is or refined', (t) => {
+  const raft = gradedChapters.filter(({ name }) => name !== '12-paxos');
+  for (const [place, { name, node }] of raft.slice(1).entries()) {
+    const missing = raft[place].node.rules
+      .filter((earlier) => !node.rules.some((rule) => descendsFrom(rule, earlier)))
+      .map((rule) => rule.name);
+    const says = `${name} lacks no rule of ${raft[place].name}, except those in droppedOnPurpose`;
+    t.deepEqual(missing, droppedOnPurpose[name] ?? [], says);
+  }
+  t.end();
+});
+
+test('chapters/revisions.ts lists every rule and condition that the release of revision 3 lacked', (t) => {
+  for (const [name, released] of Object.entries(storedJson('parts.json'))) {
+    const chapter = chapters.find((each) => each.name === name);
+    const then = partsOf(partsSince(3, chapter).reduceRight(lacking, chapter.node)).map(partName);
+    const unlisted = then.filter((part) => !released.includes(part));
+    const lost = released.filter((part) => !then.includes(part));
+    t.deepEqual({ unlisted, lost }, { unlisted: [], lost: [] }, name);
+  }
+  t.end();
+});
+
+test('latestRevision is that of the last addition or correction', (t) => {
+  const named = chapters.flatMap(({ added = {}, corrected = {} }) =>
+    [added, corrected].flatMap(Object.values),
+  );
+  t.equal(latestRevision, Math.max(...named));
+  t.end();
+});
