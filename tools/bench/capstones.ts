@@ -4,10 +4,10 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Row } from '../apps/grader/summary.ts';
-import { root } from '../lib/root.ts';
-import { nodeAfter } from '../test/chapters/capstone/partial.ts';
-import { costOf } from './bench-process.ts';
+import type { Row } from '../../apps/grader/summary.ts';
+import { root } from '../../lib/root.ts';
+import { nodeAfter } from '../../test/chapters/capstone/partial.ts';
+import { costOf } from './process.ts';
 
 /** How many milestones each of ten students passes. Most stop early, because a whole Raft takes the longest to grade. */
 const mix = [1, 2, 1, 1, 5, 1, 1, 2, 1, 1];

@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
-import { chapter as voting } from '../chapters/03-voting/chapter.ts';
-import { countFrames, cpuClockOf, dragBack, runFor } from './bench-playground.ts';
-import { startBrowser } from './browser.ts';
-import { fillingOf } from '../apps/grader/exercises.ts';
-import { serve } from '../apps/cli/notebook.ts';
-import { buildSite } from '../apps/website/html/site.ts';
+import { chapter as voting } from '../../chapters/03-voting/chapter.ts';
+import { countFrames, cpuClockOf, dragBack, runFor } from './playground.ts';
+import { startBrowser } from '../browser.ts';
+import { fillingOf } from '../../apps/grader/exercises.ts';
+import { serve } from '../../apps/cli/notebook.ts';
+import { buildSite } from '../../apps/website/html/site.ts';
 
 const rounds = 9;
 const longRunSteps = 5000;

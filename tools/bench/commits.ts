@@ -1,6 +1,6 @@
 // Measures the rules of chapter 13 in memory.
 
-import type { Effect, NodeEvent, RaftNode } from '../lib/node/contract.ts';
+import type { Effect, NodeEvent, RaftNode } from '../../lib/node/contract.ts';
 
 const nodes = ['A', 'B', 'C'];
 

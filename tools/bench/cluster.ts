@@ -7,10 +7,10 @@ import { Agent, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { Client } from '../apps/database/client.ts';
-import { Processes } from '../apps/database/processes.ts';
-import { maxStoreBytes } from '../apps/database/store.ts';
-import { newCluster } from '../apps/cli/cluster.ts';
+import { Client } from '../../apps/database/client.ts';
+import { Processes } from '../../apps/database/processes.ts';
+import { maxStoreBytes } from '../../apps/database/store.ts';
+import { newCluster } from '../../apps/cli/cluster.ts';
 
 const nodes = ['A', 'B', 'C'];
 
@@ -80,7 +80,7 @@ async function withOurs<T>(use: (target: Target, processes: Processes) => Promis
   const data = mkdtempSync(join(tmpdir(), 'bench-'));
   const cluster = newCluster(3, 16_000);
   writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
-  const program = [join(__dirname, '../bin/raft-notebook.js'), 'node', '--data', data];
+  const program = [join(__dirname, '../../bin/raft-notebook.js'), 'node', '--data', data];
   const processes = new Processes(cluster, program, () => undefined);
   try {
     for (const id of nodes) processes.start(id);

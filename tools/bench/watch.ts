@@ -5,10 +5,10 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chapterFrom } from '../apps/cli/choose-chapter.ts';
-import { solutionText } from '../apps/grader/exercises.ts';
-import { root } from '../lib/root.ts';
-import { bugFile, exerciseFile } from '../lib/scenario/files.ts';
+import { chapterFrom } from '../../apps/cli/choose-chapter.ts';
+import { solutionText } from '../../apps/grader/exercises.ts';
+import { root } from '../../lib/root.ts';
+import { bugFile, exerciseFile } from '../../lib/scenario/files.ts';
 
 const bin = join(root, 'bin/raft-notebook.js');
 

@@ -3,13 +3,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { sourceOf } from '../apps/cli/log-files.ts';
-import type * as Judging from '../apps/stress/judge/groups.ts';
-import type * as Recording from '../apps/stress/judge/recording.ts';
-import { root } from '../lib/root.ts';
-import { quoted } from '../lib/terminal/typed.ts';
-import { allFaults } from '../apps/stress/faults.ts';
-import { stress } from '../apps/stress/run.ts';
+import { sourceOf } from '../../apps/cli/log-files.ts';
+import type * as Judging from '../../apps/stress/judge/groups.ts';
+import type * as Recording from '../../apps/stress/judge/recording.ts';
+import { root } from '../../lib/root.ts';
+import { quoted } from '../../lib/terminal/typed.ts';
+import { allFaults } from '../../apps/stress/faults.ts';
+import { stress } from '../../apps/stress/run.ts';
 
 const [rounds, seconds] = [7, 60];
 
@@ -23,9 +23,9 @@ const median = (all: readonly number[]) => all.toSorted((a, b) => a - b)[all.len
 
 export async function benchStress(): Promise<void> {
   // The command runs the compiled files, which are faster than what tsx makes of the sources.
-  require('../bin/refresh.js');
-  const { judgeRecording } = require('../dist/apps/stress/judge/groups.js') as typeof Judging;
-  const { readRecording } = require('../dist/apps/stress/judge/recording.js') as typeof Recording;
+  require('../../bin/refresh.js');
+  const { judgeRecording } = require('../../dist/apps/stress/judge/groups.js') as typeof Judging;
+  const { readRecording } = require('../../dist/apps/stress/judge/recording.js') as typeof Recording;
   const folder = mkdtempSync(join(tmpdir(), 'bench-stress-'));
   try {
     const recording = join(folder, 'recording.jsonl.gz');

@@ -6,8 +6,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { usualRuns, usualSeconds } from '../apps/cli/stress-flags.ts';
-import { root } from '../lib/root.ts';
+import { usualRuns, usualSeconds } from '../../apps/cli/stress-flags.ts';
+import { root } from '../../lib/root.ts';
 
 const sampleMs = 200;
 

@@ -13,11 +13,11 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { chapterFrom } from '../apps/cli/choose-chapter.ts';
-import { solutionText } from '../apps/grader/exercises.ts';
-import { root, textOf } from '../lib/root.ts';
-import type { Cost } from './bench-process.ts';
-import { costOf } from './bench-process.ts';
+import { chapterFrom } from '../../apps/cli/choose-chapter.ts';
+import { solutionText } from '../../apps/grader/exercises.ts';
+import { root, textOf } from '../../lib/root.ts';
+import type { Cost } from './process.ts';
+import { costOf } from './process.ts';
 
 const baseline = '867e81db';
 
