@@ -9,11 +9,10 @@ import type { Chapter } from '../lib/scenario/scenario.ts';
 import { mustHold } from '../lib/scenario/scenario.ts';
 import { explore } from '../lib/search/exhaustive/search.ts';
 import { command, main, wholeNumber } from '../lib/terminal/flags.ts';
-import { benchCapstones } from './bench/capstones.ts';
 import { benchCluster } from './bench/cluster.ts';
 import { commitsPerSecond } from './bench/commits.ts';
 import type { PartName } from './bench/commands.ts';
-import { benchCommands, partNames } from './bench/commands.ts';
+import { benchCapstones, benchCommands, partNames } from './bench/commands.ts';
 import { benchNotebook } from './bench/notebook.ts';
 import { benchStress } from './bench/stress.ts';
 import { benchVirtualTime } from './bench/virtual-time.ts';
@@ -96,10 +95,9 @@ export const bench = command(
   .option('--notebook', 'measure only the notebook, in a browser')
   .option('--cluster', 'measure only a real cluster, and etcd if it is installed')
   .addOption(
-    new Option(
-      '--grading [parts...]',
-      'measure only grading and the start of a chapter, beside an earlier commit',
-    ).choices(partNames),
+    new Option('--grading [parts...]', 'measure only grading and the start of a chapter').choices(
+      partNames,
+    ),
   )
   .option(
     '--capstones <number>',
@@ -128,19 +126,17 @@ export const bench = command(
       if (virtualTime) return benchVirtualTime();
       if (watch) return benchWatch({ isShort: quick === true });
       if (grading)
-        return benchCommands(grading === true ? partNames : grading, {
-          rounds,
-          skipsBaseline: quick === true,
-        });
+        return benchCommands(grading === true ? partNames : grading, rounds ?? (quick && 1));
       if (notebook) return benchNotebook();
       if (cluster) return benchCluster();
       if (quick) {
         await benchSimulation(1, 0.01);
-        return benchCommands(['start', '3'], { rounds: 1, skipsBaseline: true });
+        return benchCommands(['start', '3'], 1);
       }
       await benchSimulation(rounds ?? usualRounds, 1);
-      await benchCommands(partNames, { rounds });
+      await benchCommands(partNames, rounds);
       await benchWatch();
+      await benchStress();
       await benchVirtualTime();
       await benchCluster();
       await benchNotebook();

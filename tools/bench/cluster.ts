@@ -25,23 +25,16 @@ interface Measured {
   readonly p99Ms: number;
 }
 
-/** The key and the value of each write, and when to stop. */
-interface Work {
-  readonly write: (number: number) => readonly [key: string, value: string];
-  readonly writes?: number;
-  readonly milliseconds?: number;
-}
-
 /** Lets clients write. Each sends its next request as soon as the last one is answered. */
 async function load(
   { put, port }: Target,
   clients: number,
-  { write, writes = Infinity, milliseconds = Infinity }: Work,
+  milliseconds: number,
 ): Promise<Measured> {
   const agent = new Agent({ keepAlive: true, maxSockets: clients });
   const latencies: number[] = [];
   const send = (number: number): Promise<void> => {
-    const { method, path, body } = put(...write(number));
+    const { method, path, body } = put(`key${number % 64}`, String(number));
     return new Promise((resolve, reject) => {
       const sent = request({
         port,
@@ -61,7 +54,7 @@ async function load(
   const begun = performance.now();
   let next = 0;
   const client = async () => {
-    while (next < writes && performance.now() < begun + milliseconds) {
+    while (performance.now() < begun + milliseconds) {
       const asked = performance.now();
       await send(next++);
       latencies.push(performance.now() - asked);
@@ -155,35 +148,11 @@ interface Status {
   readonly currentTerm: number;
   readonly commitIndex: number;
   readonly pid: number;
-  readonly cpuMs: number;
   readonly receivedBytes: number;
 }
 
 const statusOf = async (processes: Processes, id: string) =>
   (await (await fetch(processes.urlOf(id))).json()) as Status;
-
-/** The CPU time of all three nodes so far, and the latest term. */
-async function usageOf(processes: Processes) {
-  const all = await Promise.all(nodes.map((id) => statusOf(processes, id)));
-  const cpuMs = all.reduce((sum, status) => sum + status.cpuMs, 0);
-  return { cpuMs, term: Math.max(...all.map(({ currentTerm }) => currentTerm)) };
-}
-
-/** Fills a store, with enough writes to warm up the nodes, and then overwrites keys all over it. */
-const growth = (keys: number) =>
-  withOurs(async (target, processes) => {
-    const write = (number: number) => [`key${(number * 7919) % keys}`, String(number)] as const;
-    const first = await usageOf(processes);
-    await load(target, 32, { writes: Math.max(keys, 20_000), write });
-    const cpuMsPerWrite = async (clients: number, writes: number) => {
-      const before = await usageOf(processes);
-      await load(target, clients, { writes, write: (number) => write(number + writes) });
-      return ((await usageOf(processes)).cpuMs - before.cpuMs) / writes;
-    };
-    // The longer run includes rewriting the file on the disk.
-    const [one, many] = [await cpuMsPerWrite(1, 3000), await cpuMsPerWrite(32, 100_000)];
-    return { one, many, elections: (await usageOf(processes)).term - first.term };
-  });
 
 /** The most memory that a process has had. Only Linux tells it. */
 function peakMegabytesOf(pid: number): number {
@@ -194,7 +163,7 @@ function peakMegabytesOf(pid: number): number {
 }
 
 /** Fills the store to its limit. Then a node restarts, and a new one joins. Prints what each needs until it has everything. */
-export const benchFullStore = (valueBytes: number): Promise<void> =>
+const benchFullStore = (valueBytes: number): Promise<void> =>
   withOurs(async ({ port }, processes) => {
     let next = 0;
     // These clients ask again, so only a full store ends their work.
@@ -237,8 +206,7 @@ async function benchThroughput(milliseconds = 5000): Promise<void> {
     '\nWrites per second through HTTP, three processes, and the slowest 1% take longer than:',
   );
   const measure = async (target: Target) => {
-    const write = (number: number) => [`key${number % 64}`, String(number)] as const;
-    const run = (clients: number) => load(target, clients, { milliseconds, write });
+    const run = (clients: number) => load(target, clients, milliseconds);
     // Node.js compiles what runs often, so a database that has just started is only half as fast.
     await run(64);
     return [await run(1), await run(64)] as const;
@@ -257,15 +225,5 @@ async function benchThroughput(milliseconds = 5000): Promise<void> {
 
 export async function benchCluster(): Promise<void> {
   await benchThroughput();
-  console.log('\nCPU time of all three nodes per write, with 100 keys and with 100,000:');
-  const [small, large] = [await growth(100), await growth(100_000)];
-  for (const [what, field] of [
-    ['1 client', 'one'],
-    ['32 clients', 'many'],
-  ] as const) {
-    const times = `${small[field].toFixed(2)} ms and ${large[field].toFixed(2)} ms`;
-    console.log(`  ${what.padEnd(24)} ${times}, ratio ${(large[field] / small[field]).toFixed(2)}`);
-  }
-  console.log(`  ${'elections'.padEnd(24)} ${small.elections} and ${large.elections}`);
   await benchFullStore(10_000);
 }

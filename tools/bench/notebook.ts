@@ -1,4 +1,4 @@
-// Measures the notebook in a real browser, against what a reader should at most have to wait.
+// Measures the notebook in a real browser.
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,26 +6,21 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { chapter as voting } from '../../chapters/03-voting/chapter.ts';
-import { countFrames, cpuClockOf, dragBack, runFor } from './playground.ts';
 import { startBrowser } from '../browser.ts';
 import { fillingOf } from '../../apps/grader/exercises.ts';
 import { serve } from '../../apps/cli/notebook.ts';
 import { buildSite } from '../../apps/website/html/site.ts';
 
 const rounds = 9;
-const longRunSteps = 5000;
 
-/** Clicks something in the page, and returns the milliseconds until the page shows another step. */
-const untilShown = (page: Page, click: string): Promise<number> =>
+/** Counts the frames of two seconds. */
+const framesPerSecond = (page: Page): Promise<number> =>
   page.evaluate(`new Promise((resolve) => {
-    const live = document.querySelector('.live');
-    const start = performance.now();
-    const watch = new MutationObserver(() => {
-      watch.disconnect();
-      resolve(performance.now() - start);
+    let [count, start] = [0, performance.now()];
+    requestAnimationFrame(function tick(now) {
+      if (now < start + 2000) return count++, requestAnimationFrame(tick);
+      resolve(count / 2);
     });
-    watch.observe(live.querySelector('header .quiet'), { subtree: true, characterData: true });
-    ${click}
   })`);
 
 async function medianOf(measure: () => Promise<number>): Promise<number> {
@@ -34,10 +29,8 @@ async function medianOf(measure: () => Promise<number>): Promise<number> {
   return all.sort((a, b) => a - b)[(rounds - 1) / 2] ?? NaN;
 }
 
-const say = (what: string, found: number, most: number, unit: string) =>
-  console.log(
-    `  ${what.padEnd(48)} ${found.toFixed(found < 10 ? 1 : 0)} ${unit} (at most ${most})`,
-  );
+const say = (what: string, found: number, unit: string) =>
+  console.log(`  ${what.padEnd(48)} ${found.toFixed(found < 10 ? 1 : 0)} ${unit}`);
 
 export async function benchNotebook(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-bench-'));
@@ -47,10 +40,10 @@ export async function benchNotebook(): Promise<void> {
   const server = await serve(folder);
   const browser = await startBrowser();
   console.log(`\nThe notebook in Chromium ${browser.version()}, median of ${rounds} rounds:`);
-  say('building the website', built, 60, 's');
+  say('building the website', built, 's');
   const kilobytesOf = (file: string) => gzipSync(readFileSync(join(folder, file))).length / 1000;
   const script = kilobytesOf('notebook.js') + kilobytesOf('frame.js');
-  say('JavaScript of a lesson, compressed', script, 250, 'kB');
+  say('JavaScript of a lesson, compressed', script, 'kB');
 
   const untilSeen = (address: string, isThere: string) =>
     medianOf(async () => {
@@ -65,43 +58,24 @@ export async function benchNotebook(): Promise<void> {
   const picture =
     "document.querySelector('.cluster .node') && document.querySelector('.cluster').innerHTML";
   const moves = `${picture} && (window.first ??= ${picture}) !== (${picture})`;
-  say("the first page's cluster moves, empty cache", await untilSeen('', moves), 1000, 'ms');
+  say("the first page's cluster moves, empty cache", await untilSeen('', moves), 'ms');
   const firstButton = "document.querySelector('#why button')";
   say(
     'the tour can be clicked, empty cache',
     await untilSeen('tour.html', firstButton),
-    1000,
+
     'ms',
   );
   const opened = await untilSeen('chapters/11-membership/index.html', picture);
-  say('first live run of a lesson, empty cache', opened, 1000, 'ms');
+  say('first live run of a lesson, empty cache', opened, 'ms');
 
   const page = await browser.newPage();
   await page.goto(`${server.address}playground.html`);
   // The website is stored for offline use in the background.
   await page.evaluate('navigator.serviceWorker.ready');
-  const cpuMs = await cpuClockOf(page);
-  const cpuMsForEach = (count: () => Promise<number>) =>
-    medianOf(async () => {
-      await cpuMs();
-      const times = await count();
-      return (await cpuMs()) / times;
-    });
-  await runFor(page, longRunSteps);
-  const frames = (await medianOf(() => countFrames(page))) / 2;
-  console.log(
-    `  ${'seven nodes in the playground'.padEnd(48)} ${frames.toFixed(0)} frames per second`,
-  );
-  say('CPU time for one of those frames', await cpuMsForEach(() => countFrames(page)), 16, 'ms');
-  const dragged = await cpuMsForEach(() => dragBack(page, longRunSteps));
-  say(`CPU time to move the slider in ${longRunSteps} steps`, dragged, 100, 'ms');
-
-  const hundred = 'run=fresh-5&step=100&moves=[100]';
-  await page.goto(`${server.address}chapters/05-conflict-backoff/index.html#${hundred}`);
-  await page.locator('.cluster .node').first().waitFor();
-  const button = (name: string) => `live.querySelector('button[aria-label="${name}"]').click();`;
-  const back = await medianOf(() => untilShown(page, button('One step back')));
-  say('one step back in a run of 100', back, 16, 'ms');
+  await page.getByLabel('Nodes', { exact: true }).selectOption('7');
+  const frames = await medianOf(() => framesPerSecond(page));
+  say('seven nodes in the playground', frames, 'frames per second');
 
   const { text } = fillingOf(voting);
   const solution = JSON.stringify(['exercise:03-voting', text]);
@@ -126,7 +100,7 @@ export async function benchNotebook(): Promise<void> {
     await page.keyboard.type(' ');
     return time;
   });
-  say("verdict on chapter 3's exercise after a pause", judged, 1000, 'ms');
+  say("verdict on chapter 3's exercise after a pause", judged, 'ms');
   await browser.close();
   await server.stop();
   rmSync(folder, { recursive: true });

@@ -25,7 +25,8 @@ export async function benchStress(): Promise<void> {
   // The command runs the compiled files, which are faster than what tsx makes of the sources.
   require('../../bin/refresh.js');
   const { judgeRecording } = require('../../dist/apps/stress/judge/groups.js') as typeof Judging;
-  const { readRecording } = require('../../dist/apps/stress/judge/recording.js') as typeof Recording;
+  const { readRecording } =
+    require('../../dist/apps/stress/judge/recording.js') as typeof Recording;
   const folder = mkdtempSync(join(tmpdir(), 'bench-stress-'));
   try {
     const recording = join(folder, 'recording.jsonl.gz');
