@@ -62,10 +62,22 @@ test('the README lists every page of the manual', (t) => {
 
 test('every file that the documentation names exists', (t) => {
   const named = [
-    ...text.matchAll(/`((?:chapters|docs|lib|notebook|test|tools|traces)\/[\w./-]+)`/g),
+    ...text.matchAll(/`((?:apps|chapters|docs|lib|myths|test|tools|traces)\/[\w./-]+)`/g),
   ].map(([, path = '']) => path);
   const missing = named.filter((path) => !/NN-/.test(path) && !existsSync(join(root, path)));
   t.deepEqual(missing, []);
+  t.end();
+});
+
+test('the README quotes the walkthrough as it is, with the right pictures', (t) => {
+  const page = readFileSync(join(root, 'traces/05-conflict-backoff/figure-8.md'), 'utf8');
+  const quotes = [...text.matchAll(/^> \*\*(.*)\.\*\* (.*)\n>\n> !.*\/(.*\.svg)\)$/gm)];
+  t.equal(quotes.length, 2);
+  for (const [, ...parts] of quotes)
+    t.ok(
+      page.split('\n## ').some((section) => parts.every((part) => section.includes(part))),
+      parts[0],
+    );
   t.end();
 });
 

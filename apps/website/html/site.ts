@@ -246,7 +246,7 @@ function render(text: string, file: string, pages: readonly string[], others: Se
   const data = traceOf(file) + findingsOf(file);
   const isLive =
     data !== '' ||
-    (file.startsWith('traces/') ? /data-run/ : /<img src="[^"]*\.svg"/).test(content);
+    (file.startsWith('chapters/') ? /<img src="[^"]*\.svg"/ : /data-run/).test(content);
   const description = sections[0]?.text.replace(/^(.{80,}?[.?!]) .*/s, '$1');
   const page: Page = {
     file,
