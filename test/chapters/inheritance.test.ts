@@ -1,10 +1,13 @@
-// Each chapter lists its rules anew, because their order matters. These tests notice what such a list, or that of revisions, leaves out.
+// Each chapter lists its rules anew, because their order matters. These tests notice what such a list, that of revisions, or a lesson leaves out.
 
 import test from 'tape';
 import { partsSince } from '../../apps/website/browser/address.ts';
 import { chapters, gradedChapters } from '../../chapters/chapters.ts';
 import { latestRevision } from '../../chapters/revisions.ts';
+import { gapsOf } from '../../lib/exercise/gaps.ts';
+import { textOf } from '../../lib/root.ts';
 import { lacking, partName, partsOf } from '../../lib/rules/node.ts';
+import { lessonFile } from '../../lib/scenario/files.ts';
 import { storedJson } from '../released/41a1adc4.ts';
 
 /** The rules of the chapter before that a chapter drops, or writes again from scratch. */
@@ -46,5 +49,17 @@ test('latestRevision is that of the last addition or correction', (t) => {
     [added, corrected].flatMap(Object.values),
   );
   t.equal(latestRevision, Math.max(...named));
+  t.end();
+});
+
+test('a lesson shows each rule that its exercise asks for', (t) => {
+  for (const chapter of gradedChapters) {
+    const markers = textOf(lessonFile(chapter.name)).match(/<!-- rules: .*/g) ?? [];
+    const shown = markers.join(' ').split(/[ ,]+/);
+    const missing = gapsOf(chapter)
+      .map(({ rule }) => rule.name)
+      .filter((name) => !shown.includes(name));
+    t.deepEqual(missing, [], chapter.name);
+  }
   t.end();
 });
