@@ -1,4 +1,4 @@
-// Turns a verdict into one result for each test: the goals, `paper`, and `safety`. docs/grading.md explains the rules.
+// Turns a verdict into one result for each test: the goals, `paper`, and `safety`. docs/grader.md explains the rules.
 
 import type { RaftNode } from '../node/contract.ts';
 import type { Unscored } from '../report/manifest.ts';

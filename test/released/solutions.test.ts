@@ -1,4 +1,4 @@
-// The solutions of the releases 140f19b3 and 6ed37a5d take the steps that they took there, apart from what "Upgrade" in docs/commands.md
+// The solutions of the releases 140f19b3 and 6ed37a5d take the steps that they took there, apart from what docs/upgrade.md
 // lists. Those commits have written the solved exercises and the steps in the folders of their names.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -39,7 +39,7 @@ test('async tests, plans, ends, and subtests mean what they mean in tape', async
 });
 
 test("the tests on the instructor's page pass for our nodes of later chapters, too", async (t) => {
-  const [, text] = /```ts\n(.*?)```/s.exec(textOf('docs/teaching.md'));
+  const [, text] = /```ts\n(.*?)```/s.exec(textOf('docs/course-reference.md'));
   for (const name of ['04-replication', '08-persistence', '13-database']) {
     const results = await resultsOf(
       text.replace('underTest(4)', `underTest('${name}')`),

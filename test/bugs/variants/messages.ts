@@ -185,7 +185,7 @@ export const messages: readonly Variant[] = [
     name: 'own-names-for-fields',
     chapter: '08-persistence',
     allowed: 'AppendEntries has its own names for leaderCommit and for the entry before.',
-    origin: 'docs/grading.md: only some fields have fixed names',
+    origin: 'docs/protocol.md: only some fields have fixed names',
     node: saying(
       chapter8.persistence,
       ({ type, prevLogIndex: index, prevLogTerm: term, leaderCommit: committed }) =>
