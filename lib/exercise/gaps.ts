@@ -29,13 +29,15 @@ export const importsFinished = (text: string): boolean =>
 export function gapsOf(chapter: Chapter, written?: string): Gap[] {
   const { finished = [], added, corrected } = chapter;
   const all = rulesWrittenIn(chapter);
-  if (written === undefined || importsFinished(written))
-    return all.filter(({ rule }) => !finished.includes(rule));
+  const unfinished = all.filter(({ rule }) => !finished.includes(rule));
+  if (written === undefined) return unfinished;
   const isNewerThanFile = (name: string) =>
     name in { ...added, ...corrected } &&
     /\brules: \[/.test(written) &&
     declarationOf(name, written) === undefined;
-  return all.filter(({ rule }) => !isNewerThanFile(rule.name));
+  return (importsFinished(written) ? unfinished : all).filter(
+    ({ rule }) => !isNewerThanFile(rule.name),
+  );
 }
 
 /** The same text with spaces for its comments, so that every line and column stays. */

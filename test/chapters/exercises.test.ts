@@ -169,3 +169,17 @@ test('an exercise lacks the guards that it withholds, says so, and has the notes
   }
   t.end();
 });
+
+test("today's exercise is not asked for a rule that a later release adds", (t) => {
+  const today = chapterNamed('07-prevote');
+  const later = {
+    ...today,
+    node: { rules: [...today.node.rules, { name: 'new-rule' }] },
+    hints: { ...today.hints, 'new-rule': today.hints['lose-contact'] },
+    added: { 'new-rule': 99 },
+  };
+  const names = (gaps) => gaps.map(({ rule }) => rule.name);
+  t.ok(names(gapsOf(later)).includes('new-rule'));
+  t.deepEqual(names(gapsOf(later, textOf(today))), names(gapsOf(today)));
+  t.end();
+});

@@ -160,3 +160,10 @@ test('an old link to the playground has the newer condition switched off only if
   ]);
   t.end();
 });
+
+test('of several newer parts, a link to the playground switches off only those that change its run', (t) => {
+  const link = 'chapter=09-clients&nodes=3&moves=60.900.crash+A_61.900.wipe+A&step=300&time=100000';
+  const off = open(`${link}&rules=2`).shared.options.without.map(({ rule }) => rule);
+  t.deepEqual([off.includes('catch-up'), off.includes('read-alone')], [true, false]);
+  t.end();
+});

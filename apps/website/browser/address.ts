@@ -65,7 +65,8 @@ export function placeIn(address: string, chapter: Chapter): Place | undefined {
   const revision = countIn(fields.get('rules')) ?? 1;
   const newer = partsSince(revision, chapter);
   if (newer.length + rulesSince(revision, chapter.corrected).length === 0) return { step, live };
-  return { step, revision, live: withoutThoseThatMatter(live, newer) };
+  const lacking = (parts: readonly Part[]) => ({ ...live, without: [...live.without, ...parts] });
+  return { step, revision, live: runAsShared(newer, lacking, stepsOf) };
 }
 
 /** The rules and conditions that are newer than a revision. */
@@ -84,24 +85,25 @@ function firstFiring(live: LiveRun, rules: readonly string[]) {
   return undefined;
 }
 
-/** The run as it was before these parts were added. Those that make no difference to it stay switched on. */
-function withoutThoseThatMatter(live: LiveRun, newer: readonly Part[]): LiveRun {
-  if (newer.length === 0) return live;
-  const lacking = (parts: readonly Part[]) => ({ ...live, without: [...live.without, ...parts] });
-  const happened = (parts: readonly Part[]) =>
-    play(lacking(parts)).trace.steps.map(({ act, changed, effects }) => ({
-      act,
-      changed,
-      effects,
-    }));
-  const asShared = happened(newer);
-  let off = newer;
+/** The run as it was before these parts were added. Those that make no difference to its outcome stay switched on. */
+export function runAsShared<Played>(
+  newer: readonly Part[],
+  runWithout: (parts: readonly Part[]) => Played,
+  outcomeOf: (run: Played) => unknown,
+): Played {
+  let [off, run] = [newer, runWithout(newer)];
+  if (newer.length === 0) return run;
+  const shared = outcomeOf(run);
   for (const part of newer) {
     const others = off.filter((each) => each !== part);
-    if (sameContent(happened(others), asShared)) off = others;
+    const tried = runWithout(others);
+    if (sameContent(outcomeOf(tried), shared)) [off, run] = [others, tried];
   }
-  return lacking(off);
+  return run;
 }
+
+const stepsOf = (live: LiveRun) =>
+  play(live).trace.steps.map(({ act, changed, effects }) => ({ act, changed, effects }));
 
 /** What a reader should know if an old link leads through a rule that has been corrected or added since. */
 export function correctionIn({ live, revision = latestRevision }: Place): string | undefined {

@@ -1,12 +1,19 @@
 // Puts a moment of the playground into the address of the page, and finds it there again.
 
 import { latestRevision } from '../../../../chapters/revisions.ts';
-import { sameContent } from '../../../../lib/node/canonical.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { Part } from '../../../../lib/rules/node.ts';
 import { partName } from '../../../../lib/rules/node.ts';
 import type { Chapter } from '../../../../lib/scenario/scenario.ts';
-import { countIn, damagedLink, isPartOf, listIn, partsSince, rulesSince } from '../address.ts';
+import {
+  countIn,
+  damagedLink,
+  isPartOf,
+  listIn,
+  partsSince,
+  rulesSince,
+  runAsShared,
+} from '../address.ts';
 import { sizes } from '../fresh.ts';
 import { lackingAll } from '../live-run.ts';
 import type { Made, Setup } from './simulation.ts';
@@ -70,21 +77,15 @@ export function open(address: string): Opened {
   const parts = listIn(fields.get('without'));
   const known = parts.filter((each) => isPartOf(chapter, each));
   if (fields.has('without') && (known.length === 0 || known.length < parts.length)) return damaged;
-  const newer = partsSince(revision, chapter);
-  const once = new Map([...known, ...newer].map((part) => [partName(part), part]));
   const made = moves.flatMap(madeIn);
   const isInOrder = made.every((each, place) => each.step < (made[place + 1]?.step ?? step));
   if (made.length < moves.length || !isInOrder) return damaged;
-  const played = (without: Options['without']) => {
-    const options = { chapter, size, without };
+  const played = (newer: Options['without']) => {
+    const once = new Map([...known, ...newer].map((part) => [partName(part), part]));
+    const options = { chapter, size, without: [...once.values()] };
     return { options, simulation: new Simulation(setupOf(options), made).at(step) };
   };
-  const asShared = played([...once.values()]);
-  // What is newer than the link stays switched on if it has made no difference so far.
-  const today = newer.length > 0 ? played(known) : asShared;
-  const { options, simulation } = isSameRun(today.simulation, asShared.simulation)
-    ? today
-    : asShared;
+  const { options, simulation } = runAsShared(partsSince(revision, chapter), played, outcomeOf);
   const { cluster } = simulation.run;
   if (simulation.steps < step || cluster.now > timeMs) return damaged;
   cluster.advanceTo(timeMs);
@@ -97,14 +98,11 @@ export function open(address: string): Opened {
   };
 }
 
-function isSameRun(one: Simulation, other: Simulation): boolean {
-  const summaryOf = ({ run }: Simulation) => [
-    run.acts,
-    run.cluster.inFlight,
-    run.cluster.nodes.map((id) => run.stateOf(id)),
-  ];
-  return one === other || sameContent(summaryOf(one), summaryOf(other));
-}
+const outcomeOf = ({ simulation: { run } }: { simulation: Simulation }) => [
+  run.acts,
+  run.cluster.inFlight,
+  run.cluster.nodes.map((id) => run.stateOf(id)),
+];
 
 function madeIn(text: string): Made[] {
   const [, step, timeMs, name] = /^(\d{1,6})\.(\d{1,9})\.(.+)$/.exec(text) ?? [];
