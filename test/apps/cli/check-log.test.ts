@@ -15,7 +15,7 @@ import { linesIn } from '../etcd-logs/logs.ts';
 
 test('the result in the documentation is what the command prints', async (t) => {
   const documentation = readFileSync(join(root, 'docs/etcd-logs.md'), 'utf8');
-  const [, shown = 'nothing'] = /```text\n(.*?)```/s.exec(documentation) ?? [];
+  const [, shown = 'nothing'] = /```text\n(two-leaders.*?)```/s.exec(documentation) ?? [];
   const file = join(root, 'docs/etcd-logs/two-leaders.ndjson.gz');
   const printed = stripVTControlCharacters(print(await checkLogs([file]), 100));
   t.equal(printed.slice(0, shown.length), shown);
