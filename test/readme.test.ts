@@ -53,8 +53,9 @@ test('CONTRIBUTING gives the reason for each package that is installed', (t) => 
 
 test('the README lists every page of the manual', (t) => {
   const pages = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
+  const [manual] = /## The manual.*?\n## /s.exec(text);
   t.deepEqual(
-    pages.filter((name) => !text.includes(`](docs/${name}) |`)),
+    pages.filter((name) => !manual.includes(`](docs/${name})`)),
     [],
   );
   t.end();

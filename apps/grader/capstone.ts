@@ -39,7 +39,7 @@ export const stagesWith = (features: Assignment | undefined): readonly Assignmen
         {
           ...features,
           title: 'Extensions',
-          adds: `${features.name.split('+').slice(1).join(', ')}. What each asks for: npx raft-notebook notebook grading`,
+          adds: `${features.name.split('+').slice(1).join(', ')}. What each asks for: npx raft-notebook notebook grader`,
         },
       ];
 

@@ -83,7 +83,9 @@ export const undecided = '?';
 /** Checks what a names file says. Throws UnusableLog. */
 export function namesIn(json: unknown = {}, file = 'The recording'): Names {
   const wrong = (says: string) =>
-    new UnusableLog(`${file}: ${says} See: npx raft-notebook notebook stress`);
+    new UnusableLog(
+      `${file}: ${says} See: npx raft-notebook notebook 'stress-reference#other-names'`,
+    );
   if (!isBody(json)) throw wrong('expected an object with "types" and "fields".');
   const other = Object.keys(json).find((key) => key !== 'types' && key !== 'fields');
   if (other !== undefined) throw wrong(`expected "types" or "fields", found "${other}".`);

@@ -184,7 +184,7 @@ function runSection(judge: Judge): Section {
   };
 }
 
-const namesAdvice = 'Say what these mean with --names. See: npx raft-notebook notebook stress';
+const namesAdvice = `Say what these mean with --names. See: npx raft-notebook notebook 'stress-reference#other-names'`;
 
 export function messageSections(judge: Judge): Section[] {
   const { vocabulary, finder, finding, messages } = judge;
@@ -217,7 +217,7 @@ export function messageSections(judge: Judge): Section[] {
   if (finding?.rule.needs.length)
     lines.push([
       '',
-      'If one of these is read wrongly, say what it means with --names. See: npx raft-notebook notebook stress',
+      `If one of these is read wrongly, say what it means with --names. See: npx raft-notebook notebook 'stress-reference#other-names'`,
     ]);
   const understood = { heading: 'Messages between nodes', lines };
   // Beside a service's failure, the names of Raft's messages are noise unless something rests on them.

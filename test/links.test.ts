@@ -1,0 +1,34 @@
+// Links into the manual from outside of it land: those that our messages print, and those to the pages of a release.
+
+import test from 'tape';
+import { pageNamed } from '../apps/cli/notebook.ts';
+import { parser } from '../apps/website/html/markdown.ts';
+import { within } from '../apps/website/markdown/files.ts';
+import { textOf } from '../lib/root.ts';
+import { storedJson } from './released/41a1adc4.ts';
+
+function missingIn(file, anchors) {
+  const html = parser().render(textOf(file));
+  return anchors.filter((anchor) => !html.includes(` id="${anchor}"`));
+}
+
+test('each page and heading that a message names exists', (t) => {
+  const printed = /(?:npx raft-notebook notebook '?|pageCommand\(')([a-z][\w/#-]+)/g;
+  const names = ['apps', 'lib']
+    .flatMap(within)
+    .filter((file) => file.endsWith('.ts'))
+    .flatMap((file) => [...textOf(file).matchAll(printed)].map(([, name]) => name));
+  t.ok(names.length > 5);
+  for (const name of new Set(names)) {
+    const [page, ...anchors] = pageNamed(name)?.split('#') ?? [];
+    const file = page?.replace('index.html', 'README.md').replace(/html$/, 'md');
+    t.deepEqual(file && missingIn(file, anchors), [], name);
+  }
+  t.end();
+});
+
+test('a link to any section of the released manual still lands', (t) => {
+  for (const [file, anchors] of Object.entries(storedJson('manual-anchors.json')))
+    t.deepEqual(missingIn(file, anchors), [], file);
+  t.end();
+});
