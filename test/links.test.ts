@@ -13,7 +13,7 @@ function missingIn(file, anchors) {
 }
 
 test('each page and heading that a message names exists', (t) => {
-  const printed = /(?:npx raft-notebook notebook '?|pageCommand\(')([a-z][\w/#-]+)/g;
+  const printed = /(?:npx raft-notebook notebook '?|pageCommand\(')(?!in )([a-z][\w/#-]+)/g;
   const names = ['apps', 'lib']
     .flatMap(within)
     .filter((file) => file.endsWith('.ts'))

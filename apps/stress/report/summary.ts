@@ -184,7 +184,9 @@ function runSection(judge: Judge): Section {
   };
 }
 
-const namesAdvice = `Say what these mean with --names. See: npx raft-notebook notebook 'stress-reference#other-names'`;
+/** A line of its own, so that the command is not wrapped. */
+const seeNames = ['', "See: npx raft-notebook notebook 'stress-reference#other-names'"] as const;
+const namesAdvice = [['', 'Say what these mean with --names.'], seeNames] as const;
 
 export function messageSections(judge: Judge): Section[] {
   const { vocabulary, finder, finding, messages } = judge;
@@ -215,10 +217,7 @@ export function messageSections(judge: Judge): Section[] {
   if (finder.unused.size > 0)
     lines.push(['names', `in your file, but in no message: ${[...finder.unused].join(', ')}`]);
   if (finding?.rule.needs.length)
-    lines.push([
-      '',
-      `If one of these is read wrongly, say what it means with --names. See: npx raft-notebook notebook 'stress-reference#other-names'`,
-    ]);
+    lines.push(['', 'If one of these is read wrongly, say what it means with --names.'], seeNames);
   const understood = { heading: 'Messages between nodes', lines };
   // Beside a service's failure, the names of Raft's messages are noise unless something rests on them.
   if (off.size === 0 && !finding?.rule.needs.length && judge.header.group !== undefined) return [];
@@ -235,7 +234,7 @@ export function messageSections(judge: Judge): Section[] {
             ['', `No message showed ${lack}, which these need: ${names.join('; ')}.`] as const,
         ),
         ...suspects.map((word) => ['cause', saySuspect(word)] as const),
-        ...(suspects.length > 0 ? [['', namesAdvice] as const] : []),
+        ...(suspects.length > 0 ? namesAdvice : []),
       ],
     },
   ];
