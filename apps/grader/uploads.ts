@@ -2,7 +2,6 @@
 
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import { oneLine } from '../../lib/report/clean.ts';
 import { writeWhole } from '../../lib/trace/files.ts';
 import { safeName } from './intake/class.ts';
@@ -135,13 +134,16 @@ async function feedbackOf(
   platform: Platform,
   out: string,
 ): Promise<Buffer> {
-  const { ZipFile } = await import('yazl');
-  const zip = new ZipFile();
+  const { TextReader, Uint8ArrayWriter, ZipWriter } = await import('@zip.js/zip.js');
+  // Each size goes before its file, where any reader finds it.
+  const zip = new ZipWriter(new Uint8ArrayWriter(), {
+    useWebWorkers: false,
+    dataDescriptor: false,
+  });
   for (const [student, { name }] of graded) {
     const [page, packed] = [join(out, `${name}.html`), platform.feedbackName(student)];
     if (packed !== undefined && existsSync(page))
-      zip.addBuffer(Buffer.from(platform.beforePage + readFileSync(page, 'utf8')), packed);
+      await zip.add(packed, new TextReader(platform.beforePage + readFileSync(page, 'utf8')));
   }
-  zip.end();
-  return buffer(zip.outputStream);
+  return Buffer.from(await zip.close());
 }

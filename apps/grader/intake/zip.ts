@@ -1,4 +1,5 @@
 // Opens a zip file as a folder. Nothing is written to disk, and a file in it is unpacked only when it is read.
+// zip.js could do all of this, but it takes ten times the memory of yauzl for each entry: gigabytes for a large class.
 
 import { isUtf8 } from 'node:buffer';
 import { buffer } from 'node:stream/consumers';

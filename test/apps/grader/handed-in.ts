@@ -3,9 +3,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
+import { Uint8ArrayReader, Uint8ArrayWriter, ZipWriter } from '@zip.js/zip.js';
 import test from 'tape';
-import { ZipFile } from 'yazl';
 
 const top = mkdtempSync(join(tmpdir(), 'raft-handed-in-'));
 test.onFinish(() => rmSync(top, { recursive: true, force: true }));
@@ -20,9 +19,10 @@ export function holding(files: Record<string, string | Buffer>): string {
   return home;
 }
 
-export function zipped(files: Record<string, string | Buffer>): Promise<Buffer> {
-  const zip = new ZipFile();
-  for (const [file, text] of Object.entries(files)) zip.addBuffer(Buffer.from(text), file);
-  zip.end();
-  return buffer(zip.outputStream);
+/** At level 0, the files are stored as they are. */
+export async function zipped(files: Record<string, string | Buffer>, level = 6): Promise<Buffer> {
+  const zip = new ZipWriter(new Uint8ArrayWriter(), { useWebWorkers: false, level });
+  for (const [file, text] of Object.entries(files))
+    await zip.add(file, new Uint8ArrayReader(new Uint8Array(Buffer.from(text))));
+  return Buffer.from(await zip.close());
 }

@@ -1,25 +1,18 @@
 // Loading a student's work from a zip file or from one exercise.
 
-import { buffer } from 'node:stream/consumers';
 import test from 'tape';
-import { ZipFile } from 'yazl';
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { exerciseFile } from '../../../../lib/scenario/files.ts';
 import { workIn } from '../../../../apps/website/browser/workshop/load-work.ts';
 import { zipped } from '../../../../apps/website/browser/workshop/work-zip.ts';
 import { Unloadable } from '../../../../apps/website/browser/workshop/work.ts';
+import * as handedIn from '../../grader/handed-in.ts';
 
 const code = "// é\nimport { Log } from '../../lib/node/log.ts';\nnodeFromRules({});\n";
 const voting = 'chapters/03-voting/exercise.ts';
 
-async function zipOf(files) {
-  const zip = new ZipFile();
-  for (const [path, content] of Object.entries(files))
-    zip.addBuffer(Buffer.from(content), path, { compress: false });
-  zip.end();
-  return buffer(zip.outputStream);
-}
+const zipOf = (files) => handedIn.zipped(files, 0);
 
 /** What is loaded while chapter 1 is open, or the message. */
 const loaded = (content, name = 'work.zip') =>
