@@ -1,22 +1,15 @@
 // A complete node in Python gets full credit, and ten mistakes in it are found. Most are blamed on the right rule.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import test from 'tape';
 import { explain } from '../../lib/grader/explain.ts';
 import { ProcessNode } from '../../lib/sandbox/process-node.ts';
-import { root } from '../../lib/root.ts';
 import { graded } from '../../tools/zoo.ts';
+import type { Edit } from './python.ts';
+import { pythonWith } from './python.ts';
 
-const correct = readFileSync(join(root, 'test/lib/sandbox/raft.py'), 'utf8');
-const folder = mkdtempSync(join(tmpdir(), 'raft-python-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
-
-function verdictOn(code: string, seed: number) {
-  writeFileSync(join(folder, 'raft.py'), code);
-  const node = new ProcessNode({ command: 'python3 raft.py', folder });
+function verdictOn(edits: Edit[], seed: number) {
+  const node = new ProcessNode(pythonWith('test/lib/sandbox/raft.py', edits));
   try {
     const { assignment, verdict, failed } = graded({ chapter: '07-prevote', node }, seed);
     return { failed, blamed: explain(assignment, node, verdict)?.cause?.rule };
@@ -27,8 +20,7 @@ function verdictOn(code: string, seed: number) {
 
 interface Mistake {
   readonly name: string;
-  /** The correct code, and what the student wrote instead. */
-  readonly edit: readonly [correct: string, wrong: string];
+  readonly edit: Edit;
   readonly rule: string;
 }
 
@@ -101,7 +93,7 @@ const play = hasPython ? test : test.skip;
 
 play(`a node in Python gets full credit with three seeds${skip}`, (t) => {
   for (const seed of [1, 2, 3]) {
-    t.deepEqual(verdictOn(correct, seed).failed, [], `seed ${seed}`);
+    t.deepEqual(verdictOn([], seed).failed, [], `seed ${seed}`);
   }
   t.end();
 });
@@ -109,10 +101,8 @@ play(`a node in Python gets full credit with three seeds${skip}`, (t) => {
 play(`ten mistakes are found, and nine are blamed on the right rule${skip}`, (t) => {
   let blamed = 0;
   for (const { name, edit, rule } of mistakes) {
-    const wrong = correct.replace(...edit);
-    t.notEqual(wrong, correct, name);
-    const found = verdictOn(wrong, 1);
-    t.ok(found.failed.length > 0, 'is found');
+    const found = verdictOn([edit], 1);
+    t.ok(found.failed.length > 0, name);
     if (found.blamed === rule) blamed += 1;
     else t.comment(`${name}: expected ${rule}, found ${found.blamed}`);
   }

@@ -1,152 +1,165 @@
-"""A Raft node in Python that does what Figure 2 of the extended Raft paper says, and nothing more.
-
-It has no no-op entry, and fails on any event that Figure 2 lacks.
-"""
+"""The laziest Raft that Figure 2 allows: entries travel only with heartbeats, at most 4 at a time, and the backoff
+is one by one. No no-op. One write to disk per step, worked out from what changed, and put before all else.
+It never stops a timer, and fails on any event that Figure 2 lacks."""
 
 import json
 import sys
 
+BATCH = 4
+
 
 def init(id, peers, saved=None):
-    state = {"id": id, "peers": peers, "role": "follower", "currentTerm": 0, "votedFor": None}
-    state.update(log=[], commitIndex=0, lastApplied=0, nextIndex={}, matchIndex={}, votes=[])
-    return {**state, "leader": None, **(saved or {})}
+    saved = saved or {}
+    return {
+        "id": id, "peers": peers, "role": "follower", "leaderId": None,
+        "currentTerm": saved.get("currentTerm", 0), "votedFor": saved.get("votedFor"), "log": saved.get("log", []),
+        "commitIndex": 0, "lastApplied": 0, "voters": [], "nextIndex": {}, "matchIndex": {},
+    }
 
 
-class Node:
-    """One step. Each event is handled by the method with its name."""
+def timer(name):
+    return {"type": "restartTimer", "timer": name}
 
-    def __init__(self, state):
-        self.__dict__ = state
 
-    def step(self, event):
-        self.effects = []
-        if event.get("term", 0) > self.currentTerm:
-            if self.role == "leader":
-                self.do("restartTimer", timer="election")
-            self.role = "follower"
-            self.vote(event["term"], None)
-        getattr(self, event["type"])(event)
-        self.commit_and_apply()
-        return self.__dict__.pop("effects")
+def message(me, kind, to, **fields):
+    return {"type": "send", "message": dict(type=kind, to=to, term=me["currentTerm"], **{"from": me["id"]}, **fields)}
 
-    def do(self, type, **fields):
-        self.effects.append({"type": type, **fields})
 
-    def send(self, to, type, **fields):
-        sender = {"from": self.id, "term": self.currentTerm}
-        self.do("send", message={"type": type, "to": to, **sender, **fields})
+def term_at(me, index):
+    return me["log"][index - 1]["term"] if index > 0 else 0
 
-    def vote(self, term, candidate):
-        if term > self.currentTerm:
-            self.leader = None
-        self.currentTerm, self.votedFor = term, candidate
-        self.do("persist", fields={"currentTerm": term, "votedFor": candidate})
 
-    def write_after(self, index, entries):
-        self.log[index:] = entries
-        self.do("persist", fields={"log": {"upTo": index, "from": index + 1, "entries": entries}})
+def is_majority(me, count):
+    return 2 * count > len(me["peers"]) + 1
 
-    def term_at(self, index):
-        if index > len(self.log):
-            return None
-        return self.log[index - 1]["term"] if index else 0
 
-    def is_majority(self, count):
-        return 2 * count > len(self.peers) + 1
+def heartbeat(me, peer):
+    prev = me["nextIndex"][peer] - 1
+    return message(me, "AppendEntries", peer, prevLogIndex=prev, prevLogTerm=term_at(me, prev),
+                   entries=me["log"][prev:prev + BATCH], leaderCommit=me["commitIndex"])
 
-    def ElectionTimeout(self, _):
-        if self.role == "leader":
-            return
-        self.role, self.votes = "candidate", []
-        self.vote(self.currentTerm + 1, self.id)
-        self.do("restartTimer", timer="election")
-        last = len(self.log)
-        for peer in self.peers:
-            self.send(peer, "RequestVote", lastLogIndex=last, lastLogTerm=self.term_at(last))
-        self.count_vote(self.id)
 
-    def RequestVote(self, request):
-        mine = (self.term_at(len(self.log)), len(self.log))
-        granted = (
-            request["term"] == self.currentTerm
-            and self.votedFor in (None, request["from"])
-            and (request["lastLogTerm"], request["lastLogIndex"]) >= mine
-        )
-        if granted:
-            self.vote(self.currentTerm, request["from"])
-            self.do("restartTimer", timer="election")
-        self.send(request["from"], "RequestVoteReply", voteGranted=granted)
+def on_election_timeout(me, _):
+    yield timer("election")  # This timer always runs, even on a leader, which ignores it.
+    if me["role"] == "leader":
+        return
+    me.update(role="candidate", currentTerm=me["currentTerm"] + 1, votedFor=me["id"], voters=[me["id"]], leaderId=None)
+    last = len(me["log"])
+    for peer in me["peers"]:
+        yield message(me, "RequestVote", peer, lastLogIndex=last, lastLogTerm=term_at(me, last))
+    yield from maybe_lead(me)
 
-    def RequestVoteReply(self, reply):
-        if self.role == "candidate" and reply["term"] == self.currentTerm and reply["voteGranted"]:
-            self.count_vote(reply["from"])
 
-    def count_vote(self, voter):
-        self.votes = sorted({*self.votes, voter})
-        if self.is_majority(len(self.votes)):
-            self.role = "leader"
-            self.nextIndex = {peer: len(self.log) + 1 for peer in self.peers}
-            self.matchIndex = {peer: 0 for peer in self.peers}
-            self.HeartbeatTimeout(None)
+def maybe_lead(me):
+    if is_majority(me, len(me["voters"])):
+        me.update(role="leader", leaderId=me["id"])
+        me["nextIndex"] = {peer: len(me["log"]) + 1 for peer in me["peers"]}
+        me["matchIndex"] = {peer: 0 for peer in me["peers"]}
+        yield from on_heartbeat_timeout(me, None)
 
-    def HeartbeatTimeout(self, _):
-        if self.role == "leader":
-            for peer in self.peers:
-                self.send_entries(peer)
-            self.do("restartTimer", timer="heartbeat")
 
-    def ClientRequest(self, request):
-        if self.role != "leader":
-            return self.do("answer", command=request["command"], applied=False, leaderId=self.leader)
-        self.write_after(len(self.log), [{"term": self.currentTerm, "command": request["command"]}])
-        for peer in self.peers:
-            self.send_entries(peer)
+def on_heartbeat_timeout(me, _):
+    if me["role"] == "leader":
+        for peer in me["peers"]:
+            yield heartbeat(me, peer)
+        yield timer("heartbeat")
 
-    def send_entries(self, peer):
-        prev = self.nextIndex[peer] - 1
-        before = {"prevLogIndex": prev, "prevLogTerm": self.term_at(prev)}
-        self.send(peer, "AppendEntries", **before, entries=self.log[prev:], leaderCommit=self.commitIndex)
 
-    def AppendEntries(self, request):
-        prev, entries = request["prevLogIndex"], request["entries"]
-        is_current = request["term"] == self.currentTerm
-        if is_current:
-            self.role, self.leader = "follower", request["from"]
-            self.do("restartTimer", timer="election")
-        success = is_current and self.term_at(prev) == request["prevLogTerm"]
-        last = prev + len(entries)
-        if success:
-            # Only a conflict deletes entries: a late request must not undo a newer one.
-            for held, entry in enumerate(entries):
-                if self.term_at(prev + held + 1) != entry["term"]:
-                    self.write_after(prev + held, entries[held:])
-                    break
-            self.commitIndex = max(self.commitIndex, min(request["leaderCommit"], last))
-        self.send(request["from"], "AppendEntriesReply", success=success, prev=prev, last=last)
+def on_request_vote(me, m):
+    last = len(me["log"])
+    up_to_date = (m["lastLogTerm"], m["lastLogIndex"]) >= (term_at(me, last), last)
+    granted = m["term"] == me["currentTerm"] and me["votedFor"] in (None, m["from"]) and up_to_date
+    if granted:
+        me["votedFor"] = m["from"]
+        yield timer("election")
+    yield message(me, "RequestVoteReply", m["from"], voteGranted=granted)
 
-    def AppendEntriesReply(self, reply):
-        if self.role != "leader" or reply["term"] != self.currentTerm:
-            return
-        peer = reply["from"]
-        if reply["success"]:
-            self.matchIndex[peer] = max(self.matchIndex[peer], reply["last"])
-            self.nextIndex[peer] = self.matchIndex[peer] + 1
-        elif self.nextIndex[peer] - 1 == reply["prev"] > self.matchIndex[peer]:
-            self.nextIndex[peer] -= 1
-            self.send_entries(peer)
 
-    def commit_and_apply(self):
-        leads = self.role == "leader"
-        for n in range(self.commitIndex + 1, len(self.log) + 1) if leads else []:
-            copies = 1 + sum(match >= n for match in self.matchIndex.values())
-            if self.is_majority(copies) and self.term_at(n) == self.currentTerm:
-                self.commitIndex = n
-        for entry in self.log[self.lastApplied : self.commitIndex]:
-            self.lastApplied += 1
-            self.do("apply", index=self.lastApplied, command=entry["command"])
-            if leads and entry["term"] == self.currentTerm:
-                self.do("answer", command=entry["command"], applied=True, leaderId=self.id)
+def on_vote(me, m):
+    if me["role"] == "candidate" and m["term"] == me["currentTerm"] and m["voteGranted"]:
+        me["voters"] = sorted({*me["voters"], m["from"]})
+        yield from maybe_lead(me)
+
+
+def on_append_entries(me, m):
+    prev = m["prevLogIndex"]
+    if m["term"] < me["currentTerm"]:
+        yield message(me, "AppendEntriesReply", m["from"], success=False, index=None)
+        return
+    me.update(role="follower", leaderId=m["from"])
+    yield timer("election")
+    if prev > len(me["log"]) or term_at(me, prev) != m["prevLogTerm"]:
+        yield message(me, "AppendEntriesReply", m["from"], success=False, index=prev)
+        return
+    for index, entry in enumerate(m["entries"], prev + 1):
+        if index <= len(me["log"]) and term_at(me, index) != entry["term"]:
+            del me["log"][index - 1:]
+        if index > len(me["log"]):
+            me["log"].append(entry)
+    last_new = prev + len(m["entries"])
+    me["commitIndex"] = max(me["commitIndex"], min(m["leaderCommit"], last_new))
+    yield message(me, "AppendEntriesReply", m["from"], success=True, index=last_new)
+
+
+def on_append_reply(me, m):
+    if me["role"] != "leader" or m["term"] != me["currentTerm"]:
+        return
+    peer = m["from"]
+    if m["success"]:
+        me["matchIndex"][peer] = max(me["matchIndex"][peer], m["index"])
+        me["nextIndex"][peer] = max(me["nextIndex"][peer], m["index"] + 1)
+    elif m["index"] == me["nextIndex"][peer] - 1 and m["index"] > me["matchIndex"][peer]:
+        me["nextIndex"][peer] -= 1
+        yield heartbeat(me, peer)
+
+
+def on_client_request(me, m):
+    if me["role"] == "leader":
+        me["log"].append({"term": me["currentTerm"], "command": m["command"]})
+    else:
+        yield {"type": "answer", "command": m["command"], "applied": False, "leaderId": me["leaderId"]}
+
+
+def commit_and_apply(me):
+    if me["role"] == "leader":
+        for n in range(me["commitIndex"] + 1, len(me["log"]) + 1):
+            copies = 1 + sum(match >= n for match in me["matchIndex"].values())
+            if is_majority(me, copies) and term_at(me, n) == me["currentTerm"]:
+                me["commitIndex"] = n
+    while me["lastApplied"] < me["commitIndex"]:
+        entry = me["log"][me["lastApplied"]]
+        me["lastApplied"] += 1
+        yield {"type": "apply", "index": me["lastApplied"], "command": entry["command"]}
+        if me["role"] == "leader" and entry["term"] == me["currentTerm"]:
+            yield {"type": "answer", "command": entry["command"], "applied": True, "leaderId": me["id"]}
+
+
+HANDLERS = {
+    "ElectionTimeout": on_election_timeout, "HeartbeatTimeout": on_heartbeat_timeout, "ClientRequest": on_client_request,
+    "RequestVote": on_request_vote, "RequestVoteReply": on_vote,
+    "AppendEntries": on_append_entries, "AppendEntriesReply": on_append_reply,
+}
+
+
+def changes(me, term, vote, log):
+    fields = {}
+    if (term, vote) != (me["currentTerm"], me["votedFor"]):
+        fields.update(currentTerm=me["currentTerm"], votedFor=me["votedFor"])
+    if log != me["log"]:
+        same = 0
+        while same < min(len(log), len(me["log"])) and log[same] == me["log"][same]:
+            same += 1
+        fields["log"] = {"upTo": same, "from": same + 1, "entries": me["log"][same:]}
+    return [{"type": "persist", "fields": fields}] if fields else []
+
+
+def step(me, event):
+    before = me["currentTerm"], me["votedFor"], list(me["log"])
+    if event.get("term", 0) > me["currentTerm"]:
+        me.update(role="follower", currentTerm=event["term"], votedFor=None, leaderId=None)
+    effects = list(HANDLERS[event["type"]](me, event))
+    effects += commit_and_apply(me)
+    return changes(me, *before) + effects
 
 
 for line in sys.stdin:
@@ -154,6 +167,6 @@ for line in sys.stdin:
     if "init" in request:
         answer = {"state": init(**request["init"])}
     else:
-        state = request["step"]["state"]
-        answer = {"state": state, "effects": Node(state).step(request["step"]["event"])}
+        me = request["step"]["state"]
+        answer = {"effects": step(me, request["step"]["event"]), "state": me}
     print(json.dumps(answer), flush=True)

@@ -1,9 +1,6 @@
 // The verdict on a capstone speaks of the student's code: its lines, its fields, and the ideas of its milestone.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import test from 'tape';
 import { milestones } from '../../../chapters/capstone/milestones.ts';
 import { plainRules } from '../../../chapters/capstone/plain-rules.ts';
@@ -12,19 +9,17 @@ import { judgeJob } from '../../../apps/grader/judge-job.ts';
 import { harmRunOf } from '../../../lib/checks/stakes.ts';
 import { hasHarmRun } from '../../../lib/grader/harm-runs.ts';
 import { textOf } from '../../../lib/root.ts';
-
-const folder = mkdtempSync(join(tmpdir(), 'raft-verdicts-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+import type { Edit } from '../../plain/python.ts';
+import { pythonWith } from '../../plain/python.ts';
 
 const skip = spawnSync('python3', ['--version']).status !== 0;
-const correct = textOf('test/cases/capstone/correct.py');
+const python = 'test/cases/capstone/correct.py';
+const correct = textOf(python);
 const lineOf = (part: string) => 1 + correct.split('\n').findIndex((line) => line.includes(part));
 
 /** The main failure of correct.py after some replacements. */
-async function failureOf(chapter: string, ...replacements: [string, string][]) {
-  const text = replacements.reduce((old, [from, to]) => old.replace(from, to), correct);
-  writeFileSync(join(folder, 'raft.py'), text);
-  const submitted = { command: 'python3 raft.py', folder };
+async function failureOf(chapter: string, ...edits: Edit[]) {
+  const submitted = pythonWith(python, edits);
   const { results } = await judgeJob({ kind: 'runs', chapter, seed: 1, submitted });
   return results.find(({ isMain }) => isMain) ?? results[0];
 }

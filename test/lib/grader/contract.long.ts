@@ -1,6 +1,6 @@
 // Whatever a node returns, it gets a result. What the grader cannot read gets one sentence that says what to change.
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
@@ -11,10 +11,10 @@ import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { traceOf } from '../../../lib/grader/trace.ts';
 import { logOf } from '../../../lib/node/log.ts';
-import { root } from '../../../lib/root.ts';
 import { ProcessNode } from '../../../lib/sandbox/process-node.ts';
 import { graded } from '../../../tools/zoo.ts';
 import figure2 from '../../plain/figure-2.ts';
+import { pythonWith } from '../../plain/python.ts';
 import { troubleWith } from './malformed.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-contract-'));
@@ -37,13 +37,7 @@ function adviceFor(node, name = 'capstone-replicate') {
 
 /** The same for the correct capstone in Python, with some of its text replaced. */
 function adviceForPython(edits, name) {
-  let code = readFileSync(join(root, 'test/cases/capstone/correct.py'), 'utf8');
-  for (const [right, wrong] of edits) {
-    if (!code.includes(right)) throw new Error(`correct.py no longer says: ${right}`);
-    code = code.replace(right, wrong);
-  }
-  writeFileSync(join(folder, 'raft.py'), code);
-  const node = new ProcessNode({ command: 'python3 raft.py', folder });
+  const node = new ProcessNode(pythonWith('test/cases/capstone/correct.py', edits));
   try {
     return adviceFor(node, name);
   } finally {

@@ -11,17 +11,21 @@ import { plansOf } from '../../../lib/grader/plans.ts';
 import { root } from '../../../lib/root.ts';
 import { designOf } from '../../plain/family/design.ts';
 import { nodeWith } from '../../plain/family/node.ts';
+import type { Edit } from '../../plain/python.ts';
+import { pythonWith } from '../../plain/python.ts';
 
 const folder = join(root, 'test/cases/grader');
 const skip = spawnSync('python3', ['--version']).status !== 0;
 
-async function verdictOn(file: string, chapter: string) {
+/** The mistake is a file in the folder, or an edit of the Python node. */
+async function verdictOn(mistake: string | Edit, chapter: string) {
   const assignment = assignmentNamed(chapter);
-  const { submitted } = file.endsWith('.py')
-    ? { submitted: { command: `python3 ${file}`, folder } }
-    : (await submissionAt(join(folder, file), { chapters: [assignment] })).exercises.get(
-        assignment,
-      );
+  const { submitted } =
+    typeof mistake !== 'string'
+      ? { submitted: pythonWith('test/plain/raft.py', [mistake]) }
+      : (await submissionAt(join(folder, mistake), { chapters: [assignment] })).exercises.get(
+          assignment,
+        );
   const node = await nodeOf(submitted);
   try {
     const options = { plans: plansOf(assignment, 1), stopsAtFailure: true };
@@ -33,13 +37,18 @@ async function verdictOn(file: string, chapter: string) {
 }
 
 test('a vote that only a heartbeat clears is not blamed on a newer term', { skip }, async (t) => {
-  const { cause, details } = await verdictOn('heartbeat-clears-vote.py', 'capstone-elect');
+  const clearsVote: Edit = ['leaderId=m["from"]', 'leaderId=m["from"], votedFor=None'];
+  const { cause, details } = await verdictOn(clearsVote, 'capstone-elect');
   t.equal(cause?.rule, 'follow-leader');
   t.match(details, /afterward, votedFor is none/);
 });
 
 test('a wrong message is traced back to the step that has sent it', { skip }, async (t) => {
-  const { cause, details } = await verdictOn('next-index-below-one.py', 'capstone-replicate');
+  const alwaysBacksOff: Edit = [
+    'elif m["index"] == me["nextIndex"][peer] - 1 and m["index"] > me["matchIndex"][peer]:',
+    'else:',
+  ];
+  const { cause, details } = await verdictOn(alwaysBacksOff, 'capstone-replicate');
   t.equal(cause?.event.type, 'AppendEntriesReply');
   t.match(details, /afterward, nextIndex is \{[^}]*\w 0\b/);
 });

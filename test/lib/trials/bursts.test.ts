@@ -1,8 +1,5 @@
 // The heavy runs find what needs long logs or a busy leader, and cost a node nothing unless it is unsafe.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { submittedText } from '../../../apps/grader/intake/imports.ts';
@@ -19,21 +16,29 @@ import { bugs } from '../../bugs/bugs.ts';
 import { designOf } from '../../plain/family/design.ts';
 import { assignmentFor } from '../../plain/family/marks.ts';
 import { nodeWith } from '../../plain/family/node.ts';
-
-const folder = mkdtempSync(join(tmpdir(), 'raft-bursts-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+import { pythonWith } from '../../plain/python.ts';
 
 const repair = assignmentNamed('capstone-repair');
-const pastTheBatch = textOf('test/cases/grader/commits-past-the-batch.py');
+const pastTheBatch = [['["leaderCommit"], last_new)', '["leaderCommit"], len(me["log"]))']];
+
+/** After a skip to the first index of a term, a batch can end before the entries that conflict. */
+const skipsTerms = [
+  [
+    'index=prev)',
+    'index=prev, hint=len(me["log"]) + 1 if prev > len(me["log"]) else ' +
+      '[entry["term"] for entry in me["log"]].index(term_at(me, prev)) + 1)',
+  ],
+  ['[peer] -= 1', '[peer] = max(m["hint"], me["matchIndex"][peer] + 1)'],
+];
 
 const underLoad = (assignment, node) =>
   assess(assignment, node, 1, { plans: plansOf(assignment, 1).filter(({ isHeavy }) => isHeavy) });
 
 const failedIn = (results) => results.filter(({ status }) => status === 'failed');
 
-function withBatch(batch, code, use) {
-  writeFileSync(join(folder, 'raft.py'), code.replace('BATCH = 4', `BATCH = ${batch}`));
-  const node = new ProcessNode({ command: 'python3 raft.py', folder });
+function withBatch(batch, mistakes, use) {
+  const edits = [['BATCH = 4', `BATCH = ${batch}`], ...skipsTerms, ...mistakes];
+  const node = new ProcessNode(pythonWith('test/plain/raft.py', edits));
   try {
     use(node);
   } finally {
@@ -66,11 +71,7 @@ test('its run is shortened to little more than one batch, and the rule is named'
 });
 
 test('without the mistake, that node is safe, even with one entry for each heartbeat', (t) => {
-  const correct = pastTheBatch.replace(
-    '["leaderCommit"], len(me["log"]))',
-    '["leaderCommit"], last_new)',
-  );
-  withBatch(1, correct, (node) => t.deepEqual(failedIn(underLoad(repair, node).unexplained()), []));
+  withBatch(1, [], (node) => t.deepEqual(failedIn(underLoad(repair, node).unexplained()), []));
   t.end();
 });
 
