@@ -1,9 +1,20 @@
 // The last run of chapter 9. It shows what is still broken: the log grows forever.
 
+import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/scenario/scenario.ts';
 import { lead } from '../../08-persistence/scenarios/lead.ts';
 
-const values = ['1', '2', '3', '4', '5', '6'];
+/** Chapter 10 opens with the same writes, to show what a snapshot changes. */
+export function setSixTimes(run: Run): void {
+  lead(run, 'A', 'B');
+  run.prologue(() => {
+    run.note('A leads, and Ann sets x six times.', { A: { machine: { x: '6' } } });
+    for (let sequence = 1; sequence <= 6; sequence++) {
+      run.request('A', { command: `x=${sequence}`, client: 'Ann', sequence });
+      run.settle();
+    }
+  });
+}
 
 export const fullReplay: Scenario = {
   name: 'full-replay',
@@ -18,14 +29,7 @@ export const fullReplay: Scenario = {
   nodes: ['A', 'B', 'C'],
   shows: { stores: true, clients: false, disks: false },
   script(run) {
-    lead(run, 'A', 'B');
-    run.prologue(() => {
-      run.note('A leads, and Ann sets x six times.', { A: { machine: { x: '6' } } });
-      values.forEach((value, place) => {
-        run.request('A', { command: `x=${value}`, client: 'Ann', sequence: place + 1 });
-        run.settle();
-      });
-    });
+    setSixTimes(run);
     run.note('B has all seven entries on disk, but its state machine is lost.');
     run.crash('B');
     run.turningPoint(

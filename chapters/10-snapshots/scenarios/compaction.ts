@@ -2,9 +2,8 @@
 
 import type { Scenario } from '../../../lib/scenario/scenario.ts';
 import { elect, lead, loseContact } from '../../08-persistence/scenarios/lead.ts';
+import { setSixTimes } from '../../09-clients/scenarios/broken.ts';
 import { storedByAll } from './lead.ts';
-
-const values = ['1', '2', '3', '4', '5', '6'];
 
 export const startsFromSnapshot: Scenario = {
   name: 'starts-from-snapshot',
@@ -19,14 +18,7 @@ export const startsFromSnapshot: Scenario = {
   nodes: ['A', 'B', 'C'],
   shows: { stores: true, clients: false },
   script(run) {
-    lead(run, 'A', 'B');
-    run.prologue(() => {
-      run.note('A leads, and Ann sets x six times.', { A: { machine: { x: '6' } } });
-      values.forEach((value, place) => {
-        run.request('A', { command: `x=${value}`, client: 'Ann', sequence: place + 1 });
-        run.settle();
-      });
-    });
+    setSixTimes(run);
     run.note("B's disk has a snapshot up to index 4, and the three entries after it.");
     run.crash('B');
     run.turningPoint(
