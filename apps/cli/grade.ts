@@ -57,8 +57,8 @@ interface Flags extends ProgramFlags {
   readonly continue?: true;
 }
 
-/** The command line; `tell` is given what it leads to. */
-export const gradeCommand = (tell: (outcome: Outcome) => void) =>
+/** The command line; `tell` is given what it leads to. It stops its threads afterward, unless they are `borrowed`. */
+export const gradeCommand = (tell: (outcome: Outcome) => void, borrowed?: Workers) =>
   subcommand(
     'grade',
     'Grades exercises. The exit code is 0 if every test passed, 1 if one failed, 2 if the command line or the course is wrong, and 3 if the grader itself failed.',
@@ -94,13 +94,15 @@ export const gradeCommand = (tell: (outcome: Outcome) => void) =>
     .option('--continue', 'with --all, keep the results of an interrupted grading')
     .option('--seed <number>', 'repeat a grading with the number in its result', seedFrom)
     .option('--skip-types', 'do not type-check')
-    .action(async (first: string | undefined, second: string | undefined, flags: Flags) =>
-      tell(await gradeAt(choiceOf(first, second, flags), flags)),
-    );
+    .action(async (first: string | undefined, second: string | undefined, flags: Flags) => {
+      const own = new Workers();
+      const choice = choiceOf(first, second, flags);
+      tell(await gradeAt(choice, flags, borrowed ?? own).finally(() => own.stop()));
+    });
 
-async function gradeAt(choice: Choice, flags: Flags): Promise<Outcome> {
+async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<Outcome> {
   const { path: given, asked, isOwn, isForAuthor } = choice;
-  if (isOwn) return gradeCapstone(choice, flags);
+  if (isOwn) return gradeCapstone(choice, flags, workers);
   if (asked.isCapstone && given === undefined)
     throw new UsageError('Say which folder or zip file has the submissions.');
   const { features, exec, format, out, runs, skipTypes = false } = flags;
@@ -126,6 +128,7 @@ async function gradeAt(choice: Choice, flags: Flags): Promise<Outcome> {
       out: folder,
       skipTypes,
       isContinued,
+      workers,
     }).finally(all.close);
   }
   const runsFolder = runs ?? usualRuns(flags);
@@ -139,20 +142,16 @@ async function gradeAt(choice: Choice, flags: Flags): Promise<Outcome> {
   const course = await courseFor(flags, submission.chapters);
   if (out !== undefined) mustBeWritable(out);
   mustBeWritable(join(runsFolder, 'index.html'));
-  // Programs have their own processes and their own limits.
-  const workers = new Workers(commands ? 0 : undefined);
   const report = await gradeHandedIn(submission, asked, {
     course,
-    workers,
+    // Programs have their own processes and their own limits.
+    workers: commands ? new Workers(0) : workers,
     seed: course.seed ?? randomInt(1_000_000),
     skipTypes,
     runs: { folder: runsFolder },
     hasSpareThread:
       (asked.isCapstone === true || submission.exercises.size === 1) && availableParallelism() > 1,
-  }).finally(() => {
-    rmSync(scratch, { recursive: true, force: true });
-    return workers.stop();
-  });
+  }).finally(() => rmSync(scratch, { recursive: true, force: true }));
   return delivered(report, flags, runsFolder, (color) =>
     isForAuthor && report.error === undefined
       ? sayReached(asked.chapters, report, color)
@@ -163,13 +162,13 @@ async function gradeAt(choice: Choice, flags: Flags): Promise<Outcome> {
 async function gradeCapstone(
   { path = capstoneFolder(), asked }: Choice,
   flags: Flags,
+  workers: Workers,
 ): Promise<Outcome> {
   const { out, runs = join(usualRuns(flags), capstone), skipTypes = false } = flags;
   const [work, stages] = [{ ...flags, path }, asked.chapters];
   const course = await courseFor(flags, stages);
   if (out !== undefined) mustBeWritable(out);
   mustBeWritable(join(runs, 'index.html'));
-  const workers = new Workers();
   const report = await gradeStages(work, stages, {
     course,
     workers,
@@ -177,7 +176,7 @@ async function gradeCapstone(
     skipTypes,
     runs: { folder: runs },
     hasSpareThread: availableParallelism() > 1,
-  }).finally(() => workers.stop());
+  });
   return delivered(report, flags, runs, (color) => sayReached(stages, report, color));
 }
 

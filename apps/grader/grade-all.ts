@@ -21,7 +21,7 @@ import { emptySubmission, submissionIn } from './submissions.ts';
 import type { Row } from './summary.ts';
 import { csvOf, failedRow, rowOf, tableOf, ungradedRow } from './summary.ts';
 import { removeUploads, writeUploads } from './uploads.ts';
-import { Workers } from './workers.ts';
+import type { Workers } from './workers.ts';
 
 /** What a command line leads to. */
 export interface Outcome {
@@ -44,6 +44,7 @@ export interface Batch {
   readonly skipTypes: boolean;
   /** Keep the results that an interrupted grading has left, and its seed. */
   readonly isContinued: boolean;
+  readonly workers: Workers;
 }
 
 /** How often the rows are saved, and how often a log gets a line of progress. */
@@ -87,17 +88,15 @@ export async function gradeAll({ handedIn, leftOut }: Class, batch: Batch): Prom
     setInterval(save, everyMs.save),
     setInterval(progress, isTTY ? 200 : everyMs.log),
   ];
-  const workers = new Workers();
   const waiting = handedIn.filter(({ name }) => !done.has(name)).values();
   const work = async () => {
-    for (const each of waiting) done.set(each.name, await rowFor(each, batch, seed, workers));
+    for (const each of waiting) done.set(each.name, await rowFor(each, batch, seed));
   };
   try {
     // Enough to keep every thread busy. All of them at once would not fit into memory.
     await Promise.all(Array.from({ length: 2 * availableParallelism() }, work));
   } finally {
     timers.forEach(clearInterval);
-    await workers.stop();
     save();
   }
   if (isTTY) process.stderr.write(`\r${done.size} of ${handedIn.length} graded\n`);
@@ -115,13 +114,8 @@ export async function gradeAll({ handedIn, leftOut }: Class, batch: Batch): Prom
 const withoutWork =
   'If that is all, enter 0 in your gradebook by hand. If you get the work, put it into the unzipped download in place of this, under the same name but for the ending, and grade that folder with --continue.';
 
-async function rowFor(
-  handedIn: HandedIn,
-  batch: Batch,
-  seed: number,
-  workers: Workers,
-): Promise<Row> {
-  const { asked, commands, course, format, out, skipTypes } = batch;
+async function rowFor(handedIn: HandedIn, batch: Batch, seed: number): Promise<Row> {
+  const { asked, commands, course, format, out, skipTypes, workers } = batch;
   const { name, originals, folder } = handedIn;
   const [title = name] = originals;
   const scratch = join(out, '.unpacked', name);

@@ -17,7 +17,8 @@ import { correctionIn, isDamaged, placeIn } from '../../apps/website/browser/add
 import { play } from '../../apps/website/browser/live-run.ts';
 import { runIn } from '../../apps/website/browser/opened.ts';
 import { open, setupOf } from '../../apps/website/browser/playground/address.ts';
-import { graded, withRules } from '../apps/cli/solutions.ts';
+import { withRules } from '../apps/cli/solutions.ts';
+import { graded } from '../apps/cli/warm-grader.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
 import { chapterNamed } from '../support.ts';
 import { chapterNames, solvedExercises, stored, storedJson, takesSameSteps } from './41a1adc4.ts';

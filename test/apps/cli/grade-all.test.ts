@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import test from 'tape';
 import type { Row } from '../../../apps/grader/summary.ts';
 import { chapterNamed } from '../../support.ts';
-import { graded, solutionText } from './solutions.ts';
+import { solutionText } from './solutions.ts';
+import { graded } from './warm-grader.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-grade-all-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));

@@ -10,7 +10,7 @@ import { scoreOf } from '../../../lib/report/report.ts';
 import { solutionText } from '../../../apps/grader/exercises.ts';
 import { pointsFor } from '../../../apps/grader/points.ts';
 import { chapterNamed } from '../../support.ts';
-import { graded } from './solutions.ts';
+import { graded } from './warm-grader.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-points-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));

@@ -6,6 +6,7 @@ import type { Chapter } from '../../../lib/scenario/scenario.ts';
 import { run } from '../../../lib/terminal/flags.ts';
 import { solutionText as joined } from '../../../apps/grader/exercises.ts';
 import type { Outcome } from '../../../apps/grader/grade-all.ts';
+import type { Workers } from '../../../apps/grader/workers.ts';
 import { gradeCommand } from '../../../apps/cli/grade.ts';
 
 /** The text of a chapter's solution. */
@@ -18,10 +19,12 @@ export function solutionText(chapter: Chapter): string {
 }
 
 /** What `npm run grade` makes of these arguments. */
-export async function graded(...args: string[]): Promise<Outcome> {
+export const graded = (...args: string[]): Promise<Outcome> => outcomeOf(args);
+
+export async function outcomeOf(args: string[], workers?: Workers): Promise<Outcome> {
   const outcomes: Outcome[] = [];
   await run(
-    gradeCommand((outcome) => void outcomes.push(outcome)),
+    gradeCommand((outcome) => void outcomes.push(outcome), workers),
     args,
   );
   const [outcome] = outcomes;

@@ -10,7 +10,8 @@ import { readCluster } from '../../../apps/database/cluster-file.ts';
 import { runSuite } from '../../../lib/grader/suite.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
-import { graded, solutionText } from '../cli/solutions.ts';
+import { solutionText } from '../cli/solutions.ts';
+import { graded } from '../cli/warm-grader.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding, zipped } from './handed-in.ts';
 

@@ -4,7 +4,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { unzip } from '../../../apps/grader/intake/zip.ts';
-import { graded, solutionText } from '../cli/solutions.ts';
+import { solutionText } from '../cli/solutions.ts';
+import { graded } from '../cli/warm-grader.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from './handed-in.ts';
 
