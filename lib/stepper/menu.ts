@@ -30,7 +30,7 @@ export function choicesOf({ world, powers }: Turn): Choice[] {
   const talks = groupsOf(world.nodes)
     .filter((group) => nextAmong(world, group))
     .map((group) => ({ name: talkOf(group), says: `${list(group)} talk until they are quiet` }));
-  const listed = [
+  return [
     ...those('deliver'),
     ...talks.slice(0, 1),
     ...those('timeout'),
@@ -39,9 +39,8 @@ export function choicesOf({ world, powers }: Turn): Choice[] {
     ...those('partition', 'cut', 'heal'),
     ...those('drop'),
     ...those('duplicate'),
+    ...talks.slice(1),
   ];
-  const others = moves.filter((move) => !listed.some(({ name }) => name === move.name));
-  return [...listed, ...those(...others.map(({ act }) => act.type)), ...talks.slice(1)];
 }
 
 function sayMove({ inFlight }: World, { on, label }: Move): string {
