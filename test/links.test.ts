@@ -5,7 +5,7 @@ import { pageNamed } from '../apps/cli/notebook.ts';
 import { parser } from '../apps/website/html/markdown.ts';
 import { within } from '../apps/website/markdown/files.ts';
 import { textOf } from '../lib/root.ts';
-import { storedJson } from './released/41a1adc4.ts';
+import { filesOf } from './released/files.ts';
 
 function missingIn(file, anchors) {
   const html = parser().render(textOf(file));
@@ -28,7 +28,10 @@ test('each page and heading that a message names exists', (t) => {
 });
 
 test('a link to any section of the released manual still lands', (t) => {
-  for (const [file, anchors] of Object.entries(storedJson('manual-anchors.json')))
-    t.deepEqual(missingIn(file, anchors), [], file);
+  for (const release of ['41a1adc4', 'f3cd4f9e']) {
+    const pages = filesOf(release).storedJson('manual-anchors.json');
+    for (const [file, anchors] of Object.entries(pages))
+      t.deepEqual(missingIn(file, anchors), [], file);
+  }
   t.end();
 });

@@ -8,7 +8,7 @@ import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { textOf } from '../../lib/root.ts';
 import { lacking, partName, partsOf } from '../../lib/rules/node.ts';
 import { lessonFile } from '../../lib/scenario/files.ts';
-import { storedJson } from '../released/41a1adc4.ts';
+import { filesOf } from '../released/files.ts';
 
 /** The rules of the chapter before that a chapter drops, or writes again from scratch. */
 const droppedOnPurpose = {
@@ -34,7 +34,7 @@ test('each chapter of Raft has every rule of the one before, as it is or refined
 });
 
 test('chapters/revisions.ts lists every rule and condition that the release of revision 3 lacked', (t) => {
-  for (const [name, released] of Object.entries(storedJson('parts.json'))) {
+  for (const [name, released] of Object.entries(filesOf('41a1adc4').storedJson('parts.json'))) {
     const chapter = chapters.find((each) => each.name === name);
     const then = partsOf(partsSince(3, chapter).reduceRight(lacking, chapter.node)).map(partName);
     const unlisted = then.filter((part) => !released.includes(part));

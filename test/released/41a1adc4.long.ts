@@ -1,37 +1,96 @@
-// The slow part of 41a1adc4.test.ts: all stored steps, grades, commands, exports, a real cluster, and the browser.
+// What people wrote against commit 41a1adc4, or stored with it, still works. That commit has made the files in the folder of its name.
 
-import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import test from 'tape';
-import ts from 'typescript';
-import '../../bin/refresh.js';
+import { Run } from '../../apps/api/index.ts';
 import { replayRecords } from '../../apps/cli/replay.ts';
-import { root, textOf } from '../../lib/root.ts';
-import { graded } from '../apps/cli/solutions.ts';
+import { correctionIn, isDamaged, placeIn } from '../../apps/website/browser/address.ts';
+import { play } from '../../apps/website/browser/live-run.ts';
+import { runIn } from '../../apps/website/browser/opened.ts';
+import { open, setupOf } from '../../apps/website/browser/playground/address.ts';
+import { chapters } from '../../chapters/chapters.ts';
+import { sameContent } from '../../lib/node/canonical.ts';
+import { textOf } from '../../lib/root.ts';
+import { attempt } from '../../lib/scenario/attempt.ts';
+import { exerciseFile } from '../../lib/scenario/files.ts';
+import { withRules } from '../apps/cli/solutions.ts';
+import { graded } from '../apps/cli/warm-grader.ts';
 import { withCluster } from '../apps/database/clusters.ts';
 import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
 import { visit } from '../apps/website/browser/in-browser.ts';
-import {
-  chapterNames,
-  pathOf,
-  solutionAsReleased,
-  solvedExercises,
-  stored,
-  storedJson,
-  takesSameSteps,
-} from './41a1adc4.ts';
+import { chapterNamed } from '../support.ts';
+import { filesOf, typed } from './files.ts';
+import { differenceFrom } from './steps.ts';
 
-const typed = (...args: string[]) =>
-  spawnSync(process.execPath, [join(root, 'bin/raft-notebook.js'), ...args], { encoding: 'utf8' });
+const { hasStepsOf, pathOf, stored, storedJson } = filesOf('41a1adc4');
+const links = storedJson('links/links.json');
+const hashOf = (link: string) => links[link].address.split('#')[1];
 
-test('the solved exercise of each chapter takes the same steps in every run', async (t) => {
-  const solved = solvedExercises(t);
-  for (const chapter of chapterNames) takesSameSteps(t, chapter, await solved(chapter));
+test('an exercise in which only the rules are written that now come finished keeps its points', async (t) => {
+  const chapter = chapterNamed('04-replication');
+  const [blank, solved] = ['blank', 'solved'].map((kind) =>
+    stored(`${kind}/chapters/${chapter.name}/exercise.ts.gz`),
+  );
+  const imports = "import { replyTo, sendEntries, stopLeading } from './state.ts';\n";
+  const file = join(emptyFolder(t), 'exercise.ts');
+  const pointsOf = async (text: string) => {
+    writeFileSync(file, text);
+    const report = await graded(file, '--chapter', '4', '--seed', '1', '--skip-types');
+    return /^\S+ of \d+ points/m.exec(report.text)?.[0];
+  };
+  const finished = chapter.finished.map(({ name }) => name);
+  // This is what that commit gives.
+  t.equal(await pointsOf(imports + withRules(blank, finished, solved)), '7.71 of 45 points');
+  t.equal(
+    await pointsOf(textOf(exerciseFile(chapter))),
+    '0 of 45 points',
+    'unlike a blank one of today',
+  );
 });
 
-test('solution(n) takes the same steps in every run, apart from newer rules', (t) => {
-  for (const chapter of chapterNames) takesSameSteps(t, chapter, solutionAsReleased(chapter));
+test('a trace with a lost disk opens in the notebook with all of its steps', (t) => {
+  const file = 'lost-disk.trace.jsonl.gz';
+  hasStepsOf(t, play(runIn(stored(file), file, chapters)).trace, file);
+  t.end();
+});
+
+test("a link to a figure with a reader's own moves leads to the same run", (t) => {
+  // The release wrote `rules=3` into the first two, and no revision into links to chapter 14.
+  for (const [link, name, step] of [
+    ['conflict-repaired', '05-conflict-backoff', 31],
+    ['handed-over', '11-membership', 37],
+    ['slow-leader', '14-operations', 42],
+  ] as const) {
+    const chapter = chapterNamed(name);
+    const place = placeIn(hashOf(link), chapter);
+    t.deepEqual([place.step, isDamaged(hashOf(link), chapter)], [step, false], link);
+    hasStepsOf(t, play(place.live).trace, `links/${link}.trace.jsonl.gz`);
+    t.doesNotMatch(correctionIn(place) ?? '', /may differ/);
+  }
+  t.end();
+});
+
+test('a link to the playground with a cut and a wiped disk leads to the same run', (t) => {
+  const then = storedJson('links/playground.json.gz');
+  const { shared, warning } = open(hashOf('playground'));
+  t.equal(warning, undefined);
+  const { acts } = shared.simulation.run;
+  const at = then.acts.findIndex((act, place) => !sameContent(act, acts[place]));
+  if (at >= 0) t.deepEqual(acts[at], then.acts[at], `the link first differs at act ${at + 1}`);
+  else t.equal(acts.length, then.acts.length);
+  const again = new Run(setupOf(shared.options).node, { nodes: then.nodes });
+  t.equal(differenceFrom(then, again), undefined);
+  t.end();
+});
+
+test('the moves in a link to a challenge win it with the same steps', (t) => {
+  const chapter = chapterNamed('14-operations');
+  const challenge = chapter.challenges.find(({ name }) => name === 'lost-disk-write');
+  const moves = new URLSearchParams(hashOf('lost-disk-write')).get('moves').split(',');
+  const { trace, wonAt } = attempt(chapter, challenge, moves);
+  hasStepsOf(t, trace, 'links/lost-disk-write.trace.jsonl.gz');
+  t.notEqual(wonAt, undefined);
   t.end();
 });
 
@@ -45,45 +104,6 @@ for (const [kind, points] of Object.entries<Record<string, string>>(storedJson('
     t.doesNotMatch(text, /Type error/);
   });
 }
-
-test('every public import path exports all that it did', (t) => {
-  const exported = storedJson('exports.json');
-  const paths = Object.keys(exported);
-  // A checkout has no declarations in dist/, so the types come from the source.
-  const sourceOf = (path: string) =>
-    join(root, relative(join(root, 'dist'), require.resolve(path)).replace(/js$/, 'ts'));
-  const program = ts.createProgram(paths.map(sourceOf), { module: ts.ModuleKind.NodeNext });
-  const checker = program.getTypeChecker();
-  for (const path of paths) {
-    const { values, types } = exported[path];
-    const module = checker.getSymbolAtLocation(program.getSourceFile(sourceOf(path)));
-    const declared = checker.getExportsOfModule(module).map(({ name }) => name);
-    const lacking = [
-      ...values.filter((name) => require(path)[name] === undefined),
-      ...types.filter((name) => !declared.includes(name)),
-    ];
-    t.deepEqual(lacking, [], path);
-  }
-  t.match(require('raft-notebook/package.json').version, /^\d+\.\d+\.\d+/);
-  t.end();
-});
-
-test('every subcommand and every npm script is there, with all of its flags', async (t) => {
-  const { subcommands, scripts } = storedJson('commands.json');
-  const now = JSON.parse(textOf('package.json')).scripts;
-  const lacking = (flags: string[], help: string) =>
-    flags.filter((flag) => !new RegExp(`^  ${flag} `, 'm').test(help));
-  for (const [name, flags] of Object.entries<string[]>(subcommands)) {
-    const { status, stdout } = typed(name, '--help');
-    t.deepEqual([status, lacking(flags, stdout)], [0, []], name);
-  }
-  for (const [name, flags] of Object.entries<string[]>(scripts)) {
-    t.ok(now[name], name);
-    if (flags.length === 0) continue;
-    const command = (await import(`../../tools/${name}.ts`))[name];
-    t.deepEqual(lacking(flags, command.helpInformation()), [], name);
-  }
-});
 
 test('a trace with a lost disk opens in the terminal', (t) => {
   const file = join(emptyFolder(t), 'lost-disk.trace.jsonl');
@@ -131,22 +151,6 @@ test('that cluster goes on with its values and its sessions', async (t) => {
     );
     t.deepEqual(values, ['2', 'zwei Wörter', '3', 'small', undefined]);
   });
-});
-
-visit('share links show the nodes as they were', 'index.html', async (t, _live, page, notebook) => {
-  const links = storedJson('links/links.json');
-  for (const [name, { address, nodes }] of Object.entries<{ address; nodes }>(links)) {
-    await page.goto(notebook.address + address);
-    // Of the figures in a lesson, only the shared one has moves to undo.
-    const shared = address.startsWith('chapters/')
-      ? page.locator('.live').filter({ has: page.getByRole('button', { name: 'Undo' }) })
-      : page;
-    await shared.locator('.target.node').first().waitFor();
-    const shown = await shared
-      .locator('.target.node')
-      .evaluateAll((all) => all.map((each) => each.ariaDescription));
-    t.deepEqual(shown, nodes, name);
-  }
 });
 
 visit(

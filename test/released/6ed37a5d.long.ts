@@ -1,15 +1,96 @@
-// The slow part of 6ed37a5d.test.ts: a late exercise, a real cluster, and the browser.
+// What people wrote against commit 6ed37a5d, or stored with it, still works. That commit has made the files in the folder of its name.
 
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { graded } from '../apps/cli/solutions.ts';
-import { withCluster } from '../apps/database/clusters.ts';
+import '../../bin/refresh.js';
+import { replayRecords } from '../../apps/cli/replay.ts';
+import { filledInExercise } from '../../apps/grader/exercises.ts';
+import { gapsOf, rulesWrittenIn } from '../../lib/exercise/gaps.ts';
+import { traceText } from '../../lib/trace/format.ts';
+import { correctionIn, placeIn } from '../../apps/website/browser/address.ts';
+import { play } from '../../apps/website/browser/live-run.ts';
+import { solutionText } from '../apps/cli/solutions.ts';
+import { graded } from '../apps/cli/warm-grader.ts';
 import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
+import { withCluster } from '../apps/database/clusters.ts';
 import { visit } from '../apps/website/browser/in-browser.ts';
+import { chapterNamed } from '../support.ts';
+import { filesOf, typed } from './files.ts';
+import { happenedIn } from './steps.ts';
 
-const pathOf = (name: string) => join(__dirname, '6ed37a5d', name);
-const stored = (name: string) => readFileSync(pathOf(name), 'utf8');
+const { pathOf, stored } = filesOf('6ed37a5d');
+
+test('the folder of a cluster of three is replayed to its end', (t) => {
+  const { problem, gap, steps } = replayRecords(releasedFolder(t, '6ed37a5d/three-nodes'));
+  t.deepEqual([problem, gap], [undefined, undefined]);
+  t.ok(steps > 100, `${steps} steps`);
+  t.end();
+});
+
+test('a trace opens', (t) => {
+  t.match(typed('run', pathOf('search.trace.jsonl'), '--print').stdout, /One vote per term/);
+  t.end();
+});
+
+test('a share link with rules=2 leads to the same run', (t) => {
+  const place = placeIn(stored('share-link.txt').trim(), chapterNamed('10-snapshots'));
+  t.equal(place.revision, 2);
+  t.deepEqual(
+    happenedIn(traceText(play(place.live).trace)),
+    happenedIn(stored('share-link.trace.jsonl')),
+  );
+  t.doesNotMatch(correctionIn(place) ?? '', /may differ/);
+  t.end();
+});
+
+test('a course grades with its seed, its points, and its own test', async (t) => {
+  const folder = emptyFolder(t);
+  const [course, file] = [join(folder, 'course'), join(folder, 'exercise.ts')];
+  cpSync(pathOf('course'), course, { recursive: true });
+  renameSync(join(course, '03-voting/course.ts.txt'), join(course, '03-voting/course.ts'));
+  writeFileSync(file, solutionText(chapterNamed('03-voting')));
+  const { text } = await graded(file, '--chapter', '3', '--course', course, '--skip-types');
+  t.match(text, /^35 of 35 points/m);
+  t.match(text, /✓ Voting: Another node leads after a crash/);
+  t.ok(text.includes(`--seed ${JSON.parse(stored('course/course.json')).seed}`), text);
+});
+
+test('an unfinished exercise keeps its share, and is not asked for a rule that it lacks', async (t) => {
+  const file = join(emptyFolder(t), 'exercise.ts');
+  cpSync(pathOf('unfinished-05.ts.txt'), file);
+  const { text } = await graded(file, '--chapter', '5', '--seed', '1', '--skip-types');
+  t.match(text, /^16\.65 of 40 points/m);
+  t.match(text, /Still to be written: catch-up\./);
+});
+
+test('the gaps of an exercise are those of its own file', (t) => {
+  const namesIn = (name: string, text: string) =>
+    gapsOf(chapterNamed(name), text).map(({ rule }) => rule.name);
+  for (const [name, ...newer] of [
+    ['05-conflict-backoff', 'skip-old-acknowledgment'],
+    ['09-clients', 'read-alone', 'skip-old-acknowledgment'],
+    ['10-snapshots', 'postpone-compaction'],
+    ['11-membership', 'note-slow-round', 'read-alone'],
+  ]) {
+    const chapter = chapterNamed(name);
+    const all = rulesWrittenIn(chapter).map(({ rule }) => rule.name);
+    const old = stored(`blank-${name.slice(0, 2)}.ts.txt`);
+    const own = all.filter((rule) => !newer.includes(rule));
+    t.deepEqual(namesIn(name, old), own);
+    t.deepEqual(filledInExercise(chapter, old).unwritten, own);
+    t.deepEqual(namesIn(name, solutionText(chapter)), all);
+  }
+  t.end();
+});
+
+test('a recording of stress is judged with its names file', (t) => {
+  const flags = ['--names', pathOf('names.json'), '--out', emptyFolder(t)];
+  const { status, stdout } = typed('stress', pathOf('recording.jsonl.gz'), ...flags);
+  t.equal(status, 1);
+  t.match(stdout, /Broken: A node led without a majority of votes/);
+  t.end();
+});
 
 test('a solved exercise of chapter 10 keeps full marks', async (t) => {
   const file = join(emptyFolder(t), 'exercise.ts');

@@ -1,9 +1,8 @@
-// The solutions of the releases 140f19b3 and 6ed37a5d take the steps that they took there, apart from what docs/upgrade.md
-// lists. Those commits have written the solved exercises and the steps in the folders of their names.
+// The solutions of each release take the steps that they took there, apart from what docs/upgrade.md lists.
+// Those commits have written the solved exercises and the steps in the folders of their names.
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import test from 'tape';
 import '../../bin/refresh.js';
 import { Run, solution } from '../../apps/api/index.ts';
@@ -12,23 +11,21 @@ import { byRule } from '../../lib/rules/by-rule.ts';
 import { hasPart, lacking } from '../../lib/rules/node.ts';
 import { loadTrusted } from '../../lib/sandbox/trusted.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
+import { filesOf } from './files.ts';
 import type { StoredRun } from './steps.ts';
 import { differenceFrom } from './steps.ts';
 
-const chaptersOf = (release: string) =>
-  readdirSync(join(__dirname, release, 'solved/chapters')).sort();
+const chaptersOf = (release: string) => filesOf(release).chapterNames();
 
-const stepsOf = (release: string, chapter: string): { runs: StoredRun[] } =>
-  JSON.parse(
-    String(gunzipSync(readFileSync(join(__dirname, release, `steps/${chapter}.json.gz`)))),
-  );
+const stepsOf = (release: string, chapter: string): { rules?: string[]; runs: StoredRun[] } =>
+  filesOf(release).storedJson(`steps/${chapter}.json.gz`);
 
 /** The solved exercises of a release, with today's code behind their imports. */
 function solvedIn(t: test.Test, release: string) {
   const folder = releasedFolder(t, `${release}/solved`);
   return async (chapter: string) => {
     const file = join(folder, 'chapters', chapter, 'exercise.ts');
-    // They were written in a checkout.
+    // The first two releases wrote them in a checkout.
     const inPackage = (path: string) => posix.join('raft-notebook/chapters', chapter, path);
     writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<=from ')\.[^']+/g, inPackage));
     return nodeIn(await loadTrusted(file));
@@ -61,6 +58,23 @@ const duringTransfer = [
   'enter-joint',
   'leave-joint',
 ].map((rule) => ({ rule, condition: 'leadership is not being transferred' }));
+
+for (const [release, corrections] of [
+  ['f3cd4f9e', []],
+  ['41a1adc4', [catchUp]],
+] as const) {
+  test(`the solved exercises of ${release} take the same steps, and so does solution(n) without newer rules`, async (t) => {
+    const solved = solvedIn(t, release);
+    t.equal(chaptersOf(release).length, 13);
+    for (const chapter of chaptersOf(release)) {
+      const ours = solution(Number.parseInt(chapter, 10));
+      const { rules } = stepsOf(release, chapter);
+      const newer = ours.rules.flatMap(({ name }) => (rules.includes(name) ? [] : { rule: name }));
+      takesSameSteps(t, release, chapter, without(await solved(chapter), ...corrections));
+      takesSameSteps(t, release, chapter, without(ours, ...corrections, ...newer));
+    }
+  });
+}
 
 test('the solved exercises of 6ed37a5d take the same steps', async (t) => {
   const solved = solvedIn(t, '6ed37a5d');

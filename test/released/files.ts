@@ -1,0 +1,36 @@
+// Reads the files that a release has written. They are in the folder that is named after its commit.
+
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import type { Test } from 'tape';
+import { sameContent } from '../../lib/node/canonical.ts';
+import { root } from '../../lib/root.ts';
+import { traceText } from '../../lib/trace/format.ts';
+import type { Trace } from '../../lib/trace/trace.ts';
+import { happenedIn } from './steps.ts';
+
+export function filesOf(release: string) {
+  const pathOf = (name: string) => join(__dirname, release, name);
+  const stored = (name: string) => {
+    const bytes = readFileSync(pathOf(name));
+    return String(name.endsWith('.gz') ? gunzipSync(bytes) : bytes);
+  };
+  return {
+    pathOf,
+    stored,
+    storedJson: (name: string) => JSON.parse(stored(name)),
+    /** The chapters that had an exercise. */
+    chapterNames: () => readdirSync(pathOf('solved/chapters')).sort(),
+    hasStepsOf(t: Test, trace: Trace, file: string): void {
+      const [now, then] = [traceText(trace), stored(file)].map(happenedIn);
+      const at = then.findIndex((step, place) => !sameContent(step, now[place]));
+      if (at >= 0) t.deepEqual(now[at], then[at], `${file} first differs at step ${at + 1}`);
+      else t.equal(now.length, then.length, file);
+    },
+  };
+}
+
+export const typed = (...args: string[]) =>
+  spawnSync(process.execPath, [join(root, 'bin/raft-notebook.js'), ...args], { encoding: 'utf8' });
