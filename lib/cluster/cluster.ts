@@ -51,6 +51,7 @@ export class Cluster {
   private readonly clockRates: ClockRates;
   private readonly start: Start;
   private readonly servers = new Map<NodeId, Server>();
+  private readonly sentObjects = new WeakSet<Message>();
   private readonly network = new Network();
 
   /**
@@ -255,7 +256,7 @@ export class Cluster {
       expectReceivers(carriedOut, this.nodes);
       server.disk = afterWrites(diskBefore, carriedOut);
       result = found;
-      effects = carriedOut;
+      effects = carriedOut.map(this.withOwnMessage);
     });
     const sent = this.perform(server, effects);
     if (crashes) this.crash(server);
@@ -280,6 +281,14 @@ export class Cluster {
     if (error !== undefined) step.error = error;
     return step;
   }
+
+  /** Checks and trials tell messages apart by identity, but a node that remembers its answers sends the same object again. */
+  private readonly withOwnMessage = (effect: Effect): Effect => {
+    if (effect.type !== 'send') return effect;
+    if (this.sentObjects.has(effect.message)) return { ...effect, message: { ...effect.message } };
+    this.sentObjects.add(effect.message);
+    return effect;
+  };
 
   /** Carries out sends and timers in their order; returns the messages sent. */
   private perform(server: Server, effects: readonly Effect[]): Envelope[] {

@@ -1,0 +1,30 @@
+// What a test needs to know about the run that it is part of: whether that is the nightly one, and what the others have built.
+
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+export const isNightly = Boolean(process.env.TESTS_NIGHTLY);
+
+/** For a test file that is run by itself. */
+function ownFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'raft-tests-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+/** A folder that the first process to ask for it fills, while the others wait. Tests must not change it. */
+export async function builtOnce(name: string, build: (folder: string) => Promise<void>) {
+  const home = join((process.env.TESTS_SHARE ??= ownFolder()), name);
+  const [folder, outcome] = [join(home, 'built'), join(home, 'outcome')];
+  // Only the call that makes a folder returns its path.
+  if (mkdirSync(home, { recursive: true }) !== undefined) {
+    const problem = await build(folder).then(() => '', String);
+    writeFileSync(outcome, problem);
+  }
+  while (!existsSync(outcome)) await sleep(100);
+  const problem = readFileSync(outcome, 'utf8');
+  if (problem !== '') throw new Error(`the ${name} could not be built: ${problem}`);
+  return folder;
+}
