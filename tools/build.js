@@ -5,8 +5,12 @@ const { isAbsolute, join, relative } = require('node:path');
 
 const root = join(__dirname, '..');
 
-const compiler = require.resolve('typescript/bin/tsc');
-execFileSync(process.execPath, [compiler, '-p', join(__dirname, 'tsconfig.types.json')], {
+// The native compiler is ten times as fast, but npm doesn't have one for every computer.
+const native = require('../dist/lib/sandbox/native-compiler.js').nativeCompilerFile();
+const [compiler, ...script] = native
+  ? [native]
+  : [process.execPath, require.resolve('typescript/bin/tsc')];
+execFileSync(compiler, [...script, '-p', join(__dirname, 'tsconfig.types.json')], {
   stdio: 'inherit',
 });
 
@@ -16,5 +20,4 @@ const { npm_command: command = '', INIT_CWD: typedIn = root } = process.env;
 const way = relative(root, typedIn);
 const isOwnInstall =
   ['ci', 'install'].includes(command) && !way.startsWith('..') && !isAbsolute(way);
-if (!isOwnInstall)
-  void require('../dist/apps/website/html/site.js').buildSite(join(root, 'dist/site'));
+if (!isOwnInstall) void require('../dist/apps/website/html/site.js').buildSiteOfPackage();

@@ -1,9 +1,17 @@
 // `raft-notebook notebook`: serves the notebook on this machine.
 
-import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { BuildOptions } from 'esbuild';
 import { context } from 'esbuild';
 import { lessonOnSite } from '../stress/report/lessons.ts';
@@ -58,13 +66,26 @@ export async function serve(folder: string, wanted = 0, moment?: StressMoment) {
   return { address: `http://localhost:${port}/`, stop: () => server.dispose() };
 }
 
-/** A package comes with its website. In a checkout, the lessons may have changed. */
+/** Unlike `cpSync`, it makes folders that can be deleted again, even if the package is read-only. */
+function copyFiles(from: string, to: string, names: RegExp): void {
+  for (const file of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
+    if (!names.test(basename(file))) continue;
+    mkdirSync(dirname(join(to, file)), { recursive: true });
+    copyFileSync(join(from, file), join(to, file));
+  }
+}
+
+/** A package comes with its website, apart from the pictures in traces/. In a checkout, the lessons may have changed. */
 async function siteFolder(): Promise<string> {
-  if (!existsSync(join(root, 'apps/website/html/site.ts'))) return join(root, 'dist/site');
   const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  console.log('Building the notebook takes a few seconds.');
-  await (await import('../website/html/site.ts')).buildSite(folder);
+  if (existsSync(join(root, 'apps/website/html/site.ts'))) {
+    console.log('Building the notebook takes a few seconds.');
+    await (await import('../website/html/site.ts')).buildSite(folder);
+  } else {
+    copyFiles(join(root, 'dist/site'), folder, /\./);
+    copyFiles(join(root, 'traces'), join(folder, 'traces'), /\.svg$/);
+  }
   return folder;
 }
 

@@ -8,7 +8,8 @@ import { challenges } from './challenges.ts';
 import { hints } from './hints.ts';
 import { chapter as terms } from '../02-terms/chapter.ts';
 import { rubric } from './rubric.ts';
-import { scenarios, testScenarios } from './scenarios.ts';
+import { scenarios } from './scenarios.ts';
+import { testScenarios } from './scenarios/for-tests.ts';
 import { voting } from './voting.ts';
 
 export const chapter: Chapter = {

@@ -184,12 +184,8 @@ const nothingIsStored: Scenario = {
   },
 };
 
-const isRare = ({ name }: Scenario) => name === 'stale-candidate';
-
-export const testScenarios = elections.filter(isRare);
-
 export const scenarios: readonly Scenario[] = [
-  ...elections.filter((each) => !isRare(each)),
+  ...elections.filter(({ name }) => name !== 'stale-candidate'),
   splitVote,
   evenCluster,
   nothingIsStored,

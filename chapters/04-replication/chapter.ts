@@ -16,7 +16,8 @@ import { challenges } from './challenges.ts';
 import * as finished from './finished.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
-import { scenarios, testScenarios } from './scenarios.ts';
+import { scenarios } from './scenarios.ts';
+import { testScenarios } from './scenarios/for-tests.ts';
 import { steps } from './steps.ts';
 
 export const chapter: Chapter = {

@@ -1,16 +1,9 @@
 // The recorded runs of chapter 4.
 
 import type { Scenario } from '../../lib/scenario/scenario.ts';
-import { elections } from '../03-voting/elections.ts';
 import { conflict, neverCatchesUp } from './scenarios/broken.ts';
-import { farBehind, oneEntry, overtaken, pastNine, redirect } from './scenarios/entries.ts';
-import {
-  lateAcknowledgment,
-  lostAfterCommit,
-  lostBeforeCommit,
-  olderLog,
-  staleRequest,
-} from './scenarios/leaders.ts';
+import { farBehind, oneEntry, overtaken, pastNine } from './scenarios/entries.ts';
+import { lostAfterCommit, lostBeforeCommit, olderLog } from './scenarios/leaders.ts';
 
 export const scenarios: readonly Scenario[] = [
   oneEntry,
@@ -22,11 +15,4 @@ export const scenarios: readonly Scenario[] = [
   pastNine,
   neverCatchesUp,
   conflict,
-];
-
-export const testScenarios: readonly Scenario[] = [
-  lateAcknowledgment,
-  staleRequest,
-  redirect,
-  ...elections,
 ];

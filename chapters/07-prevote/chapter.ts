@@ -9,7 +9,8 @@ import { challenges } from './challenges.ts';
 import * as finished from './finished.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
-import { scenarios, testScenarios } from './scenarios.ts';
+import { scenarios } from './scenarios.ts';
+import { testScenarios } from './scenarios/for-tests.ts';
 
 export const chapter: Chapter = {
   name: '07-prevote',

@@ -9,7 +9,8 @@ import { hints } from './hints.ts';
 import { replyBeforeWrite } from './mistakes.ts';
 import { persistence } from './persistence.ts';
 import { rubric } from './rubric.ts';
-import { scenarios, testScenarios } from './scenarios.ts';
+import { scenarios } from './scenarios.ts';
+import { testScenarios } from './scenarios/for-tests.ts';
 
 export const chapter: Chapter = {
   name: '08-persistence',

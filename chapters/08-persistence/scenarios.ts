@@ -1,20 +1,9 @@
 // The recorded runs of chapter 8.
 
 import type { Scenario } from '../../lib/scenario/scenario.ts';
-import * as preVote from '../07-prevote/scenarios.ts';
-import {
-  betweenTwoWrites,
-  commitInBetween,
-  replyAfterWrite,
-  replyTooEarly,
-} from './scenarios/logs.ts';
+import { betweenTwoWrites, replyAfterWrite, replyTooEarly } from './scenarios/logs.ts';
 import { executedTwice, wholeCluster } from './scenarios/restarts.ts';
 import { leaderRestarts, ownVote, termWithoutVote, voteRemembered } from './scenarios/votes.ts';
-
-/** The runs of chapter 7 that go as they should; with disks they go the same way. */
-const asBefore = [...preVote.scenarios, ...preVote.testScenarios].filter(
-  ({ variant, outcome }) => variant === undefined && outcome.violates === undefined,
-);
 
 export const scenarios: readonly Scenario[] = [
   voteRemembered,
@@ -27,5 +16,3 @@ export const scenarios: readonly Scenario[] = [
   wholeCluster,
   executedTwice,
 ];
-
-export const testScenarios: readonly Scenario[] = [commitInBetween, ...asBefore];

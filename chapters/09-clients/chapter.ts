@@ -11,7 +11,8 @@ import * as finished from './finished.ts';
 import { hints } from './hints.ts';
 import { readsAtOnce, readsTooEarly } from './mistakes.ts';
 import { rubric } from './rubric.ts';
-import { scenarios, testScenarios } from './scenarios.ts';
+import { scenarios } from './scenarios.ts';
+import { testScenarios } from './scenarios/for-tests.ts';
 import { steps } from './steps.ts';
 
 export const chapter: Chapter = {

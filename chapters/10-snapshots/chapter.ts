@@ -9,7 +9,8 @@ import * as finished from './finished.ts';
 import { hints } from './hints.ts';
 import { logBeforeSnapshot } from './mistakes.ts';
 import { rubric } from './rubric.ts';
-import { scenarios, testScenarios } from './scenarios.ts';
+import { scenarios } from './scenarios.ts';
+import { testScenarios } from './scenarios/for-tests.ts';
 import { snapshots } from './snapshots.ts';
 import { steps } from './steps.ts';
 

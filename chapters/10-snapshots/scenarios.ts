@@ -1,7 +1,6 @@
 // The recorded runs of chapter 10.
 
 import type { Scenario } from '../../lib/scenario/scenario.ts';
-import * as clients from '../09-clients/scenarios.ts';
 import { nobodyTakesOver } from './scenarios/broken.ts';
 import {
   emptyLog,
@@ -15,32 +14,10 @@ import {
   logGoneFirst,
   receiverRestarts,
 } from './scenarios/crashes.ts';
-import { formerLeader, formerTerm, steppedDown } from './scenarios/leaders.ts';
+import { formerLeader } from './scenarios/leaders.ts';
 import { beginsBefore, conflictGoes, oldSnapshot, suffixStays } from './scenarios/overlap.ts';
-import { compactionWaits, atTheEdge, roundForAll, snapshotInstead } from './scenarios/sending.ts';
-import { chunksTwice, mixedChunks, newerMeanwhile, signOfLife } from './scenarios/trouble.ts';
-
-/** Runs of earlier chapters. They test rules that the runs in this chapter don't, and snapshots change nothing in them. */
-const recalled = [
-  'leads-again',
-  'counted-once',
-  'won-and-lost',
-  'between-two-writes',
-  'read-by-lease',
-  'no-lease-yet',
-  'behind',
-  'late-refusal',
-  'duplicate-vote',
-  'leader-steps-down',
-  'redirected',
-  'overtaken',
-  'late-vote-again',
-  'only-node-reads',
-];
-
-const asBefore = [...clients.scenarios, ...clients.testScenarios].filter(({ name }) =>
-  recalled.includes(name),
-);
+import { compactionWaits, atTheEdge, snapshotInstead } from './scenarios/sending.ts';
+import { chunksTwice, mixedChunks, newerMeanwhile } from './scenarios/trouble.ts';
 
 export const scenarios: readonly Scenario[] = [
   startsFromSnapshot,
@@ -63,12 +40,4 @@ export const scenarios: readonly Scenario[] = [
   mixedChunks,
   formerLeader,
   nobodyTakesOver,
-];
-
-export const testScenarios: readonly Scenario[] = [
-  roundForAll,
-  signOfLife,
-  steppedDown,
-  formerTerm,
-  ...asBefore,
 ];

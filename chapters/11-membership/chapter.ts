@@ -10,7 +10,8 @@ import { hints } from './hints.ts';
 import { membership } from './membership.ts';
 import { changesAtOnce, noOwnEntryFirst, preVoteAlone } from './mistakes.ts';
 import { rubric } from './rubric.ts';
-import { scenarios, testScenarios } from './scenarios.ts';
+import { scenarios } from './scenarios.ts';
+import { testScenarios } from './scenarios/for-tests.ts';
 import { steps } from './steps.ts';
 
 export const chapter: Chapter = {

@@ -8,7 +8,8 @@ import { database } from './database.ts';
 import * as finished from './finished.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
-import { scenarios, testScenarios } from './scenarios.ts';
+import { scenarios } from './scenarios.ts';
+import { testScenarios } from './scenarios/for-tests.ts';
 
 export const chapter: Chapter = {
   name: '13-database',

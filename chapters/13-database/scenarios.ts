@@ -4,16 +4,7 @@ import { no } from '../../lib/cluster/questions.ts';
 import type { Scenario } from '../../lib/scenario/scenario.ts';
 import { startAfter } from '../../lib/scenario/start.ts';
 import { elect } from '../08-persistence/scenarios/lead.ts';
-import * as membership from '../11-membership/scenarios.ts';
 import { database } from './database.ts';
-import {
-  discardedEntries,
-  compacted,
-  givenUp,
-  largeChunks,
-  slowNewcomer,
-  writeBetweenReads,
-} from './test-scenarios.ts';
 
 /** A leads term 1, and its first entry is committed everywhere. */
 const ledByA = startAfter(database, ['A', 'B', 'C'], (run) => {
@@ -234,30 +225,4 @@ export const scenarios: readonly Scenario[] = [
   sentBeforeWritten,
   readTogether,
   replyToOlderRound,
-];
-
-/** Runs of earlier chapters that exercise the rules which no run in this chapter is about. */
-const earlier = [...membership.scenarios, ...membership.testScenarios].filter(({ name }) =>
-  [
-    'joint-consensus',
-    'whole-new-cluster',
-    'handed-over',
-    'redirected',
-    'leads-again',
-    'retry-after-snapshot',
-    'read-by-lease',
-    'no-lease-yet',
-    'late-vote-again',
-    'only-node-reads',
-  ].includes(name),
-);
-
-export const testScenarios: readonly Scenario[] = [
-  compacted,
-  largeChunks,
-  slowNewcomer,
-  givenUp,
-  writeBetweenReads,
-  discardedEntries,
-  ...earlier,
 ];

@@ -41,9 +41,18 @@ export async function benchNotebook(): Promise<void> {
   const browser = await startBrowser();
   console.log(`\nThe notebook in Chromium ${browser.version()}, median of ${rounds} rounds:`);
   say('building the website', built, 's');
-  const kilobytesOf = (file: string) => gzipSync(readFileSync(join(folder, file))).length / 1000;
-  const script = kilobytesOf('notebook.js') + kilobytesOf('frame.js');
-  say('JavaScript of a lesson, compressed', script, 'kB');
+  for (const lesson of ['01-roles', '11-membership']) {
+    const page = await browser.newPage();
+    let bytes = 0;
+    page.on('request', (request) => {
+      const { pathname } = new URL(request.url());
+      if (pathname.endsWith('.js')) bytes += gzipSync(readFileSync(join(folder, pathname))).length;
+    });
+    await page.goto(`${server.address}chapters/${lesson}/index.html`, { waitUntil: 'networkidle' });
+    await page.locator('.live').first().waitFor();
+    await page.close();
+    say(`JavaScript of ${lesson}, compressed`, bytes / 1000, 'kB');
+  }
 
   const untilSeen = (address: string, isThere: string) =>
     medianOf(async () => {
@@ -71,8 +80,6 @@ export async function benchNotebook(): Promise<void> {
 
   const page = await browser.newPage();
   await page.goto(`${server.address}playground.html`);
-  // The website is stored for offline use in the background.
-  await page.evaluate('navigator.serviceWorker.ready');
   await page.getByLabel('Nodes', { exact: true }).selectOption('7');
   const frames = await medianOf(() => framesPerSecond(page));
   say('seven nodes in the playground', frames, 'frames per second');

@@ -3,7 +3,6 @@
 import { useState } from 'preact/hooks';
 import { chapters } from '../../../chapters/chapters.ts';
 import type { Part } from '../../../lib/rules/node.ts';
-import { traceText } from '../../../lib/trace/format.ts';
 import type { Place } from './address.ts';
 import { Fields } from './fields.tsx';
 import { freshCluster } from './fresh.ts';
@@ -39,7 +38,11 @@ export function Details(props: Props) {
   const { chapter, without, own } = live;
   const { step } = moment;
   /** Searches and saved runs know only the chapters, not the rules that a myth changes. */
-  const isChapter = chapters.includes(chapter);
+  const isChapter = chapters.some(({ node }) => node === chapter.node);
+  const save = async () => {
+    const { traceText } = await import('../../../lib/trace/format.ts');
+    download(`${live.scenario.name}.trace.jsonl`, traceText(played.trace));
+  };
   const toggle = (part: Part) => {
     const to = { ...live, without: toggled(without, part) };
     change({ live: to, step: firstDifference(played, play(to)) ?? step });
@@ -78,11 +81,7 @@ export function Details(props: Props) {
       )}
       <section class="others" aria-label="Other runs">
         {isChapter && (
-          <button
-            type="button"
-            title="For the stepper in the terminal"
-            onClick={() => download(`${live.scenario.name}.trace.jsonl`, traceText(played.trace))}
-          >
+          <button type="button" title="For the stepper in the terminal" onClick={() => void save()}>
             Save this run
           </button>
         )}

@@ -2,10 +2,11 @@
 
 import { render } from 'preact';
 import { isEmbedded } from './lecture/embed.ts';
+import { OfflineChoice } from './offline-choice.tsx';
 import { PageSearch } from './page-search.tsx';
 import { bestOf, continueAt, placeToContinue } from './progress.ts';
 import { solved } from './solved.ts';
-import { stored, storeWebsite } from './storage.ts';
+import { isWebsiteStored, stored } from './storage.ts';
 import { explainMissingWorkshop } from './workshop/from-disk.tsx';
 
 const search = document.querySelector<HTMLElement>('#search');
@@ -49,5 +50,9 @@ if (start && last) {
   start.textContent = `Continue: ${title}`;
 }
 
-// Whoever reads a page with an embed has not asked for the whole website.
-if (!isEmbedded()) addEventListener('load', () => void storeWebsite(root));
+const offline = document.querySelector('#offline');
+if (offline && !isEmbedded()) {
+  void isWebsiteStored(root).then((isStored) => {
+    if (isStored !== undefined) render(<OfflineChoice {...{ root, isStored }} />, offline);
+  });
+}

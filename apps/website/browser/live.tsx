@@ -13,7 +13,6 @@ import { usePlayer } from './figure/player.ts';
 import { useWatch } from './figure/watch.ts';
 import { useClicker, usePresentation } from './lecture/presentation.ts';
 import { Tools } from './lecture/tools.tsx';
-import { runIn } from './opened.ts';
 import { sayPart } from './part-picker.tsx';
 import { isAboutNodes } from './question.tsx';
 import { openRecording } from './recording/open.ts';
@@ -73,6 +72,7 @@ export function Live({ original, shared, warning, isBorrowed, protocol, script }
     if (!file || isFullSize) return;
     pause();
     if (box.current && (await openRecording(file, box.current, script))) return;
+    const { runIn } = await import('./opened.ts');
     change({ live: runIn(await file.text(), file.name, chapters), step: 0 });
   };
 

@@ -3,11 +3,10 @@
 import { render } from 'preact';
 import { chapters } from '../../../chapters/chapters.ts';
 import type { Finding } from '../../../lib/search/missing-part.ts';
-import { Game } from './challenges/game.tsx';
 import { markWaysBack, showWayBack } from './challenges/way-back.ts';
 import { startFigures } from './figure/start.tsx';
 import { isEmbedded, showWholePage } from './lecture/embed.ts';
-import { Playground } from './playground/playground.tsx';
+import { challengesIn } from './runs.ts';
 import { answerSearch } from './violation-search.ts';
 import { startWhatBreaks } from './what-breaks.tsx';
 
@@ -24,18 +23,26 @@ function openDroppedFiles(): void {
 }
 
 /** A challenge and the playground have a page of their own. */
-function startGames(): void {
+async function startGames(): Promise<void> {
   const [box, playground] = ['#challenge', '#playground'].map((id) =>
     document.querySelector<HTMLElement>(id),
   );
-  if (playground) render(<Playground />, playground);
-  const all = chapters.flatMap((chapter) =>
-    (chapter.challenges ?? []).map((challenge) => ({ chapter, challenge })),
-  );
-  const place = all.findIndex(({ challenge }) => challenge.name === box?.dataset.name);
-  const found = all[place];
-  if (box && found)
-    render(<Game {...found} next={all[place + 1]?.challenge} isFirst={place === 0} />, box);
+  if (playground) {
+    const { Playground } = await import('./playground/playground.tsx');
+    render(<Playground />, playground);
+  }
+  const chapter = chapters.find(({ name }) => name === box?.dataset.chapter);
+  if (!box || !chapter) return;
+  const [{ Game }, all] = await Promise.all([
+    import('./challenges/game.tsx'),
+    challengesIn(chapter),
+  ]);
+  const { name, next, nextTitle = '' } = box.dataset;
+  const challenge = all.find((each) => each.name === name);
+  if (!challenge) return;
+  const isFirst = chapter === chapters[0] && challenge === all[0];
+  const following = next ? { name: next, title: nextTitle } : undefined;
+  render(<Game {...{ chapter, challenge, isFirst }} next={following} />, box);
 }
 
 /** A lesson contains what is known to break without its rules. True if the address leads to one of those runs. */
@@ -48,14 +55,12 @@ function startFindings(address: string): boolean {
 }
 
 async function startPage(): Promise<void> {
-  const { currentScript } = document;
-  const script = currentScript instanceof HTMLScriptElement ? currentScript.src : '';
   const address = location.hash.slice(1);
-  startGames();
+  await startGames();
   const isOpen = startFindings(address);
   openDroppedFiles();
   markWaysBack();
-  if (!isOpen || !isEmbedded()) await startFigures(isOpen ? '' : address, script);
+  if (!isOpen || !isEmbedded()) await startFigures(isOpen ? '' : address);
   if (!document.querySelector('.full-size')) showWholePage();
   showWayBack();
 }

@@ -1,4 +1,4 @@
-// A service worker that keeps the notebook working without a network: it stores the whole website.
+// A service worker that keeps the notebook working without a network: it stores the whole website, once a reader asks for that.
 
 /// <reference lib="webworker" />
 
@@ -10,7 +10,7 @@ declare const FILES: readonly string[];
 const stored = () => caches.open('raft-notebook');
 
 self.addEventListener('install', (event) => {
-  event.waitUntil(stored().then((cache) => cache.addAll([...new Set(FILES)])));
+  event.waitUntil(stored().then((cache) => cache.addAll(FILES)));
 });
 
 self.addEventListener('fetch', (event) => {

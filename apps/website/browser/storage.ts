@@ -40,11 +40,36 @@ export function onStored(key: string, tell: (text: string | undefined) => void):
   );
 }
 
-/** Stores the whole website, if the browser allows it. `root` is the way from this page to the first one. */
-export async function storeWebsite(root: string): Promise<void> {
+/** Whether the whole website is stored. Undefined if the browser doesn't allow that. `root` is the way from this page to the first one. */
+export async function isWebsiteStored(root: string): Promise<boolean | undefined> {
   try {
-    await navigator.serviceWorker.register(`${root}offline.js`);
+    return (await workerOf(root))?.active?.scriptURL !== undefined;
   } catch {
-    // Then the notebook needs a network.
+    return undefined;
   }
+}
+
+/** Another website on the same host may have a worker for a folder above ours. */
+async function workerOf(root: string): Promise<ServiceWorkerRegistration | undefined> {
+  const { href } = new URL(`./${root}`, location.href);
+  const found = await navigator.serviceWorker.getRegistration(href);
+  return found?.scope === href ? found : undefined;
+}
+
+/** False if a file could not be loaded, or the browser has no room. */
+export async function storeWebsite(root: string): Promise<boolean> {
+  const registering = navigator.serviceWorker.register(`${root}offline.js`);
+  const { installing, active } = (await registering.catch(() => undefined)) ?? {};
+  if (!installing) return Boolean(active);
+  return new Promise((resolve) =>
+    installing.addEventListener('statechange', () => {
+      const { state } = installing;
+      if (state === 'activated' || state === 'redundant') resolve(state === 'activated');
+    }),
+  );
+}
+
+export async function forgetWebsite(root: string): Promise<void> {
+  await (await workerOf(root))?.unregister();
+  await caches.delete('raft-notebook');
 }

@@ -5,9 +5,11 @@ import { markup } from '../../../lib/diagram/markup.ts';
 import type { Challenge } from '../../../lib/scenario/challenge.ts';
 import { challengePage, chapterNumber } from '../../../lib/scenario/files.ts';
 import type { Page } from './site-frame.ts';
-import { challengesPage, playgroundPage } from './site-frame.ts';
+import { challengesPage, playgroundPage, quoted } from './site-frame.ts';
 
-const challenges = chapters.flatMap((chapter) => chapter.challenges ?? []);
+const challenges = chapters.flatMap(({ name: chapter, challenges = [] }) =>
+  challenges.map((each) => ({ ...each, chapter })),
+);
 
 export const needsScript = '<noscript><p>This page needs JavaScript.</p></noscript>';
 
@@ -26,11 +28,17 @@ function listOfChallenges(): Page {
   return { file: challengesPage, title: 'Challenges', description, content, sections: [] };
 }
 
-const pageOf = ({ name, title, about }: Challenge): Page => ({
+const leadingTo = (next: Challenge | undefined) =>
+  next ? ` data-next="${next.name}" data-next-title="${quoted(next.title)}"` : '';
+
+const pageOf = (
+  { name, title, about, chapter }: (typeof challenges)[number],
+  place: number,
+): Page => ({
   file: challengePage(name),
   title,
   description: about,
-  content: `<div id="challenge" data-name="${name}">${needsScript}</div>\n`,
+  content: `<div id="challenge" data-chapter="${chapter}" data-name="${name}"${leadingTo(challenges[place + 1])}>${needsScript}</div>\n`,
   sections: [],
   layout: 'full',
   script: 'notebook.js',

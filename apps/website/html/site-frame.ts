@@ -40,6 +40,14 @@ const embedding =
   "<script>if(new URLSearchParams(location.search).has('embed')){document.documentElement.classList.add('embedded');" +
   "document.head.append(Object.assign(document.createElement('base'),{target:'_blank'}))}</script>\n";
 
+/** Modules let a page load only what it shows. But a browser refuses them to a file on disk, and to a sandboxed frame. */
+const notebookFrom = (root: string) =>
+  "<script>document.head.append(Object.assign(document.createElement('script'),/^http/.test(origin)?" +
+  `{type:'module',src:'${root}notebook/notebook.js'}:{src:'${root}notebook.js'}))</script>\n`;
+
+/** The text as the value of an attribute. */
+export const quoted = (text: string): string => markup(text).replaceAll('"', '&quot;');
+
 /** Where GitHub Pages has the website of a repository. A preview needs the whole address of its picture. */
 const websiteOf = (repository = '') =>
   /^https:\/\/github\.com\/([\w-]+)\/([\w.-]+)$/
@@ -84,7 +92,7 @@ export function framed(
     : '';
   const tab = (target: string, label: string, isHere: boolean) =>
     `<a href="${root}${addressOf(target)}"${isHere ? ' aria-current="true"' : ''}>${label}</a>`;
-  const quoted = (text: string) => markup(text).replaceAll('"', '&quot;');
+  const isNotebook = script === 'notebook.js';
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -97,10 +105,10 @@ export function framed(
 <meta property="og:site_name" content="The Raft notebook">
 <meta property="og:image" content="${websiteOf(repository) ?? root}preview.png">
 <meta name="twitter:card" content="summary_large_image">
-${script === 'notebook.js' ? embedding : ''}<link rel="icon" href="${root}icon.svg">
+${isNotebook ? embedding : ''}<link rel="icon" href="${root}icon.svg">
 <link rel="stylesheet" href="${root}site.css">
 <link rel="stylesheet" href="${root}notebook.css">
-${[...(script ? [script] : []), 'frame.js'].map((each) => `<script defer src="${root}${each}"></script>`).join('\n')}${workshop}
+${[...(script && !isNotebook ? [script] : []), 'frame.js'].map((each) => `<script defer src="${root}${each}"></script>`).join('\n')}${workshop}
 </head>
 <body class="${layout ?? 'column'}">
 <a class="skip" href="#content">Skip to the content</a>
@@ -115,10 +123,11 @@ ${tab(playgroundPage, 'Playground', file === playgroundPage)}
 <ol>
 ${links.join('\n')}
 </ol>
+<div id="offline"></div>
 </nav>
 <main id="content">
 ${repository ? withCode(content, repository) : content}</main>
-</body>
+${isNotebook ? notebookFrom(root) : ''}</body>
 </html>
 `;
 }

@@ -2,8 +2,6 @@
 
 import { copyFileSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
-import type { BuildOptions } from 'esbuild';
-import { buildSync } from 'esbuild';
 import { chapters } from '../../../chapters/chapters.ts';
 import {
   challengesFile,
@@ -20,9 +18,10 @@ import {
   exerciseFile,
   lessonFile,
 } from '../../../lib/scenario/files.ts';
+import { bundle } from './bundle.ts';
 import { highlight } from './highlight.ts';
 import { parser, rewriteAddresses, sectionsOf, titleOf } from './markdown.ts';
-import { filesUnder, pageFiles } from '../markdown/files.ts';
+import { pageFiles, within } from '../markdown/files.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { knownFindings } from '../markdown/known-findings.ts';
 import { frontPage } from './front-page.ts';
@@ -41,12 +40,13 @@ const isSearched = (file: string) =>
 /** Empties the folder, and builds the website in it. `repository` is the address of the code. */
 export async function buildSite(folder: string, repository?: string): Promise<void> {
   rmSync(folder, { recursive: true, force: true });
-  await writePages(folder, repository);
-  bundle(folder);
+  writePages(folder, repository);
+  write(folder, 'workshop/language.json', JSON.stringify(languageFiles()));
+  await bundle(folder);
 }
 
 /** Writes every page, and the files to which they link. */
-export async function writePages(folder: string, repository?: string): Promise<void> {
+function writePages(folder: string, repository?: string): void {
   const writePage = (page: Page) =>
     write(folder, addressOf(page.file), framed(page, addressOf, repository));
   const pages = pageFiles();
@@ -97,76 +97,22 @@ export function searchEntries(): Entry[] {
   return [...written, ...played];
 }
 
-/** Adds the styles and the programs of the pages. */
-function bundle(folder: string): void {
-  buildSync({
-    entryPoints: [join(root, 'apps/website/html/site.css')],
-    outdir: folder,
-    bundle: true,
-    minify: true,
-  });
-  write(folder, 'workshop/language.json', JSON.stringify(languageFiles()));
-  copy(require.resolve('@jitl/quickjs-wasmfile-release-sync/wasm'), join(folder, engine));
-  buildSync({
-    entryPoints: ['start.tsx', 'types.ts', 'grading-worker.ts'].map((file) =>
-      join(root, 'apps/website/browser/workshop', file),
-    ),
-    outdir: join(folder, 'workshop'),
-    bundle: true,
-    splitting: true,
-    format: 'esm',
-    minify: true,
-    target: 'es2023',
-  });
-  bundleExperiment(folder);
-  // Last, because it lists all files for readers without a network.
-  buildSync(bundleFor(folder));
+/** A package has the pictures in traces/ already. So its website, which is in dist/site/, shows those, and has no copies. */
+export async function buildSiteOfPackage(): Promise<void> {
+  const site = 'dist/site';
+  await buildSite(join(root, site));
+  for (const file of within(site)) {
+    if (isPicture(file.slice(site.length + 1))) rmSync(join(root, file));
+    if (!file.endsWith('.html')) continue;
+    const html = textOf(file).replace(/(?<= (?:src|href)=")[^":]+\.svg(?=")/g, (address) => {
+      const original = posix.relative(site, posix.join(posix.dirname(file), address));
+      return isPicture(original) ? pathBetween(file, original) : address;
+    });
+    write(root, file, html);
+  }
 }
 
-/** The paper's experiment has a script of its own, with its worker inside. */
-function bundleExperiment(folder: string): void {
-  const from = (...files: string[]) => ({
-    entryPoints: files.map((file) => join(root, 'apps/website/browser/downtime', file)),
-    bundle: true,
-    minify: true,
-    target: 'es2023',
-  });
-  const [worker] = buildSync({ ...from('worker.ts'), write: false }).outputFiles;
-  const define = { WORKER: JSON.stringify(worker?.text) };
-  buildSync({ ...from('downtime.tsx', 'downtime.css'), outdir: folder, define });
-}
-
-/** The engine of the sandbox. The bundled code looks for it under this name. */
-const engine = 'workshop/emscripten-module.wasm';
-
-/** How the interactive notebook is bundled into the folder of a website. */
-function bundleFor(folder: string): BuildOptions {
-  const files = [
-    ...filesUnder(folder),
-    'notebook.css',
-    'notebook.js',
-    'frame.js',
-    'front.js',
-    'tour.js',
-    'recording.js',
-  ];
-  return {
-    entryPoints: [
-      'notebook.tsx',
-      'frame.tsx',
-      'front.tsx',
-      'tour.tsx',
-      'recording.tsx',
-      'notebook.css',
-      'offline.ts',
-    ].map((file) => join(root, 'apps/website/browser', file)),
-    outdir: folder,
-    bundle: true,
-    minify: true,
-    target: 'es2023',
-    define: { FILES: JSON.stringify(files.filter((file) => /\.\w+$/.test(file))) },
-  };
-}
+const isPicture = (file: string) => /^traces\/.*\.svg$/.test(file);
 
 /** Where the website has a file of the project. A folder's README is its index. */
 function addressOf(file: string): string {

@@ -13,7 +13,7 @@ import type { Subject } from './screen.tsx';
 import { wayBack } from './way-back.ts';
 
 interface Props extends Omit<Subject, 'presentation'> {
-  readonly next: Challenge | undefined;
+  readonly next: Pick<Challenge, 'name' | 'title'> | undefined;
   /** The very first challenge points at what to click. */
   readonly isFirst: boolean;
 }

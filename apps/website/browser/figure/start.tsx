@@ -7,7 +7,7 @@ import { linkedIn } from '../address.ts';
 import { isEmbedded } from '../lecture/embed.ts';
 import { asRecorded, play } from '../live-run.ts';
 import { Live } from '../live.tsx';
-import { mythRun } from '../myth.ts';
+import { withRuns } from '../runs.ts';
 
 /** `…/traces/03-voting/one-vote-a-term.step-8.svg` */
 const pictureOfRun = /traces\/([a-z0-9-]+\/[a-z0-9-]+)\.step-\d+\.svg$/;
@@ -22,23 +22,25 @@ function placesInPage(): [Element, string][] {
   ]);
 }
 
-function runNamed(folder: string, name: string) {
-  if (folder === 'myths') return mythRun(name);
-  const chapter = chapters.find((each) => each.name === folder);
+async function runNamed(folder: string, name: string, linked: string | null) {
+  if (folder === 'myths') return (await import('../myth.ts')).mythRun(name);
+  const bare = chapters.find((each) => each.name === folder);
+  const chapter = bare && (await withRuns(bare, linked));
   const scenario = chapter && allScenarios(chapter).find((each) => each.name === name);
   return scenario && { chapter, scenario };
 }
 
-/** `address` is the part after `#`, and `script` is where the notebook's own script is. */
-export async function startFigures(address: string, script: string): Promise<void> {
+/** `address` is the part after `#`. */
+export async function startFigures(address: string): Promise<void> {
   const { root = '' } = document.querySelector<HTMLElement>('#search')?.dataset ?? {};
-  const figures = placesInPage().flatMap(([place, path]) => {
-    const [folder = '', name = ''] = path.split('/');
-    const found = runNamed(folder, name);
-    return found ? { ...found, place } : [];
-  });
   const fields = new URLSearchParams(address);
   const run = fields.get('run');
+  const loading = placesInPage().map(async ([place, path]) => {
+    const [folder = '', name = ''] = path.split('/');
+    const found = await runNamed(folder, name, run);
+    return found ? { ...found, place } : [];
+  });
+  const figures = (await Promise.all(loading)).flat();
   // A lesson may borrow a figure from another chapter, whose nodes have other rules.
   const lesson = /\/chapters\/([\w-]+)\/[^/]*$/.exec(location.pathname)?.[1];
   const meant = figures.filter(({ chapter }) => chapter.name === (fields.get('from') ?? lesson));
@@ -59,7 +61,7 @@ export async function startFigures(address: string, script: string): Promise<voi
         {...(figure === linked && linkedIn(address, chapter))}
         isBorrowed={lesson !== undefined && lesson !== chapter.name}
         protocol={`${root}traces/${chapter.name}/protocol.html`}
-        script={script}
+        script={`${root}notebook.js`}
       />,
       box,
     );

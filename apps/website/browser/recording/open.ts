@@ -13,7 +13,7 @@ export interface Handover {
 export function openRecording(file: File, run: HTMLElement, script: string): Promise<boolean> {
   return new Promise((answer, reject) => {
     const loader = document.createElement('script');
-    loader.src = new URL('recording.js', script).href;
+    loader.src = script.replace(/notebook\.js$/, 'recording.js');
     loader.addEventListener('error', () => reject(new Error(`${loader.src} could not be loaded.`)));
     loader.addEventListener('load', () => {
       // Only the script of this element listens to it, however many recordings have been opened.

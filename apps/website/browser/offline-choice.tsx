@@ -1,0 +1,36 @@
+// Lets the reader store the whole website for use without a network, and remove it again.
+
+import { useState } from 'preact/hooks';
+import { forgetWebsite, storeWebsite } from './storage.ts';
+
+const says = {
+  absent: 'This stores the whole website in this browser: about 30 MB.',
+  storing: 'Storing the website…',
+  stored: 'The website now works without a network.',
+  failed: 'The website could not be stored. Check the network and the free space.',
+};
+
+export function OfflineChoice({
+  root,
+  isStored,
+}: {
+  readonly root: string;
+  readonly isStored: boolean;
+}) {
+  const [state, setState] = useState<keyof typeof says>(isStored ? 'stored' : 'absent');
+  const toggle = async () => {
+    if (state === 'storing') return;
+    if (state === 'stored')
+      return setState(await forgetWebsite(root).then(() => 'absent' as const));
+    setState('storing');
+    setState((await storeWebsite(root)) ? 'stored' : 'failed');
+  };
+  return (
+    <>
+      <button type="button" aria-disabled={state === 'storing'} onClick={() => void toggle()}>
+        {state === 'stored' ? 'Remove the offline copy' : 'Save for offline use'}
+      </button>
+      <small role="status">{says[state]}</small>
+    </>
+  );
+}

@@ -1,0 +1,66 @@
+// Bundles the styles and the programs of the website.
+
+import { copyFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { BuildOptions, Plugin } from 'esbuild';
+import { build } from 'esbuild';
+import { root } from '../../../lib/root.ts';
+import { filesUnder } from '../markdown/files.ts';
+
+/** Leaves out of each chapter.ts what only some pages need. browser/runs.ts loads the runs and the challenges on demand. */
+const withoutRuns: Plugin = {
+  name: 'without-runs',
+  setup(builder) {
+    const filter = /^\.\/(scenarios|scenarios\/for-tests|challenges|hints|steps)\.ts$/;
+    builder.onResolve({ filter }, ({ importer }) =>
+      importer.endsWith('chapter.ts') ? { path: 'nothing', namespace: 'left-out' } : undefined,
+    );
+    builder.onLoad({ filter: /./, namespace: 'left-out' }, () => ({
+      contents:
+        'export const scenarios = [], testScenarios = [], challenges = [], hints = {}, steps = [];',
+    }));
+  },
+};
+
+const built = (files: readonly string[], outdir: string, options: BuildOptions = {}) =>
+  build({
+    entryPoints: files.map((file) => join(root, 'apps/website/browser', file)),
+    outdir,
+    bundle: true,
+    minify: true,
+    target: 'es2023',
+    ...options,
+  });
+
+const inModules = { splitting: true, format: 'esm' } as const;
+
+export async function bundle(folder: string): Promise<void> {
+  const workshop = join(folder, 'workshop');
+  const plugins = [withoutRuns];
+  await Promise.all([
+    built(['../html/site.css'], folder),
+    built(['notebook.tsx'], join(folder, 'notebook'), { ...inModules, plugins }),
+    // A worker, and a page that cannot load modules, get the notebook in one piece.
+    built(['notebook.tsx'], folder, { plugins }),
+    built(['frame.tsx', 'front.tsx', 'tour.tsx', 'recording.tsx', 'notebook.css'], folder),
+    built(
+      ['workshop/start.tsx', 'workshop/types.ts', 'workshop/grading-worker.ts'],
+      workshop,
+      inModules,
+    ),
+    bundleExperiment(folder),
+  ]);
+  // The engine of the sandbox. The bundled code looks for it under this name.
+  const engine = require.resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
+  copyFileSync(engine, join(workshop, 'emscripten-module.wasm'));
+  // Last, because it lists all files for readers without a network.
+  const files = filesUnder(folder).filter((file) => statSync(join(folder, file)).isFile());
+  await built(['offline.ts'], folder, { define: { FILES: JSON.stringify(files) } });
+}
+
+/** The paper's experiment has a script of its own, with its worker inside. */
+async function bundleExperiment(folder: string): Promise<void> {
+  const { outputFiles } = await built(['downtime/worker.ts'], folder, { write: false });
+  const define = { WORKER: JSON.stringify(outputFiles?.[0]?.text) };
+  await built(['downtime/downtime.tsx', 'downtime/downtime.css'], folder, { define });
+}
