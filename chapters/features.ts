@@ -27,6 +27,8 @@ import { chapter as chapter11 } from './11-membership/chapter.ts';
 import { membership } from './11-membership/rubric.ts';
 import { plainRules } from './capstone/plain-rules.ts';
 import { milestonesWithoutDisk } from './capstone/without-disk.ts';
+import type { FeatureName } from './names.ts';
+import { featureNames } from './names.ts';
 
 interface Choice {
   readonly features: readonly Feature[];
@@ -52,13 +54,9 @@ const choices = {
   },
   snapshots: { features: [snapshots, { goals: [shortLogs] }], chapter: chapter10 },
   membership: { features: [{ goals: [removeAndAdd] }, membership], chapter: chapter11 },
-} satisfies Record<string, Choice>;
-
-export type FeatureName = keyof typeof choices;
+} satisfies Record<FeatureName, Choice>;
 
 export const isFeatureName = (name: string): name is FeatureName => Object.hasOwn(choices, name);
-
-export const featureNames: readonly FeatureName[] = Object.keys(choices).filter(isFeatureName);
 
 /** Figure 2 with these features. Its name lists them: `figure-2+prevote`. */
 export function withFeatures(wanted: readonly FeatureName[]): Assignment {

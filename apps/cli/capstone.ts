@@ -29,9 +29,6 @@ import { plainScreen, stagedScreen } from './watch-screen.ts';
 /** What it is called on a command line, and its folder in a project. */
 export const capstone = 'capstone';
 
-export const aboutUnsandboxed =
-  'run a Python or Go program that is found in a submission, with all your rights';
-
 /** Throws UsageError if the project has none. */
 export function capstoneFolder(): string {
   const folder = inProject(capstone) || '.';

@@ -1,7 +1,8 @@
 // The chapter, or a choice of features, as an argument of a command that needs all chapters anyway.
 
 import { chapters } from '../../chapters/chapters.ts';
-import { featureNames, isFeatureName, withFeatures } from '../../chapters/features.ts';
+import { isFeatureName, withFeatures } from '../../chapters/features.ts';
+import { featureNames } from '../../chapters/names.ts';
 import type { Assignment } from '../../lib/scenario/assignment.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { named, UsageError } from '../../lib/terminal/flags.ts';

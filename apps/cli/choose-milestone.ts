@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { milestones } from '../../chapters/capstone/milestones.ts';
+import { milestoneNames } from '../../chapters/names.ts';
 import type { Assignment } from '../../lib/scenario/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { list } from '../../lib/trace/words.ts';
@@ -12,11 +13,9 @@ const shortened = (name: string) =>
     .replace(/[\s_]+/g, '-')
     .replace(/^capstone-/, '');
 
-export const milestoneNames = milestones.map(({ name }) => shortened(name));
-
 /** The milestone that is called `commit-safely`, `Commit safely`, or `capstone-commit-safely`. */
 export const milestoneMeantBy = (typed: string): Assignment | undefined =>
-  milestones[milestoneNames.indexOf(shortened(typed))];
+  milestones.find(({ name }) => shortened(name) === shortened(typed));
 
 /** `kind` says what else the word could have been. */
 export const noMilestone = (typed: string, kind = 'milestone'): UsageError =>

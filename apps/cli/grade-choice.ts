@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { milestoneNames } from '../../chapters/names.ts';
 import { blankFiles } from '../grader/intake/own-program.ts';
 import type { Asked } from '../grader/submissions.ts';
 import type { Assignment } from '../../lib/scenario/assignment.ts';
@@ -9,12 +10,7 @@ import { nearestTo, UsageError } from '../../lib/terminal/flags.ts';
 import { capstone, stagesFor } from './capstone.ts';
 import { chapterNames, nameMeantBy } from './chapter-names.ts';
 import { gradedChapterFrom } from './choose-chapter.ts';
-import {
-  afterCapstone,
-  milestoneMeantBy,
-  milestoneNames,
-  noMilestone,
-} from './choose-milestone.ts';
+import { afterCapstone, milestoneMeantBy, noMilestone } from './choose-milestone.ts';
 import { inProject } from './project.ts';
 
 interface Flags {

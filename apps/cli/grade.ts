@@ -1,63 +1,17 @@
-// `raft-notebook grade [PATH]`: grades exercises and writes the verdicts in the format that a course uses.
+// `raft-notebook grade [PATH]`: its arguments and flags. The grader is loaded only once there is something to grade.
 
-import {
-  accessSync,
-  appendFileSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  rmSync,
-  statSync,
-} from 'node:fs';
-import { availableParallelism } from 'node:os';
-import { dirname, join } from 'node:path';
-import { randomInt } from 'node:crypto';
 import { Option } from 'commander';
-import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { featureNames } from '../../chapters/features.ts';
-import { classroomOutput } from '../../lib/report/classroom.ts';
-import type { FormatName } from '../../lib/report/formats.ts';
-import { formatNames, formats } from '../../lib/report/formats.ts';
-import { writeText } from '../../lib/report/text.ts';
-import { writeWhole } from '../../lib/trace/files.ts';
-import type { Report } from '../../lib/report/report.ts';
-import { counts, forStudent } from '../../lib/report/report.ts';
-import type { Assignment } from '../../lib/scenario/assignment.ts';
-import { typed } from '../../lib/terminal/typed.ts';
-import type { Choice } from './grade-choice.ts';
-import { choiceOf } from './grade-choice.ts';
-import { milestoneNames } from './choose-milestone.ts';
-import { inProject, ownWork } from './project.ts';
-import { seedFrom, subcommand, UsageError } from '../../lib/terminal/flags.ts';
-import { aboutUnsandboxed, capstone, capstoneFolder, sayReached } from './capstone.ts';
-import { featuresFrom } from './choose-chapter.ts';
-import { gradeHandedIn, gradeStages } from '../grader/capstone.ts';
-import { NotRun } from '../grader/confined.ts';
+import { featureNames, milestoneNames } from '../../chapters/names.ts';
+import { formatNames } from '../../lib/report/formats.ts';
+import { seedFrom, subcommand } from '../../lib/terminal/flags.ts';
 import type { Outcome } from '../grader/grade-all.ts';
-import { gradeAll } from '../grader/grade-all.ts';
-import { courseAt, fileIn, settingsFile } from '../grader/course.ts';
-import { classAt } from '../grader/intake/class.ts';
-import { Refused } from '../grader/intake/items.ts';
-import type { ProgramFlags } from '../grader/programs.ts';
-import { commandsFrom, programAt } from '../grader/programs.ts';
-import { emptySubmission, shownPath, submissionAt } from '../grader/submissions.ts';
-import { Workers } from '../grader/workers.ts';
+import type { Workers } from '../grader/workers.ts';
+import type { TypedFlags } from './grade-at.ts';
 
-interface Flags extends ProgramFlags {
-  readonly chapter?: readonly string[];
-  readonly allowUnsandboxed?: true;
-  readonly features?: Assignment;
-  readonly course?: string;
-  readonly format: FormatName;
-  readonly out?: string;
-  readonly runs?: string;
-  readonly all?: true;
-  readonly skipTypes?: true;
-  readonly seed?: number;
-  readonly continue?: true;
-}
+export const aboutUnsandboxed =
+  'run a Python or Go program that is found in a submission, with all your rights';
 
-/** The command line; `tell` is given what it leads to. It stops its threads afterward, unless they are `borrowed`. */
+/** The command line; `tell` is given what it leads to. It uses threads of its own, unless they are `borrowed`. */
 export const gradeCommand = (tell: (outcome: Outcome) => void, borrowed?: Workers) =>
   subcommand(
     'grade',
@@ -71,13 +25,11 @@ export const gradeCommand = (tell: (outcome: Outcome) => void, borrowed?: Worker
     .option(
       '--chapter <chapter>',
       `grade only this chapter, the capstone, or this milestone of it (${milestoneNames.join(', ')}); may be repeated`,
-      (text, others: Flags['chapter'] = []) => [...others, text],
+      (text, others: TypedFlags['chapter'] = []) => [...others, text],
     )
-    .addOption(
-      new Option(
-        '--features <names>',
-        `grade by features instead of a chapter, or add them to the capstone: ${featureNames.join(',')}`,
-      ).argParser(featuresFrom),
+    .option(
+      '--features <names>',
+      `grade by features instead of a chapter, or add them to the capstone: ${featureNames.join(',')}`,
     )
     .option('--course <folder>', "use a course's own seed, points, and tests")
     .option('--allow-unsandboxed', aboutUnsandboxed)
@@ -94,128 +46,11 @@ export const gradeCommand = (tell: (outcome: Outcome) => void, borrowed?: Worker
     .option('--continue', 'with --all, keep the results of an interrupted grading')
     .option('--seed <number>', 'repeat a grading with the number in its result', seedFrom)
     .option('--skip-types', 'do not type-check')
-    .action(async (first: string | undefined, second: string | undefined, flags: Flags) => {
-      const own = new Workers();
-      const choice = choiceOf(first, second, flags);
-      tell(await gradeAt(choice, flags, borrowed ?? own).finally(() => own.stop()));
+    .action(async (first: string | undefined, second: string | undefined, flags: TypedFlags) => {
+      if (!borrowed) (await import('../grader/workers.ts')).startThreadEarly();
+      const { gradeAsTyped } = await import('./grade-at.ts');
+      tell(await gradeAsTyped([first, second], flags, borrowed));
     });
-
-async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<Outcome> {
-  const { path: given, asked, isOwn, isForAuthor } = choice;
-  if (isOwn) return gradeCapstone(choice, flags, workers);
-  if (asked.isCapstone && given === undefined)
-    throw new UsageError('Say which folder or zip file has the submissions.');
-  const { features, exec, format, out, runs, skipTypes = false } = flags;
-  if (features && given === undefined && exec === undefined) {
-    throw new UsageError(`Say which file to grade: ${typed('grade')} FILE --features figure-2`);
-  }
-  // A course's tests run without the sandbox, so they are never picked up by accident.
-  if (flags.course === undefined && existsSync(fileIn('.', settingsFile)) && given !== undefined)
-    throw new UsageError(`This folder has a ${settingsFile}. To grade with it, add --course .`);
-  const path = given ?? (exec === undefined ? ownWork('chapters') : '.');
-  const commands = commandsFrom(flags, asked);
-  if (flags.all) {
-    if (runs !== undefined) throw new UsageError('--runs cannot be used with --all.');
-    const course = await courseFor(flags, asked.chapters.length > 0 ? asked.chapters : chapters);
-    const folder = out ?? inProject('graded');
-    const all = await classAt(path, folder);
-    const isContinued = flags.continue ?? false;
-    return gradeAll(all, {
-      asked,
-      commands,
-      course,
-      format,
-      out: folder,
-      skipTypes,
-      isContinued,
-      workers,
-    }).finally(all.close);
-  }
-  const runsFolder = runs ?? usualRuns(flags);
-  const scratch = join(runsFolder, '.unpacked');
-  const finding = commands ? programAt(path, asked, commands, scratch) : submissionAt(path, asked);
-  const submission = await finding.catch((error: unknown) => {
-    // Where a result is awaited, somebody who handed in nothing that can be graded gets one, too: no points, and why.
-    if (out === undefined || !(error instanceof Refused) || error instanceof NotRun) throw error;
-    return emptySubmission(shownPath(path), asked, error.message);
-  });
-  const course = await courseFor(flags, submission.chapters);
-  if (out !== undefined) mustBeWritable(out);
-  mustBeWritable(join(runsFolder, 'index.html'));
-  const report = await gradeHandedIn(submission, asked, {
-    course,
-    // Programs have their own processes and their own limits.
-    workers: commands ? new Workers(0) : workers,
-    seed: course.seed ?? randomInt(1_000_000),
-    skipTypes,
-    runs: { folder: runsFolder },
-    hasSpareThread:
-      (asked.isCapstone === true || submission.exercises.size === 1) && availableParallelism() > 1,
-  }).finally(() => rmSync(scratch, { recursive: true, force: true }));
-  return delivered(report, flags, runsFolder, (color) =>
-    isForAuthor && report.error === undefined
-      ? sayReached(asked.chapters, report, color)
-      : writeText(forStudent(report), { color }),
-  );
-}
-
-async function gradeCapstone(
-  { path = capstoneFolder(), asked }: Choice,
-  flags: Flags,
-  workers: Workers,
-): Promise<Outcome> {
-  const { out, runs = join(usualRuns(flags), capstone), skipTypes = false } = flags;
-  const [work, stages] = [{ ...flags, path }, asked.chapters];
-  const course = await courseFor(flags, stages);
-  if (out !== undefined) mustBeWritable(out);
-  mustBeWritable(join(runs, 'index.html'));
-  const report = await gradeStages(work, stages, {
-    course,
-    workers,
-    seed: course.seed ?? randomInt(1_000_000),
-    skipTypes,
-    runs: { folder: runs },
-    hasSpareThread: availableParallelism() > 1,
-  });
-  return delivered(report, flags, runs, (color) => sayReached(stages, report, color));
-}
-
-async function courseFor(flags: Flags, counting: readonly Assignment[]) {
-  const course = await courseAt(flags.course, counting, flags.seed);
-  for (const warning of course.warnings) console.error(warning);
-  return course;
-}
-
-const usualRuns = ({ out }: Flags) =>
-  join(out === undefined ? inProject('graded') : dirname(out), 'runs');
-
-/** Writes the files of a result. `say` puts it into words for a terminal. */
-function delivered(
-  report: Report,
-  { format, out }: Flags,
-  runsFolder: string,
-  say: (color: boolean) => string,
-): Outcome {
-  write(report, 'html', join(runsFolder, 'index.html'));
-  if (out !== undefined) write(report, format, out);
-  if (format === 'classroom' && process.env.GITHUB_OUTPUT) {
-    appendFileSync(process.env.GITHUB_OUTPUT, classroomOutput(forStudent(report)));
-  }
-  const color = format === 'text' && process.stdout.isTTY && process.env.NO_COLOR === undefined;
-  const text = out !== undefined || format === 'text' ? say(color) : formats[format].write(report);
-  return { text, ok: report.tests.length > 0 && report.tests.every(counts) };
-}
-
-/** Nothing is written before the grading is over, because a result without points would look like a zero. */
-function mustBeWritable(file: string): void {
-  mkdirSync(dirname(file), { recursive: true });
-  accessSync(dirname(file), constants.W_OK);
-  if (statSync(file, { throwIfNoEntry: false })?.isDirectory())
-    throw new UsageError(`${file} is a folder. Without --all, --out names a file.`);
-}
-
-const write = (report: Report, format: FormatName, file: string): void =>
-  writeWhole(file, formats[format].write(report));
 
 export const command = gradeCommand(({ text, ok, isIncomplete }) => {
   process.stdout.write(text);

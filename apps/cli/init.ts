@@ -12,7 +12,7 @@ import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
 import { courseFiles } from './course-files.ts';
-import { missingSettings, npmSettings, sourceFor } from './package-source.ts';
+import { handOverBuild, missingSettings, npmSettings, sourceFor } from './package-source.ts';
 
 export const command = subcommand(
   'init',
@@ -39,6 +39,7 @@ export const command = subcommand(
         writeFileSync(join(folder, file), text, { flag: 'wx' });
       }
       if (added.length === files.length) {
+        handOverBuild(folder, source);
         console.log(
           `Your ${course ? 'course is' : 'exercises are'} in ${folder}. Next:\n\n  cd ${quoted(folder)}\n  npm install\n  npx raft-notebook ${course ? 'test 03-voting/course.ts' : 'watch 1'}`,
         );

@@ -18,7 +18,7 @@ const commands: Readonly<Record<string, readonly [does: string, load: () => Load
   watch: ['check an exercise each time you save it', () => import('./watch.ts')],
   hint: ['get help with a rule', () => import('./hint.ts')],
   progress: ['see how far you are', () => import('./progress.ts')],
-  grade: ['grade an exercise, any Raft, or a whole class', loadGrade],
+  grade: ['grade an exercise, any Raft, or a whole class', () => import('./grade.ts')],
   test: ['run a tape suite on a submission', () => import('./test.ts')],
   stress: ['find the bug in a Raft for Maelstrom or MIT 6.5840', () => import('./stress.ts')],
   search: ['look for a run that breaks a property', () => import('./search.ts')],
@@ -27,11 +27,6 @@ const commands: Readonly<Record<string, readonly [does: string, load: () => Load
   replay: ['replay what that database did', () => import('./replay.ts')],
   'check-log': ["check etcd's logs, or traces of its Raft library", () => import('./check-log.ts')],
 };
-
-async function loadGrade(): Loaded {
-  (await import('../grader/workers.ts')).startThreadEarly();
-  return import('./grade.ts');
-}
 
 const help = `The Raft notebook: learn Raft by stepping through it, and check an implementation.
 

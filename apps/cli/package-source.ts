@@ -1,6 +1,14 @@
 // Where a project from `init` gets raft-notebook, and what npm must be told to get it from there.
 
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { root } from '../../lib/root.ts';
 
@@ -33,6 +41,37 @@ function withoutLinks(folder: string): string {
   if (existsSync(folder)) return realpathSync(folder);
   const above = dirname(folder);
   return above === folder ? folder : join(withoutLinks(above), basename(folder));
+}
+
+/** npm's record of what a node_modules holds, which it trusts while no folder there is newer. */
+const hiddenLockfile = 'node_modules/.package-lock.json';
+
+interface Lockfile {
+  readonly packages: Readonly<Record<string, { readonly resolved?: string }>>;
+}
+
+/**
+ * npm builds a package from git for each project that installs it. So a new project that asks for the source of this copy starts
+ * with this copy, and `npm install` adds only its dependencies. If npm doesn't accept that, it builds the package again.
+ */
+export function handOverBuild(folder: string, source: string): void {
+  const above = join(root, '../..');
+  const isSame = dependencyIn(above) === source && existsSync(join(above, hiddenLockfile));
+  if (!isSame || existsSync(join(folder, 'node_modules'))) return;
+  const lockfile = JSON.parse(readFileSync(join(above, hiddenLockfile), 'utf8')) as Lockfile;
+  const own = 'node_modules/raft-notebook';
+  if (!lockfile.packages[own]?.resolved?.startsWith('git+')) return;
+  const bin = 'node_modules/.bin';
+  const commands = readdirSync(join(above, bin)).filter((name) => name.startsWith('raft-notebook'));
+  for (const path of [own, ...commands.map((name) => join(bin, name))])
+    cpSync(join(above, path), join(folder, path), { recursive: true, verbatimSymlinks: true });
+  const packages = Object.entries(lockfile.packages).filter(([path]) =>
+    `${path}/`.startsWith(`${own}/`),
+  );
+  writeFileSync(
+    join(folder, hiddenLockfile),
+    JSON.stringify({ ...lockfile, packages: Object.fromEntries(packages) }),
+  );
 }
 
 function dependencyIn(folder: string): string | undefined {

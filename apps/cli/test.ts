@@ -19,7 +19,8 @@ import { counts } from '../../lib/report/report.ts';
 import { root } from '../../lib/root.ts';
 import type { Assignment } from '../../lib/scenario/assignment.ts';
 import { seedFrom, subcommand, UsageError } from '../../lib/terminal/flags.ts';
-import { aboutUnsandboxed, capstone } from './capstone.ts';
+import { capstone } from './capstone.ts';
+import { aboutUnsandboxed } from './grade.ts';
 import { gradedChapterFrom, featuresFrom } from './choose-chapter.ts';
 import { inProject } from './project.ts';
 

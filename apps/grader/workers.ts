@@ -44,7 +44,7 @@ let early: Worker | undefined;
 
 /** Starts the first thread now, so that it loads the grader while the command is still loading itself. */
 export function startThreadEarly(): void {
-  if (availableParallelism() === 1) return;
+  if (early || availableParallelism() === 1) return;
   early = newThread('preload');
   // The command may turn out not to need it.
   early.unref();
