@@ -14,6 +14,7 @@ import {
   rmSync,
   statSync,
   symlinkSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -86,11 +87,19 @@ function gitUrl(): string {
 }
 
 /** Does what `init` says, and returns the folder of the new project. */
-function followInit(t: test.Test, cwd: string, bin: string): string {
+function followInit(t: test.Test, cwd: string, bin: string, isFromGit = false): string {
   const steps = /\n {2}cd first\n {2}npm install\n {2}npx raft-notebook watch 1\n/;
   t.match(node(cwd, bin, 'init', 'first').stdout, steps);
   const project = join(cwd, 'first');
+  // A build would replace the whole folder.
+  const mark = join(project, 'node_modules/raft-notebook/handed-over');
+  if (isFromGit) {
+    writeFileSync(mark, '');
+    utimesSync(join(project, 'node_modules/.package-lock.json'), new Date(), new Date());
+  }
   npm(project, 'install', '--prefer-offline', '--no-audit');
+  t.equal(existsSync(mark), isFromGit, 'a package from git is built only once');
+  t.match(String(npm(project, 'exec', '--no', 'raft-notebook')), /New here\?/);
   t.match(inProject(project, 'watch', '1', '--once').stdout, /Hint: npx raft-notebook hint 1/);
   return project;
 }
@@ -142,6 +151,11 @@ for (const [kind, source, flags] of [
           .map(([, path]) => `${file} links to ${path}`),
       );
     t.deepEqual(deadLinks, []);
+    const page = join(installed, 'dist/site/traces/05-conflict-backoff/figure-8.html');
+    const [, picture] = /<img src="([^"]*step-\d+\.svg)"/.exec(readFileSync(page, 'utf8'));
+    t.ok(existsSync(join(page, '..', picture)), 'a page that is opened as a file has its pictures');
+    const copies = filesUnder(installed).filter((file) => file.endsWith('/figure-8.svg'));
+    t.deepEqual(copies, ['traces/05-conflict-backoff/figure-8.svg']);
     const bin = join(installed, 'bin/raft-notebook.js');
     t.deepEqual(
       readdirSync(join(folder, 'node_modules')).filter((name) =>
@@ -184,7 +198,8 @@ for (const [kind, source, flags] of [
     const [address] = /http\S+/.exec(String(await once(server.stdout, 'data')));
     for (const page of [
       'chapters/03-voting/index.html',
-      'notebook.js',
+      'notebook/notebook.js',
+      'traces/05-conflict-backoff/figure-8.svg',
       'workshop/grading-worker.js',
     ]) {
       t.equal((await fetch(address.replace('localhost', '127.0.0.1') + page)).status, 200, page);
@@ -219,7 +234,7 @@ for (const [kind, source, flags] of [
     }
     const imported = "import { Run } from 'raft-notebook'; console.log(typeof Run)";
     t.equal(node(folder, '--input-type=module', '--eval', imported).stdout.trim(), 'function');
-    followInit(t, folder, bin);
+    followInit(t, folder, bin, source === gitUrl);
     t.deepEqual(stamps(), before, 'nothing has written into the installation');
   });
 }

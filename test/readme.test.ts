@@ -8,6 +8,7 @@ import test from 'tape';
 import { chapter as voting } from '../chapters/03-voting/chapter.ts';
 import { root } from '../lib/root.ts';
 import { solutionText } from './apps/cli/solutions.ts';
+import { longTest } from './tiers.ts';
 
 const text = ['README.md', 'docs/commands.md', 'docs/architecture.md', 'CONTRIBUTING.md']
   .map((name) => readFileSync(join(root, name), 'utf8'))
@@ -82,7 +83,7 @@ test('the README quotes the walkthrough as it is, with the right pictures', (t) 
   t.end();
 });
 
-test('the verdict in the README is what the grader says', (t) => {
+longTest('the verdict in the README is what the grader says', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-readme-'));
   const file = join(folder, 'exercise.ts');
   writeFileSync(file, solutionText(voting).replace('me.votedFor = request.from;', ''));

@@ -11,6 +11,7 @@ import { root } from '../lib/root.ts';
 import { schemas } from '../tools/types.ts';
 import { graded } from '../tools/zoo.ts';
 import { chapterNamed } from './support.ts';
+import { longTest } from './tiers.ts';
 
 const textOf = (file: string) => readFileSync(join(root, file), 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'raft-starters-'));
@@ -36,7 +37,7 @@ for (const { file, language, build, command } of starters) {
     test.skip(`${name}: install ${language} to run this`, () => {});
     continue;
   }
-  test(name, (t) => {
+  longTest(name, (t) => {
     if (build !== undefined) t.equal(spawnSync('sh', ['-c', build], { cwd: home }).status, 0);
     const node = new ProcessNode({ command, folder: home });
     const { failed } = graded({ chapter: '01-roles', node });

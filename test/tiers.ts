@@ -1,11 +1,20 @@
-// What a test needs to know about the run that it is part of: whether that is the nightly one, and what the others have built.
+// What a test needs to know about the run that it is part of: its tier, and what other tests have built.
 
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import test from 'tape';
 
-export const isNightly = Boolean(process.env.TESTS_NIGHTLY);
+const tier = process.env.TESTS_TIER ?? 'long';
+
+export const isNightly = tier === 'nightly';
+
+/** False in a plain `npm test`. */
+export const isLong = tier !== 'test';
+
+/** For a test in a quick file that belongs to CI, such as one that starts the command or another language. */
+export const longTest = isLong ? test : () => {};
 
 /** For a test file that is run by itself. */
 function ownFolder(): string {

@@ -28,10 +28,12 @@ async function addNextFile(t: test.Test): Promise<void> {
   if (file === '') return;
   t.comment(file);
   const startSeconds = cpuSeconds();
+  const startMs = performance.now();
   require(resolve(root, file));
   test('next file', (next) => {
-    if (process.argv.includes('--times'))
-      next.comment(`${(cpuSeconds() - startSeconds).toFixed(1)} s of CPU: ${file}`);
+    const cpu = (cpuSeconds() - startSeconds).toFixed(1);
+    const elapsed = ((performance.now() - startMs) / 1000).toFixed(1);
+    if (process.argv.includes('--times')) next.comment(`${elapsed} s, ${cpu} s of CPU: ${file}`);
     return addNextFile(next);
   });
 }

@@ -1,34 +1,46 @@
 // `npm test`: runs the test files in several processes at once, and counts the tests that passed.
 
 import { fork } from 'node:child_process';
-import { availableParallelism } from 'node:os';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { command, main, UsageError } from '../lib/terminal/flags.ts';
 import { within } from '../apps/website/markdown/files.ts';
 import { root } from '../lib/root.ts';
 
 interface Flags {
   readonly long?: true;
+  readonly nightly?: true;
   readonly except?: readonly string[];
   readonly times?: true;
 }
+
+/** How the names of test files end. The slowest come first, so that no process has to wait for them at the end. */
+export const tiers = ['nightly', 'long', 'test'];
 
 export const test = command(
   'npm test --',
   'Runs the tests. Prints the name of each, and what failed in it.',
 )
   .argument('[paths...]', 'run only test files whose path contains one of these')
-  .option('--long', 'also run the slow tests')
+  .option('--long', 'also run the slow tests, as CI does')
+  .option('--nightly', 'run all tests, with more seeds, bugs, and languages')
   .option('--except <paths...>', 'leave out test files whose path contains one of these')
-  .option('--times', 'print the CPU time of each file')
-  .action(async (paths: readonly string[], { long, except = [], times }: Flags) => {
+  .option('--times', 'print how long each file takes')
+  .action(async (paths: readonly string[], { long, nightly, except = [], times }: Flags) => {
     // Threads and processes run the compiled files.
     require('../bin/refresh.js');
-    // The long ones first, so that no process has to wait for them at the end.
-    const files = [...(long ? [/\.long\.ts$/] : []), /\.test\.ts$/]
-      .flatMap((kind) => within('test').filter((file) => kind.test(file)))
+    const tier = nightly ? 'nightly' : long ? 'long' : 'test';
+    const files = tiers
+      .slice(tiers.indexOf(tier))
+      .flatMap((each) => within('test').filter((file) => file.endsWith(`.${each}.ts`)))
       .filter((file) => paths.length === 0 || paths.some((path) => file.includes(path)))
       .filter((file) => !except.some((path) => file.includes(path)));
     if (files.length === 0) throw new UsageError(`There is no test file like ${paths.join(' ')}.`);
+    const shared = mkdtempSync(join(tmpdir(), 'raft-tests-'));
+    process.once('exit', () => rmSync(shared, { recursive: true, force: true }));
+    // test/tiers.ts reads these.
+    Object.assign(process.env, { TESTS_SHARE: shared, TESTS_TIER: tier });
     const { passed, failed } = await runFiles(
       files,
       (text) => process.stdout.write(text),
@@ -69,7 +81,8 @@ const runProcess = (
   new Promise((resolve) => {
     const child = fork(`${root}/tools/run-tests.ts`, flags, {
       cwd: root,
-      execArgv: ['--require', `${root}/tools/register.js`],
+      // Judging makes much short-lived garbage.
+      execArgv: ['--max-semi-space-size=64', '--require', `${root}/tools/register.js`],
       env: { ...process.env, NODE_TAPE_NO_ONLY_TEST: 'true' },
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
     });

@@ -6,20 +6,15 @@ import { join } from 'node:path';
 import test from 'tape';
 import { textOf } from '../../lib/root.ts';
 import type { Program } from '../../lib/sandbox/process-node.ts';
-
-export type Edit = readonly [correct: string, instead: string];
+import type { Edit } from '../bugs/edited.ts';
+import { withEdits } from '../bugs/edited.ts';
 
 const top = mkdtempSync(join(tmpdir(), 'raft-python-'));
 test.onFinish(() => rmSync(top, { recursive: true, force: true }));
 
 /** The file at this path from the root, after these edits, as raft.py in a new folder. */
 export function pythonWith(file: string, edits: readonly Edit[]): Program {
-  let code = textOf(file);
-  for (const [correct, instead] of edits) {
-    if (!code.includes(correct)) throw new Error(`${file} no longer says: ${correct}`);
-    code = code.replace(correct, instead);
-  }
   const folder = mkdtempSync(join(top, 'node-'));
-  writeFileSync(join(folder, 'raft.py'), code);
+  writeFileSync(join(folder, 'raft.py'), withEdits(textOf(file), edits));
   return { command: 'python3 raft.py', folder };
 }

@@ -15,7 +15,7 @@ import { textOf } from '../../lib/root.ts';
 import { attempt } from '../../lib/scenario/attempt.ts';
 import { exerciseFile } from '../../lib/scenario/files.ts';
 import { withRules } from '../apps/cli/solutions.ts';
-import { graded } from '../apps/cli/warm-grader.ts';
+import { graded } from '../apps/cli/in-process.ts';
 import { withCluster } from '../apps/database/clusters.ts';
 import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
 import { visit } from '../apps/website/browser/in-browser.ts';

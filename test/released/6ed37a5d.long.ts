@@ -11,7 +11,7 @@ import { traceText } from '../../lib/trace/format.ts';
 import { correctionIn, placeIn } from '../../apps/website/browser/address.ts';
 import { play } from '../../apps/website/browser/live-run.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
-import { graded } from '../apps/cli/warm-grader.ts';
+import { graded } from '../apps/cli/in-process.ts';
 import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
 import { withCluster } from '../apps/database/clusters.ts';
 import { visit } from '../apps/website/browser/in-browser.ts';

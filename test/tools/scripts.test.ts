@@ -1,8 +1,21 @@
-// No npm script is added without a test.
+// No test is left out of all tiers, and no npm script is added without a test.
 
 import test from 'tape';
 import { textOf } from '../../lib/root.ts';
+import { within } from '../../apps/website/markdown/files.ts';
+import { tiers } from '../../tools/test.ts';
 import { triedElsewhere, tries } from './scripts.ts';
+
+test('every file with tests belongs to a tier', (t) => {
+  const files = within('test').filter((file) => file.endsWith('.ts'));
+  const withTests = files.filter((file) => /^(test|longTest|visit)\(/m.test(textOf(file)));
+  t.ok(withTests.length > 200);
+  t.deepEqual(
+    withTests.filter((file) => !tiers.some((tier) => file.endsWith(`.${tier}.ts`))),
+    [],
+  );
+  t.end();
+});
 
 test('CI tries every npm script', (t) => {
   t.deepEqual(

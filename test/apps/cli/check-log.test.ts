@@ -12,6 +12,7 @@ import { print } from '../../../apps/cli/log-files.ts';
 import { logPage } from '../../../apps/etcd-logs/page.ts';
 import { root } from '../../../lib/root.ts';
 import { linesIn } from '../etcd-logs/logs.ts';
+import { longTest } from '../../tiers.ts';
 
 test('the result in the documentation is what the command prints', async (t) => {
   const documentation = readFileSync(join(root, 'docs/etcd-logs.md'), 'utf8');
@@ -29,7 +30,7 @@ const piped = (input: string | Uint8Array, ...args: string[]) =>
     encoding: 'utf8',
   });
 
-test('a pipe is read, and the exit code tells the result', (t) => {
+longTest('a pipe is read, and the exit code tells the result', (t) => {
   const broken = piped(readFileSync(join(root, 'docs/etcd-logs/two-leaders.ndjson.gz')), '-');
   t.deepEqual([broken.status, broken.stdout.includes('Broken: Election Safety')], [1, true]);
   const fine = piped(log);
@@ -83,7 +84,7 @@ test('line endings and the layout of JSON change nothing in the result', async (
   t.match(await read(`[pod/etcd-0/etcd] ${log}`), /a1 leads/, 'a prefix is no array');
 });
 
-test('wildcards work without a shell, and a missing file gets one message', async (t) => {
+longTest('wildcards work without a shell, and a missing file gets one message', async (t) => {
   const lesson = join(root, 'chapters/14-operations');
   for (const pattern of ['logs/*.jsonl', 'l*s/m?.jsonl'])
     t.match((await checkLogs([join(lesson, pattern)])).title, /^m1.jsonl, m2.jsonl, m3.jsonl:/);
@@ -98,7 +99,7 @@ test('wildcards work without a shell, and a missing file gets one message', asyn
   t.match(piped(log, '--page', 'no-such/page.html').stderr, /there is no folder no-such\.\n$/);
 });
 
-test('a line of a gigabyte gets one message', (t) => {
+longTest('a line of a gigabyte gets one message', (t) => {
   const megabyte = gzipSync('x'.repeat(2 ** 20));
   const { status, stderr } = piped(
     Buffer.concat([gzipSync(log), ...Array.from({ length: 1024 }, () => megabyte)]),

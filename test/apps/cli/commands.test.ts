@@ -1,10 +1,11 @@
 // The command lines: each mistake gets one line that says what is right, before any work is done.
 
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import test from 'tape';
 import type { Command } from 'commander';
+import { milestones } from '../../../chapters/capstone/milestones.ts';
 import { run, UsageError } from '../../../lib/terminal/flags.ts';
 import { stepper } from '../../../lib/stepper/open.ts';
 import { bench } from '../../../tools/bench.ts';
@@ -24,6 +25,7 @@ import { test as tests } from '../../../tools/test.ts';
 import { command as watch } from '../../../apps/cli/watch.ts';
 import { zoo } from '../../../tools/zoo.ts';
 import { chapterNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
 
 const grade = gradeCommand(() => undefined);
 const steps = stepper(chapterNamed('03-voting'));
@@ -129,6 +131,18 @@ test('a mistake on a command line is answered with what is right', async (t) => 
   }
 });
 
+test('the help of grade names every milestone, and loads no chapter', (t) => {
+  const code = `process.argv = ['node', 'raft-notebook', 'grade', '--help'];
+    process.on('exit', () => console.error(Object.keys(require.cache).join('\\n')));
+    require('./dist/apps/cli/main.js');`;
+  const { stdout, stderr } = spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
+  const names = milestones.map(({ name }) => name.replace('capstone-', ''));
+  t.ok(stdout.replace(/\s+/g, ' ').includes(`(${names.join(', ')})`), stdout);
+  t.match(stderr, /cli.grade\.js/);
+  t.doesNotMatch(stderr, /chapters.\d|apps.grader/);
+  t.end();
+});
+
 test('a chapter is found by its number, its topic, and its folder', (t) => {
   for (const name of ['3', '03', 'voting', '03-voting']) {
     t.equal(chapterFrom(name), chapterNamed('03-voting'), name);
@@ -146,7 +160,7 @@ const outcomeOf = async (...args: string[]): Promise<[code: number | null, error
   return [child.exitCode, errors];
 };
 
-test('a mistake leads to exit code 2, and a reader that stops early to no error', async (t) => {
+longTest('a mistake leads to exit code 2, and a reader that stops early to no error', async (t) => {
   const [mistake, unread] = await Promise.all([
     outcomeOf('chapters/01-roles/run.ts', '--hepl'),
     outcomeOf('chapters/01-roles/run.ts'),

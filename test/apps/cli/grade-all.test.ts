@@ -7,7 +7,7 @@ import test from 'tape';
 import type { Row } from '../../../apps/grader/summary.ts';
 import { chapterNamed } from '../../support.ts';
 import { solutionText } from './solutions.ts';
-import { graded } from './warm-grader.ts';
+import { graded } from './in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-grade-all-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { graded } from './warm-grader.ts';
+import { graded } from './in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-grade-one-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));

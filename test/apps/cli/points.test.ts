@@ -10,7 +10,7 @@ import { scoreOf } from '../../../lib/report/report.ts';
 import { solutionText } from '../../../apps/grader/exercises.ts';
 import { pointsFor } from '../../../apps/grader/points.ts';
 import { chapterNamed } from '../../support.ts';
-import { graded } from './warm-grader.ts';
+import { graded, gradedInSandbox } from './in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-points-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
@@ -18,10 +18,10 @@ test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
 const voting = chapterNamed('03-voting');
 const exercise = readFileSync('chapters/03-voting/exercise.ts', 'utf8');
 
-async function gradedText(text: string, ...flags: string[]) {
+async function gradedText(text: string, flags = ['--skip-types'], grade = graded) {
   const file = join(folder, 'handed-in.ts');
   writeFileSync(file, text);
-  const result = await graded(file, '--runs', join(folder, 'my runs'), ...flags);
+  const result = await grade(file, '--runs', join(folder, 'my runs'), '--chapter', '3', ...flags);
   return { ...result, points: Number(/^([\d.]+) of \d+ points: /m.exec(result.text)?.[1]) };
 }
 
@@ -37,7 +37,7 @@ const withGaps = (...rules: [name: string, rule: string][]) =>
 
 test('five of seven rules earn some points, and at most half', async (t) => {
   const text = withGaps(['countVote', 'count-vote'], ['grantVote', 'grant-vote']);
-  const result = await gradedText(text, '--chapter', '3', '--skip-types');
+  const result = await gradedText(text);
   t.ok(result.points > 5 && result.points <= 15, `${result.points} points`);
   t.match(result.text, /Still to be written: grant-vote, count-vote\./);
   t.notOk(result.ok);
@@ -47,15 +47,14 @@ test('an untouched exercise earns nothing, and neither does deleting its gaps', 
   const emptied = `import { todo } from '../../lib/exercise/todo.ts';
 export default { init: () => todo('grant-vote'), step: () => todo('grant-vote') };`;
   for (const text of [exercise, emptied]) {
-    t.equal((await gradedText(text, '--chapter', '3', '--skip-types')).points, 0);
+    t.equal((await gradedText(text)).points, 0);
   }
 });
 
 test('a type error is a note, and the program is judged by what it does', async (t) => {
   const { text, points } = await gradedText(
     `${solutionText(voting)}\nconst unused: number = 'one';`,
-    '--chapter',
-    '3',
+    [],
   );
   t.equal(points, 30);
   t.match(text, /Note: Type error in handed-in\.ts:\d+: This is a /);
@@ -66,7 +65,7 @@ test('a verdict from the sandbox has the line, the values, and a command with th
     'me.votedFor === null || me.votedFor === request.from',
     'me.votedFor !== me.id',
   );
-  const { text } = await gradedText(faulty, '--chapter', '3', '--skip-types');
+  const { text } = await gradedText(faulty, ['--skip-types'], gradedInSandbox);
   const line =
     faulty.split('\n').findIndex((each) => each.includes('has not voted for another')) + 1;
   const unwrapped = text.replace(/\n {2}│ +/g, ' ');

@@ -1,5 +1,5 @@
 // A real cluster under faults: what clients are told must be linearizable, and the rules must do the same when they are replayed.
-// It takes a minute, or as many as FAULT_MINUTES says.
+// FAULT_MINUTES says for how long.
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -16,8 +16,9 @@ import { Client } from '../../../apps/database/client.ts';
 import { newCluster } from '../../../apps/cli/cluster.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';
 import { root } from '../../../lib/root.ts';
+import { isNightly } from '../../tiers.ts';
 
-const durationMs = Number(process.env.FAULT_MINUTES ?? 1) * 60_000;
+const durationMs = Number(process.env.FAULT_MINUTES ?? (isNightly ? 1 : 0.2)) * 60_000;
 const seed = Number(process.env.FAULT_SEED ?? Date.now() % 1_000_000);
 const random = randomFrom(seed);
 

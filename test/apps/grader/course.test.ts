@@ -11,7 +11,7 @@ import { runSuite } from '../../../lib/grader/suite.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import { solutionText } from '../cli/solutions.ts';
-import { graded } from '../cli/warm-grader.ts';
+import { graded } from '../cli/in-process.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding, zipped } from './handed-in.ts';
 

@@ -12,6 +12,7 @@ import { headerOf } from '../../../apps/stress/judge/recording.ts';
 import { checks } from '../../../apps/stress/judge/checks.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { describedBy, labOnly, runStress, scratchFolder } from './command.ts';
+import { longTest } from '../../tiers.ts';
 
 const folder = join(root, 'test/apps/stress/recordings');
 const fileOf = (name: string) => join(folder, `${name}.jsonl.gz`);
@@ -39,22 +40,25 @@ test("etcd's library is not accused when it tells a stale leader the newer term"
   t.deepEqual(judge.vocabulary.lacks(checks.olderTerm), [], 'although that rule is on');
 });
 
-test('a names file lets the judge find a bug in a recording that it did not understand', async (t) => {
-  const args = [fileOf('odd-names'), '--out', scratchFolder(t)];
-  const blind = await runStress(t, args);
-  t.equal(blind.code, 0);
-  t.match(
-    blind.says,
-    /None of the \d+ rules for messages could be checked.*melon is not understood\. Fields not read: otter.*--names/,
-  );
-  const named = await runStress(t, [
-    ...args,
-    '--names',
-    join(root, 'test/apps/stress/odd-names.json'),
-  ]);
-  t.equal(named.code, 1);
-  t.match(named.says, /Broken: An entry was committed without a majority/);
-});
+longTest(
+  'a names file lets the judge find a bug in a recording that it did not understand',
+  async (t) => {
+    const args = [fileOf('odd-names'), '--out', scratchFolder(t)];
+    const blind = await runStress(t, args);
+    t.equal(blind.code, 0);
+    t.match(
+      blind.says,
+      /None of the \d+ rules for messages could be checked.*melon is not understood\. Fields not read: otter.*--names/,
+    );
+    const named = await runStress(t, [
+      ...args,
+      '--names',
+      join(root, 'test/apps/stress/odd-names.json'),
+    ]);
+    t.equal(named.code, 1);
+    t.match(named.says, /Broken: An entry was committed without a majority/);
+  },
+);
 
 test('the result in the documentation is what the command prints', async (t) => {
   const [, shown = 'nothing'] = /```text\n(.*?)  lesson/s.exec(textOf('docs/stress.md')) ?? [];

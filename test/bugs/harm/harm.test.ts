@@ -10,8 +10,7 @@ import { sameContent } from '../../../lib/node/canonical.ts';
 import { differsAt } from '../../../lib/scenario/replay.ts';
 import { nodeOf } from '../../../lib/scenario/scenario.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
-import { currentText } from '../../../apps/website/markdown/files.ts';
-import { harmFiles, harmTraceOf } from '../../../tools/harm.ts';
+import { harmTraceOf } from '../../../tools/harm.ts';
 import { guaranteesOf, violationsIn } from './harm.ts';
 import { harms } from './harms.ts';
 
@@ -102,13 +101,6 @@ test('the stepper explains a step by rules only if those rules do the same', (t)
       return claimed.every((effect) => prevented.some((each) => sameContent(each, effect)));
     });
     t.ok(isTrue, `${name}: no explanation is false`);
-  }
-  t.end();
-});
-
-test('the pages and the traces of these runs are up to date', (t) => {
-  for (const [file, text] of harmFiles()) {
-    t.ok(text === currentText(file), `${file}; if it is not, npm run generate -- harm`);
   }
   t.end();
 });

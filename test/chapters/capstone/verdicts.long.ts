@@ -9,7 +9,7 @@ import { judgeJob } from '../../../apps/grader/judge-job.ts';
 import { harmRunOf } from '../../../lib/checks/stakes.ts';
 import { hasHarmRun } from '../../../lib/grader/harm-runs.ts';
 import { textOf } from '../../../lib/root.ts';
-import type { Edit } from '../../plain/python.ts';
+import type { Edit } from '../../bugs/edited.ts';
 import { pythonWith } from '../../plain/python.ts';
 
 const skip = spawnSync('python3', ['--version']).status !== 0;

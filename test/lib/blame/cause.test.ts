@@ -12,9 +12,9 @@ import { plainVoting } from '../../bugs/variants/plain-voting.ts';
 import { withFollowers } from '../../plain/followers.ts';
 import { chapterNamed } from '../../support.ts';
 
-function explained(name: string, node: RaftNode) {
+function explained(name: string, node: RaftNode, stopsAtFailure = true) {
   const chapter = chapterNamed(name);
-  return explain(chapter, node, judge(chapter, node, 1));
+  return explain(chapter, node, judge(chapter, node, 1, { stopsAtFailure }));
 }
 
 const causeIn = (name: string, node: RaftNode) => explained(name, node)?.cause;
@@ -75,7 +75,7 @@ test('a candidate that forgets its own vote goes wrong when it starts the electi
       return { ...result, state: { ...result.state, votesGranted: [] } };
     },
   };
-  t.equal(causeIn('03-voting', modest)?.rule, 'start-election');
+  t.equal(explained('03-voting', modest, false)?.cause?.rule, 'start-election');
   t.end();
 });
 
@@ -135,8 +135,7 @@ test('swapping names the cause of a flood, and of a wait that is too long to sho
     ['01-roles', flooding, 'become-leader'],
     ['06-partitions', stuck, 'count-acknowledgment'],
   ] as const) {
-    const chapter = chapterNamed(name);
-    const { of, cause } = explain(chapter, node, judge(chapter, node, 1, { stopsAtFailure: true }));
+    const { of, cause } = explained(name, node);
     t.ok(of.acts.length > 5000, `${of.acts.length} acts`);
     t.equal(cause?.rule, rule);
   }

@@ -4,7 +4,7 @@ import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
-import { membership as slowTransfers } from '../../cases/grader/11-transfer-with-pre-vote.ts';
+import { transferWithPreVote } from '../../bugs/edited.ts';
 import otherNames from '../../cases/grader/correct-with-other-names.ts';
 
 function outcomeOf(name, node, trials) {
@@ -41,9 +41,9 @@ test('a node that loses those sessions in a crash is unsafe', (t) => {
   t.end();
 });
 
-test('a successor that first asks for pre-votes is slow, but safe', (t) => {
+test('a successor that first asks for pre-votes is slow, but safe', async (t) => {
   const trials = /^(handing-over-under-load|rival-of-successor|new-member-leads)$/;
-  t.deepEqual(outcomeOf('11-membership', slowTransfers, trials), {
+  t.deepEqual(outcomeOf('11-membership', await transferWithPreVote(), trials), {
     contract: undefined,
     unsafe: undefined,
     harms: ['A busy leader cannot hand over.'],

@@ -13,6 +13,7 @@ import { textOf } from '../../../lib/root.ts';
 import { ProgramEnded } from '../../../lib/sandbox/process.ts';
 import { ProcessNode } from '../../../lib/sandbox/process-node.ts';
 import { chapterNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-thrown-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
@@ -72,7 +73,7 @@ test('a node of this process is placed in the file that defines it', (t) => {
   t.end();
 });
 
-test('a panic in Go has its message and its line', { skip: lacks('go') }, (t) => {
+longTest('a panic in Go has its message and its line', { skip: lacks('go') }, (t) => {
   const panics = '_ = me.Peers[7]';
   const text = textOf('starters/capstone/raft.go').replace(
     'effects := []Effect{}',

@@ -1,32 +1,25 @@
 // A verdict describes the step that failed. Each of these nodes was once told about another step, or another rule.
 
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { submissionAt } from '../../../apps/grader/submissions.ts';
 import { nodeOf } from '../../../apps/grader/load.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
-import { root } from '../../../lib/root.ts';
 import { designOf } from '../../plain/family/design.ts';
 import { nodeWith } from '../../plain/family/node.ts';
-import type { Edit } from '../../plain/python.ts';
+import type { Edit } from '../../bugs/edited.ts';
+import { configurationSurvivesTruncation, grantedPreVoteResetsTimer } from '../../bugs/edited.ts';
 import { pythonWith } from '../../plain/python.ts';
 
-const folder = join(root, 'test/cases/grader');
 const skip = spawnSync('python3', ['--version']).status !== 0;
 
-/** The mistake is a file in the folder, or an edit of the Python node. */
-async function verdictOn(mistake: string | Edit, chapter: string) {
+/** The mistake is a faulty exercise, or an edit of the Python node. */
+async function verdictOn(mistake, chapter: string) {
   const assignment = assignmentNamed(chapter);
-  const { submitted } =
-    typeof mistake !== 'string'
-      ? { submitted: pythonWith('test/plain/raft.py', [mistake]) }
-      : (await submissionAt(join(folder, mistake), { chapters: [assignment] })).exercises.get(
-          assignment,
-        );
-  const node = await nodeOf(submitted);
+  const node = Array.isArray(mistake)
+    ? await nodeOf(pythonWith('test/plain/raft.py', [mistake]))
+    : await mistake();
   try {
     const options = { plans: plansOf(assignment, 1), stopsAtFailure: true };
     const { explanation, results } = assess(assignment, node, 1, options).explained();
@@ -54,10 +47,7 @@ test('a wrong message is traced back to the step that has sent it', { skip }, as
 });
 
 test('a node that grants a pre-vote is not told about a refusal', async (t) => {
-  const { cause, shortest, details } = await verdictOn(
-    '07-granted-pre-vote-resets-timer.ts',
-    '07-prevote',
-  );
+  const { cause, shortest, details } = await verdictOn(grantedPreVoteResetsTimer, '07-prevote');
   t.deepEqual(
     [cause?.rule, shortest.violation.property],
     ['grant-pre-vote', 'A pre-vote changes nothing'],
@@ -66,10 +56,7 @@ test('a node that grants a pre-vote is not told about a refusal', async (t) => {
 });
 
 test('of two steps in which a rule differs from ours, the one that does the harm is shown', async (t) => {
-  const { cause, shortest } = await verdictOn(
-    '11-configuration-survives-truncation.ts',
-    '11-membership',
-  );
+  const { cause, shortest } = await verdictOn(configurationSurvivesTruncation, '11-membership');
   t.deepEqual(
     [cause?.rule, cause?.says, cause?.step],
     ['use-configuration', 'It does not fire, and must.', shortest.violation.later.step],

@@ -31,10 +31,12 @@ function verdictOn(chapter: string, node: RaftNode) {
   return { text, main: tests.find(({ isMain }) => isMain), explanation, trace, source };
 }
 
+const verdicts = new Map();
+
 function bugNamed(name: string) {
-  const { chapter = '', node = chapterNamed('01-roles').node } =
-    bugs.find((each) => each.name === name) ?? {};
-  return verdictOn(chapter, node);
+  const { chapter, node } = bugs.find((each) => each.name === name);
+  if (!verdicts.has(name)) verdicts.set(name, verdictOn(chapter, node));
+  return verdicts.get(name);
 }
 
 test("a wrong condition is shown with the student's own value, and its line", (t) => {

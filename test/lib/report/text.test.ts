@@ -94,7 +94,7 @@ test('nothing that a submission says looks like a verdict or a score', (t) => {
   t.end();
 });
 
-test('every format has a name, writes an honest report and ends it with a line end', (t) => {
+test('every format has a description and a file extension, and ends its text with a line end', (t) => {
   for (const name of formatNames) {
     const { write, says, extension } = formats[name];
     t.ok(says !== '' && /^[a-z]+$/.test(extension), name);

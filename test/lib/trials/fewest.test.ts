@@ -3,13 +3,9 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { withFeatures } from '../../../chapters/features.ts';
-import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
-import { textOf } from '../../../lib/root.ts';
-import { programOf } from '../../../lib/sandbox/program.ts';
-import { Sandbox } from '../../../lib/sandbox/sandbox.ts';
 import { changeTo, votersOf } from '../../../lib/trials/administrator.ts';
 import { currentLeader, serve } from '../../../lib/trials/expectations.ts';
 import { fewestOf, withFewest } from '../../../lib/trials/fewest.ts';
@@ -18,6 +14,7 @@ import { stormsWithChanges } from '../../../lib/trials/survive-storms.ts';
 import { nodesNamed, others, tryOut } from '../../../lib/trials/trial.ts';
 import { tooMany } from '../../bugs/too-many.ts';
 import { raft } from '../../plain/raft.ts';
+import { majorityOfTheUnion } from '../../bugs/edited.ts';
 
 const membership = assignmentNamed('11-membership');
 const nodes = nodesNamed(5);
@@ -96,8 +93,7 @@ test('without PreVote, new nodes whose terms are ahead do not keep a change from
 });
 
 test('a node that waits for a majority of all voters together is told who was up', async (t) => {
-  const text = textOf('test/cases/grader/11-majority-of-the-union.ts');
-  const node = await Sandbox.load(await programOf(submittedText(membership, text)));
+  const node = await majorityOfTheUnion();
   const plans = plansOf(membership, 1).filter(({ goal }) => goal === changesOfMembers);
   const results = assess(membership, node, 1, { plans }).unexplained();
   const { id, verdict, details } = results.find(({ status }) => status === 'failed');

@@ -1,4 +1,4 @@
-// Our own rules get through thousands of storms, also under far more load than the grader uses. STORMS says how many for each chapter.
+// Our own rules get through storms, also under far more load than the grader uses.
 
 import test from 'tape';
 import { seededTiming } from '../../../lib/cluster/random.ts';
@@ -6,8 +6,9 @@ import { distantTiming, gradedWorkloads, stormyTiming } from '../../../lib/trial
 import { stormsOf } from '../../../lib/trials/survive-storms.ts';
 import { tryOut } from '../../../lib/trials/trial.ts';
 import { chapterNamed } from '../../support.ts';
+import { isNightly } from '../../tiers.ts';
 
-const count = Number(process.env.STORMS ?? 500);
+const count = isNightly ? 500 : 30;
 
 // With three entries in a message, a round trip of 20 ms carries 150 entries per second, and one of 70 ms about 40.
 const heavy = [

@@ -12,6 +12,7 @@ import { momentsOf, withViolation } from '../../../lib/moment/moment.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
+import { longTest } from '../../tiers.ts';
 
 /** What GitHub shows before any fold is opened. */
 function unfolded(text: string): string {
@@ -177,7 +178,7 @@ test('the API does not explain the steps of a myth by our rules', (t) => {
   t.end();
 });
 
-test('the page of a challenge tells the moves, and whether they win', (t) => {
+longTest('the page of a challenge tells the moves, and whether they win', (t) => {
   const page = join(emptyFolder(t), 'run.md');
   const after = (moves: string) => {
     typed('run', '3', '--challenge', '--moves', moves, '--out', page);
@@ -188,7 +189,7 @@ test('the page of a challenge tells the moves, and whether they win', (t) => {
   t.end();
 });
 
-test('the traces of all releases get a page, with the same bytes each time', (t) => {
+longTest('the traces of all releases get a page, with the same bytes each time', (t) => {
   const traces = within('test/released').filter((file) => file.endsWith('.trace.jsonl'));
   t.ok(traces.length >= 4);
   for (const file of traces) {
@@ -202,7 +203,7 @@ test('the traces of all releases get a page, with the same bytes each time', (t)
   t.end();
 });
 
-test('run --out writes a page, or says why it cannot, and then writes nothing', (t) => {
+longTest('run --out writes a page, or says why it cannot, and then writes nothing', (t) => {
   const folder = emptyFolder(t);
   const page = join(folder, 'run.md');
   writeFileSync(join(folder, 'file'), '');

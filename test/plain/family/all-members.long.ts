@@ -1,11 +1,14 @@
 // Correct nodes keep the points for safety, however they are designed, and get full marks unless they are slow. Members 0 to 299
-// have only Figure 2, and those from 300 on have features, too. FAMILY_SEEDS=7,300-349 chooses other members than 0 to 399.
+// have only Figure 2, and those from 300 on have features, too. FAMILY_SEEDS=7,300-349 chooses the members.
 
 import test from 'tape';
+import { isNightly } from '../../tiers.ts';
 import { designOf, slownessOf } from './design.ts';
 import { assignmentFor, failuresOf } from './marks.ts';
 
-const seeds = (process.env.FAMILY_SEEDS ?? '0-399').split(',').flatMap((range) => {
+const chosen = process.env.FAMILY_SEEDS ?? (isNightly ? '0-399' : '3-12,300-303');
+
+const seeds = chosen.split(',').flatMap((range) => {
   const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
   if (first === undefined) throw new Error(`expected FAMILY_SEEDS like 7,300-349, found ${range}`);
   return Array.from(

@@ -87,7 +87,7 @@ async function proofOf(t, bug: string, words: string) {
     t.notOk(finding.exhibits.some(([sent]) => sent.code));
     return says;
   }
-  return 'no such proof';
+  throw new Error(`no proof of ${bug} says: ${words}`);
 }
 
 function includes(t, says: string, ...parts: string[]) {

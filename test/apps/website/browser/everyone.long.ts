@@ -7,6 +7,7 @@ import { chapters } from '../../../../chapters/chapters.ts';
 import { traceText } from '../../../../lib/trace/format.ts';
 import { placeIn } from '../../../../apps/website/browser/address.ts';
 import { play } from '../../../../apps/website/browser/live-run.ts';
+import { isNightly } from '../../../tiers.ts';
 import { at, barriersIn, openDetails, press, roleOf, share, tabTo, visit } from './in-browser.ts';
 
 const lessonOf = (chapter: string) => `chapters/${chapter}/index.html`;
@@ -64,8 +65,7 @@ for (const { name } of chapters) {
   );
 }
 
-/** `.ci/run` sets a lower number, because ten times 500 clicks take minutes. */
-const clicks = Number(process.env.CLICKS ?? 500);
+const clicks = isNightly ? 500 : 50;
 
 /** Clicks, chooses, and types something random in a live run. */
 const playAtRandom = (seed: number) => `(async () => {

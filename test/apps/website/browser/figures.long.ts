@@ -268,10 +268,17 @@ visit('the search finds a section of a lesson', 'index.html', async (t, _, page)
 });
 
 visit(
-  'after the first visit, everything works without a network',
+  'the website is stored only if the reader asks, and then everything works without a network',
   'index.html',
   async (t, live, page, { address }) => {
-    await page.evaluate('navigator.serviceWorker.ready');
+    const stored = () => page.evaluate('caches.keys()');
+    await page.getByRole('button', { name: 'Lessons' }).click();
+    const save = page.getByRole('button', { name: 'Save for offline use' });
+    await save.waitFor();
+    t.deepEqual(await page.evaluate('navigator.serviceWorker.getRegistrations()'), []);
+    await save.click();
+    await page.getByText('now works without a network').waitFor({ timeout: 120_000 });
+    t.deepEqual(await stored(), ['raft-notebook']);
     await page.context().setOffline(true);
     await page.goto(address + lesson);
     await at(live, 0);
@@ -281,6 +288,32 @@ visit(
     await click(live, 'timeout A');
     await page.goto(`${address}chapters/04-replication/exercise.ts.html`);
     await page.locator('.cm-content').waitFor();
+    await page.getByRole('button', { name: 'Lessons' }).click();
+    await page.getByRole('button', { name: 'Remove the offline copy' }).click();
+    await save.waitFor();
+    t.deepEqual(await stored(), []);
+  },
+);
+
+visit(
+  'a lesson loads the runs of its own figures, and another one only for a link to it',
+  'about.html',
+  async (t, _, page, { address }) => {
+    const scripts = [];
+    page.on('response', (each) => each.url().endsWith('.js') && scripts.push(each.text()));
+    await page.goto(`${address}chapters/11-membership/index.html`);
+    await page.locator('main img[src*=".step-"]').first().waitFor({ state: 'detached' });
+    const code = (await Promise.all(scripts)).join();
+    const loaded = chapters.filter(({ scenarios }) =>
+      scenarios.every(({ name }) => code.includes(`name:"${name}"`)),
+    );
+    t.deepEqual(
+      loaded.map(({ name }) => name),
+      ['10-snapshots', '11-membership'],
+    );
+    await page.goto(`${address}chapters/09-clients/index.html#run=behind&step=1`);
+    const { title } = chapters[8].testScenarios.find(({ name }) => name === 'behind');
+    await page.locator('.live header', { hasText: title }).waitFor();
   },
 );
 

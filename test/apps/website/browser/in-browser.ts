@@ -1,13 +1,10 @@
 // Opens the notebook in a real browser for a test.
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import test from 'tape';
 import { hasBrowser, startBrowser } from '../../../../tools/browser.ts';
 import { serve } from '../../../../apps/cli/notebook.ts';
-import { buildSite } from '../../../../apps/website/html/site.ts';
+import { builtSite } from '../built.ts';
 
 interface Notebook {
   readonly browser: Browser;
@@ -21,17 +18,29 @@ type Act = (t: test.Test, live: Locator, page: Page, notebook: Notebook) => Prom
 let started: Promise<Notebook & { readonly stop: () => Promise<void> }> | undefined;
 
 async function start() {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-test-'));
-  await buildSite(folder);
+  const folder = await builtSite();
   const [server, browser] = await Promise.all([serve(folder), startBrowser()]);
   const stop = async () => {
     await Promise.all([browser.close(), server.stop()]);
-    rmSync(folder, { recursive: true, force: true });
   };
   return { browser, folder, address: server.address, stop };
 }
 
 test.onFinish(() => void started?.then(({ stop }) => stop()));
+
+/** The notebook loads its runs after the page. This lets `goto` and `reload` also wait until it shows the first one. */
+function waitForNotebookIn(page: Page): void {
+  const places = '#challenge, #playground, [data-run], main img[src*=".step-"]';
+  const isShown = `!document.querySelector('script[src$="notebook.js"]') || document.querySelector('.live') || !document.querySelector('${places}')`;
+  for (const name of ['goto', 'reload'] as const) {
+    const load = page[name].bind(page);
+    page[name] = async (...given) => {
+      const response = await load(...given);
+      await page.waitForFunction(isShown);
+      return response;
+    };
+  }
+}
 
 /** Opens a page, does something there, and fails at any error in the console. */
 export function visit(name: string, address: string, act: Act): void {
@@ -46,6 +55,7 @@ export function visit(name: string, address: string, act: Act): void {
     page.on('pageerror', ({ message }) => errors.push(message));
     page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    waitForNotebookIn(page);
     await page.goto(notebook.address + address);
     await act(t, page.locator('.live').first(), page, notebook);
     t.deepEqual(errors, [], 'the console shows no error');

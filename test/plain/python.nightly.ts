@@ -5,7 +5,7 @@ import test from 'tape';
 import { explain } from '../../lib/grader/explain.ts';
 import { ProcessNode } from '../../lib/sandbox/process-node.ts';
 import { graded } from '../../tools/zoo.ts';
-import type { Edit } from './python.ts';
+import type { Edit } from '../bugs/edited.ts';
 import { pythonWith } from './python.ts';
 
 function verdictOn(edits: Edit[], seed: number) {

@@ -1,22 +1,16 @@
 // The website: every link in it leads somewhere, and all markup of the pages becomes HTML.
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import test from 'tape';
 import { filesUnder, pageFiles } from '../../../../apps/website/markdown/files.ts';
-import { writePages } from '../../../../apps/website/html/site.ts';
+import { builtSite, repository } from '../built.ts';
 
-/** A browser shows these files, and offers to save all others. */
-const isShown = /\.(html|svg|png)$/;
-
-/** Styles and programs. The tests in a browser load them. */
-const isBundle = /\.(css|js)$/;
+/** A browser shows or uses these files, and offers to save all others. */
+const isShown = /\.(html|svg|png|css|js)$/;
 
 test('every link leads to a file that a browser shows, and to an anchor in it', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-site-'));
-  const repository = 'https://example.com/raft';
-  await writePages(folder, repository);
+  const folder = await builtSite();
   const files = new Set(filesUnder(folder));
   const shown = new Map(
     [...files]
@@ -38,7 +32,7 @@ test('every link leads to a file that a browser shows, and to an anchor in it', 
   for (const [file, text] of shown) {
     const broken = [...text.matchAll(/\b(?:href|src)="([^"]+)"/g)]
       .map(([, address = '']) => address)
-      .filter((address) => !/^[a-z]+:/.test(address) && !isBundle.test(address))
+      .filter((address) => !/^[a-z]+:/.test(address))
       .filter((address) => {
         const [path = '', anchor] = address.replace(/\?[^#]*/, '').split('#');
         const target = path === '' ? file : posix.join(posix.dirname(file), path);
@@ -58,6 +52,5 @@ test('every link leads to a file that a browser shows, and to an anchor in it', 
   t.deepEqual(unexplained, [], 'every page with commands says how to get the code');
   const contributing = shown.get('CONTRIBUTING.html')?.replace(/<[^>]+>/g, '') ?? '';
   t.ok(contributing.includes('&lt;!-- terminal --&gt;'), 'a marker in code stays');
-  rmSync(folder, { recursive: true });
   t.end();
 });

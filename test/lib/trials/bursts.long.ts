@@ -2,21 +2,18 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { logOf } from '../../../lib/node/log.ts';
-import { textOf } from '../../../lib/root.ts';
 import { LimitError } from '../../../lib/sandbox/errors.ts';
 import { ProcessNode } from '../../../lib/sandbox/process-node.ts';
-import { programOf } from '../../../lib/sandbox/program.ts';
-import { Sandbox } from '../../../lib/sandbox/sandbox.ts';
 import { graded } from '../../../tools/zoo.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { designOf } from '../../plain/family/design.ts';
 import { assignmentFor } from '../../plain/family/marks.ts';
 import { nodeWith } from '../../plain/family/node.ts';
 import { pythonWith } from '../../plain/python.ts';
+import { readProbeCommits } from '../../bugs/edited.ts';
 
 const repair = assignmentNamed('capstone-repair');
 const pastTheBatch = [['["leaderCommit"], last_new)', '["leaderCommit"], len(me["log"]))']];
@@ -77,8 +74,7 @@ test('without the mistake, that node is safe, even with one entry for each heart
 
 test('a follower that takes the commit index from the probe of a read is unsafe', async (t) => {
   const clients = assignmentNamed('09-clients');
-  const text = textOf('test/cases/grader/09-read-probe-commits.ts');
-  const node = await Sandbox.load(await programOf(submittedText(clients, text)));
+  const node = await readProbeCommits();
   const { explanation, results } = underLoad(clients, node).explained();
   t.equal(results.find(({ isMain }) => isMain).id, '09-clients/safety');
   t.equal(explanation.cause?.rule, 'confirm-read');
