@@ -9,7 +9,7 @@ import { Pulse } from './pulse.ts';
 import { root } from '../../lib/root.ts';
 
 /** While a job runs, the process may use this much CPU time for each thread. Honest jobs need at most half of it. */
-const maxCpuMs = 90_000;
+const usualMaxCpuMs = 90_000;
 
 /** A cancelled job ends before its next run, and its thread stays warm. If that takes longer than this, a new thread is faster. */
 const maxMsToCancel = 1000;
@@ -56,10 +56,12 @@ export class Workers {
   private readonly all = new Set<Worker>();
   private readonly lastKinds = new WeakMap<Worker, Job['kind']>();
   private readonly size: number;
+  private readonly maxCpuMs: number;
 
   /** Without threads, jobs run in this process. A single one is done sooner that way, because nothing is loaded twice. */
-  constructor(size = availableParallelism()) {
+  constructor(size = availableParallelism(), maxCpuMs = usualMaxCpuMs) {
     this.size = size;
+    this.maxCpuMs = maxCpuMs;
   }
 
   run(job: Job, following: Following = {}): Promise<JobResult> {
@@ -106,7 +108,7 @@ export class Workers {
       pulse.cancel();
       cancelling = setTimeout(() => done(cancelled, true), maxMsToCancel);
     };
-    const end = cpuMs() + maxCpuMs * this.size;
+    const end = cpuMs() + this.maxCpuMs * this.size;
     let judged: JobResult | undefined;
     const done = (result: JobResult, isBroken: boolean) => {
       clearInterval(watch);

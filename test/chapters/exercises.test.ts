@@ -161,7 +161,8 @@ test('an exercise lacks the guards that it withholds, says so, and has the notes
     t.equal(/ missing, and no todo/.test(textOf(chapter)), Object.keys(withheld).length > 0);
     for (const [rule, condition] of Object.entries(withheld)) {
       t.ok(hasPart(chapter.node, { rule, condition }), `${chapter.name}: we have it`);
-      t.doesNotMatch(textOf(chapter), new RegExp(`${condition}': [^:]*todo\\('${rule}'`));
+      const declared = ruleIn(chapter, rule);
+      t.ok(declared !== '' && !declared.includes(condition), `${chapter.name} ${rule}`);
     }
     for (const [rule, note] of Object.entries(notes)) {
       t.ok(ruleIn(chapter, rule).replaceAll('\n//', '').includes(note), `${chapter.name} ${rule}`);

@@ -45,6 +45,8 @@ test('the needs of a rule have its functions, but neither its answer nor its wit
   t.ok(leading.includes('sendEntries(me, peer: NodeId, act)'));
   t.match(leading.join('\n'), /^me\.matchIndex: [^]*^me\.nextIndex: /m);
   t.doesNotMatch(leading.join(), /startLeading/);
+  t.ok(signatures('04-replication', 'count-acknowledgment').includes('reply.success: boolean'));
+  t.ok(signatures('09-clients', 'read-by-index').includes('me.round: number'));
   t.doesNotMatch(signatures('04-replication', 'count-acknowledgment').join(), /term/i);
   t.doesNotMatch(signatures('09-clients', 'read-by-index').join(), /knowsCommitted/);
   t.end();

@@ -28,8 +28,13 @@ test('a node that has lost its disk knows only the founders, also after the next
 test('a trace tells what is on a disk that was lost or forced', (t) => {
   for (const scenario of chapter.scenarios) {
     const { trace, run } = record(chapter, scenario);
-    for (const [node, disk] of Object.entries(disksOf(trace).at(-1)))
-      t.equal(canonical(disk), canonical(run.cluster.diskOf(node)), `${scenario.name} ${node}`);
+    const disks = disksOf(trace).at(-1);
+    for (const node of trace.header.nodes)
+      t.equal(
+        canonical(disks[node]),
+        canonical(run.cluster.diskOf(node)),
+        `${scenario.name} ${node}`,
+      );
   }
   t.end();
 });

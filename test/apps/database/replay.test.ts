@@ -18,7 +18,7 @@ test('a released record has no fault, even where the rules now act differently',
   fs.writeFileSync(recordOf(data, 'A'), text.replace('"effects":', '"effects":9'));
   const { problem, gap } = replayRecords(data);
   t.equal(problem, undefined);
-  t.match(gap ?? '', /an earlier version wrote the record/);
+  t.match(gap ?? '', /an earlier version wrote the record.*A had 91 effects/);
   t.end();
 });
 
@@ -72,14 +72,14 @@ test('a record from a later version is refused', (t) => {
 });
 
 test('a record that is too large for a string is replayed up to the limit', (t) => {
-  const data = releasedFolder(t);
+  const data = releasedFolder(t, '6ed37a5d/single-node');
   // The zeros in between take no room on the disk.
   const file = fs.openSync(recordOf(data, 'A'), 'r+');
   for (let place = 1e6; place < 6 * maxRecordBytes; place += 1e6) fs.writeSync(file, '\n', place);
   fs.closeSync(file);
   const { problem, gap } = replayRecords(data);
   t.equal(problem, undefined);
-  t.match(gap ?? '', /the record of A is full|earlier version/);
+  t.match(gap ?? '', /the record of A is full/);
   t.end();
 });
 

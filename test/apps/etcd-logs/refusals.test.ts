@@ -85,7 +85,7 @@ test('two leaders of a term are explained by a forced restart before it', async 
   for (const line of lines) {
     const text = await told(line, 2);
     t.match(text, /^Broken[^]*line 1 a1 was forced to start a new cluster/, line);
-    t.doesNotMatch(text, /Nobody led/, 'the second leader is no successor');
+    t.doesNotMatch(text, /nobody led|no leader is known/i, 'the second leader is no successor');
     t.doesNotMatch(await told(line, 3), /forced/, 'the term is older than the new cluster');
   }
 });

@@ -15,7 +15,9 @@ import { join } from 'node:path';
 import test from 'tape';
 import type { Row } from '../../../apps/grader/summary.ts';
 import { hostileNode, inFile, inStep } from '../cli/hostile.ts';
-import { graded, solutionText } from '../cli/solutions.ts';
+import { Workers } from '../../../apps/grader/workers.ts';
+import { isNightly } from '../../tiers.ts';
+import { graded, outcomeOf, solutionText } from '../cli/solutions.ts';
 import { chapterNamed } from '../../support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-hostile-'));
@@ -50,7 +52,10 @@ test('hostile submissions get no points, and change nothing for honest ones', as
     hand(`honest-${number}.ts`, number % 2 === 0 ? solution : faulty);
   }
   const out = join(folder, 'graded');
-  await graded(home, '--all', '--chapter', '3', '--seed', '7', '--out', out);
+  // Some of them run until they reach this limit. An honest one needs a tenth of it.
+  const workers = new Workers(2, isNightly ? undefined : 15_000);
+  t.teardown(() => workers.stop());
+  await outcomeOf([home, '--all', '--chapter', '3', '--seed', '7', '--out', out], workers);
   const rows = JSON.parse(readFileSync(join(out, '.rows.json'), 'utf8')) as Row[];
   const honest = rows.filter(({ name }) => name.startsWith('honest'));
   t.equal(honest.length, 20);

@@ -34,6 +34,15 @@ test('a client repeats a command until it is answered, and goes where it is sent
   t.ok(repeated.every(({ now, before }) => now.command === before.command));
   t.ok(pairs.every(({ now, before }) => now.sequence - before.sequence <= 1));
   const sent = repeated.filter(({ before }) => before.sentTo !== null);
-  t.ok(sent.length > 0 && sent.some(({ now, before }) => now.node === before.sentTo));
+  t.ok(sent.length > 0);
+  const { cluster } = new Run(clients, { nodes: ['A', 'B', 'C'] });
+  const ann = new Clients(['Ann'], randomFrom(1));
+  for (const leaderId of 'ABCCBA') {
+    const { command, client, sequence } = ann.ask(cluster);
+    const refusal = { type: 'answer', command, client, sequence, applied: false, leaderId };
+    ann.see({ node: 'A', time: 0, effects: [refusal] });
+    const again = ann.ask(cluster);
+    t.deepEqual([again.node, again.sequence], [leaderId, 1]);
+  }
   t.end();
 });

@@ -68,6 +68,9 @@ test('a count is a majority in the step in which its leader commits, in every ru
         ),
       ),
   );
+  const showsCommit = (moment) =>
+    talliesOf(moment, moment.before).some(({ state, index }) => index <= state.commitIndex);
+  t.ok(chapters.flatMap(runsOf).some(({ trace }) => momentsOf(trace).some(showsCommit)));
   t.deepEqual(short, []);
   t.end();
 });

@@ -121,6 +121,7 @@ test('what users have named stays text, and is cut to fit', (t) => {
     ['<b>', 'n2'],
   );
   has(t, words, '<b>');
+  t.ok(words.some((each) => each.startsWith('</') && each.endsWith('…')));
   t.ok(words.every(({ length }) => length < 80));
   t.end();
 });

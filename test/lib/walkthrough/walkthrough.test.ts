@@ -168,6 +168,7 @@ test('the order of the nodes in the header does not change the story', (t) => {
   const { header, steps } = votesTwice();
   const initial = Object.fromEntries(Object.entries(header.initial).reverse());
   const summaries = (trace) => pageOf(t, trace).match(/<summary>.*/g);
+  t.ok(summaries({ header, steps }));
   t.deepEqual(summaries({ header: { ...header, initial }, steps }), summaries({ header, steps }));
   t.end();
 });

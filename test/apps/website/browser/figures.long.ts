@@ -67,6 +67,7 @@ visit(
       await page.waitForFunction(
         `![...document.images].some(({ src }) => /traces\\/[\\w-]+\\/[\\w-]+(\\.step-\\d+)?\\.svg/.test(src))`,
       );
+      t.ok(await page.locator('.live.figure').count(), `${name} has figures`);
       const hidden = [];
       for (const screen of screens) {
         await page.setViewportSize(screen);

@@ -23,6 +23,7 @@ const brief = join(root, 'test/apps/stress/cases/stuck-backoff.jsonl.gz');
 test('200 ms of refusals prove nothing, because the leader may still be handling the first', async (t) => {
   const { code, says } = await runStress(t, [brief, '--out', scratchFolder(t)]);
   t.equal(code, 2, says);
+  t.match(says, /Could not judge/);
 });
 
 test('a stuck leader gets exit code 1, even without client operations', async (t) => {
