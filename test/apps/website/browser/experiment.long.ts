@@ -23,7 +23,6 @@ visit(
     );
     const values = async () => [Number(await low.inputValue()), Number(await high.inputValue())];
     await live.waitFor();
-    await page.evaluate('navigator.serviceWorker.ready');
     t.equal(page.workers().length, 0, 'nothing is computed at the top of the lesson');
     await experiment.scrollIntoViewIfNeeded();
     t.equal(await result(), expected(150, 155));
