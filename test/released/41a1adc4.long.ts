@@ -15,11 +15,12 @@ import { textOf } from '../../lib/root.ts';
 import { attempt } from '../../lib/scenario/attempt.ts';
 import { exerciseFile } from '../../lib/scenario/files.ts';
 import { withRules } from '../apps/cli/solutions.ts';
-import { graded } from '../apps/cli/in-process.ts';
+import { graded, gradedInSandbox } from '../apps/cli/in-process.ts';
 import { withCluster } from '../apps/database/clusters.ts';
 import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
 import { visit } from '../apps/website/browser/in-browser.ts';
 import { chapterNamed } from '../support.ts';
+import { isNightly } from '../tiers.ts';
 import { filesOf, typed } from './files.ts';
 import { differenceFrom } from './steps.ts';
 
@@ -98,7 +99,8 @@ for (const [kind, points] of Object.entries<Record<string, string>>(storedJson('
   test(`${kind} exercises keep their points, and have no type error`, async (t) => {
     const folder = releasedFolder(t, `41a1adc4/${kind}`);
     const chosen = Object.keys(points).flatMap((chapter) => ['--chapter', chapter]);
-    const { text } = await graded(folder, ...chosen, '--seed', '1', '--runs', emptyFolder(t));
+    const grade = isNightly ? gradedInSandbox : graded;
+    const { text } = await grade(folder, ...chosen, '--seed', '1', '--runs', emptyFolder(t));
     const lines = [...text.matchAll(/^(\d\d-[a-z-]+): (.+) points$/gm)];
     t.deepEqual(Object.fromEntries(lines.map((line) => line.slice(1))), points);
     t.doesNotMatch(text, /Type error/);

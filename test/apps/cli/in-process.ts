@@ -4,12 +4,16 @@ import { work } from '../../../apps/grader/worker.ts';
 import { Workers } from '../../../apps/grader/workers.ts';
 import { outcomeOf } from './solutions.ts';
 
-class WithoutSandbox extends Workers {
-  override run = (job) => work({ ...job, skipsSandbox: true });
+/** One job at a time, because a job blocks the process, and the limits of the others would run out meanwhile. */
+function workersThat({ skipsSandbox }): Workers {
+  let last: Promise<unknown> = Promise.resolve();
+  const run = (job) => (last = last.then(() => work({ ...job, skipsSandbox })));
+  return Object.assign(new Workers(0), { run });
 }
 
 /** What `npm run grade` makes of these arguments, but with the node running as in `watch`. */
-export const graded = (...args: string[]) => outcomeOf(args, new WithoutSandbox(0));
+export const graded = (...args: string[]) => outcomeOf(args, workersThat({ skipsSandbox: true }));
 
 /** The same where the sandbox is the subject. */
-export const gradedInSandbox = (...args: string[]) => outcomeOf(args, new Workers(0));
+export const gradedInSandbox = (...args: string[]) =>
+  outcomeOf(args, workersThat({ skipsSandbox: false }));
