@@ -31,9 +31,12 @@ export function widthOf(text: string): number {
 export const padded = (text: string, width: number): string =>
   text + ' '.repeat(Math.max(0, width - widthOf(text)));
 
-/** The text in lines no wider than a width; a word that is wider is broken. */
+/** A value of a real database can fill thousands of lines, and take seconds to wrap. No path or address is this long. */
+const hugeWord = /(?<![^\s\p{Cc}])([^\s\p{Cc}]{200})[^\s\p{Cc}]{5000,}/gu;
+
+/** The text in lines no wider than a width; a word that is wider is broken, and a huge one is cut. */
 export const wrap = (text: string, width: number): string[] =>
-  wrapAnsi(text, Math.max(1, width), { hard: true }).split('\n');
+  wrapAnsi(text.replace(hugeWord, '$1…'), Math.max(1, width), { hard: true }).split('\n');
 
 /** The text wrapped in a column of its own, to the right of a label. */
 export function beside(label: string, text: string, width: number): string[] {
