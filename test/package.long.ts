@@ -25,6 +25,7 @@ import { filesUnder } from '../apps/website/markdown/files.ts';
 import { root, textOf } from '../lib/root.ts';
 import { writeExamples } from './apps/api/examples.ts';
 import { solutionText } from './apps/cli/solutions.ts';
+import { filesIn } from './apps/database/folders.ts';
 import { chapterNamed } from './support.ts';
 
 const home = realpathSync.native(mkdtempSync(join(tmpdir(), 'raft-package-')));
@@ -130,111 +131,125 @@ test('installed globally, it makes a project that has its own copy, and grades a
   t.end();
 });
 
-for (const [kind, source, flags] of [
-  ['a tarball', tarball, []],
-  ['a git URL', gitUrl, ['--allow-git=root']],
-] as const) {
-  test(`installed from ${kind}, it runs a chapter, grades a student's project, serves the notebook, and has an API`, async (t) => {
-    const folder = join(home, `from ${kind}`);
-    mkdirSync(folder);
-    writeFileSync(join(folder, 'package.json'), '{}');
-    npm(folder, 'install', '--prefer-offline', '--no-audit', ...flags, source());
-    const installed = join(folder, 'node_modules/raft-notebook');
-    const stamps = () =>
-      filesUnder(installed).map((file) => `${file} ${statSync(join(installed, file)).mtimeMs}`);
-    const before = stamps();
-    const deadLinks = filesUnder(installed)
-      .filter((file) => file.endsWith('.md') && !file.startsWith('node_modules/'))
-      .flatMap((file) =>
-        [...readFileSync(join(installed, file), 'utf8').matchAll(/\]\(([^):#\s]+)[#)]/g)]
-          .filter(([, path]) => !existsSync(join(installed, file, '..', path)))
-          .map(([, path]) => `${file} links to ${path}`),
-      );
-    t.deepEqual(deadLinks, []);
-    const page = join(installed, 'dist/site/traces/05-conflict-backoff/figure-8.html');
-    const [, picture] = /<img src="([^"]*step-\d+\.svg)"/.exec(readFileSync(page, 'utf8'));
-    t.ok(existsSync(join(page, '..', picture)), 'a page that is opened as a file has its pictures');
-    const copies = filesUnder(installed).filter((file) => file.endsWith('/figure-8.svg'));
-    t.deepEqual(copies, ['traces/05-conflict-backoff/figure-8.svg']);
-    const bin = join(installed, 'bin/raft-notebook.js');
-    t.deepEqual(
-      readdirSync(join(folder, 'node_modules')).filter((name) =>
-        /lint|fmt|playwright|tsx|axe/.test(name),
-      ),
-      [],
-    );
-    t.match(String(npm(folder, 'exec', '--no', 'raft-notebook')), /New here\?/);
-    t.match(node(folder, bin, 'run', 'voting', '--print').stdout, /A clean election/);
-    t.match(
-      node(folder, bin, 'run', 'a-leader-has-a-majority', '--print').stdout,
-      /Election Safety/,
-    );
-    t.match(node(folder, bin, 'run', 'longest-log-leads', '--print').stdout, /Outcome/);
-    t.equal(node(folder, bin, 'watch', '3').status, 2, 'there are no exercises yet');
-
-    node(folder, bin, 'init', 'my raft');
-    const project = join(folder, 'my raft');
-    const exercise = join(project, 'chapters/03-voting/exercise.ts');
-    t.match(node(project, bin, 'watch', '3', '--once').stdout, /Hint: npx raft-notebook hint 3/);
-    const solved = solutionText(chapterNamed('03-voting'))
-      .replaceAll("'../../", "'raft-notebook/")
-      .replaceAll("'../", "'raft-notebook/chapters/");
-    writeFileSync(exercise, solved);
-    rmSync(join(project, 'chapters/13-database'), { recursive: true });
-    t.match(
-      node(folder, bin, 'init', 'my raft').stdout,
-      /^Added chapters\/13-database\/exercise\.ts, chapters\/13-database\/bug\.ts\. /,
-    );
-    t.equal(readFileSync(exercise, 'utf8'), solved);
-    const { stdout } = node(join(project, 'chapters'), bin, 'grade', '3');
-    t.match(stdout, /30 of 30 points/);
-    t.doesNotMatch(stdout, /Note:/);
-    t.match(node(project, bin, 'run', '3', '--exercise', '--print').stdout, /with your node/);
-    const tsc = join(folder, 'node_modules/typescript/bin/tsc');
-    t.equal(node(project, tsc).stdout, '', 'an editor finds all types');
-
-    const server = spawn(process.execPath, [bin, 'notebook'], { cwd: folder, env });
-    t.teardown(() => server.kill());
-    const [address] = /http\S+/.exec(String(await once(server.stdout, 'data')));
-    for (const page of [
-      'chapters/03-voting/index.html',
-      'notebook/notebook.js',
-      'traces/05-conflict-backoff/figure-8.svg',
-      'workshop/grading-worker.js',
-    ]) {
-      t.equal((await fetch(address.replace('localhost', '127.0.0.1') + page)).status, 200, page);
-    }
-
-    node(folder, bin, 'init', 'my course', '--course');
-    const course = ['grade', exercise, '--course', 'my course'];
-    t.match(node(folder, bin, ...course).stdout, /35 of 35 points/);
-    const tape = join(folder, 'node_modules/tape/bin/tape');
-    t.match(node(folder, tape, 'my course/03-voting/course.ts').stdout, /# pass +1\n/);
-
-    const examples = writeExamples(folder);
-    const strict = ['--noEmit', '--strict', '--module', 'nodenext', '--allowImportingTsExtensions'];
-    const types = textOf('test/apps/api/types.ts').replaceAll(
-      '../../../apps/api/index.ts',
-      'raft-notebook',
-    );
-    writeFileSync(join(folder, 'types.ts'), types);
-    t.equal(
-      node(folder, tsc, ...strict, ...examples, 'types.ts').stdout,
-      '',
-      'the examples have the right types',
-    );
-    for (const example of examples) {
-      const { status, stdout, stderr } = node(
-        folder,
-        '--require',
-        require.resolve('tsx/cjs'),
-        example,
-      );
-      t.ok(status === 0 && stdout.includes('# ok'), `${example} ${stderr}`);
-    }
-    const imported = "import { Run } from 'raft-notebook'; console.log(typeof Run)";
-    t.equal(node(folder, '--input-type=module', '--eval', imported).stdout.trim(), 'function');
-    followInit(t, folder, bin, source === gitUrl);
-    t.deepEqual(stamps(), before, 'nothing has written into the installation');
-  });
+function installedFrom(source: string, name: string, ...flags: string[]): string {
+  const folder = join(home, name);
+  mkdirSync(folder);
+  writeFileSync(join(folder, 'package.json'), '{}');
+  npm(folder, 'install', '--prefer-offline', '--no-audit', ...flags, source);
+  return folder;
 }
+
+test("installed from a tarball, it runs a chapter, grades a student's project, serves the notebook, and has an API", async (t) => {
+  const folder = installedFrom(tarball(), 'from a tarball');
+  const installed = join(folder, 'node_modules/raft-notebook');
+  const stamps = () =>
+    filesUnder(installed).map((file) => `${file} ${statSync(join(installed, file)).mtimeMs}`);
+  const before = stamps();
+  const deadLinks = filesUnder(installed)
+    .filter((file) => file.endsWith('.md') && !file.startsWith('node_modules/'))
+    .flatMap((file) =>
+      [...readFileSync(join(installed, file), 'utf8').matchAll(/\]\(([^):#\s]+)[#)]/g)]
+        .filter(([, path]) => !existsSync(join(installed, file, '..', path)))
+        .map(([, path]) => `${file} links to ${path}`),
+    );
+  t.deepEqual(deadLinks, []);
+  const page = join(installed, 'dist/site/traces/05-conflict-backoff/figure-8.html');
+  const [, picture] = /<img src="([^"]*step-\d+\.svg)"/.exec(readFileSync(page, 'utf8'));
+  t.ok(existsSync(join(page, '..', picture)), 'a page that is opened as a file has its pictures');
+  const copies = filesUnder(installed).filter((file) => file.endsWith('/figure-8.svg'));
+  t.deepEqual(copies, ['traces/05-conflict-backoff/figure-8.svg']);
+  const bin = join(installed, 'bin/raft-notebook.js');
+  t.deepEqual(
+    readdirSync(join(folder, 'node_modules')).filter((name) =>
+      /lint|fmt|playwright|tsx|axe/.test(name),
+    ),
+    [],
+  );
+  t.match(String(npm(folder, 'exec', '--no', 'raft-notebook')), /New here\?/);
+  t.match(node(folder, bin, 'run', 'voting', '--print').stdout, /A clean election/);
+  t.match(node(folder, bin, 'run', 'a-leader-has-a-majority', '--print').stdout, /Election Safety/);
+  t.match(node(folder, bin, 'run', 'longest-log-leads', '--print').stdout, /Outcome/);
+  t.equal(node(folder, bin, 'watch', '3').status, 2, 'there are no exercises yet');
+
+  node(folder, bin, 'init', 'my raft');
+  const project = join(folder, 'my raft');
+  const exercise = join(project, 'chapters/03-voting/exercise.ts');
+  t.match(node(project, bin, 'watch', '3', '--once').stdout, /Hint: npx raft-notebook hint 3/);
+  const solved = solutionText(chapterNamed('03-voting'))
+    .replaceAll("'../../", "'raft-notebook/")
+    .replaceAll("'../", "'raft-notebook/chapters/");
+  writeFileSync(exercise, solved);
+  rmSync(join(project, 'chapters/13-database'), { recursive: true });
+  t.match(
+    node(folder, bin, 'init', 'my raft').stdout,
+    /^Added chapters\/13-database\/exercise\.ts, chapters\/13-database\/bug\.ts\. /,
+  );
+  t.equal(readFileSync(exercise, 'utf8'), solved);
+  const { stdout } = node(join(project, 'chapters'), bin, 'grade', '3');
+  t.match(stdout, /30 of 30 points/);
+  t.doesNotMatch(stdout, /Note:/);
+  t.match(node(project, bin, 'run', '3', '--exercise', '--print').stdout, /with your node/);
+  const tsc = join(folder, 'node_modules/typescript/bin/tsc');
+  t.equal(node(project, tsc).stdout, '', 'an editor finds all types');
+
+  const server = spawn(process.execPath, [bin, 'notebook'], { cwd: folder, env });
+  t.teardown(() => server.kill());
+  const [address] = /http\S+/.exec(String(await once(server.stdout, 'data')));
+  for (const page of [
+    'chapters/03-voting/index.html',
+    'notebook/notebook.js',
+    'traces/05-conflict-backoff/figure-8.svg',
+    'workshop/grading-worker.js',
+  ]) {
+    t.equal((await fetch(address.replace('localhost', '127.0.0.1') + page)).status, 200, page);
+  }
+  server.kill();
+  // This also waits for its children, which have the same pipes.
+  await once(server, 'close');
+
+  node(folder, bin, 'init', 'my course', '--course');
+  const course = ['grade', exercise, '--course', 'my course'];
+  t.match(node(folder, bin, ...course).stdout, /35 of 35 points/);
+  const tape = join(folder, 'node_modules/tape/bin/tape');
+  t.match(node(folder, tape, 'my course/03-voting/course.ts').stdout, /# pass +1\n/);
+
+  const examples = writeExamples(folder);
+  const strict = ['--noEmit', '--strict', '--module', 'nodenext', '--allowImportingTsExtensions'];
+  const types = textOf('test/apps/api/types.ts').replaceAll(
+    '../../../apps/api/index.ts',
+    'raft-notebook',
+  );
+  writeFileSync(join(folder, 'types.ts'), types);
+  t.equal(
+    node(folder, tsc, ...strict, ...examples, 'types.ts').stdout,
+    '',
+    'the examples have the right types',
+  );
+  for (const example of examples) {
+    const { status, stdout, stderr } = node(
+      folder,
+      '--require',
+      require.resolve('tsx/cjs'),
+      example,
+    );
+    t.ok(status === 0 && stdout.includes('# ok'), `${example} ${stderr}`);
+  }
+  const imported = "import { Run } from 'raft-notebook'; console.log(typeof Run)";
+  t.equal(node(folder, '--input-type=module', '--eval', imported).stdout.trim(), 'function');
+  followInit(t, folder, bin);
+  t.deepEqual(stamps(), before, 'nothing has written into the installation');
+});
+
+test('installed from a git URL, it has the files of the tarball, and a project reuses its build', (t) => {
+  const folder = installedFrom(gitUrl(), 'from a git URL', '--allow-git=root');
+  const [fromGit, fromTarball] = [folder, join(home, 'from a tarball')].map((each) =>
+    filesIn(join(each, 'node_modules/raft-notebook')),
+  );
+  const differing = [...new Set([...fromGit.keys(), ...fromTarball.keys()])].filter(
+    (file) => !fromGit.get(file)?.equals(fromTarball.get(file) ?? Buffer.of(0)),
+  );
+  t.ok(fromGit.size > 1000);
+  t.deepEqual(differing, []);
+  followInit(t, folder, join(folder, 'node_modules/raft-notebook/bin/raft-notebook.js'), true);
+  t.end();
+});

@@ -13,7 +13,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { BuildOptions } from 'esbuild';
-import { context } from 'esbuild';
+import { context, stop } from 'esbuild';
 import { lessonOnSite } from '../stress/report/lessons.ts';
 import { UnusableLog } from '../../lib/lines.ts';
 import { judgeRecording } from '../stress/judge/groups.ts';
@@ -151,8 +151,9 @@ export const command = subcommand(
             throw error instanceof UnusableLog ? new UsageError(error.message) : error;
           });
     const free = await firstFree(port === undefined ? usualPorts : [port]);
-    process.once('SIGINT', () => process.exit());
-    process.once('SIGTERM', () => process.exit());
+    // esbuild's server would outlive a process that takes a while to delete its folder.
+    const quit = () => void stop().finally(() => process.exit());
+    process.once('SIGINT', quit).once('SIGTERM', quit);
     const { address } = await serve(await siteFolder(), free, moment);
     const where = moment
       ? `recording is at ${address}recording.html`
