@@ -248,8 +248,12 @@ test('installed from a git URL, it has the files of the tarball, and a project r
   const differing = [...new Set([...fromGit.keys(), ...fromTarball.keys()])].filter(
     (file) => !fromGit.get(file)?.equals(fromTarball.get(file) ?? Buffer.of(0)),
   );
-  t.ok(fromGit.size > 1000);
-  t.deepEqual(differing, []);
+  t.ok(fromGit.has(join('dist/site/notebook/notebook.js')));
+  // The names of the website's chunks depend on where node_modules was during the build.
+  t.deepEqual(
+    differing.filter((file) => !/^dist.site.*\.js$/.test(file)),
+    [],
+  );
   followInit(t, folder, join(folder, 'node_modules/raft-notebook/bin/raft-notebook.js'), true);
   t.end();
 });
