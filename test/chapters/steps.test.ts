@@ -12,6 +12,7 @@ import { exerciseFile } from '../../lib/scenario/files.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { withRules } from '../apps/cli/solutions.ts';
 import { chapterNamed } from '../support.ts';
+import { isLong } from '../tiers.ts';
 
 const chapters = gradedChapters.filter(({ steps }) => steps);
 
@@ -66,7 +67,7 @@ async function worksIn(chapter: Chapter, text: string) {
 }
 
 test('a student is told that a step works once it is written, although our rules stand in for the rest', async (t) => {
-  for (const chapter of chapters) {
+  for (const chapter of isLong ? chapters : chapters.slice(0, 1)) {
     for (const count of chapter.steps.keys()) {
       const text = afterSteps(chapter, count);
       t.deepEqual(

@@ -11,6 +11,7 @@ import type { PlainState } from '../../bugs/variants/plain-voting.ts';
 import { plainVoting } from '../../bugs/variants/plain-voting.ts';
 import { withFollowers } from '../../plain/followers.ts';
 import { chapterNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
 
 function explained(name: string, node: RaftNode, stopsAtFailure = true) {
   const chapter = chapterNamed(name);
@@ -89,17 +90,21 @@ test('a node that restarts without its vote is wrong there, and in no rule', (t)
   t.end();
 });
 
-test('a node that writes the same as ours, but in two writes, is told which rule writes it', (t) => {
-  const { node = voting } = bugs.find(({ name }) => name === 'log-gone-before-its-snapshot') ?? {};
-  t.equal(
-    causeIn('10-snapshots', {
-      init: (...given) => node.init(...given),
-      step: (...given) => node.step(...given),
-    })?.rule,
-    'compact-log',
-  );
-  t.end();
-});
+longTest(
+  'a node that writes the same as ours, but in two writes, is told which rule writes it',
+  (t) => {
+    const { node = voting } =
+      bugs.find(({ name }) => name === 'log-gone-before-its-snapshot') ?? {};
+    t.equal(
+      causeIn('10-snapshots', {
+        init: (...given) => node.init(...given),
+        step: (...given) => node.step(...given),
+      })?.rule,
+      'compact-log',
+    );
+    t.end();
+  },
+);
 
 test('a mistake is found in a table of followers with names of its own', (t) => {
   const guessing = chapterNamed('05-conflict-backoff').node.edited(
@@ -125,7 +130,7 @@ test('if two rules explain a step equally well, neither is named', (t) => {
   t.end();
 });
 
-test('swapping names the cause of a flood, and of a wait that is too long to shorten', (t) => {
+longTest('swapping names the cause of a flood, and of a wait that is too long to shorten', (t) => {
   const flooding = chapterNamed('01-roles').node.without('become-leader', 'is a candidate');
   const stuck = chapterNamed('06-partitions').node.edited('count-acknowledgment', (rule) => ({
     ...rule,

@@ -12,7 +12,7 @@ import { bugs } from '../../bugs/bugs.ts';
 import { rewardedIn } from './stopping.ts';
 
 test('a node that stops after its first election, or knows runs by heart, gets at most a third', (t) => {
-  t.deepEqual(['01-roles', '03-voting', '12-paxos'].map(assignmentNamed).flatMap(rewardedIn), []);
+  t.deepEqual(rewardedIn(assignmentNamed('01-roles')), []);
   t.end();
 });
 

@@ -10,8 +10,9 @@ import { byRule } from '../../../lib/rules/by-rule.ts';
 import { LimitError } from '../../../lib/sandbox/errors.ts';
 import { runActs, shorten } from '../../../lib/search/shorten.ts';
 import { together } from '../../bugs/together.ts';
+import { longTest } from '../../tiers.ts';
 
-test('a wait of thousands of steps is not replayed rule by rule', (t) => {
+longTest('a wait of thousands of steps is not replayed rule by rule', (t) => {
   const assignment = assignmentNamed('10-snapshots');
   const faulty = together.find(({ name }) => name === 'new-snapshot-restarts-the-transfer').node;
   const rules = byRule(faulty);

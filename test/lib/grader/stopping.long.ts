@@ -11,7 +11,7 @@ import { rewardedIn } from './stopping.ts';
 test('a node that stops after its first election, or knows runs by heart, never gets more than a third', (t) => {
   const names = [...chapters, ...milestones].map(({ name }) => name);
   const all = [...names, ...featureNames, featureNames.join('+')];
-  for (const name of isNightly ? all : ['06-partitions', 'capstone-elect'])
+  for (const name of isNightly ? all : ['03-voting', '06-partitions', '12-paxos', 'capstone-elect'])
     t.deepEqual(rewardedIn(assignmentNamed(name)), [], name);
   t.end();
 });

@@ -15,6 +15,7 @@ import { pointsFor } from '../../../apps/grader/points.ts';
 import { graded } from '../../../tools/zoo.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { chapterNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
 
 function verdictOn(chapter: string, node: RaftNode) {
   const { assignment, verdict } = graded({ chapter, node });
@@ -51,7 +52,7 @@ test("a wrong condition is shown with the student's own value, and its line", (t
   t.end();
 });
 
-test('the main message fits on 80×24, and the harm is said once', (t) => {
+longTest('the main message fits on 80×24, and the harm is said once', (t) => {
   for (const name of [
     'half-elects',
     'heartbeats-too-rare',

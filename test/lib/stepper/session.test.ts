@@ -2,16 +2,16 @@
 
 import test from 'tape';
 import { chapters } from '../../../chapters/chapters.ts';
-import { record } from '../../../lib/scenario/scenario.ts';
 import { viewOf } from '../../../lib/stepper/keys.ts';
 import type { Scene } from '../../../lib/stepper/scene.ts';
 import { sceneOf } from '../../../lib/stepper/scene.ts';
 import { openChallenge } from '../../../lib/stepper/open-challenge.ts';
 import { sessionOf } from '../../../lib/stepper/session.ts';
 import { stageOf } from '../../../lib/stepper/stage.ts';
-import { chapterNamed } from '../../support.ts';
+import { chapterNamed, shownRuns } from '../../support.ts';
 import { chapter, playerOf, twice } from './players.ts';
 import { sceneNamed } from './scenes.ts';
+import { longTest } from '../../tiers.ts';
 
 function readerOf(scene: Scene) {
   const stages = { count: 1, at: () => stageOf(scene) };
@@ -73,13 +73,12 @@ test('a log, and a run of other nodes, say that they cannot be continued', (t) =
 
 test('every scenario can be taken over at its end', (t) => {
   const refused = chapters.flatMap((each) =>
-    each.scenarios.filter((scenario) => {
-      const { trace } = record(each, scenario);
-      return typeof stageOf(sceneOf(each, trace)).turnAt(trace.steps.length) === 'string';
-    }),
+    shownRuns(each).filter(
+      ({ trace }) => typeof stageOf(sceneOf(each, trace)).turnAt(trace.steps.length) === 'string',
+    ),
   );
   t.same(
-    refused.map(({ name }) => name),
+    refused.map(({ scenario }) => scenario.name),
     [],
   );
   t.end();
@@ -137,7 +136,7 @@ test('a lost position says so without a tick, and b goes back to before the losi
   t.end();
 });
 
-test('every challenge is won by typing its solution', (t) => {
+longTest('every challenge is won by typing its solution', (t) => {
   for (const each of chapters) {
     for (const { name, solution } of each.challenges ?? []) {
       t.ok(

@@ -6,6 +6,7 @@ import { checks } from '../../../../apps/stress/judge/checks.ts';
 import { chapterNamed } from '../../../support.ts';
 import type { Mail } from './script.ts';
 import { Script } from './script.ts';
+import { isLong } from '../../../tiers.ts';
 
 function watched(chapter: string, seed: number) {
   const nodes = ['A', 'B', 'C', 'D', 'E'].slice(0, 3 + (seed % 3));
@@ -34,7 +35,7 @@ function watched(chapter: string, seed: number) {
 }
 
 test('the messages of our own rules break no rule, and all rules are on', (t) => {
-  const seeds = Number(process.env.SEEDS ?? 6);
+  const seeds = Number(process.env.SEEDS ?? (isLong ? 6 : 1));
   for (const chapter of ['08-persistence', '10-snapshots', '13-database'])
     for (let seed = 1; seed <= seeds; seed++) {
       const { finding, vocabulary, elections } = watched(chapter, seed);

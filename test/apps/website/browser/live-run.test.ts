@@ -19,6 +19,7 @@ import type { LiveRun } from '../../../../apps/website/browser/live-run.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
 import { withMove } from '../../../../apps/website/browser/moves.ts';
 import { runIn } from '../../../../apps/website/browser/opened.ts';
+import { longTest } from '../../../tiers.ts';
 
 const scenario = scenarioOf(chapter, 'one-vote-a-term');
 const recorded = asRecorded(chapter, scenario);
@@ -135,7 +136,7 @@ test("a graded run shows what a student's nodes did, and not ours", (t) => {
   t.end();
 });
 
-test('each run that shows what breaks without a part ends in what its page says', (t) => {
+longTest('each run that shows what breaks without a part ends in what its page says', (t) => {
   for (const each of chapters.slice(0, 6)) {
     const wrong = knownFindings(each)
       .filter(hasRun)

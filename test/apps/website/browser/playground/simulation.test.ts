@@ -13,6 +13,7 @@ import {
   open,
   setupOf,
 } from '../../../../../apps/website/browser/playground/address.ts';
+import { longTest } from '../../../../tiers.ts';
 
 const usual = { chapter, size: 5, without: [] };
 const start = (options = usual) => new Simulation(setupOf(options));
@@ -113,7 +114,7 @@ test('a link that was cut off anywhere, or changed to nonsense, is called damage
   t.end();
 });
 
-test('a link to a huge run is refused, and the biggest runs of the playground open', (t) => {
+longTest('a link to a huge run is refused, and the biggest runs of the playground open', (t) => {
   const address = addressOf(usual, start());
   for (const field of ['step=99999999999999', `moves=${'0.130.crash+A_'.repeat(100_000)}`])
     t.match(open(`${field}&${address}`).warning, /more than the playground can replay/);
