@@ -45,7 +45,7 @@ export const describedBy = {
   'obeys-old-term': [checks.olderTerm],
   // A lab may apply the wrong entry before its messages prove why.
   'skips-prev-check': [checks.previousEntry, checks.stateMachineSafety],
-  'truncates-on-late-append': [checks.entriesAreKept],
+  'truncates-on-late-append': [checks.entriesAreKept, checks.upToDate],
   'leader-overwrites': [checks.appendOnly],
   'restamps-entries': [checks.logMatching, checks.entriesAreKept],
   'leader-drops-entries': [checks.completeness, checks.appendOnly],
