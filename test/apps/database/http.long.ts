@@ -43,7 +43,7 @@ test('keys and values come back exactly', async (t) => {
   const keys = ['//users/z', '/z', '/a\\b', '/a/b', '/a/../b', '/b'];
   for (const key of keys) await ask('PUT', key, key);
   for (const key of keys) t.equal(await client.get(key.slice(1)), key);
-  const texts = ['.', '..', ' a \n\n', '\uFEFFé', 'a+b=c? if %41', '<deleted>'];
+  const texts = ['.', '..', ' a \n\n', '\uFEFFé', 'a+b=c? if %41', '<deleted>', 'no'];
   await Promise.all(texts.map((each) => client.set(each, each)));
   for (const each of texts) t.equal(await client.get(each), each);
   t.deepEqual(await ask('GET', '/b'), [200, '/b\n']);

@@ -8,6 +8,7 @@ import { persistence } from '../../../chapters/08-persistence/persistence.ts';
 import { electionSafety } from '../../../lib/checks/election-properties.ts';
 import { fieldOf, leaderOfTerm, noNode } from '../../../lib/cluster/questions.ts';
 import { nodeError, Run } from '../../../lib/cluster/run.ts';
+import { chapterNamed } from '../../support.ts';
 import type { Step } from '../../../lib/cluster/step.ts';
 import { scriptedTiming } from '../../../lib/cluster/random.ts';
 import type { NodeState, RaftNode } from '../../../lib/node/contract.ts';
@@ -207,5 +208,13 @@ test('an answer that begins with yes or no, as in a stored trace, needs no choic
   const run = fresh(voting);
   run.ask('Does A lead?', 'No. It has only one vote.');
   t.deepEqual(run.timeout('A').choices, ['No', 'Yes']);
+  t.end();
+});
+
+test('a partition replaces the cuts before it', (t) => {
+  const run = new Run(chapterNamed('03-voting').node, { nodes: ['A', 'B', 'C'] });
+  run.partition(['A'], ['B', 'C']);
+  run.partition(['A', 'B'], ['C']);
+  t.deepEqual([run.cluster.connected('A', 'B'), run.cluster.connected('B', 'C')], [true, false]);
   t.end();
 });
