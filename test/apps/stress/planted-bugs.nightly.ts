@@ -34,9 +34,11 @@ for (const kind of ['Maelstrom', '6.5840'])
             kind === 'Maelstrom'
               ? ['--exec', ownNode(`--bug ${bug}`), ...faults]
               : [ownLab, '--real-time'];
-          const { says, code } = await runStress(t, args, { BUG: bug });
-          // If a bug keeps the nodes from ever serving, there is nothing to judge.
-          if (code === 0 || says.includes('Could not judge')) return void missed.push(bug);
+          let { says, code } = await runStress(t, args, { BUG: bug });
+          // By chance, a bug keeps the nodes from ever serving. Then there is nothing to judge.
+          if (says.includes('Could not judge'))
+            ({ says, code } = await runStress(t, args, { BUG: bug }));
+          if (code === 0) return void missed.push(bug);
           t.ok(
             fitting.some(({ name }) => says.includes(` rule ${name} `)),
             `${bug}: ${says.slice(0, 400)}`,
