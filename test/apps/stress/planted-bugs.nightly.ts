@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { checks } from '../../../apps/stress/judge/checks.ts';
 import { root } from '../../../lib/root.ts';
 import { describedBy, labOnly, ownLab, ownNode, runStress, scratchFolder } from './command.ts';
 
@@ -39,8 +40,10 @@ for (const kind of ['Maelstrom', '6.5840'])
           if (says.includes('Could not judge'))
             ({ says, code } = await runStress(t, args, { BUG: bug }));
           if (code === 0) return void missed.push(bug);
+          // In real time, the clients may see a wrong entry before any message proves it.
+          const seen = bug === 'skips-prev-check' ? [checks.linearizability] : [];
           t.ok(
-            fitting.some(({ name }) => says.includes(` rule ${name} `)),
+            [...fitting, ...seen].some(({ name }) => says.includes(` rule ${name} `)),
             `${bug}: ${says.slice(0, 400)}`,
           );
           t.comment(`${bug}: ${/time (\S+ s)/.exec(says)?.[1]}`);
