@@ -50,7 +50,8 @@ export function writeRun(
 }
 
 function pictureOf(trace: Trace, step?: number): Pick<TestResult, 'picture'> {
-  const { steps } = trace.header;
+  const { steps, violation } = trace.header;
+  const facts = violation && [violation.earlier, violation.later];
   const folded = steps > stepsInPicture.whole ? steps - stepsInPicture.end : 0;
   const shown = trace.steps.map((each) => ({
     ...each,
@@ -59,7 +60,7 @@ function pictureOf(trace: Trace, step?: number): Pick<TestResult, 'picture'> {
     ...(each.step === step && { note: 'This is where it goes wrong.' }),
   }));
   try {
-    return { picture: diagramOf({ ...trace, steps: shown }) };
+    return { picture: diagramOf({ ...trace, steps: shown }, facts) };
   } catch {
     return {};
   }

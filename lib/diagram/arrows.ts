@@ -37,8 +37,9 @@ export function arrowsOf(
       .map((node) => side * (layout.x(node) - from.x))
       .filter((length) => length > 0);
     const length = Math.min(side * (layout.x(message.to) - from.x), ...walls);
+    const arrives = !isLost && sent.endsAt !== undefined;
     const to = {
-      x: from.x + side * (isLost ? length - layout.column / 2 : length),
+      x: from.x + side * (arrives ? length : length - layout.column / (isLost ? 2 : 6)),
       y: layout.y(endsAt) + (endsAt === sentAt ? 14 : 0),
     };
     const others = marks

@@ -4,6 +4,8 @@ import type { World } from '../cluster/world.ts';
 import { worldsOf } from '../moment/worlds.ts';
 import { isReply } from '../node/contract.ts';
 import { color, darkStyle } from '../picture/colors.ts';
+import { readable } from '../trace/readable.ts';
+import type { FactRecord } from '../trace/trace.gen.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Arrow } from './arrows.ts';
 import { arrowsOf, drawArrow, drawCross, drawHead, drawLabel, labelsOf } from './arrows.ts';
@@ -28,22 +30,26 @@ import { style } from './style.ts';
 import { element, picture, textElement } from './svg.ts';
 
 /** What a diagram shows, and where. */
-export function partsOf(trace: Trace) {
-  const selection = selectionOf(trace);
-  const layout = layoutOf(trace, rowsOf(trace, selection));
+export function partsOf(trace: Trace, facts: readonly FactRecord[] = []) {
+  const selection = selectionOf(trace, facts);
+  const layout = layoutOf(trace, rowsOf(trace, selection, facts));
   const marks = marksOf(worldsOf(trace), layout);
   const arrows = arrowsOf(selection.messages, worldsOf(trace), layout, marks);
   return { layout, marks, arrows, labels: labelsOf(arrows, layout, marks) };
 }
 
-/** Draws a trace. The same trace gives the same text. */
-export function diagramOf(trace: Trace): string {
+/** Draws a trace. The same trace gives the same text. The step of a fact is drawn with all that it sends, and labeled with the fact. */
+export function diagramOf(recorded: Trace, facts: readonly FactRecord[] = []): string {
+  const trace = readable(recorded);
   const { header } = trace;
   const worlds = worldsOf(trace);
-  const { layout, marks, arrows, labels } = partsOf(trace);
+  const { layout, marks, arrows, labels } = partsOf(trace, facts);
   const height = layout.bottom + 68;
   const isWhole = arrows.length === messagesOf(trace).size;
-  const notes = header.log ? [onlyVotes] : isWhole ? [] : [leftOut];
+  const notes = [
+    ...(header.log ? [onlyVotes] : isWhole ? [] : [leftOut]),
+    ...(arrows.some(({ sent }) => sent.endsAt === undefined) ? [inFlight] : []),
+  ];
   const key = drawKey(signsOf(worlds, layout, marks, arrows), layout.width, height, notes);
   const drawn = element(
     'g',
@@ -68,6 +74,7 @@ export function diagramOf(trace: Trace): string {
 
 const leftOut =
   'Messages that change nothing or never arrive are left out, unless they are the point.';
+const inFlight = 'An arrow that stops short is a message that is still on its way.';
 const onlyVotes =
   'Of the messages, only requests that got a vote and the deciding votes are drawn.';
 

@@ -7,6 +7,7 @@ import { gistOf } from '../narrator/messages.ts';
 import { sayDisk, tell } from '../narrator/narrator.ts';
 import { phrasesIn, sayOutcome } from '../narrator/outcome.ts';
 import { refusalIn } from '../narrator/refusals.ts';
+import type { FactRecord } from '../trace/trace.gen.ts';
 import type { Trace, TraceStep } from '../trace/trace.ts';
 import { crashesWithin, statesOf } from '../trace/trace.ts';
 import { list } from '../trace/words.ts';
@@ -19,7 +20,7 @@ export interface Row {
 }
 
 /** Steps that follow each other share a row if their order makes no difference. */
-export function rowsOf(trace: Trace, { steps, messages }: Selection): Row[] {
+export function rowsOf(trace: Trace, { steps, messages }: Selection, facts: readonly FactRecord[]): Row[] {
   const states = statesOf(trace);
   const arrivals = new Map(messages.map((sent) => [sent.id, sent]));
   const senders = new Set(messages.map(({ sentAt }) => sentAt));
@@ -42,7 +43,12 @@ export function rowsOf(trace: Trace, { steps, messages }: Selection): Row[] {
     if (row && joins(row, step)) row.push(step);
     else rows.push([step]);
   }
-  return rows.map((row) => ({ steps: row, says: sayRow(trace, row) }));
+  return rows.map((row) => {
+    const found = facts
+      .filter((fact) => row.some(({ step }) => step === fact.step))
+      .map(({ step, says }) => `Step ${step}: ${says}.`);
+    return { steps: row, says: [sayRow(trace, row), ...found].filter(Boolean).join(' ') };
+  });
 }
 
 const isBroadcast = (one: SentMessage, other: SentMessage): boolean =>

@@ -6,6 +6,7 @@ import { collected, hasGrown } from '../narrator/outcome.ts';
 import { refusalIn } from '../narrator/refusals.ts';
 import { sameContent } from '../node/canonical.ts';
 import type { NodeState } from '../node/contract.ts';
+import type { FactRecord } from '../trace/trace.gen.ts';
 import type { Trace, TraceStep } from '../trace/trace.ts';
 import { crashesWithin, cutsAfter, prologueOf, statesOf } from '../trace/trace.ts';
 import type { SentMessage } from './messages.ts';
@@ -17,11 +18,15 @@ export interface Selection {
 }
 
 /** What matters by itself, and the chain of messages that has led to it. Of the steps before the start, only cut links are left. */
-export function selectionOf(trace: Trace): Selection {
+export function selectionOf(trace: Trace, facts: readonly FactRecord[] = []): Selection {
   const start = prologueOf(trace);
   const all = messagesOf(trace);
-  const shown = new Set(trace.steps.slice(start).filter(judgeOf(trace)));
-  const messages: SentMessage[] = [];
+  const hasFact = (step: number) => step > start && facts.some((fact) => fact.step === step);
+  const evidence = [...all.values()].filter(({ sentAt, isCopy }) => hasFact(sentAt) && !isCopy);
+  const matters = judgeOf(trace);
+  const isEvidence = (step: number) => hasFact(step) || evidence.some(({ endsAt }) => endsAt === step);
+  const shown = new Set(trace.steps.slice(start).filter((each) => matters(each) || isEvidence(each.step)));
+  const messages = evidence.filter(({ endsAt }) => endsAt === undefined);
   // A set also visits what is added on the way.
   for (const { act, message: id = 0 } of shown) {
     const sent = act.type === 'duplicate' ? undefined : all.get(id);
@@ -32,7 +37,7 @@ export function selectionOf(trace: Trace): Selection {
   }
   const blocked = [...all.values()].filter(({ sentAt, endsAt }) => {
     const sender = trace.steps[sentAt - 1];
-    return endsAt === sentAt && sender && shown.has(sender) && isCommented(sender);
+    return endsAt === sentAt && sender && shown.has(sender) && (isCommented(sender) || hasFact(sentAt));
   });
   return {
     steps: [...cutsAfter(trace, start), ...shown].sort((one, other) => one.step - other.step),

@@ -7,7 +7,6 @@ import type { Assignment } from '../scenario/assignment.ts';
 import { chapterOf } from '../scenario/assignment.ts';
 import { recordRun } from '../scenario/scenario.ts';
 import { startingFrom } from '../scenario/start.ts';
-import type { EffectRecord } from '../trace/trace.gen.ts';
 import type { Trace } from '../trace/trace.ts';
 import { ContractKeeper } from './contract.ts';
 import { findingsOf } from './findings.ts';
@@ -73,30 +72,11 @@ function recorded(
     },
   );
   if (keeper.broken !== undefined || keeper.limit?.isFinal) return undefined;
-  const steps = trace.steps.map((step) =>
-    step.effects ? { ...step, effects: step.effects.map(recordable) } : step,
-  );
+  const { steps } = trace;
   return {
     header: { ...trace.header, ...findingsOf(assignment, failure, steps.length, cause) },
     steps,
   };
-}
-
-/** A node may leave out `leaderId`, and give its entries more fields, such as their index. A trace has no place for either. */
-function recordable(effect: EffectRecord): EffectRecord {
-  if (effect.type === 'answer') return { ...effect, leaderId: effect.leaderId || null };
-  if (effect.type !== 'persist' || !effect.fields.log?.entries) return effect;
-  const { fields } = effect;
-  const entries = effect.fields.log.entries.map(
-    ({ term, command, client, sequence, configuration }) => ({
-      term,
-      command,
-      ...(client && { client }),
-      ...(sequence && { sequence }),
-      ...(configuration && { configuration }),
-    }),
-  );
-  return { ...effect, fields: { ...fields, log: { ...fields.log, entries } } };
 }
 
 /** The stepper explains a step that names its rules by our conditions. That is true only if our node does the same. */

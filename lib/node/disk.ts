@@ -84,9 +84,10 @@ const overwritten = (saved: Saved, { log, ...fields }: Write): Saved => ({
 
 function overwrittenLog(log: Log, write: LogWrite): Log {
   const { upTo, lastIncludedIndex, lastIncludedTerm = 0, from, entries = [] } = write;
-  const cut = upTo === undefined ? log : log.upTo(upTo);
+  // A program in another language may write null for a part that it leaves out.
+  const cut = typeof upTo === 'number' ? log.upTo(upTo) : log;
   const rest =
-    lastIncludedIndex === undefined ? cut : cut.compactedTo(lastIncludedIndex, lastIncludedTerm);
+    typeof lastIncludedIndex === 'number' ? cut.compactedTo(lastIncludedIndex, lastIncludedTerm) : cut;
   if (from === undefined || entries.length === 0) return rest;
   const first = rest.lastIncludedIndex + 1;
   if (from < first || from > rest.lastIndex + 1) {

@@ -6,6 +6,7 @@ import { Run } from '../cluster/run.ts';
 import type { Act, Step } from '../cluster/step.ts';
 import type { RaftNode } from '../node/contract.ts';
 import { changedFields } from '../rules/step.ts';
+import { recordable } from '../trace/recordable.ts';
 import type { Outcome, Shows, Trace, TraceHeader, TraceStep } from '../trace/trace.ts';
 import type { Property } from '../checks/property.ts';
 import type { ClusterOptions } from '../cluster/cluster.ts';
@@ -274,7 +275,7 @@ function traceStep(number: number, step: Step): TraceStep {
 function traceEffects({ effects = [], sent = [] }: Step): object[] {
   const envelopes = sent.values();
   return effects.map((effect) => {
-    if (effect.type !== 'send') return effect;
+    if (effect.type !== 'send') return recordable(effect);
     const { id, lost } = envelopes.next().value ?? {};
     return { type: 'send', id, message: effect.message, ...(lost && { lost }) };
   });

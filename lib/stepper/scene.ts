@@ -5,6 +5,7 @@ import { momentsOf } from '../moment/moment.ts';
 import { turningPointsOf } from '../narrator/turning-points.ts';
 import type { Chapter } from '../scenario/scenario.ts';
 import { nodeOf } from '../scenario/scenario.ts';
+import { readable } from '../trace/readable.ts';
 import type { Disks, InFlight, Question, Trace, TraceStep, TurningPoint } from '../trace/trace.ts';
 import { disksOf, downOf, hasDisks, inFlightOf, prologueOf, statesOf } from '../trace/trace.ts';
 import type { Table } from './table.ts';
@@ -32,9 +33,11 @@ export interface Scene extends Table {
 
 export function sceneOf(
   chapter: Chapter,
-  trace: Trace,
-  points: readonly TurningPoint[] = turningPointsOf(trace, momentsOf(trace)),
+  recorded: Trace,
+  named?: readonly TurningPoint[],
 ): Scene {
+  const trace = readable(recorded);
+  const points = named ?? turningPointsOf(trace, momentsOf(trace));
   const states = statesOf(trace);
   const scene = {
     chapter,

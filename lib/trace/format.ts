@@ -1,6 +1,7 @@
 // The text of a trace. The schema validates each line, and a few checks make sure that the lines fit together.
 
 import type { ErrorObject, ValidateFunction } from 'ajv/dist/2020.js';
+import { readable } from './readable.ts';
 import { disksOf, inFlightOf, TraceError } from './trace.ts';
 import type { Trace, TraceHeader } from './trace.ts';
 import { validateHeader, validateStep } from './validate.gen.cjs';
@@ -59,7 +60,7 @@ function checkRun(trace: Trace, file: string): void {
   const expected = `${header.steps} steps as the header says, found ${count}`;
   expect(count + 2, count === header.steps, expected);
   try {
-    disksOf(trace);
+    disksOf(readable(trace));
   } catch (error) {
     throw new TraceError(file, undefined, error instanceof Error ? error.message : String(error));
   }

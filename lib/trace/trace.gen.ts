@@ -7,6 +7,10 @@ export type Line = TraceLine | ProtocolLine;
 export type TraceLine = TraceHeader | TraceStep;
 export type NodeName = string;
 /**
+ * Any other value. States, messages, and writes are recorded as the node gave them, and a submitted node may have forms of its own. lib/trace/readable.ts puts them into the usual ones.
+ */
+export type OwnForm = never;
+/**
  * The client that asks.
  */
 export type ClientName = string;
@@ -166,15 +170,15 @@ export interface TraceHeader {
  */
 export interface NodeRecord {
   id: NodeName;
-  peers: NodeName[];
+  peers: NodeName[] | OwnForm;
   role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
-  currentTerm?: number;
-  votedFor?: NodeName | null;
-  log?: EntryRecord[] | CompactedLogRecord;
-  snapshot?: SnapshotRecord | null;
-  configuration?: ConfigurationRecord;
-  commitIndex?: number;
-  lastApplied?: number;
+  currentTerm?: number | OwnForm;
+  votedFor?: NodeName | null | OwnForm;
+  log?: EntryRecord[] | CompactedLogRecord | OwnForm;
+  snapshot?: SnapshotRecord | null | OwnForm;
+  configuration?: ConfigurationRecord | OwnForm;
+  commitIndex?: number | OwnForm;
+  lastApplied?: number | OwnForm;
   [k: string]: unknown;
 }
 /**
@@ -421,9 +425,9 @@ export interface MessageRecord {
   type: string;
   from: NodeName;
   to: NodeName;
-  term?: number;
-  voteGranted?: boolean;
-  success?: boolean;
+  term?: number | OwnForm;
+  voteGranted?: boolean | OwnForm;
+  success?: boolean | OwnForm;
   [k: string]: unknown;
 }
 export interface ElectionTimeoutRecord {
@@ -478,10 +482,10 @@ export interface PersistRecord {
  * What is written to disk: fields with their values, and of the log what changes in it.
  */
 export interface WriteRecord {
-  currentTerm?: number;
-  votedFor?: NodeName | null;
-  snapshot?: SnapshotRecord | null;
-  log?: LogWriteRecord;
+  currentTerm?: number | OwnForm;
+  votedFor?: NodeName | null | OwnForm;
+  snapshot?: SnapshotRecord | null | OwnForm;
+  log?: LogWriteRecord | OwnForm;
   [k: string]: unknown;
 }
 /**
@@ -507,9 +511,9 @@ export interface AnswerRecord {
   type: 'answer';
   command: string;
   applied: boolean;
-  leaderId: NodeName | null;
-  client?: ClientName;
-  sequence?: Sequence;
+  leaderId: string | null;
+  client?: string;
+  sequence?: number;
   /**
    * What the state machine gave back.
    */

@@ -4,21 +4,22 @@ exports.validateHeader = validate20;
 const schema31 = {"$id":"TraceHeader","$ref":"trace.schema.json#/$defs/TraceHeader"};
 const schema33 = {"title":"TraceHeader","description":"The first line: which run this is, and where it starts.","type":"object","additionalProperties":false,"required":["format","version","chapter","scenario","title","about","nodes","initial","outcome","steps"],"properties":{"format":{"const":"raft-notebook-trace"},"version":{"const":1,"description":"The version of this format."},"chapter":{"type":"string","pattern":"^[0-9]{2}-[a-z0-9-]+$"},"scenario":{"type":"string","pattern":"^[a-z0-9-]+$"},"title":{"type":"string","minLength":1},"about":{"type":"string","minLength":1},"seed":{"type":"integer","description":"There when the run was drawn from a seed."},"log":{"const":true,"description":"There when it shows the log of a real system, which no rules have made. Then the time of a step is a line of that log."},"variant":{"type":"string","description":"There when a variant of the chapter's rules ran it."},"myth":{"type":"string","pattern":"^[a-z0-9-]+$","description":"There when a false claim about Raft, written as an edit of the chapter's rules, ran it."},"without":{"description":"There when the chapter's rules ran it without one of them, without one condition of it, or with one as the chapter before had it.","type":"object","additionalProperties":false,"required":["rule"],"properties":{"rule":{"type":"string","minLength":1},"condition":{"type":"string","minLength":1},"asBefore":{"const":true},"besides":{"type":"string","minLength":1}}},"given":{"const":true,"description":"There when the nodes start from given states, not fresh."},"clockRates":{"description":"There when the clocks of some nodes run too fast or too slow: their rates.","type":"object","additionalProperties":{"type":"number","exclusiveMinimum":0}},"nodes":{"type":"array","minItems":1,"uniqueItems":true,"items":{"$ref":"#/$defs/NodeName"}},"initial":{"description":"The state in which each node starts.","type":"object","additionalProperties":{"$ref":"#/$defs/NodeRecord"}},"story":{"description":"There when the author has given the reasons for a walkthrough.","type":"object","additionalProperties":false,"required":["stake","teaches"],"properties":{"stake":{"type":"string","description":"What is at stake, for a reader who knows nothing of the run. It may give away the end."},"teaches":{"type":"string","description":"What to learn from it."}}},"sites":{"description":"There when it matters where the nodes are: those of each data center.","type":"array","items":{"type":"array","items":{"$ref":"#/$defs/NodeName"}}},"shows":{"$ref":"#/$defs/Shows"},"turningPoints":{"description":"There when the author has named the moments that matter, in their order. The first sets up the story.","type":"array","items":{"$ref":"#/$defs/TurningPoint"}},"violation":{"$ref":"#/$defs/ViolationRecord"},"findings":{"description":"There when a test has found something else at some steps. They become turning points, besides those that follow from what happens.","type":"array","items":{"$ref":"#/$defs/TurningPoint"}},"outcome":{"$ref":"#/$defs/Outcome"},"steps":{"type":"integer","minimum":0,"description":"How many steps follow, so that a truncated file is noticed."}}};
 const schema34 = {"title":"NodeName","type":"string","pattern":"^[A-Z][A-Za-z0-9]*$"};
-const schema47 = {"title":"Shows","description":"What the pictures of a run draw or leave out, where that does not follow from what happens in it.","type":"object","additionalProperties":false,"properties":{"clients":{"type":"boolean"},"majorities":{"type":"boolean"},"logs":{"type":"boolean"},"stores":{"type":"boolean","description":"What each state machine holds."},"nextIndex":{"type":"boolean"},"disks":{"type":"boolean"},"timers":{"type":"boolean"},"contact":{"type":"boolean","description":"Whether each follower hears from a leader."},"leases":{"type":"boolean"},"members":{"type":"boolean"}}};
-const schema48 = {"title":"TurningPoint","description":"A moment that matters.","type":"object","additionalProperties":false,"required":["step","title","says"],"properties":{"step":{"type":"integer","minimum":0,"description":"How many steps have happened."},"title":{"type":"string","minLength":1,"description":"What has happened, as a heading."},"says":{"type":"string","description":"Why it has, or why it matters."},"main":{"const":true,"description":"There for the moment that shows the idea of the run best."}}};
-const schema53 = {"title":"Outcome","description":"What holds when the run is over: a sentence, and the fields that show it.","type":"object","additionalProperties":false,"required":["says","nodes"],"properties":{"says":{"type":"string","minLength":1},"nodes":{"type":"object","additionalProperties":{"type":"object","additionalProperties":true}},"violates":{"type":"string","description":"The safety property that this run breaks, when it shows what is still broken."}}};
+const schema55 = {"title":"Shows","description":"What the pictures of a run draw or leave out, where that does not follow from what happens in it.","type":"object","additionalProperties":false,"properties":{"clients":{"type":"boolean"},"majorities":{"type":"boolean"},"logs":{"type":"boolean"},"stores":{"type":"boolean","description":"What each state machine holds."},"nextIndex":{"type":"boolean"},"disks":{"type":"boolean"},"timers":{"type":"boolean"},"contact":{"type":"boolean","description":"Whether each follower hears from a leader."},"leases":{"type":"boolean"},"members":{"type":"boolean"}}};
+const schema56 = {"title":"TurningPoint","description":"A moment that matters.","type":"object","additionalProperties":false,"required":["step","title","says"],"properties":{"step":{"type":"integer","minimum":0,"description":"How many steps have happened."},"title":{"type":"string","minLength":1,"description":"What has happened, as a heading."},"says":{"type":"string","description":"Why it has, or why it matters."},"main":{"const":true,"description":"There for the moment that shows the idea of the run best."}}};
+const schema61 = {"title":"Outcome","description":"What holds when the run is over: a sentence, and the fields that show it.","type":"object","additionalProperties":false,"required":["says","nodes"],"properties":{"says":{"type":"string","minLength":1},"nodes":{"type":"object","additionalProperties":{"type":"object","additionalProperties":true}},"violates":{"type":"string","description":"The safety property that this run breaks, when it shows what is still broken."}}};
 const func1 = Object.prototype.hasOwnProperty;
 const func2 = require("ajv/dist/runtime/ucs2length").default;
 const func0 = require("ajv/dist/runtime/equal").default;
 const pattern4 = new RegExp("^[0-9]{2}-[a-z0-9-]+$", "u");
 const pattern5 = new RegExp("^[a-z0-9-]+$", "u");
 const pattern7 = new RegExp("^[A-Z][A-Za-z0-9]*$", "u");
-const schema35 = {"title":"NodeRecord","description":"A node's state, by the names of Figure 2.","type":"object","additionalProperties":true,"required":["id","peers","role"],"properties":{"id":{"$ref":"#/$defs/NodeName"},"peers":{"type":"array","items":{"$ref":"#/$defs/NodeName"}},"role":{"enum":["follower","pre-candidate","candidate","leader"]},"currentTerm":{"type":"integer","minimum":0},"votedFor":{"oneOf":[{"$ref":"#/$defs/NodeName"},{"type":"null"}]},"log":{"oneOf":[{"type":"array","items":{"$ref":"#/$defs/EntryRecord"}},{"$ref":"#/$defs/CompactedLogRecord"}]},"snapshot":{"oneOf":[{"$ref":"#/$defs/SnapshotRecord"},{"type":"null"}]},"configuration":{"$ref":"#/$defs/ConfigurationRecord"},"commitIndex":{"type":"integer","minimum":0},"lastApplied":{"type":"integer","minimum":0}}};
-const schema39 = {"title":"EntryRecord","description":"One entry of a log; its index is its place, from 1.","type":"object","additionalProperties":false,"required":["term","command"],"properties":{"term":{"type":"integer","minimum":0},"command":{"type":"string"},"client":{"$ref":"#/$defs/ClientName"},"sequence":{"$ref":"#/$defs/Sequence"},"configuration":{"$ref":"#/$defs/ConfigurationRecord"}}};
-const schema40 = {"title":"ClientName","type":"string","pattern":"^[A-Za-z][A-Za-z0-9-]*$","description":"The client that asks."};
-const schema41 = {"title":"Sequence","type":"integer","minimum":1,"description":"The number that a client gave to its command."};
+const schema35 = {"title":"NodeRecord","description":"A node's state, by the names of Figure 2.","type":"object","additionalProperties":true,"required":["id","peers","role"],"properties":{"id":{"$ref":"#/$defs/NodeName"},"peers":{"anyOf":[{"type":"array","items":{"$ref":"#/$defs/NodeName"}},{"$ref":"#/$defs/OwnForm"}]},"role":{"enum":["follower","pre-candidate","candidate","leader"]},"currentTerm":{"anyOf":[{"type":"integer","minimum":0},{"$ref":"#/$defs/OwnForm"}]},"votedFor":{"anyOf":[{"$ref":"#/$defs/NodeName"},{"type":"null"},{"$ref":"#/$defs/OwnForm"}]},"log":{"anyOf":[{"type":"array","items":{"$ref":"#/$defs/EntryRecord"}},{"$ref":"#/$defs/CompactedLogRecord"},{"$ref":"#/$defs/OwnForm"}]},"snapshot":{"anyOf":[{"$ref":"#/$defs/SnapshotRecord"},{"type":"null"},{"$ref":"#/$defs/OwnForm"}]},"configuration":{"anyOf":[{"$ref":"#/$defs/ConfigurationRecord"},{"$ref":"#/$defs/OwnForm"}]},"commitIndex":{"anyOf":[{"type":"integer","minimum":0},{"$ref":"#/$defs/OwnForm"}]},"lastApplied":{"anyOf":[{"type":"integer","minimum":0},{"$ref":"#/$defs/OwnForm"}]}}};
+const schema38 = {"title":"OwnForm","description":"Any other value. States, messages, and writes are recorded as the node gave them, and a submitted node may have forms of its own. lib/trace/readable.ts puts them into the usual ones.","tsType":"never"};
+const schema42 = {"title":"EntryRecord","description":"One entry of a log; its index is its place, from 1.","type":"object","additionalProperties":false,"required":["term","command"],"properties":{"term":{"type":"integer","minimum":0},"command":{"type":"string"},"client":{"$ref":"#/$defs/ClientName"},"sequence":{"$ref":"#/$defs/Sequence"},"configuration":{"$ref":"#/$defs/ConfigurationRecord"}}};
+const schema43 = {"title":"ClientName","type":"string","pattern":"^[A-Za-z][A-Za-z0-9-]*$","description":"The client that asks."};
+const schema44 = {"title":"Sequence","type":"integer","minimum":1,"description":"The number that a client gave to its command."};
 const pattern11 = new RegExp("^[A-Za-z][A-Za-z0-9-]*$", "u");
-const schema42 = {"title":"ConfigurationRecord","description":"Who belongs to the cluster: one group of voters, or two while it changes from the first to the second.","type":"array","minItems":1,"maxItems":2,"items":{"type":"array","items":{"$ref":"#/$defs/NodeName"}},"tsType":"readonly (readonly NodeName[])[]"};
+const schema45 = {"title":"ConfigurationRecord","description":"Who belongs to the cluster: one group of voters, or two while it changes from the first to the second.","type":"array","minItems":1,"maxItems":2,"items":{"type":"array","items":{"$ref":"#/$defs/NodeName"}},"tsType":"readonly (readonly NodeName[])[]"};
 
 function validate25(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
 let vErrors = null;
@@ -262,7 +263,7 @@ return errors === 0;
 }
 validate24.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
 
-const schema44 = {"title":"CompactedLogRecord","description":"A log whose entries up to lastIncludedIndex are discarded; the first that is left comes next.","type":"object","additionalProperties":false,"required":["lastIncludedIndex","lastIncludedTerm","entries"],"properties":{"lastIncludedIndex":{"type":"integer","minimum":1},"lastIncludedTerm":{"type":"integer","minimum":0},"entries":{"type":"array","items":{"$ref":"#/$defs/EntryRecord"}}}};
+const schema47 = {"title":"CompactedLogRecord","description":"A log whose entries up to lastIncludedIndex are discarded; the first that is left comes next.","type":"object","additionalProperties":false,"required":["lastIncludedIndex","lastIncludedTerm","entries"],"properties":{"lastIncludedIndex":{"type":"integer","minimum":1},"lastIncludedTerm":{"type":"integer","minimum":0},"entries":{"type":"array","items":{"$ref":"#/$defs/EntryRecord"}}}};
 
 function validate28(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
 let vErrors = null;
@@ -405,7 +406,7 @@ return errors === 0;
 }
 validate28.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
 
-const schema45 = {"title":"SnapshotRecord","description":"What stands for the entries that a log has discarded.","type":"object","additionalProperties":false,"required":["lastIncludedIndex","lastIncludedTerm","machine","sessions"],"properties":{"lastIncludedIndex":{"type":"integer","minimum":0,"description":"0 when it stands for no entry, but tells who founded the cluster."},"lastIncludedTerm":{"type":"integer","minimum":0},"configuration":{"$ref":"#/$defs/ConfigurationRecord"},"machine":{"type":"object","additionalProperties":{"type":"string"}},"sessions":{"type":"object","additionalProperties":{"type":"object","additionalProperties":false,"required":["sequence","result"],"properties":{"sequence":{"type":"integer","minimum":0},"result":{"type":["string","null"]}}}}}};
+const schema49 = {"title":"SnapshotRecord","description":"What stands for the entries that a log has discarded.","type":"object","additionalProperties":false,"required":["lastIncludedIndex","lastIncludedTerm","machine","sessions"],"properties":{"lastIncludedIndex":{"type":"integer","minimum":0,"description":"0 when it stands for no entry, but tells who founded the cluster."},"lastIncludedTerm":{"type":"integer","minimum":0},"configuration":{"$ref":"#/$defs/ConfigurationRecord"},"machine":{"type":"object","additionalProperties":{"type":"string"}},"sessions":{"type":"object","additionalProperties":{"type":"object","additionalProperties":false,"required":["sequence","result"],"properties":{"sequence":{"type":"integer","minimum":0},"result":{"type":["string","null"]}}}}}};
 
 function validate31(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
 let vErrors = null;
@@ -619,7 +620,7 @@ errors++;
 if(data6.result !== undefined){
 let data8 = data6.result;
 if((typeof data8 !== "string") && (data8 !== null)){
-const err16 = {instancePath:instancePath+"/sessions/" + key2.replace(/~/g, "~0").replace(/\//g, "~1")+"/result",schemaPath:"#/properties/sessions/additionalProperties/properties/result/type",keyword:"type",params:{type: schema45.properties.sessions.additionalProperties.properties.result.type},message:"must be string,null"};
+const err16 = {instancePath:instancePath+"/sessions/" + key2.replace(/~/g, "~0").replace(/\//g, "~1")+"/result",schemaPath:"#/properties/sessions/additionalProperties/properties/result/type",keyword:"type",params:{type: schema49.properties.sessions.additionalProperties.properties.result.type},message:"must be string,null"};
 if(vErrors === null){
 vErrors = [err16];
 }
@@ -738,6 +739,9 @@ errors++;
 }
 if(data.peers !== undefined){
 let data1 = data.peers;
+const _errs6 = errors;
+let valid2 = false;
+const _errs7 = errors;
 if(Array.isArray(data1)){
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
@@ -767,7 +771,7 @@ errors++;
 }
 }
 else {
-const err7 = {instancePath:instancePath+"/peers",schemaPath:"#/properties/peers/type",keyword:"type",params:{type: "array"},message:"must be array"};
+const err7 = {instancePath:instancePath+"/peers",schemaPath:"#/properties/peers/anyOf/0/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err7];
 }
@@ -776,11 +780,13 @@ vErrors.push(err7);
 }
 errors++;
 }
-}
-if(data.role !== undefined){
-let data3 = data.role;
-if(!((((data3 === "follower") || (data3 === "pre-candidate")) || (data3 === "candidate")) || (data3 === "leader"))){
-const err8 = {instancePath:instancePath+"/role",schemaPath:"#/properties/role/enum",keyword:"enum",params:{allowedValues: schema35.properties.role.enum},message:"must be equal to one of the allowed values"};
+var _valid0 = _errs7 === errors;
+valid2 = valid2 || _valid0;
+const _errs12 = errors;
+var _valid0 = _errs12 === errors;
+valid2 = valid2 || _valid0;
+if(!valid2){
+const err8 = {instancePath:instancePath+"/peers",schemaPath:"#/properties/peers/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err8];
 }
@@ -789,11 +795,22 @@ vErrors.push(err8);
 }
 errors++;
 }
+else {
+errors = _errs6;
+if(vErrors !== null){
+if(_errs6){
+vErrors.length = _errs6;
 }
-if(data.currentTerm !== undefined){
-let data4 = data.currentTerm;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-const err9 = {instancePath:instancePath+"/currentTerm",schemaPath:"#/properties/currentTerm/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+else {
+vErrors = null;
+}
+}
+}
+}
+if(data.role !== undefined){
+let data3 = data.role;
+if(!((((data3 === "follower") || (data3 === "pre-candidate")) || (data3 === "candidate")) || (data3 === "leader"))){
+const err9 = {instancePath:instancePath+"/role",schemaPath:"#/properties/role/enum",keyword:"enum",params:{allowedValues: schema35.properties.role.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err9];
 }
@@ -802,9 +819,14 @@ vErrors.push(err9);
 }
 errors++;
 }
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 < 0 || isNaN(data4)){
-const err10 = {instancePath:instancePath+"/currentTerm",schemaPath:"#/properties/currentTerm/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data.currentTerm !== undefined){
+let data4 = data.currentTerm;
+const _errs15 = errors;
+let valid7 = false;
+const _errs16 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+const err10 = {instancePath:instancePath+"/currentTerm",schemaPath:"#/properties/currentTerm/anyOf/0/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err10];
 }
@@ -813,17 +835,9 @@ vErrors.push(err10);
 }
 errors++;
 }
-}
-}
-if(data.votedFor !== undefined){
-let data5 = data.votedFor;
-const _errs14 = errors;
-let valid5 = false;
-let passing0 = null;
-const _errs15 = errors;
-if(typeof data5 === "string"){
-if(!pattern7.test(data5)){
-const err11 = {instancePath:instancePath+"/votedFor",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 < 0 || isNaN(data4)){
+const err11 = {instancePath:instancePath+"/currentTerm",schemaPath:"#/properties/currentTerm/anyOf/0/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err11];
 }
@@ -833,8 +847,13 @@ vErrors.push(err11);
 errors++;
 }
 }
-else {
-const err12 = {instancePath:instancePath+"/votedFor",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+var _valid1 = _errs16 === errors;
+valid7 = valid7 || _valid1;
+const _errs18 = errors;
+var _valid1 = _errs18 === errors;
+valid7 = valid7 || _valid1;
+if(!valid7){
+const err12 = {instancePath:instancePath+"/currentTerm",schemaPath:"#/properties/currentTerm/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err12];
 }
@@ -843,14 +862,26 @@ vErrors.push(err12);
 }
 errors++;
 }
-var _valid0 = _errs15 === errors;
-if(_valid0){
-valid5 = true;
-passing0 = 0;
+else {
+errors = _errs15;
+if(vErrors !== null){
+if(_errs15){
+vErrors.length = _errs15;
 }
-const _errs18 = errors;
-if(data5 !== null){
-const err13 = {instancePath:instancePath+"/votedFor",schemaPath:"#/properties/votedFor/oneOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+else {
+vErrors = null;
+}
+}
+}
+}
+if(data.votedFor !== undefined){
+let data5 = data.votedFor;
+const _errs20 = errors;
+let valid9 = false;
+const _errs21 = errors;
+if(typeof data5 === "string"){
+if(!pattern7.test(data5)){
+const err13 = {instancePath:instancePath+"/votedFor",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err13];
 }
@@ -859,19 +890,9 @@ vErrors.push(err13);
 }
 errors++;
 }
-var _valid0 = _errs18 === errors;
-if(_valid0 && valid5){
-valid5 = false;
-passing0 = [passing0, 1];
 }
 else {
-if(_valid0){
-valid5 = true;
-passing0 = 1;
-}
-}
-if(!valid5){
-const err14 = {instancePath:instancePath+"/votedFor",schemaPath:"#/properties/votedFor/oneOf",keyword:"oneOf",params:{passingSchemas: passing0},message:"must match exactly one schema in oneOf"};
+const err14 = {instancePath:instancePath+"/votedFor",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err14];
 }
@@ -880,11 +901,39 @@ vErrors.push(err14);
 }
 errors++;
 }
+var _valid2 = _errs21 === errors;
+valid9 = valid9 || _valid2;
+const _errs24 = errors;
+if(data5 !== null){
+const err15 = {instancePath:instancePath+"/votedFor",schemaPath:"#/properties/votedFor/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err15];
+}
 else {
-errors = _errs14;
+vErrors.push(err15);
+}
+errors++;
+}
+var _valid2 = _errs24 === errors;
+valid9 = valid9 || _valid2;
+const _errs26 = errors;
+var _valid2 = _errs26 === errors;
+valid9 = valid9 || _valid2;
+if(!valid9){
+const err16 = {instancePath:instancePath+"/votedFor",schemaPath:"#/properties/votedFor/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err16];
+}
+else {
+vErrors.push(err16);
+}
+errors++;
+}
+else {
+errors = _errs20;
 if(vErrors !== null){
-if(_errs14){
-vErrors.length = _errs14;
+if(_errs20){
+vErrors.length = _errs20;
 }
 else {
 vErrors = null;
@@ -894,10 +943,9 @@ vErrors = null;
 }
 if(data.log !== undefined){
 let data6 = data.log;
-const _errs21 = errors;
-let valid7 = false;
-let passing1 = null;
-const _errs22 = errors;
+const _errs28 = errors;
+let valid12 = false;
+const _errs29 = errors;
 if(Array.isArray(data6)){
 const len1 = data6.length;
 for(let i1=0; i1<len1; i1++){
@@ -908,76 +956,7 @@ errors = vErrors.length;
 }
 }
 else {
-const err15 = {instancePath:instancePath+"/log",schemaPath:"#/properties/log/oneOf/0/type",keyword:"type",params:{type: "array"},message:"must be array"};
-if(vErrors === null){
-vErrors = [err15];
-}
-else {
-vErrors.push(err15);
-}
-errors++;
-}
-var _valid1 = _errs22 === errors;
-if(_valid1){
-valid7 = true;
-passing1 = 0;
-}
-const _errs25 = errors;
-if(!(validate28(data6, {instancePath:instancePath+"/log",parentData:data,parentDataProperty:"log",rootData,dynamicAnchors}))){
-vErrors = vErrors === null ? validate28.errors : vErrors.concat(validate28.errors);
-errors = vErrors.length;
-}
-var _valid1 = _errs25 === errors;
-if(_valid1 && valid7){
-valid7 = false;
-passing1 = [passing1, 1];
-}
-else {
-if(_valid1){
-valid7 = true;
-passing1 = 1;
-}
-}
-if(!valid7){
-const err16 = {instancePath:instancePath+"/log",schemaPath:"#/properties/log/oneOf",keyword:"oneOf",params:{passingSchemas: passing1},message:"must match exactly one schema in oneOf"};
-if(vErrors === null){
-vErrors = [err16];
-}
-else {
-vErrors.push(err16);
-}
-errors++;
-}
-else {
-errors = _errs21;
-if(vErrors !== null){
-if(_errs21){
-vErrors.length = _errs21;
-}
-else {
-vErrors = null;
-}
-}
-}
-}
-if(data.snapshot !== undefined){
-let data8 = data.snapshot;
-const _errs27 = errors;
-let valid10 = false;
-let passing2 = null;
-const _errs28 = errors;
-if(!(validate31(data8, {instancePath:instancePath+"/snapshot",parentData:data,parentDataProperty:"snapshot",rootData,dynamicAnchors}))){
-vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
-errors = vErrors.length;
-}
-var _valid2 = _errs28 === errors;
-if(_valid2){
-valid10 = true;
-passing2 = 0;
-}
-const _errs29 = errors;
-if(data8 !== null){
-const err17 = {instancePath:instancePath+"/snapshot",schemaPath:"#/properties/snapshot/oneOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+const err17 = {instancePath:instancePath+"/log",schemaPath:"#/properties/log/anyOf/0/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err17];
 }
@@ -986,19 +965,20 @@ vErrors.push(err17);
 }
 errors++;
 }
-var _valid2 = _errs29 === errors;
-if(_valid2 && valid10){
-valid10 = false;
-passing2 = [passing2, 1];
+var _valid3 = _errs29 === errors;
+valid12 = valid12 || _valid3;
+const _errs32 = errors;
+if(!(validate28(data6, {instancePath:instancePath+"/log",parentData:data,parentDataProperty:"log",rootData,dynamicAnchors}))){
+vErrors = vErrors === null ? validate28.errors : vErrors.concat(validate28.errors);
+errors = vErrors.length;
 }
-else {
-if(_valid2){
-valid10 = true;
-passing2 = 1;
-}
-}
-if(!valid10){
-const err18 = {instancePath:instancePath+"/snapshot",schemaPath:"#/properties/snapshot/oneOf",keyword:"oneOf",params:{passingSchemas: passing2},message:"must match exactly one schema in oneOf"};
+var _valid3 = _errs32 === errors;
+valid12 = valid12 || _valid3;
+const _errs33 = errors;
+var _valid3 = _errs33 === errors;
+valid12 = valid12 || _valid3;
+if(!valid12){
+const err18 = {instancePath:instancePath+"/log",schemaPath:"#/properties/log/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err18];
 }
@@ -1008,10 +988,10 @@ vErrors.push(err18);
 errors++;
 }
 else {
-errors = _errs27;
+errors = _errs28;
 if(vErrors !== null){
-if(_errs27){
-vErrors.length = _errs27;
+if(_errs28){
+vErrors.length = _errs28;
 }
 else {
 vErrors = null;
@@ -1019,16 +999,20 @@ vErrors = null;
 }
 }
 }
-if(data.configuration !== undefined){
-if(!(validate25(data.configuration, {instancePath:instancePath+"/configuration",parentData:data,parentDataProperty:"configuration",rootData,dynamicAnchors}))){
-vErrors = vErrors === null ? validate25.errors : vErrors.concat(validate25.errors);
+if(data.snapshot !== undefined){
+let data8 = data.snapshot;
+const _errs35 = errors;
+let valid16 = false;
+const _errs36 = errors;
+if(!(validate31(data8, {instancePath:instancePath+"/snapshot",parentData:data,parentDataProperty:"snapshot",rootData,dynamicAnchors}))){
+vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
 errors = vErrors.length;
 }
-}
-if(data.commitIndex !== undefined){
-let data10 = data.commitIndex;
-if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-const err19 = {instancePath:instancePath+"/commitIndex",schemaPath:"#/properties/commitIndex/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+var _valid4 = _errs36 === errors;
+valid16 = valid16 || _valid4;
+const _errs37 = errors;
+if(data8 !== null){
+const err19 = {instancePath:instancePath+"/snapshot",schemaPath:"#/properties/snapshot/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err19];
 }
@@ -1037,9 +1021,13 @@ vErrors.push(err19);
 }
 errors++;
 }
-if((typeof data10 == "number") && (isFinite(data10))){
-if(data10 < 0 || isNaN(data10)){
-const err20 = {instancePath:instancePath+"/commitIndex",schemaPath:"#/properties/commitIndex/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+var _valid4 = _errs37 === errors;
+valid16 = valid16 || _valid4;
+const _errs39 = errors;
+var _valid4 = _errs39 === errors;
+valid16 = valid16 || _valid4;
+if(!valid16){
+const err20 = {instancePath:instancePath+"/snapshot",schemaPath:"#/properties/snapshot/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err20];
 }
@@ -1048,12 +1036,33 @@ vErrors.push(err20);
 }
 errors++;
 }
+else {
+errors = _errs35;
+if(vErrors !== null){
+if(_errs35){
+vErrors.length = _errs35;
+}
+else {
+vErrors = null;
 }
 }
-if(data.lastApplied !== undefined){
-let data11 = data.lastApplied;
-if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
-const err21 = {instancePath:instancePath+"/lastApplied",schemaPath:"#/properties/lastApplied/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+}
+}
+if(data.configuration !== undefined){
+const _errs41 = errors;
+let valid18 = false;
+const _errs42 = errors;
+if(!(validate25(data.configuration, {instancePath:instancePath+"/configuration",parentData:data,parentDataProperty:"configuration",rootData,dynamicAnchors}))){
+vErrors = vErrors === null ? validate25.errors : vErrors.concat(validate25.errors);
+errors = vErrors.length;
+}
+var _valid5 = _errs42 === errors;
+valid18 = valid18 || _valid5;
+const _errs43 = errors;
+var _valid5 = _errs43 === errors;
+valid18 = valid18 || _valid5;
+if(!valid18){
+const err21 = {instancePath:instancePath+"/configuration",schemaPath:"#/properties/configuration/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err21];
 }
@@ -1062,9 +1071,25 @@ vErrors.push(err21);
 }
 errors++;
 }
-if((typeof data11 == "number") && (isFinite(data11))){
-if(data11 < 0 || isNaN(data11)){
-const err22 = {instancePath:instancePath+"/lastApplied",schemaPath:"#/properties/lastApplied/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+else {
+errors = _errs41;
+if(vErrors !== null){
+if(_errs41){
+vErrors.length = _errs41;
+}
+else {
+vErrors = null;
+}
+}
+}
+}
+if(data.commitIndex !== undefined){
+let data10 = data.commitIndex;
+const _errs45 = errors;
+let valid20 = false;
+const _errs46 = errors;
+if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
+const err22 = {instancePath:instancePath+"/commitIndex",schemaPath:"#/properties/commitIndex/anyOf/0/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err22];
 }
@@ -1073,11 +1098,9 @@ vErrors.push(err22);
 }
 errors++;
 }
-}
-}
-}
-else {
-const err23 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if((typeof data10 == "number") && (isFinite(data10))){
+if(data10 < 0 || isNaN(data10)){
+const err23 = {instancePath:instancePath+"/commitIndex",schemaPath:"#/properties/commitIndex/anyOf/0/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err23];
 }
@@ -1086,13 +1109,106 @@ vErrors.push(err23);
 }
 errors++;
 }
+}
+var _valid6 = _errs46 === errors;
+valid20 = valid20 || _valid6;
+const _errs48 = errors;
+var _valid6 = _errs48 === errors;
+valid20 = valid20 || _valid6;
+if(!valid20){
+const err24 = {instancePath:instancePath+"/commitIndex",schemaPath:"#/properties/commitIndex/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err24];
+}
+else {
+vErrors.push(err24);
+}
+errors++;
+}
+else {
+errors = _errs45;
+if(vErrors !== null){
+if(_errs45){
+vErrors.length = _errs45;
+}
+else {
+vErrors = null;
+}
+}
+}
+}
+if(data.lastApplied !== undefined){
+let data11 = data.lastApplied;
+const _errs50 = errors;
+let valid22 = false;
+const _errs51 = errors;
+if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
+const err25 = {instancePath:instancePath+"/lastApplied",schemaPath:"#/properties/lastApplied/anyOf/0/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(vErrors === null){
+vErrors = [err25];
+}
+else {
+vErrors.push(err25);
+}
+errors++;
+}
+if((typeof data11 == "number") && (isFinite(data11))){
+if(data11 < 0 || isNaN(data11)){
+const err26 = {instancePath:instancePath+"/lastApplied",schemaPath:"#/properties/lastApplied/anyOf/0/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+if(vErrors === null){
+vErrors = [err26];
+}
+else {
+vErrors.push(err26);
+}
+errors++;
+}
+}
+var _valid7 = _errs51 === errors;
+valid22 = valid22 || _valid7;
+const _errs53 = errors;
+var _valid7 = _errs53 === errors;
+valid22 = valid22 || _valid7;
+if(!valid22){
+const err27 = {instancePath:instancePath+"/lastApplied",schemaPath:"#/properties/lastApplied/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err27];
+}
+else {
+vErrors.push(err27);
+}
+errors++;
+}
+else {
+errors = _errs50;
+if(vErrors !== null){
+if(_errs50){
+vErrors.length = _errs50;
+}
+else {
+vErrors = null;
+}
+}
+}
+}
+}
+else {
+const err28 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err28];
+}
+else {
+vErrors.push(err28);
+}
+errors++;
+}
 validate23.errors = vErrors;
 return errors === 0;
 }
 validate23.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
 
-const schema49 = {"title":"ViolationRecord","description":"There when a check has found that the run breaks a property: the two facts that contradict each other.","type":"object","additionalProperties":false,"required":["property","paper","earlier","later"],"properties":{"property":{"type":"string"},"paper":{"type":"string"},"earlier":{"$ref":"#/$defs/FactRecord"},"later":{"$ref":"#/$defs/FactRecord"}}};
-const schema50 = {"title":"FactRecord","description":"Something that was true after a step.","type":"object","additionalProperties":false,"required":["step","says"],"properties":{"step":{"type":"integer","minimum":0},"says":{"type":"string"}}};
+const schema57 = {"title":"ViolationRecord","description":"There when a check has found that the run breaks a property: the two facts that contradict each other.","type":"object","additionalProperties":false,"required":["property","paper","earlier","later"],"properties":{"property":{"type":"string"},"paper":{"type":"string"},"earlier":{"$ref":"#/$defs/FactRecord"},"later":{"$ref":"#/$defs/FactRecord"}}};
+const schema58 = {"title":"FactRecord","description":"Something that was true after a step.","type":"object","additionalProperties":false,"required":["step","says"],"properties":{"step":{"type":"integer","minimum":0},"says":{"type":"string"}}};
 
 function validate36(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
 let vErrors = null;
@@ -1366,10 +1482,10 @@ return errors === 0;
 validate36.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
 
 
-function validate65(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
+function validate63(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
 let vErrors = null;
 let errors = 0;
-const evaluated0 = validate65.evaluated;
+const evaluated0 = validate63.evaluated;
 if(evaluated0.dynamicProps){
 evaluated0.props = undefined;
 }
@@ -2075,7 +2191,7 @@ if(data.shows !== undefined){
 let data28 = data.shows;
 if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
 for(const key5 in data28){
-if(!(func1.call(schema47.properties, key5))){
+if(!(func1.call(schema55.properties, key5))){
 const err56 = {instancePath:instancePath+"/shows",schemaPath:"#/$defs/Shows/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key5},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err56];
@@ -2668,10 +2784,10 @@ vErrors.push(err103);
 }
 errors++;
 }
-validate65.errors = vErrors;
+validate63.errors = vErrors;
 return errors === 0;
 }
-validate65.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
+validate63.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
 
 
 function validate20(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
@@ -2685,8 +2801,8 @@ evaluated0.props = undefined;
 if(evaluated0.dynamicItems){
 evaluated0.items = undefined;
 }
-if(!(validate65(data, {instancePath,parentData,parentDataProperty,rootData,dynamicAnchors}))){
-vErrors = vErrors === null ? validate65.errors : vErrors.concat(validate65.errors);
+if(!(validate63(data, {instancePath,parentData,parentDataProperty,rootData,dynamicAnchors}))){
+vErrors = vErrors === null ? validate63.errors : vErrors.concat(validate63.errors);
 errors = vErrors.length;
 }
 validate20.errors = vErrors;
@@ -2694,16 +2810,16 @@ return errors === 0;
 }
 validate20.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
 
-exports.validateStep = validate69;
-const schema109 = {"$id":"TraceStep","$ref":"trace.schema.json#/$defs/TraceStep"};
-const schema54 = {"title":"TraceStep","description":"One act of the world and, when a node handled an event, what the node did.","type":"object","additionalProperties":false,"required":["step","time","act"],"properties":{"step":{"type":"integer","minimum":1},"time":{"type":"number","minimum":0,"description":"Virtual milliseconds."},"act":{"$ref":"#/$defs/Act"},"message":{"type":"integer","minimum":1,"description":"The id of the message that was delivered, dropped or duplicated."},"copy":{"type":"integer","minimum":1,"description":"The id of the duplicate."},"node":{"$ref":"#/$defs/NodeName"},"event":{"$ref":"#/$defs/EventRecord"},"fired":{"type":"array","items":{"$ref":"#/$defs/VerdictRecord"}},"effects":{"type":"array","items":{"$ref":"#/$defs/EffectRecord"}},"changed":{"description":"The fields of the node that changed, with their new values.","type":"object","additionalProperties":true},"others":{"description":"There when a step stands for many events of a log: what has changed on other nodes since the step before.","type":"object","additionalProperties":{"type":"object","additionalProperties":true}},"note":{"type":"string","minLength":1,"description":"The narrator's words."},"question":{"$ref":"#/$defs/Question"},"disk":{"enum":["stalls","destroyed"],"description":"There when the author says what becomes of the node's disk. If it stalls, the write of this step lasts until the node acts again, or one of the messages that it sent in this step moves."},"prologue":{"const":true,"description":"There when the step only leads up to what the run is about."}}};
-const schema89 = {"title":"VerdictRecord","description":"A rule that did something: it fired, or did something else because the named condition refused it.","type":"object","additionalProperties":false,"required":["rule"],"properties":{"rule":{"type":"string"},"refused":{"type":"string"}}};
-const schema101 = {"title":"Question","description":"Asked before the step is shown; the answer is revealed with it.","type":"object","additionalProperties":false,"required":["asks","answer"],"properties":{"asks":{"type":"string","minLength":1},"answer":{"type":"string","minLength":1}}};
-const schema55 = {"title":"Act","description":"What happened to the world.","type":"object","discriminator":{"propertyName":"type"},"required":["type"],"oneOf":[{"title":"DeliverAct","type":"object","additionalProperties":false,"required":["type","message"],"properties":{"type":{"const":"deliver"},"message":{"$ref":"#/$defs/Address"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"LossAct","type":"object","additionalProperties":false,"required":["type","message"],"properties":{"type":{"enum":["drop","duplicate"]},"message":{"$ref":"#/$defs/Address"}}},{"title":"TimeoutAct","type":"object","additionalProperties":false,"required":["type","node","timer"],"properties":{"type":{"const":"timeout"},"node":{"$ref":"#/$defs/NodeName"},"timer":{"$ref":"#/$defs/TimerName"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"RequestAct","type":"object","additionalProperties":false,"required":["type","node","command"],"properties":{"type":{"const":"request"},"node":{"$ref":"#/$defs/NodeName"},"command":{"type":"string"},"client":{"$ref":"#/$defs/ClientName"},"sequence":{"$ref":"#/$defs/Sequence"},"read":{"$ref":"#/$defs/Read"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"ChangeAct","type":"object","additionalProperties":false,"required":["type","node","voters"],"properties":{"type":{"const":"change"},"node":{"$ref":"#/$defs/NodeName"},"voters":{"type":"array","items":{"$ref":"#/$defs/NodeName"}},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"TransferAct","type":"object","additionalProperties":false,"required":["type","node","target"],"properties":{"type":{"const":"transfer"},"node":{"$ref":"#/$defs/NodeName"},"target":{"$ref":"#/$defs/NodeName"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"PartitionAct","type":"object","additionalProperties":false,"required":["type","groups"],"properties":{"type":{"const":"partition"},"groups":{"type":"array","items":{"type":"array","items":{"$ref":"#/$defs/NodeName"}}}}},{"title":"CutAct","type":"object","additionalProperties":false,"required":["type","from","to"],"properties":{"type":{"const":"cut"},"from":{"$ref":"#/$defs/NodeName"},"to":{"$ref":"#/$defs/NodeName"}}},{"title":"HealAct","type":"object","additionalProperties":false,"required":["type"],"properties":{"type":{"const":"heal"}}},{"title":"NodeAct","type":"object","additionalProperties":false,"required":["type","node"],"properties":{"type":{"const":"crash"},"node":{"$ref":"#/$defs/NodeName"}}},{"title":"RestartAct","type":"object","additionalProperties":false,"required":["type","node"],"properties":{"type":{"const":"restart"},"node":{"$ref":"#/$defs/NodeName"},"disk":{"enum":["lost","forced"],"description":"There if the disk is not as the crash left it. If it is lost, the node starts empty under its old name. If it is forced, an operator has appended an entry in a new term that makes the node the only voter."}}},{"title":"ObservedAct","description":"What the log of a real system shows, in words. The simulated cluster cannot do it.","type":"object","additionalProperties":false,"required":["type","says"],"properties":{"type":{"const":"observed"},"says":{"type":"string","minLength":1}}}]};
-const schema59 = {"title":"CrashAfter","type":"integer","minimum":0,"description":"There when the node crashes in the middle: after it has carried out this many effects. The step then holds these effects only, and of the changes those that were written to disk."};
-const schema61 = {"title":"TimerName","enum":["election","heartbeat","contact"]};
-const schema66 = {"title":"Read","enum":["index","lease"],"description":"How a command that only reads may be answered without an entry in the log."};
-const schema56 = {"title":"Address","description":"A message named without its content: the nth oldest of a type between two nodes.","type":"object","additionalProperties":false,"required":["type","from","to"],"properties":{"type":{"type":"string"},"from":{"$ref":"#/$defs/NodeName"},"to":{"$ref":"#/$defs/NodeName"},"nth":{"type":"integer","minimum":2}}};
+exports.validateStep = validate67;
+const schema121 = {"$id":"TraceStep","$ref":"trace.schema.json#/$defs/TraceStep"};
+const schema62 = {"title":"TraceStep","description":"One act of the world and, when a node handled an event, what the node did.","type":"object","additionalProperties":false,"required":["step","time","act"],"properties":{"step":{"type":"integer","minimum":1},"time":{"type":"number","minimum":0,"description":"Virtual milliseconds."},"act":{"$ref":"#/$defs/Act"},"message":{"type":"integer","minimum":1,"description":"The id of the message that was delivered, dropped or duplicated."},"copy":{"type":"integer","minimum":1,"description":"The id of the duplicate."},"node":{"$ref":"#/$defs/NodeName"},"event":{"$ref":"#/$defs/EventRecord"},"fired":{"type":"array","items":{"$ref":"#/$defs/VerdictRecord"}},"effects":{"type":"array","items":{"$ref":"#/$defs/EffectRecord"}},"changed":{"description":"The fields of the node that changed, with their new values.","type":"object","additionalProperties":true},"others":{"description":"There when a step stands for many events of a log: what has changed on other nodes since the step before.","type":"object","additionalProperties":{"type":"object","additionalProperties":true}},"note":{"type":"string","minLength":1,"description":"The narrator's words."},"question":{"$ref":"#/$defs/Question"},"disk":{"enum":["stalls","destroyed"],"description":"There when the author says what becomes of the node's disk. If it stalls, the write of this step lasts until the node acts again, or one of the messages that it sent in this step moves."},"prologue":{"const":true,"description":"There when the step only leads up to what the run is about."}}};
+const schema100 = {"title":"VerdictRecord","description":"A rule that did something: it fired, or did something else because the named condition refused it.","type":"object","additionalProperties":false,"required":["rule"],"properties":{"rule":{"type":"string"},"refused":{"type":"string"}}};
+const schema113 = {"title":"Question","description":"Asked before the step is shown; the answer is revealed with it.","type":"object","additionalProperties":false,"required":["asks","answer"],"properties":{"asks":{"type":"string","minLength":1},"answer":{"type":"string","minLength":1}}};
+const schema63 = {"title":"Act","description":"What happened to the world.","type":"object","discriminator":{"propertyName":"type"},"required":["type"],"oneOf":[{"title":"DeliverAct","type":"object","additionalProperties":false,"required":["type","message"],"properties":{"type":{"const":"deliver"},"message":{"$ref":"#/$defs/Address"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"LossAct","type":"object","additionalProperties":false,"required":["type","message"],"properties":{"type":{"enum":["drop","duplicate"]},"message":{"$ref":"#/$defs/Address"}}},{"title":"TimeoutAct","type":"object","additionalProperties":false,"required":["type","node","timer"],"properties":{"type":{"const":"timeout"},"node":{"$ref":"#/$defs/NodeName"},"timer":{"$ref":"#/$defs/TimerName"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"RequestAct","type":"object","additionalProperties":false,"required":["type","node","command"],"properties":{"type":{"const":"request"},"node":{"$ref":"#/$defs/NodeName"},"command":{"type":"string"},"client":{"$ref":"#/$defs/ClientName"},"sequence":{"$ref":"#/$defs/Sequence"},"read":{"$ref":"#/$defs/Read"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"ChangeAct","type":"object","additionalProperties":false,"required":["type","node","voters"],"properties":{"type":{"const":"change"},"node":{"$ref":"#/$defs/NodeName"},"voters":{"type":"array","items":{"$ref":"#/$defs/NodeName"}},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"TransferAct","type":"object","additionalProperties":false,"required":["type","node","target"],"properties":{"type":{"const":"transfer"},"node":{"$ref":"#/$defs/NodeName"},"target":{"$ref":"#/$defs/NodeName"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"PartitionAct","type":"object","additionalProperties":false,"required":["type","groups"],"properties":{"type":{"const":"partition"},"groups":{"type":"array","items":{"type":"array","items":{"$ref":"#/$defs/NodeName"}}}}},{"title":"CutAct","type":"object","additionalProperties":false,"required":["type","from","to"],"properties":{"type":{"const":"cut"},"from":{"$ref":"#/$defs/NodeName"},"to":{"$ref":"#/$defs/NodeName"}}},{"title":"HealAct","type":"object","additionalProperties":false,"required":["type"],"properties":{"type":{"const":"heal"}}},{"title":"NodeAct","type":"object","additionalProperties":false,"required":["type","node"],"properties":{"type":{"const":"crash"},"node":{"$ref":"#/$defs/NodeName"}}},{"title":"RestartAct","type":"object","additionalProperties":false,"required":["type","node"],"properties":{"type":{"const":"restart"},"node":{"$ref":"#/$defs/NodeName"},"disk":{"enum":["lost","forced"],"description":"There if the disk is not as the crash left it. If it is lost, the node starts empty under its old name. If it is forced, an operator has appended an entry in a new term that makes the node the only voter."}}},{"title":"ObservedAct","description":"What the log of a real system shows, in words. The simulated cluster cannot do it.","type":"object","additionalProperties":false,"required":["type","says"],"properties":{"type":{"const":"observed"},"says":{"type":"string","minLength":1}}}]};
+const schema67 = {"title":"CrashAfter","type":"integer","minimum":0,"description":"There when the node crashes in the middle: after it has carried out this many effects. The step then holds these effects only, and of the changes those that were written to disk."};
+const schema69 = {"title":"TimerName","enum":["election","heartbeat","contact"]};
+const schema74 = {"title":"Read","enum":["index","lease"],"description":"How a command that only reads may be answered without an entry in the log."};
+const schema64 = {"title":"Address","description":"A message named without its content: the nth oldest of a type between two nodes.","type":"object","additionalProperties":false,"required":["type","from","to"],"properties":{"type":{"type":"string"},"from":{"$ref":"#/$defs/NodeName"},"to":{"$ref":"#/$defs/NodeName"},"nth":{"type":"integer","minimum":2}}};
 
 function validate41(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
 let vErrors = null;
@@ -3012,7 +3128,7 @@ errors++;
 if(data.type !== undefined){
 let data3 = data.type;
 if(!((data3 === "drop") || (data3 === "duplicate"))){
-const err11 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/1/properties/type/enum",keyword:"enum",params:{allowedValues: schema55.oneOf[1].properties.type.enum},message:"must be equal to one of the allowed values"};
+const err11 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/1/properties/type/enum",keyword:"enum",params:{allowedValues: schema63.oneOf[1].properties.type.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err11];
 }
@@ -3080,7 +3196,7 @@ errors++;
 if(data.type !== undefined){
 let data5 = data.type;
 if(!((data5 === "drop") || (data5 === "duplicate"))){
-const err16 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/1/properties/type/enum",keyword:"enum",params:{allowedValues: schema55.oneOf[1].properties.type.enum},message:"must be equal to one of the allowed values"};
+const err16 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/1/properties/type/enum",keyword:"enum",params:{allowedValues: schema63.oneOf[1].properties.type.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err16];
 }
@@ -3195,7 +3311,7 @@ errors++;
 if(data.timer !== undefined){
 let data9 = data.timer;
 if(!(((data9 === "election") || (data9 === "heartbeat")) || (data9 === "contact"))){
-const err25 = {instancePath:instancePath+"/timer",schemaPath:"#/$defs/TimerName/enum",keyword:"enum",params:{allowedValues: schema61.enum},message:"must be equal to one of the allowed values"};
+const err25 = {instancePath:instancePath+"/timer",schemaPath:"#/$defs/TimerName/enum",keyword:"enum",params:{allowedValues: schema69.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err25];
 }
@@ -3391,7 +3507,7 @@ errors++;
 if(data.read !== undefined){
 let data16 = data.read;
 if(!((data16 === "index") || (data16 === "lease"))){
-const err41 = {instancePath:instancePath+"/read",schemaPath:"#/$defs/Read/enum",keyword:"enum",params:{allowedValues: schema66.enum},message:"must be equal to one of the allowed values"};
+const err41 = {instancePath:instancePath+"/read",schemaPath:"#/$defs/Read/enum",keyword:"enum",params:{allowedValues: schema74.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err41];
 }
@@ -4199,7 +4315,7 @@ errors++;
 if(data.disk !== undefined){
 let data39 = data.disk;
 if(!((data39 === "lost") || (data39 === "forced"))){
-const err106 = {instancePath:instancePath+"/disk",schemaPath:"#/oneOf/10/properties/disk/enum",keyword:"enum",params:{allowedValues: schema55.oneOf[10].properties.disk.enum},message:"must be equal to one of the allowed values"};
+const err106 = {instancePath:instancePath+"/disk",schemaPath:"#/oneOf/10/properties/disk/enum",keyword:"enum",params:{allowedValues: schema63.oneOf[10].properties.disk.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err106];
 }
@@ -4348,8 +4464,8 @@ return errors === 0;
 }
 validate40.evaluated = {"dynamicProps":true,"dynamicItems":false};
 
-const schema80 = {"title":"EventRecord","description":"What the node handled: a message that arrived, or a local event.","oneOf":[{"$ref":"#/$defs/MessageRecord"},{"title":"ElectionTimeoutRecord","type":"object","additionalProperties":false,"required":["type"],"properties":{"type":{"const":"ElectionTimeout"}}},{"title":"HeartbeatTimeoutRecord","type":"object","additionalProperties":false,"required":["type"],"properties":{"type":{"const":"HeartbeatTimeout"}}},{"title":"ContactTimeoutRecord","type":"object","additionalProperties":false,"required":["type"],"properties":{"type":{"const":"ContactTimeout"}}},{"title":"RequestRecord","type":"object","additionalProperties":false,"required":["type","command"],"properties":{"type":{"const":"ClientRequest"},"command":{"type":"string"},"client":{"$ref":"#/$defs/ClientName"},"sequence":{"$ref":"#/$defs/Sequence"},"read":{"$ref":"#/$defs/Read"}}},{"title":"ChangeRecord","type":"object","additionalProperties":false,"required":["type","voters"],"properties":{"type":{"const":"ChangeConfiguration"},"voters":{"type":"array","items":{"$ref":"#/$defs/NodeName"},"tsType":"readonly NodeName[]"}}},{"title":"TransferRecord","type":"object","additionalProperties":false,"required":["type","target"],"properties":{"type":{"const":"TransferLeadership"},"target":{"$ref":"#/$defs/NodeName"}}}]};
-const schema81 = {"title":"MessageRecord","description":"A message with the fields of its type.","type":"object","additionalProperties":true,"required":["type","from","to"],"properties":{"type":{"type":"string"},"from":{"$ref":"#/$defs/NodeName"},"to":{"$ref":"#/$defs/NodeName"},"term":{"type":"integer","minimum":0},"voteGranted":{"type":"boolean"},"success":{"type":"boolean"}}};
+const schema88 = {"title":"EventRecord","description":"What the node handled: a message that arrived, or a local event.","oneOf":[{"$ref":"#/$defs/MessageRecord"},{"title":"ElectionTimeoutRecord","type":"object","additionalProperties":false,"required":["type"],"properties":{"type":{"const":"ElectionTimeout"}}},{"title":"HeartbeatTimeoutRecord","type":"object","additionalProperties":false,"required":["type"],"properties":{"type":{"const":"HeartbeatTimeout"}}},{"title":"ContactTimeoutRecord","type":"object","additionalProperties":false,"required":["type"],"properties":{"type":{"const":"ContactTimeout"}}},{"title":"RequestRecord","type":"object","additionalProperties":false,"required":["type","command"],"properties":{"type":{"const":"ClientRequest"},"command":{"type":"string"},"client":{"$ref":"#/$defs/ClientName"},"sequence":{"$ref":"#/$defs/Sequence"},"read":{"$ref":"#/$defs/Read"}}},{"title":"ChangeRecord","type":"object","additionalProperties":false,"required":["type","voters"],"properties":{"type":{"const":"ChangeConfiguration"},"voters":{"type":"array","items":{"$ref":"#/$defs/NodeName"},"tsType":"readonly NodeName[]"}}},{"title":"TransferRecord","type":"object","additionalProperties":false,"required":["type","target"],"properties":{"type":{"const":"TransferLeadership"},"target":{"$ref":"#/$defs/NodeName"}}}]};
+const schema89 = {"title":"MessageRecord","description":"A message with the fields of its type.","type":"object","additionalProperties":true,"required":["type","from","to"],"properties":{"type":{"type":"string"},"from":{"$ref":"#/$defs/NodeName"},"to":{"$ref":"#/$defs/NodeName"},"term":{"anyOf":[{"type":"integer","minimum":0},{"$ref":"#/$defs/OwnForm"}]},"voteGranted":{"anyOf":[{"type":"boolean"},{"$ref":"#/$defs/OwnForm"}]},"success":{"anyOf":[{"type":"boolean"},{"$ref":"#/$defs/OwnForm"}]}}};
 
 function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
 let vErrors = null;
@@ -4456,8 +4572,11 @@ errors++;
 }
 if(data.term !== undefined){
 let data3 = data.term;
+const _errs11 = errors;
+let valid3 = false;
+const _errs12 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-const err8 = {instancePath:instancePath+"/term",schemaPath:"#/properties/term/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+const err8 = {instancePath:instancePath+"/term",schemaPath:"#/properties/term/anyOf/0/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err8];
 }
@@ -4468,7 +4587,7 @@ errors++;
 }
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 < 0 || isNaN(data3)){
-const err9 = {instancePath:instancePath+"/term",schemaPath:"#/properties/term/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+const err9 = {instancePath:instancePath+"/term",schemaPath:"#/properties/term/anyOf/0/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err9];
 }
@@ -4478,10 +4597,13 @@ vErrors.push(err9);
 errors++;
 }
 }
-}
-if(data.voteGranted !== undefined){
-if(typeof data.voteGranted !== "boolean"){
-const err10 = {instancePath:instancePath+"/voteGranted",schemaPath:"#/properties/voteGranted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+var _valid0 = _errs12 === errors;
+valid3 = valid3 || _valid0;
+const _errs14 = errors;
+var _valid0 = _errs14 === errors;
+valid3 = valid3 || _valid0;
+if(!valid3){
+const err10 = {instancePath:instancePath+"/term",schemaPath:"#/properties/term/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err10];
 }
@@ -4490,10 +4612,24 @@ vErrors.push(err10);
 }
 errors++;
 }
+else {
+errors = _errs11;
+if(vErrors !== null){
+if(_errs11){
+vErrors.length = _errs11;
 }
-if(data.success !== undefined){
-if(typeof data.success !== "boolean"){
-const err11 = {instancePath:instancePath+"/success",schemaPath:"#/properties/success/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+else {
+vErrors = null;
+}
+}
+}
+}
+if(data.voteGranted !== undefined){
+const _errs16 = errors;
+let valid5 = false;
+const _errs17 = errors;
+if(typeof data.voteGranted !== "boolean"){
+const err11 = {instancePath:instancePath+"/voteGranted",schemaPath:"#/properties/voteGranted/anyOf/0/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err11];
 }
@@ -4502,15 +4638,82 @@ vErrors.push(err11);
 }
 errors++;
 }
-}
-}
-else {
-const err12 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+var _valid1 = _errs17 === errors;
+valid5 = valid5 || _valid1;
+const _errs19 = errors;
+var _valid1 = _errs19 === errors;
+valid5 = valid5 || _valid1;
+if(!valid5){
+const err12 = {instancePath:instancePath+"/voteGranted",schemaPath:"#/properties/voteGranted/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err12];
 }
 else {
 vErrors.push(err12);
+}
+errors++;
+}
+else {
+errors = _errs16;
+if(vErrors !== null){
+if(_errs16){
+vErrors.length = _errs16;
+}
+else {
+vErrors = null;
+}
+}
+}
+}
+if(data.success !== undefined){
+const _errs21 = errors;
+let valid7 = false;
+const _errs22 = errors;
+if(typeof data.success !== "boolean"){
+const err13 = {instancePath:instancePath+"/success",schemaPath:"#/properties/success/anyOf/0/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(vErrors === null){
+vErrors = [err13];
+}
+else {
+vErrors.push(err13);
+}
+errors++;
+}
+var _valid2 = _errs22 === errors;
+valid7 = valid7 || _valid2;
+const _errs24 = errors;
+var _valid2 = _errs24 === errors;
+valid7 = valid7 || _valid2;
+if(!valid7){
+const err14 = {instancePath:instancePath+"/success",schemaPath:"#/properties/success/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err14];
+}
+else {
+vErrors.push(err14);
+}
+errors++;
+}
+else {
+errors = _errs21;
+if(vErrors !== null){
+if(_errs21){
+vErrors.length = _errs21;
+}
+else {
+vErrors = null;
+}
+}
+}
+}
+}
+else {
+const err15 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err15];
+}
+else {
+vErrors.push(err15);
 }
 errors++;
 }
@@ -4835,7 +5038,7 @@ errors++;
 if(data.read !== undefined){
 let data7 = data.read;
 if(!((data7 === "index") || (data7 === "lease"))){
-const err21 = {instancePath:instancePath+"/read",schemaPath:"#/$defs/Read/enum",keyword:"enum",params:{allowedValues: schema66.enum},message:"must be equal to one of the allowed values"};
+const err21 = {instancePath:instancePath+"/read",schemaPath:"#/$defs/Read/enum",keyword:"enum",params:{allowedValues: schema74.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err21];
 }
@@ -5108,10 +5311,11 @@ return errors === 0;
 }
 validate46.evaluated = {"dynamicProps":true,"dynamicItems":false};
 
-const schema90 = {"title":"EffectRecord","description":"What the node did besides changing its own state.","type":"object","discriminator":{"propertyName":"type"},"required":["type"],"oneOf":[{"title":"SendRecord","type":"object","additionalProperties":false,"required":["type","id","message"],"properties":{"type":{"const":"send"},"id":{"type":"integer","minimum":1},"message":{"$ref":"#/$defs/MessageRecord"},"lost":{"const":true,"description":"There when the link was cut."}}},{"$ref":"#/$defs/PersistRecord"},{"$ref":"#/$defs/TimerRecord"},{"$ref":"#/$defs/ApplyRecord"},{"$ref":"#/$defs/AnswerRecord"}]};
-const schema100 = {"title":"ApplyRecord","type":"object","additionalProperties":false,"required":["type","index","command"],"properties":{"type":{"const":"apply"},"index":{"type":"integer","minimum":1},"command":{"type":"string"}}};
-const schema91 = {"title":"PersistRecord","type":"object","additionalProperties":false,"required":["type","fields"],"properties":{"type":{"const":"persist"},"fields":{"$ref":"#/$defs/WriteRecord"},"lazily":{"const":true,"description":"There when a crash before the next write undoes it."}}};
-const schema92 = {"title":"WriteRecord","description":"What is written to disk: fields with their values, and of the log what changes in it.","type":"object","additionalProperties":true,"properties":{"currentTerm":{"type":"integer","minimum":0},"votedFor":{"oneOf":[{"$ref":"#/$defs/NodeName"},{"type":"null"}]},"snapshot":{"oneOf":[{"$ref":"#/$defs/SnapshotRecord"},{"type":"null"}]},"log":{"title":"LogWriteRecord","description":"The log is cut after upTo; then it is discarded up to lastIncludedIndex; then the entries are written from an index on.","type":"object","additionalProperties":false,"properties":{"upTo":{"type":"integer","minimum":0},"lastIncludedIndex":{"type":"integer","minimum":0},"lastIncludedTerm":{"type":"integer","minimum":0},"from":{"type":"integer","minimum":1},"entries":{"type":"array","items":{"$ref":"#/$defs/EntryRecord"}}}}}};
+const schema101 = {"title":"EffectRecord","description":"What the node did besides changing its own state.","type":"object","discriminator":{"propertyName":"type"},"required":["type"],"oneOf":[{"title":"SendRecord","type":"object","additionalProperties":false,"required":["type","id","message"],"properties":{"type":{"const":"send"},"id":{"type":"integer","minimum":1},"message":{"$ref":"#/$defs/MessageRecord"},"lost":{"const":true,"description":"There when the link was cut."}}},{"$ref":"#/$defs/PersistRecord"},{"$ref":"#/$defs/TimerRecord"},{"$ref":"#/$defs/ApplyRecord"},{"$ref":"#/$defs/AnswerRecord"}]};
+const schema111 = {"title":"ApplyRecord","type":"object","additionalProperties":false,"required":["type","index","command"],"properties":{"type":{"const":"apply"},"index":{"type":"integer"},"command":{"type":"string"}}};
+const schema112 = {"title":"AnswerRecord","type":"object","additionalProperties":false,"required":["type","command","applied","leaderId"],"properties":{"type":{"const":"answer"},"command":{"type":"string"},"applied":{"type":"boolean"},"leaderId":{"type":["string","null"]},"client":{"type":"string"},"sequence":{"type":"integer"},"result":{"type":["string","null"],"description":"What the state machine gave back."}}};
+const schema102 = {"title":"PersistRecord","type":"object","additionalProperties":false,"required":["type","fields"],"properties":{"type":{"const":"persist"},"fields":{"$ref":"#/$defs/WriteRecord"},"lazily":{"const":true,"description":"There when a crash before the next write undoes it."}}};
+const schema103 = {"title":"WriteRecord","description":"What is written to disk: fields with their values, and of the log what changes in it.","type":"object","additionalProperties":true,"properties":{"currentTerm":{"anyOf":[{"type":"integer","minimum":0},{"$ref":"#/$defs/OwnForm"}]},"votedFor":{"anyOf":[{"$ref":"#/$defs/NodeName"},{"type":"null"},{"$ref":"#/$defs/OwnForm"}]},"snapshot":{"anyOf":[{"$ref":"#/$defs/SnapshotRecord"},{"type":"null"},{"$ref":"#/$defs/OwnForm"}]},"log":{"anyOf":[{"title":"LogWriteRecord","description":"The log is cut after upTo; then it is discarded up to lastIncludedIndex; then the entries are written from an index on.","type":"object","additionalProperties":false,"properties":{"upTo":{"type":"integer","minimum":0},"lastIncludedIndex":{"type":"integer","minimum":0},"lastIncludedTerm":{"type":"integer","minimum":0},"from":{"type":"integer","minimum":1},"entries":{"type":"array","items":{"$ref":"#/$defs/EntryRecord"}}}},{"$ref":"#/$defs/OwnForm"}]}}};
 
 function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
 let vErrors = null;
@@ -5126,8 +5330,11 @@ evaluated0.items = undefined;
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.currentTerm !== undefined){
 let data0 = data.currentTerm;
+const _errs3 = errors;
+let valid1 = false;
+const _errs4 = errors;
 if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-const err0 = {instancePath:instancePath+"/currentTerm",schemaPath:"#/properties/currentTerm/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+const err0 = {instancePath:instancePath+"/currentTerm",schemaPath:"#/properties/currentTerm/anyOf/0/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err0];
 }
@@ -5138,7 +5345,7 @@ errors++;
 }
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 < 0 || isNaN(data0)){
-const err1 = {instancePath:instancePath+"/currentTerm",schemaPath:"#/properties/currentTerm/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+const err1 = {instancePath:instancePath+"/currentTerm",schemaPath:"#/properties/currentTerm/anyOf/0/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err1];
 }
@@ -5148,16 +5355,13 @@ vErrors.push(err1);
 errors++;
 }
 }
-}
-if(data.votedFor !== undefined){
-let data1 = data.votedFor;
-const _errs5 = errors;
-let valid1 = false;
-let passing0 = null;
+var _valid0 = _errs4 === errors;
+valid1 = valid1 || _valid0;
 const _errs6 = errors;
-if(typeof data1 === "string"){
-if(!pattern7.test(data1)){
-const err2 = {instancePath:instancePath+"/votedFor",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+var _valid0 = _errs6 === errors;
+valid1 = valid1 || _valid0;
+if(!valid1){
+const err2 = {instancePath:instancePath+"/currentTerm",schemaPath:"#/properties/currentTerm/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err2];
 }
@@ -5166,9 +5370,26 @@ vErrors.push(err2);
 }
 errors++;
 }
+else {
+errors = _errs3;
+if(vErrors !== null){
+if(_errs3){
+vErrors.length = _errs3;
 }
 else {
-const err3 = {instancePath:instancePath+"/votedFor",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+vErrors = null;
+}
+}
+}
+}
+if(data.votedFor !== undefined){
+let data1 = data.votedFor;
+const _errs8 = errors;
+let valid3 = false;
+const _errs9 = errors;
+if(typeof data1 === "string"){
+if(!pattern7.test(data1)){
+const err3 = {instancePath:instancePath+"/votedFor",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err3];
 }
@@ -5177,14 +5398,9 @@ vErrors.push(err3);
 }
 errors++;
 }
-var _valid0 = _errs6 === errors;
-if(_valid0){
-valid1 = true;
-passing0 = 0;
 }
-const _errs9 = errors;
-if(data1 !== null){
-const err4 = {instancePath:instancePath+"/votedFor",schemaPath:"#/properties/votedFor/oneOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+else {
+const err4 = {instancePath:instancePath+"/votedFor",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err4];
 }
@@ -5193,19 +5409,11 @@ vErrors.push(err4);
 }
 errors++;
 }
-var _valid0 = _errs9 === errors;
-if(_valid0 && valid1){
-valid1 = false;
-passing0 = [passing0, 1];
-}
-else {
-if(_valid0){
-valid1 = true;
-passing0 = 1;
-}
-}
-if(!valid1){
-const err5 = {instancePath:instancePath+"/votedFor",schemaPath:"#/properties/votedFor/oneOf",keyword:"oneOf",params:{passingSchemas: passing0},message:"must match exactly one schema in oneOf"};
+var _valid1 = _errs9 === errors;
+valid3 = valid3 || _valid1;
+const _errs12 = errors;
+if(data1 !== null){
+const err5 = {instancePath:instancePath+"/votedFor",schemaPath:"#/properties/votedFor/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err5];
 }
@@ -5214,11 +5422,26 @@ vErrors.push(err5);
 }
 errors++;
 }
+var _valid1 = _errs12 === errors;
+valid3 = valid3 || _valid1;
+const _errs14 = errors;
+var _valid1 = _errs14 === errors;
+valid3 = valid3 || _valid1;
+if(!valid3){
+const err6 = {instancePath:instancePath+"/votedFor",schemaPath:"#/properties/votedFor/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err6];
+}
 else {
-errors = _errs5;
+vErrors.push(err6);
+}
+errors++;
+}
+else {
+errors = _errs8;
 if(vErrors !== null){
-if(_errs5){
-vErrors.length = _errs5;
+if(_errs8){
+vErrors.length = _errs8;
 }
 else {
 vErrors = null;
@@ -5228,43 +5451,18 @@ vErrors = null;
 }
 if(data.snapshot !== undefined){
 let data2 = data.snapshot;
-const _errs12 = errors;
-let valid3 = false;
-let passing1 = null;
-const _errs13 = errors;
+const _errs16 = errors;
+let valid6 = false;
+const _errs17 = errors;
 if(!(validate31(data2, {instancePath:instancePath+"/snapshot",parentData:data,parentDataProperty:"snapshot",rootData,dynamicAnchors}))){
 vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
 errors = vErrors.length;
 }
-var _valid1 = _errs13 === errors;
-if(_valid1){
-valid3 = true;
-passing1 = 0;
-}
-const _errs14 = errors;
+var _valid2 = _errs17 === errors;
+valid6 = valid6 || _valid2;
+const _errs18 = errors;
 if(data2 !== null){
-const err6 = {instancePath:instancePath+"/snapshot",schemaPath:"#/properties/snapshot/oneOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err6];
-}
-else {
-vErrors.push(err6);
-}
-errors++;
-}
-var _valid1 = _errs14 === errors;
-if(_valid1 && valid3){
-valid3 = false;
-passing1 = [passing1, 1];
-}
-else {
-if(_valid1){
-valid3 = true;
-passing1 = 1;
-}
-}
-if(!valid3){
-const err7 = {instancePath:instancePath+"/snapshot",schemaPath:"#/properties/snapshot/oneOf",keyword:"oneOf",params:{passingSchemas: passing1},message:"must match exactly one schema in oneOf"};
+const err7 = {instancePath:instancePath+"/snapshot",schemaPath:"#/properties/snapshot/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err7];
 }
@@ -5273,11 +5471,26 @@ vErrors.push(err7);
 }
 errors++;
 }
+var _valid2 = _errs18 === errors;
+valid6 = valid6 || _valid2;
+const _errs20 = errors;
+var _valid2 = _errs20 === errors;
+valid6 = valid6 || _valid2;
+if(!valid6){
+const err8 = {instancePath:instancePath+"/snapshot",schemaPath:"#/properties/snapshot/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err8];
+}
 else {
-errors = _errs12;
+vErrors.push(err8);
+}
+errors++;
+}
+else {
+errors = _errs16;
 if(vErrors !== null){
-if(_errs12){
-vErrors.length = _errs12;
+if(_errs16){
+vErrors.length = _errs16;
 }
 else {
 vErrors = null;
@@ -5287,23 +5500,13 @@ vErrors = null;
 }
 if(data.log !== undefined){
 let data3 = data.log;
+const _errs22 = errors;
+let valid8 = false;
+const _errs23 = errors;
 if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
 for(const key0 in data3){
 if(!(((((key0 === "upTo") || (key0 === "lastIncludedIndex")) || (key0 === "lastIncludedTerm")) || (key0 === "from")) || (key0 === "entries"))){
-const err8 = {instancePath:instancePath+"/log",schemaPath:"#/properties/log/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key0},message:"must NOT have additional properties"};
-if(vErrors === null){
-vErrors = [err8];
-}
-else {
-vErrors.push(err8);
-}
-errors++;
-}
-}
-if(data3.upTo !== undefined){
-let data4 = data3.upTo;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-const err9 = {instancePath:instancePath+"/log/upTo",schemaPath:"#/properties/log/properties/upTo/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+const err9 = {instancePath:instancePath+"/log",schemaPath:"#/properties/log/anyOf/0/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key0},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err9];
 }
@@ -5312,9 +5515,11 @@ vErrors.push(err9);
 }
 errors++;
 }
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 < 0 || isNaN(data4)){
-const err10 = {instancePath:instancePath+"/log/upTo",schemaPath:"#/properties/log/properties/upTo/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data3.upTo !== undefined){
+let data4 = data3.upTo;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+const err10 = {instancePath:instancePath+"/log/upTo",schemaPath:"#/properties/log/anyOf/0/properties/upTo/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err10];
 }
@@ -5323,12 +5528,9 @@ vErrors.push(err10);
 }
 errors++;
 }
-}
-}
-if(data3.lastIncludedIndex !== undefined){
-let data5 = data3.lastIncludedIndex;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-const err11 = {instancePath:instancePath+"/log/lastIncludedIndex",schemaPath:"#/properties/log/properties/lastIncludedIndex/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 < 0 || isNaN(data4)){
+const err11 = {instancePath:instancePath+"/log/upTo",schemaPath:"#/properties/log/anyOf/0/properties/upTo/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err11];
 }
@@ -5337,9 +5539,12 @@ vErrors.push(err11);
 }
 errors++;
 }
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 < 0 || isNaN(data5)){
-const err12 = {instancePath:instancePath+"/log/lastIncludedIndex",schemaPath:"#/properties/log/properties/lastIncludedIndex/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+}
+if(data3.lastIncludedIndex !== undefined){
+let data5 = data3.lastIncludedIndex;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+const err12 = {instancePath:instancePath+"/log/lastIncludedIndex",schemaPath:"#/properties/log/anyOf/0/properties/lastIncludedIndex/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err12];
 }
@@ -5348,12 +5553,9 @@ vErrors.push(err12);
 }
 errors++;
 }
-}
-}
-if(data3.lastIncludedTerm !== undefined){
-let data6 = data3.lastIncludedTerm;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-const err13 = {instancePath:instancePath+"/log/lastIncludedTerm",schemaPath:"#/properties/log/properties/lastIncludedTerm/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 < 0 || isNaN(data5)){
+const err13 = {instancePath:instancePath+"/log/lastIncludedIndex",schemaPath:"#/properties/log/anyOf/0/properties/lastIncludedIndex/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err13];
 }
@@ -5362,9 +5564,12 @@ vErrors.push(err13);
 }
 errors++;
 }
-if((typeof data6 == "number") && (isFinite(data6))){
-if(data6 < 0 || isNaN(data6)){
-const err14 = {instancePath:instancePath+"/log/lastIncludedTerm",schemaPath:"#/properties/log/properties/lastIncludedTerm/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+}
+if(data3.lastIncludedTerm !== undefined){
+let data6 = data3.lastIncludedTerm;
+if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+const err14 = {instancePath:instancePath+"/log/lastIncludedTerm",schemaPath:"#/properties/log/anyOf/0/properties/lastIncludedTerm/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err14];
 }
@@ -5373,12 +5578,9 @@ vErrors.push(err14);
 }
 errors++;
 }
-}
-}
-if(data3.from !== undefined){
-let data7 = data3.from;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
-const err15 = {instancePath:instancePath+"/log/from",schemaPath:"#/properties/log/properties/from/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if((typeof data6 == "number") && (isFinite(data6))){
+if(data6 < 0 || isNaN(data6)){
+const err15 = {instancePath:instancePath+"/log/lastIncludedTerm",schemaPath:"#/properties/log/anyOf/0/properties/lastIncludedTerm/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err15];
 }
@@ -5387,14 +5589,28 @@ vErrors.push(err15);
 }
 errors++;
 }
-if((typeof data7 == "number") && (isFinite(data7))){
-if(data7 < 1 || isNaN(data7)){
-const err16 = {instancePath:instancePath+"/log/from",schemaPath:"#/properties/log/properties/from/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"};
+}
+}
+if(data3.from !== undefined){
+let data7 = data3.from;
+if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
+const err16 = {instancePath:instancePath+"/log/from",schemaPath:"#/properties/log/anyOf/0/properties/from/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err16];
 }
 else {
 vErrors.push(err16);
+}
+errors++;
+}
+if((typeof data7 == "number") && (isFinite(data7))){
+if(data7 < 1 || isNaN(data7)){
+const err17 = {instancePath:instancePath+"/log/from",schemaPath:"#/properties/log/anyOf/0/properties/from/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"};
+if(vErrors === null){
+vErrors = [err17];
+}
+else {
+vErrors.push(err17);
 }
 errors++;
 }
@@ -5412,19 +5628,7 @@ errors = vErrors.length;
 }
 }
 else {
-const err17 = {instancePath:instancePath+"/log/entries",schemaPath:"#/properties/log/properties/entries/type",keyword:"type",params:{type: "array"},message:"must be array"};
-if(vErrors === null){
-vErrors = [err17];
-}
-else {
-vErrors.push(err17);
-}
-errors++;
-}
-}
-}
-else {
-const err18 = {instancePath:instancePath+"/log",schemaPath:"#/properties/log/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err18 = {instancePath:instancePath+"/log/entries",schemaPath:"#/properties/log/anyOf/0/properties/entries/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err18];
 }
@@ -5436,12 +5640,50 @@ errors++;
 }
 }
 else {
-const err19 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err19 = {instancePath:instancePath+"/log",schemaPath:"#/properties/log/anyOf/0/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err19];
 }
 else {
 vErrors.push(err19);
+}
+errors++;
+}
+var _valid3 = _errs23 === errors;
+valid8 = valid8 || _valid3;
+const _errs37 = errors;
+var _valid3 = _errs37 === errors;
+valid8 = valid8 || _valid3;
+if(!valid8){
+const err20 = {instancePath:instancePath+"/log",schemaPath:"#/properties/log/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err20];
+}
+else {
+vErrors.push(err20);
+}
+errors++;
+}
+else {
+errors = _errs22;
+if(vErrors !== null){
+if(_errs22){
+vErrors.length = _errs22;
+}
+else {
+vErrors = null;
+}
+}
+}
+}
+}
+else {
+const err21 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err21];
+}
+else {
+vErrors.push(err21);
 }
 errors++;
 }
@@ -5540,7 +5782,7 @@ return errors === 0;
 }
 validate51.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
 
-const schema94 = {"title":"TimerRecord","type":"object","additionalProperties":false,"required":["type","timer"],"properties":{"type":{"enum":["restartTimer","stopTimer"]},"timer":{"$ref":"#/$defs/TimerName"}}};
+const schema109 = {"title":"TimerRecord","type":"object","additionalProperties":false,"required":["type","timer"],"properties":{"type":{"enum":["restartTimer","stopTimer"]},"timer":{"$ref":"#/$defs/TimerName"}}};
 
 function validate56(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
 let vErrors = null;
@@ -5588,7 +5830,7 @@ errors++;
 if(data.type !== undefined){
 let data0 = data.type;
 if(!((data0 === "restartTimer") || (data0 === "stopTimer"))){
-const err3 = {instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema94.properties.type.enum},message:"must be equal to one of the allowed values"};
+const err3 = {instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema109.properties.type.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err3];
 }
@@ -5601,7 +5843,7 @@ errors++;
 if(data.timer !== undefined){
 let data1 = data.timer;
 if(!(((data1 === "election") || (data1 === "heartbeat")) || (data1 === "contact"))){
-const err4 = {instancePath:instancePath+"/timer",schemaPath:"#/$defs/TimerName/enum",keyword:"enum",params:{allowedValues: schema61.enum},message:"must be equal to one of the allowed values"};
+const err4 = {instancePath:instancePath+"/timer",schemaPath:"#/$defs/TimerName/enum",keyword:"enum",params:{allowedValues: schema69.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err4];
 }
@@ -5626,263 +5868,6 @@ validate56.errors = vErrors;
 return errors === 0;
 }
 validate56.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
-
-const schema96 = {"title":"AnswerRecord","type":"object","additionalProperties":false,"required":["type","command","applied","leaderId"],"properties":{"type":{"const":"answer"},"command":{"type":"string"},"applied":{"type":"boolean"},"leaderId":{"oneOf":[{"$ref":"#/$defs/NodeName"},{"type":"null"}]},"client":{"$ref":"#/$defs/ClientName"},"sequence":{"$ref":"#/$defs/Sequence"},"result":{"type":["string","null"],"description":"What the state machine gave back."}}};
-
-function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
-let vErrors = null;
-let errors = 0;
-const evaluated0 = validate57.evaluated;
-if(evaluated0.dynamicProps){
-evaluated0.props = undefined;
-}
-if(evaluated0.dynamicItems){
-evaluated0.items = undefined;
-}
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.type === undefined){
-const err0 = {instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
-if(vErrors === null){
-vErrors = [err0];
-}
-else {
-vErrors.push(err0);
-}
-errors++;
-}
-if(data.command === undefined){
-const err1 = {instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: "command"},message:"must have required property '"+"command"+"'"};
-if(vErrors === null){
-vErrors = [err1];
-}
-else {
-vErrors.push(err1);
-}
-errors++;
-}
-if(data.applied === undefined){
-const err2 = {instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: "applied"},message:"must have required property '"+"applied"+"'"};
-if(vErrors === null){
-vErrors = [err2];
-}
-else {
-vErrors.push(err2);
-}
-errors++;
-}
-if(data.leaderId === undefined){
-const err3 = {instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: "leaderId"},message:"must have required property '"+"leaderId"+"'"};
-if(vErrors === null){
-vErrors = [err3];
-}
-else {
-vErrors.push(err3);
-}
-errors++;
-}
-for(const key0 in data){
-if(!(((((((key0 === "type") || (key0 === "command")) || (key0 === "applied")) || (key0 === "leaderId")) || (key0 === "client")) || (key0 === "sequence")) || (key0 === "result"))){
-const err4 = {instancePath,schemaPath:"#/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key0},message:"must NOT have additional properties"};
-if(vErrors === null){
-vErrors = [err4];
-}
-else {
-vErrors.push(err4);
-}
-errors++;
-}
-}
-if(data.type !== undefined){
-if("answer" !== data.type){
-const err5 = {instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "answer"},message:"must be equal to constant"};
-if(vErrors === null){
-vErrors = [err5];
-}
-else {
-vErrors.push(err5);
-}
-errors++;
-}
-}
-if(data.command !== undefined){
-if(typeof data.command !== "string"){
-const err6 = {instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"};
-if(vErrors === null){
-vErrors = [err6];
-}
-else {
-vErrors.push(err6);
-}
-errors++;
-}
-}
-if(data.applied !== undefined){
-if(typeof data.applied !== "boolean"){
-const err7 = {instancePath:instancePath+"/applied",schemaPath:"#/properties/applied/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
-if(vErrors === null){
-vErrors = [err7];
-}
-else {
-vErrors.push(err7);
-}
-errors++;
-}
-}
-if(data.leaderId !== undefined){
-let data3 = data.leaderId;
-const _errs8 = errors;
-let valid1 = false;
-let passing0 = null;
-const _errs9 = errors;
-if(typeof data3 === "string"){
-if(!pattern7.test(data3)){
-const err8 = {instancePath:instancePath+"/leaderId",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
-if(vErrors === null){
-vErrors = [err8];
-}
-else {
-vErrors.push(err8);
-}
-errors++;
-}
-}
-else {
-const err9 = {instancePath:instancePath+"/leaderId",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
-if(vErrors === null){
-vErrors = [err9];
-}
-else {
-vErrors.push(err9);
-}
-errors++;
-}
-var _valid0 = _errs9 === errors;
-if(_valid0){
-valid1 = true;
-passing0 = 0;
-}
-const _errs12 = errors;
-if(data3 !== null){
-const err10 = {instancePath:instancePath+"/leaderId",schemaPath:"#/properties/leaderId/oneOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err10];
-}
-else {
-vErrors.push(err10);
-}
-errors++;
-}
-var _valid0 = _errs12 === errors;
-if(_valid0 && valid1){
-valid1 = false;
-passing0 = [passing0, 1];
-}
-else {
-if(_valid0){
-valid1 = true;
-passing0 = 1;
-}
-}
-if(!valid1){
-const err11 = {instancePath:instancePath+"/leaderId",schemaPath:"#/properties/leaderId/oneOf",keyword:"oneOf",params:{passingSchemas: passing0},message:"must match exactly one schema in oneOf"};
-if(vErrors === null){
-vErrors = [err11];
-}
-else {
-vErrors.push(err11);
-}
-errors++;
-}
-else {
-errors = _errs8;
-if(vErrors !== null){
-if(_errs8){
-vErrors.length = _errs8;
-}
-else {
-vErrors = null;
-}
-}
-}
-}
-if(data.client !== undefined){
-let data4 = data.client;
-if(typeof data4 === "string"){
-if(!pattern11.test(data4)){
-const err12 = {instancePath:instancePath+"/client",schemaPath:"#/$defs/ClientName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z][A-Za-z0-9-]*$"},message:"must match pattern \""+"^[A-Za-z][A-Za-z0-9-]*$"+"\""};
-if(vErrors === null){
-vErrors = [err12];
-}
-else {
-vErrors.push(err12);
-}
-errors++;
-}
-}
-else {
-const err13 = {instancePath:instancePath+"/client",schemaPath:"#/$defs/ClientName/type",keyword:"type",params:{type: "string"},message:"must be string"};
-if(vErrors === null){
-vErrors = [err13];
-}
-else {
-vErrors.push(err13);
-}
-errors++;
-}
-}
-if(data.sequence !== undefined){
-let data5 = data.sequence;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-const err14 = {instancePath:instancePath+"/sequence",schemaPath:"#/$defs/Sequence/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
-if(vErrors === null){
-vErrors = [err14];
-}
-else {
-vErrors.push(err14);
-}
-errors++;
-}
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 < 1 || isNaN(data5)){
-const err15 = {instancePath:instancePath+"/sequence",schemaPath:"#/$defs/Sequence/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"};
-if(vErrors === null){
-vErrors = [err15];
-}
-else {
-vErrors.push(err15);
-}
-errors++;
-}
-}
-}
-if(data.result !== undefined){
-let data6 = data.result;
-if((typeof data6 !== "string") && (data6 !== null)){
-const err16 = {instancePath:instancePath+"/result",schemaPath:"#/properties/result/type",keyword:"type",params:{type: schema96.properties.result.type},message:"must be string,null"};
-if(vErrors === null){
-vErrors = [err16];
-}
-else {
-vErrors.push(err16);
-}
-errors++;
-}
-}
-}
-else {
-const err17 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
-if(vErrors === null){
-vErrors = [err17];
-}
-else {
-vErrors.push(err17);
-}
-errors++;
-}
-validate57.errors = vErrors;
-return errors === 0;
-}
-validate57.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
 
 
 function validate50(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
@@ -6115,9 +6100,10 @@ vErrors.push(err15);
 }
 errors++;
 }
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 < 1 || isNaN(data5)){
-const err16 = {instancePath:instancePath+"/index",schemaPath:"#/$defs/ApplyRecord/properties/index/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"};
+}
+if(data.command !== undefined){
+if(typeof data.command !== "string"){
+const err16 = {instancePath:instancePath+"/command",schemaPath:"#/$defs/ApplyRecord/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err16];
 }
@@ -6128,9 +6114,8 @@ errors++;
 }
 }
 }
-if(data.command !== undefined){
-if(typeof data.command !== "string"){
-const err17 = {instancePath:instancePath+"/command",schemaPath:"#/$defs/ApplyRecord/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"};
+else {
+const err17 = {instancePath,schemaPath:"#/$defs/ApplyRecord/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err17];
 }
@@ -6139,10 +6124,14 @@ vErrors.push(err17);
 }
 errors++;
 }
+if(props0 !== true){
+props0 = true;
 }
 }
-else {
-const err18 = {instancePath,schemaPath:"#/$defs/ApplyRecord/type",keyword:"type",params:{type: "object"},message:"must be object"};
+else if(tag0 === "answer"){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.type === undefined){
+const err18 = {instancePath,schemaPath:"#/$defs/AnswerRecord/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
 if(vErrors === null){
 vErrors = [err18];
 }
@@ -6151,21 +6140,8 @@ vErrors.push(err18);
 }
 errors++;
 }
-if(props0 !== true){
-props0 = true;
-}
-}
-else if(tag0 === "answer"){
-if(!(validate57(data, {instancePath,parentData,parentDataProperty,rootData,dynamicAnchors}))){
-vErrors = vErrors === null ? validate57.errors : vErrors.concat(validate57.errors);
-errors = vErrors.length;
-}
-if(props0 !== true){
-props0 = true;
-}
-}
-else {
-const err19 = {instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"};
+if(data.command === undefined){
+const err19 = {instancePath,schemaPath:"#/$defs/AnswerRecord/required",keyword:"required",params:{missingProperty: "command"},message:"must have required property '"+"command"+"'"};
 if(vErrors === null){
 vErrors = [err19];
 }
@@ -6174,9 +6150,8 @@ vErrors.push(err19);
 }
 errors++;
 }
-}
-else {
-const err20 = {instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"};
+if(data.applied === undefined){
+const err20 = {instancePath,schemaPath:"#/$defs/AnswerRecord/required",keyword:"required",params:{missingProperty: "applied"},message:"must have required property '"+"applied"+"'"};
 if(vErrors === null){
 vErrors = [err20];
 }
@@ -6185,14 +6160,159 @@ vErrors.push(err20);
 }
 errors++;
 }
-}
-else {
-const err21 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data.leaderId === undefined){
+const err21 = {instancePath,schemaPath:"#/$defs/AnswerRecord/required",keyword:"required",params:{missingProperty: "leaderId"},message:"must have required property '"+"leaderId"+"'"};
 if(vErrors === null){
 vErrors = [err21];
 }
 else {
 vErrors.push(err21);
+}
+errors++;
+}
+for(const key2 in data){
+if(!(((((((key2 === "type") || (key2 === "command")) || (key2 === "applied")) || (key2 === "leaderId")) || (key2 === "client")) || (key2 === "sequence")) || (key2 === "result"))){
+const err22 = {instancePath,schemaPath:"#/$defs/AnswerRecord/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key2},message:"must NOT have additional properties"};
+if(vErrors === null){
+vErrors = [err22];
+}
+else {
+vErrors.push(err22);
+}
+errors++;
+}
+}
+if(data.type !== undefined){
+if("answer" !== data.type){
+const err23 = {instancePath:instancePath+"/type",schemaPath:"#/$defs/AnswerRecord/properties/type/const",keyword:"const",params:{allowedValue: "answer"},message:"must be equal to constant"};
+if(vErrors === null){
+vErrors = [err23];
+}
+else {
+vErrors.push(err23);
+}
+errors++;
+}
+}
+if(data.command !== undefined){
+if(typeof data.command !== "string"){
+const err24 = {instancePath:instancePath+"/command",schemaPath:"#/$defs/AnswerRecord/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err24];
+}
+else {
+vErrors.push(err24);
+}
+errors++;
+}
+}
+if(data.applied !== undefined){
+if(typeof data.applied !== "boolean"){
+const err25 = {instancePath:instancePath+"/applied",schemaPath:"#/$defs/AnswerRecord/properties/applied/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(vErrors === null){
+vErrors = [err25];
+}
+else {
+vErrors.push(err25);
+}
+errors++;
+}
+}
+if(data.leaderId !== undefined){
+let data10 = data.leaderId;
+if((typeof data10 !== "string") && (data10 !== null)){
+const err26 = {instancePath:instancePath+"/leaderId",schemaPath:"#/$defs/AnswerRecord/properties/leaderId/type",keyword:"type",params:{type: schema112.properties.leaderId.type},message:"must be string,null"};
+if(vErrors === null){
+vErrors = [err26];
+}
+else {
+vErrors.push(err26);
+}
+errors++;
+}
+}
+if(data.client !== undefined){
+if(typeof data.client !== "string"){
+const err27 = {instancePath:instancePath+"/client",schemaPath:"#/$defs/AnswerRecord/properties/client/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err27];
+}
+else {
+vErrors.push(err27);
+}
+errors++;
+}
+}
+if(data.sequence !== undefined){
+let data12 = data.sequence;
+if(!(((typeof data12 == "number") && (!(data12 % 1) && !isNaN(data12))) && (isFinite(data12)))){
+const err28 = {instancePath:instancePath+"/sequence",schemaPath:"#/$defs/AnswerRecord/properties/sequence/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(vErrors === null){
+vErrors = [err28];
+}
+else {
+vErrors.push(err28);
+}
+errors++;
+}
+}
+if(data.result !== undefined){
+let data13 = data.result;
+if((typeof data13 !== "string") && (data13 !== null)){
+const err29 = {instancePath:instancePath+"/result",schemaPath:"#/$defs/AnswerRecord/properties/result/type",keyword:"type",params:{type: schema112.properties.result.type},message:"must be string,null"};
+if(vErrors === null){
+vErrors = [err29];
+}
+else {
+vErrors.push(err29);
+}
+errors++;
+}
+}
+}
+else {
+const err30 = {instancePath,schemaPath:"#/$defs/AnswerRecord/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err30];
+}
+else {
+vErrors.push(err30);
+}
+errors++;
+}
+if(props0 !== true){
+props0 = true;
+}
+}
+else {
+const err31 = {instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"};
+if(vErrors === null){
+vErrors = [err31];
+}
+else {
+vErrors.push(err31);
+}
+errors++;
+}
+}
+else {
+const err32 = {instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"};
+if(vErrors === null){
+vErrors = [err32];
+}
+else {
+vErrors.push(err32);
+}
+errors++;
+}
+}
+else {
+const err33 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err33];
+}
+else {
+vErrors.push(err33);
 }
 errors++;
 }
@@ -6203,10 +6323,10 @@ return errors === 0;
 validate50.evaluated = {"dynamicProps":true,"dynamicItems":false};
 
 
-function validate70(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
+function validate68(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
 let vErrors = null;
 let errors = 0;
-const evaluated0 = validate70.evaluated;
+const evaluated0 = validate68.evaluated;
 if(evaluated0.dynamicProps){
 evaluated0.props = undefined;
 }
@@ -6245,7 +6365,7 @@ vErrors.push(err2);
 errors++;
 }
 for(const key0 in data){
-if(!(func1.call(schema54.properties, key0))){
+if(!(func1.call(schema62.properties, key0))){
 const err3 = {instancePath,schemaPath:"#/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key0},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err3];
@@ -6662,7 +6782,7 @@ errors++;
 if(data.disk !== undefined){
 let data20 = data.disk;
 if(!((data20 === "stalls") || (data20 === "destroyed"))){
-const err34 = {instancePath:instancePath+"/disk",schemaPath:"#/properties/disk/enum",keyword:"enum",params:{allowedValues: schema54.properties.disk.enum},message:"must be equal to one of the allowed values"};
+const err34 = {instancePath:instancePath+"/disk",schemaPath:"#/properties/disk/enum",keyword:"enum",params:{allowedValues: schema62.properties.disk.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err34];
 }
@@ -6695,28 +6815,28 @@ vErrors.push(err36);
 }
 errors++;
 }
-validate70.errors = vErrors;
+validate68.errors = vErrors;
 return errors === 0;
 }
-validate70.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
+validate68.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
 
 
-function validate69(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
+function validate67(data, {instancePath="", parentData, parentDataProperty, rootData=data, dynamicAnchors={}}={}){
 /*# sourceURL="TraceStep" */;
 let vErrors = null;
 let errors = 0;
-const evaluated0 = validate69.evaluated;
+const evaluated0 = validate67.evaluated;
 if(evaluated0.dynamicProps){
 evaluated0.props = undefined;
 }
 if(evaluated0.dynamicItems){
 evaluated0.items = undefined;
 }
-if(!(validate70(data, {instancePath,parentData,parentDataProperty,rootData,dynamicAnchors}))){
-vErrors = vErrors === null ? validate70.errors : vErrors.concat(validate70.errors);
+if(!(validate68(data, {instancePath,parentData,parentDataProperty,rootData,dynamicAnchors}))){
+vErrors = vErrors === null ? validate68.errors : vErrors.concat(validate68.errors);
 errors = vErrors.length;
 }
-validate69.errors = vErrors;
+validate67.errors = vErrors;
 return errors === 0;
 }
-validate69.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};
+validate67.evaluated = {"props":true,"dynamicProps":false,"dynamicItems":false};

@@ -13,6 +13,7 @@ import { svgOf } from '../picture/file.ts';
 import { sceneAt, settingOf } from '../picture/recorded.ts';
 import type { RuleNode } from '../rules/node.ts';
 import type { RuleInfo } from '../rules/rule.ts';
+import { readable } from '../trace/readable.ts';
 import type { Trace } from '../trace/trace.ts';
 import { blocks } from '../trace/words.ts';
 import { finalState } from './final-state.ts';
@@ -53,7 +54,8 @@ export const pictureName = (name: string, step: number): string => `${name}.step
 const image = (says: string, file: string) =>
   `![${markdown(says)}](${encodeURIComponent(file).replaceAll('(', '%28').replaceAll(')', '%29')})`;
 
-export function walkthroughOf(trace: Trace, telling: Telling): Walkthrough {
+export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {
+  const trace = readable(recorded);
   const { node, name, broken } = telling;
   const moments = withViolation(
     momentsOf(trace),

@@ -4,13 +4,14 @@ import { differsAt } from '../../../lib/scenario/replay.ts';
 import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
 import { nodeOf } from '../../../lib/scenario/scenario.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
+import { readable } from '../../../lib/trace/readable.ts';
 import type { LiveRun } from './live-run.ts';
 import { asRecorded } from './live-run.ts';
 import { RecordedNode } from './recorded.ts';
 
 /** The run of a trace, with the acts that it records. Throws TraceError if the text is no trace. */
 export function runIn(text: string, name: string, chapters: readonly Chapter[]): LiveRun {
-  const trace = parseTrace(text, name);
+  const trace = readable(parseTrace(text, name));
   const { header, steps } = trace;
   const chapter = chapters.find((each) => each.name === header.chapter);
   if (!chapter) throw new Error(`${name}: there is no chapter ${header.chapter}`);

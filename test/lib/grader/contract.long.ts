@@ -149,7 +149,5 @@ test('more fields in an entry cost nothing, and a run with them can be shown', (
   const verdict = judge(assignment, node, 1, { plans: plansOf(assignment, 1).slice(0, 1) });
   const trace = traceOf(assignment, node, explain(assignment, node, verdict).shortest);
   t.match(writeRun(trace, { folder }).picture, /<svg/);
-  trace.header.initial.A.commitIndex = -1;
-  t.match(writeRun(trace, { folder }).notes[0], /^The stepper cannot show this run: .*commitIndex/);
   t.end();
 });

@@ -26,15 +26,15 @@ const assignments = [
 ].map(assignmentNamed);
 
 const scalars = [undefined, null, true, false, -1, 0, 1.5, 1e12, Number.NaN, '', 'Z', '1', '<&\n'];
-const wrongValues = [...scalars, [], [null], [1], [['Z']], {}, { entries: 1 }, { A: null }];
+export const wrongValues = [...scalars, [], [null], [1], [['Z']], {}, { entries: 1 }, { A: null }];
 
 /** What only a node outside of the sandbox can return. */
 const unsendable = [1n, () => 1, new Map(), new Set(['A'])];
 
-const plain = (value) => JSON.parse(JSON.stringify(value));
+export const plain = (value) => JSON.parse(JSON.stringify(value));
 
 /** The paths to all parts of a value. An effect goes by its type, and other items of a list by `*`. */
-const pathsIn = (value) =>
+export const pathsIn = (value) =>
   Object.entries(typeof value === 'object' && value !== null ? value : {}).flatMap(
     ([key, inner]) => {
       const name = Array.isArray(value) ? (inner?.type ?? '*') : key;
@@ -129,6 +129,7 @@ export function troubleWith(seed, folder) {
     const explanation = explain(assignment, node, verdict);
     const trace = explanation && traceOf(assignment, node, explanation.shortest);
     const shown = trace && writeRun(trace, { folder });
+    if (shown && !shown.picture) throw new Error(shown.notes?.[0] ?? 'the diagram is missing');
     const results = resultsOf(assignment, verdict, { explanation, shown });
     if (results.length !== testsOf(assignment).length) throw new Error('a result is missing');
     const tests = settle(pointsFor([assignment]), [assignment.name], results);
