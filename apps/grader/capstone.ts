@@ -44,7 +44,7 @@ export const stagesWith = (features: Assignment | undefined): readonly Assignmen
       ];
 
 /** What starts a file, unless it is a script for our own sandbox. */
-function usualFlags(file: string): ProgramFlags {
+export function usualFlags(file: string): ProgramFlags {
   const name = quoted(basename(file));
   if (extname(file) === '.py') return { exec: `${python() ?? pythonNames()[0]} ${name}` };
   const raft = executable('raft');

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Program } from '../../lib/sandbox/process-node.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
-import { go, python, pythonNames } from './installed.ts';
+import { go, python, pythonNames, versionIn } from './installed.ts';
 import type { Found } from './intake/contents.ts';
 import type { Folder } from './intake/items.ts';
 import { Refused } from './intake/items.ts';
@@ -77,6 +77,7 @@ export async function confined(found: Found, shown: string): Promise<Confined> {
   const { PATH = '', LD_LIBRARY_PATH = '' } = process.env;
   const usual = { PATH, LD_LIBRARY_PATH, HOME: home, TMPDIR: home, [mark]: home };
   const file = quoted(`./${nameOf(found)}`);
+  const about = { folder, file: shown, version: versionIn(tool) };
   const offline = {
     GOROOT: goRoot,
     GOCACHE: cache,
@@ -93,7 +94,7 @@ export async function confined(found: Found, shown: string): Promise<Confined> {
           command: '../raft.exe',
         }
       : { command: `${tool} ${file}` };
-    return { program: { ...commands, env, folder, file: shown }, close };
+    return { program: { ...commands, ...about, env }, close };
   }
   const commands = isGo
     ? {
@@ -102,7 +103,7 @@ export async function confined(found: Found, shown: string): Promise<Confined> {
         command: limited(nodeLimits, usual, '../raft'),
       }
     : { command: limited(nodeLimits, { ...usual, PYTHONUTF8: '1' }, `${tool} ${file}`) };
-  return { program: { ...commands, folder, file: shown }, close };
+  return { program: { ...commands, ...about, limits: nodeLimits, buildLimits }, close };
 }
 
 /** Starts the cleaner. The result sets it off. */

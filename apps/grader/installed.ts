@@ -43,6 +43,17 @@ export function go(): string[] {
   return [existsSync(file) ? quoted(file) : 'go', cache, home];
 }
 
+/** Such as `Go 1.19.8` or `Python 3.10.12`, if a command begins with one of these programs. */
+export function versionIn(command: string): string | undefined {
+  const [, , inQuotes, bare] = /^\s*(?:(['"])(.+?)\1|(\S+))/.exec(command) ?? [];
+  const file = inQuotes ?? bare ?? '';
+  const [, name] = /(?:^|[\\/])(go|py)(?:thon[\d.]*)?(?:\.exe)?$/i.exec(file) ?? [];
+  if (name === undefined) return undefined;
+  const isGo = name.toLowerCase() === 'go';
+  const [number] = /\d+(\.\d+)+/.exec(linesOf(file, isGo ? 'version' : '--version').join()) ?? [];
+  return number && `${isGo ? 'Go' : 'Python'} ${number}`;
+}
+
 const commandsOfCmd =
   /^(call|cd|chdir|copy|del|echo|exit|for|if|md|mkdir|move|pushd|rem|set|type)$/i;
 

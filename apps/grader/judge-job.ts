@@ -13,7 +13,8 @@ import type { Assignment } from '../../lib/scenario/assignment.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 import type { Judging } from './judge-node.ts';
 import { judgeInFull, lookFirst } from './judge-node.ts';
-import { nodeOf } from './load.ts';
+import { BuildError, nodeOf } from './load.ts';
+import { doubtAbout } from './outdated.ts';
 import { placeOfUse } from './place-of-use.ts';
 import { Cancelled, Pulse } from './pulse.ts';
 import { processRunner, scriptRunner } from './runner.ts';
@@ -32,9 +33,18 @@ export async function judgeJob(job: Job, tell: Tell = () => {}): Promise<JobResu
     if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
     const place =
       error instanceof ProgramError ? (error.place ?? placeOfUse(error.refused, job)) : undefined;
-    return { results: failAll(assignment, `it cannot be loaded: ${error.message}`, place) };
+    const results = failAll(assignment, `it cannot be loaded: ${error.message}`, place);
+    return { results: withDoubt(results, error instanceof BuildError ? error.doubt : undefined) };
   }
 }
+
+/** The student reads it in the details, and the instructor of a class under "Please check". */
+const withDoubt = (results: readonly Unscored[], doubt: string | undefined): readonly Unscored[] =>
+  results.map((result) =>
+    doubt === undefined || result.status === 'passed'
+      ? result
+      : { ...result, doubt, details: [result.details, doubt].filter(Boolean).join('\n') },
+  );
 
 async function gradeRuns(assignment: Assignment, job: Job, tell: Tell) {
   const { submitted } = job;
@@ -43,7 +53,9 @@ async function gradeRuns(assignment: Assignment, job: Job, tell: Tell) {
   const node = await nodeOf(submitted);
   try {
     const { results } = await inStages({ ...common, runner: processRunner(node) }, tell);
-    if (!(node instanceof ProcessNode && node.wasTooSlow)) return results;
+    if (!(node instanceof ProcessNode)) return results;
+    if (!node.wasTooSlow)
+      return withDoubt(results, node.crash && doubtAbout(submitted.version, node.crash));
     return results.map((result) => ({ ...result, wasTooSlow: true as const }));
   } finally {
     node.stop();

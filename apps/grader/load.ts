@@ -5,11 +5,23 @@ import { LimitError, ProgramError } from '../../lib/sandbox/errors.ts';
 import type { JsonNode } from '../../lib/sandbox/json-node.ts';
 import type { Program } from '../../lib/sandbox/process-node.ts';
 import { ProcessNode } from '../../lib/sandbox/process-node.ts';
+import { limitBehind } from '../../lib/sandbox/process.ts';
 import { programOf } from '../../lib/sandbox/program.ts';
 import { Sandbox } from '../../lib/sandbox/sandbox.ts';
 import type { Submitted } from '../../lib/sandbox/submitted.ts';
 import type { Assignment } from '../../lib/scenario/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
+import { doubtAbout } from './outdated.ts';
+
+export class BuildError extends ProgramError {
+  /** Why our compiler may be to blame, if it may. */
+  readonly doubt: string | undefined;
+
+  constructor(message: string, doubt: string | undefined) {
+    super(message);
+    this.doubt = doubt;
+  }
+}
 
 /** Throws ProgramError or LimitError if it cannot be loaded. */
 export const nodeOf = async (submitted: Submitted | Program): Promise<JsonNode> =>
@@ -41,9 +53,9 @@ export async function nodeAt(path: string, assignment: Assignment): Promise<Json
   return namedNode(exercises.get(assignment)?.submitted, path);
 }
 
-/** The program after it was compiled. Throws ProgramError if it cannot be. */
+/** The program after it was compiled. Throws BuildError if it cannot be. */
 function built(program: Program): Program {
-  const { build, folder, env, maxBuildSeconds } = program;
+  const { build, folder, env, maxBuildSeconds, buildLimits, version } = program;
   if (build === undefined) return program;
   const { status, stderr, error } = runToEnd(build, {
     cwd: folder,
@@ -55,9 +67,12 @@ function built(program: Program): Program {
   // The machine may be busy, so this must not become a grade.
   if (error && 'code' in error && error.code === 'ETIMEDOUT')
     throw new Error(`building it took more than ${maxBuildSeconds} s`);
+  if (status === 0) return program;
   const lines = stderr.trim().split(/\r?\n/);
   // The first line with a line number says what to fix.
-  if (status !== 0)
-    throw new ProgramError(lines.find((line) => /:\d+/.test(line)) ?? lines.at(-1) ?? '');
-  return program;
+  const says = lines.find((line) => /:\d+/.test(line)) ?? lines.at(-1) ?? '';
+  throw new BuildError(
+    says + limitBehind(stderr, buildLimits),
+    doubtAbout(version, { during: 'build', says: stderr }),
+  );
 }

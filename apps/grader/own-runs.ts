@@ -1,5 +1,7 @@
 // Plays runs with a student's own node: the scenarios of a chapter for the stepper, and the steps of an exercise.
 
+import { readdirSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { explainedOnlyIfSame } from '../../lib/grader/trace.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
@@ -10,7 +12,9 @@ import type { Chapter, Scenario } from '../../lib/scenario/scenario.ts';
 import { aboutOf, mustHold, record, recordRun } from '../../lib/scenario/scenario.ts';
 import { describeViolation } from '../../lib/checks/property.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
+import { quoted, typed } from '../../lib/terminal/typed.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
+import { Refused } from './intake/items.ts';
 import { namedNode } from './load.ts';
 import type { Submission } from './submissions.ts';
 import { submissionAt, textIn } from './submissions.ts';
@@ -20,10 +24,12 @@ export async function recorderFor(
   chapter: Chapter,
   file: string,
 ): Promise<(scenario: Scenario) => Trace> {
-  const node = explainedOnlyIfSame(
-    await sandboxOf(chapter, await submissionAt(file, { chapters: [chapter] }), file),
-    chapter.node,
+  const submission = await submissionAt(file, { chapters: [chapter] }).catch(
+    async (error: unknown) => {
+      throw (error instanceof Refused && (await adviceOnProgram(file, chapter))) || error;
+    },
   );
+  const node = explainedOnlyIfSame(await sandboxOf(chapter, submission, file), chapter.node);
   return (scenario) => {
     const { acts } = record(chapter, scenario).run;
     // Our story tells what our node does.
@@ -48,6 +54,20 @@ export async function recorderFor(
     };
     return { ...trace, header };
   };
+}
+
+/** What to do instead, if the path is a program in Python or Go, or a folder with one. */
+async function adviceOnProgram(path: string, { name }: Chapter): Promise<UsageError | undefined> {
+  const found = statSync(path, { throwIfNoEntry: false });
+  const files = found?.isDirectory() ? readdirSync(path).map((each) => join(path, each)) : [path];
+  const file = found && files.find((each) => /\.(py|go)$/.test(each));
+  if (file === undefined) return undefined;
+  const { build, exec = '' } = (await import('./capstone.ts')).usualFlags(file);
+  const flags = `${build === undefined ? '' : `--build ${quoted(build)} `}--exec ${quoted(exec)}`;
+  return new UsageError(
+    `--exercise takes only TypeScript or JavaScript. Grade ${file} instead. If it fails, the result has a command that opens that run:\n` +
+      `  ${typed('grade')} ${quoted(dirname(file))} ${flags} --chapter ${name}`,
+  );
 }
 
 /** How far the steps of an exercise are. A node that is not a list of rules has none. */

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Program } from '../../lib/sandbox/process-node.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
-import { isInstalled } from './installed.ts';
+import { isInstalled, versionIn } from './installed.ts';
 import { contentsOf, limits } from './intake/contents.ts';
 import type { Folder } from './intake/items.ts';
 import { folderOf, isLitter, isZip, itemAt, NoWork, Refused } from './intake/items.ts';
@@ -35,7 +35,8 @@ export function commandsFrom({ exec, build }: ProgramFlags, asked: Asked): Comma
         `There is no program ${name} on this computer, so '${line}' cannot run.`,
       );
   }
-  return { command: exec, ...(build !== undefined && { build }) };
+  const version = versionIn(build ?? exec);
+  return { command: exec, ...(build !== undefined && { build }), ...(version && { version }) };
 }
 
 /** The program in the folder or the zip file at a path. */

@@ -34,6 +34,7 @@ export function rowOf(name: string, seed: number, report: Report, notes: readonl
   if (error !== undefined) return ungradedRow(name, seed, error);
   const failed = tests.filter((test) => !counts(test));
   const problem = oneLine((mainFailureIn(report) ?? failed[0])?.verdict ?? '', 200);
+  const doubts = failed.flatMap(({ wasTooSlow, doubt }) => (wasTooSlow ? tooSlow : (doubt ?? [])));
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));
   return {
     name,
@@ -42,7 +43,7 @@ export function rowOf(name: string, seed: number, report: Report, notes: readonl
     tests: tests.length,
     seed,
     problem,
-    notes: failed.some(({ wasTooSlow }) => wasTooSlow) ? [...notes, tooSlow] : notes,
+    notes: [...notes, ...new Set(doubts)],
     byTest,
     files: filesOf(report),
   };

@@ -11,6 +11,8 @@ import { root } from '../../lib/root.ts';
 /** While a job runs, the process may use this much CPU time for each thread. Honest jobs need at most half of it. */
 const usualMaxCpuMs = 90_000;
 
+const maxHeapMegabytes = 1500;
+
 /** A cancelled job ends before its next run, and its thread stays warm. If that takes longer than this, a new thread is faster. */
 const maxMsToCancel = 1000;
 
@@ -36,7 +38,7 @@ const cpuMs = (): number => {
 const newThread = (workerData?: 'preload') =>
   new Worker(join(root, 'dist/apps/grader/worker.js'), {
     execArgv: [],
-    resourceLimits: { maxOldGenerationSizeMb: 1500 },
+    resourceLimits: { maxOldGenerationSizeMb: maxHeapMegabytes },
     workerData,
   });
 
@@ -127,7 +129,11 @@ export class Workers {
     };
     const watch = setInterval(() => {
       const now = cpuMs();
-      if (now > end || pulse.isStuck(now)) done({ stopped: 'it takes too long' }, true);
+      if (now > end || pulse.isStuck(now))
+        done(
+          { stopped: `it takes too long: more than ${this.maxCpuMs / 1000} s of CPU time` },
+          true,
+        );
     }, 200);
     const succeed = (message: Interim | JobResult) => {
       if ('interim' in message) judged = { results: message.interim };
@@ -137,7 +143,7 @@ export class Workers {
     const fail = ({ message, code }: NodeJS.ErrnoException) =>
       done(
         code === 'ERR_WORKER_OUT_OF_MEMORY'
-          ? { stopped: 'it needs too much memory' }
+          ? { stopped: `it needs too much memory: more than ${maxHeapMegabytes} MB in the grader` }
           : { failed: message },
         true,
       );

@@ -20,7 +20,11 @@ export interface Row {
 }
 
 /** Steps that follow each other share a row if their order makes no difference. */
-export function rowsOf(trace: Trace, { steps, messages }: Selection, facts: readonly FactRecord[]): Row[] {
+export function rowsOf(
+  trace: Trace,
+  { steps, messages }: Selection,
+  facts: readonly FactRecord[],
+): Row[] {
   const states = statesOf(trace);
   const arrivals = new Map(messages.map((sent) => [sent.id, sent]));
   const senders = new Set(messages.map(({ sentAt }) => sentAt));

@@ -24,8 +24,11 @@ export function selectionOf(trace: Trace, facts: readonly FactRecord[] = []): Se
   const hasFact = (step: number) => step > start && facts.some((fact) => fact.step === step);
   const evidence = [...all.values()].filter(({ sentAt, isCopy }) => hasFact(sentAt) && !isCopy);
   const matters = judgeOf(trace);
-  const isEvidence = (step: number) => hasFact(step) || evidence.some(({ endsAt }) => endsAt === step);
-  const shown = new Set(trace.steps.slice(start).filter((each) => matters(each) || isEvidence(each.step)));
+  const isEvidence = (step: number) =>
+    hasFact(step) || evidence.some(({ endsAt }) => endsAt === step);
+  const shown = new Set(
+    trace.steps.slice(start).filter((each) => matters(each) || isEvidence(each.step)),
+  );
   const messages = evidence.filter(({ endsAt }) => endsAt === undefined);
   // A set also visits what is added on the way.
   for (const { act, message: id = 0 } of shown) {
@@ -37,7 +40,9 @@ export function selectionOf(trace: Trace, facts: readonly FactRecord[] = []): Se
   }
   const blocked = [...all.values()].filter(({ sentAt, endsAt }) => {
     const sender = trace.steps[sentAt - 1];
-    return endsAt === sentAt && sender && shown.has(sender) && (isCommented(sender) || hasFact(sentAt));
+    return (
+      endsAt === sentAt && sender && shown.has(sender) && (isCommented(sender) || hasFact(sentAt))
+    );
   });
   return {
     steps: [...cutsAfter(trace, start), ...shown].sort((one, other) => one.step - other.step),

@@ -29,6 +29,8 @@ const isAbsent = (value: unknown): boolean => value === undefined || value === n
 /** No run has nearly so many entries, and some checks go through all indexes up to one that they are given. */
 const maxIndex = 50_000;
 
+const anIndex = `the index of an entry (at most ${maxIndex.toLocaleString('en')}), or 0`;
+
 const isIndex = (value: unknown): boolean =>
   Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= maxIndex;
 
@@ -59,12 +61,7 @@ export class Shapes {
     const changed = (field: keyof NodeState) =>
       state[field] === before[field] ? undefined : state[field];
     return (
-      must(
-        !(Math.abs(Number(lastApplied)) > maxIndex),
-        'lastApplied',
-        'the index of an entry, or 0',
-        lastApplied,
-      ) ??
+      must(!(Math.abs(Number(lastApplied)) > maxIndex), 'lastApplied', anIndex, lastApplied) ??
       this.ofVote(changed('votedFor')) ??
       this.ofLog(changed('log')) ??
       this.ofSnapshot(changed('snapshot')) ??
@@ -174,5 +171,5 @@ const ofEnd = (
   what: string,
   { lastIncludedIndex: index, lastIncludedTerm: term }: Readonly<Record<string, unknown>>,
 ): Advice =>
-  must(isIndex(index), `lastIncludedIndex of the ${what}`, 'the index of an entry, or 0', index) ??
+  must(isIndex(index), `lastIncludedIndex of the ${what}`, anIndex, index) ??
   must(Number.isSafeInteger(term), `lastIncludedTerm of the ${what}`, 'a whole number', term);

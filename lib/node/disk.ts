@@ -87,7 +87,9 @@ function overwrittenLog(log: Log, write: LogWrite): Log {
   // A program in another language may write null for a part that it leaves out.
   const cut = typeof upTo === 'number' ? log.upTo(upTo) : log;
   const rest =
-    typeof lastIncludedIndex === 'number' ? cut.compactedTo(lastIncludedIndex, lastIncludedTerm) : cut;
+    typeof lastIncludedIndex === 'number'
+      ? cut.compactedTo(lastIncludedIndex, lastIncludedTerm)
+      : cut;
   if (from === undefined || entries.length === 0) return rest;
   const first = rest.lastIncludedIndex + 1;
   if (from < first || from > rest.lastIndex + 1) {

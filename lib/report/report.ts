@@ -36,6 +36,8 @@ export interface TestResult {
   readonly finding?: BlamedRule;
   /** Whether a program was stopped by the clock, so that a faster machine might give another result. */
   readonly wasTooSlow?: true;
+  /** Why the computer that graded it may be to blame for a failure. */
+  readonly doubt?: string;
   /** What is worth knowing, and costs no points. */
   readonly notes?: readonly string[];
   /** The part of its points that it earns if it passes; all of them if not given. */

@@ -33,6 +33,10 @@ export class ProgramError extends Error {
 /** The node cannot keep the contract at all, so nothing else is judged. */
 export class ContractError extends Error {}
 
+/** How a message names a limit: `more than 300,000 characters`. */
+export const moreThan = (limit: number, unit: string): string =>
+  `more than ${limit.toLocaleString('en')} ${unit}`;
+
 /** The node was stopped at a limit of time, memory, or size. */
 export class LimitError extends Error {
   /** Whether it has used up what all of its steps together may use, so that it will never answer again. */

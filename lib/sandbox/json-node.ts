@@ -14,7 +14,7 @@ import type { PlainLog } from '../node/log.ts';
 import { Log } from '../node/log.ts';
 import type { ByRule } from '../rules/by-rule.ts';
 import type { Place } from './errors.ts';
-import { ContractError, LimitError, ThrownError } from './errors.ts';
+import { ContractError, LimitError, moreThan, ThrownError } from './errors.ts';
 import type { Want } from './inside.ts';
 
 const limits = {
@@ -117,9 +117,14 @@ export abstract class JsonNode implements RaftNode {
   protected parse(text: string): unknown {
     this.characters += text.length;
     if (text.length > limits.answerCharacters)
-      throw new LimitError('its state and effects are too large');
+      throw new LimitError(
+        `its state and effects are too large: ${moreThan(limits.answerCharacters, 'characters')} of JSON in one answer`,
+      );
     if (this.characters > limits.answerCharactersInAll)
-      throw new LimitError('its states are too large', { isFinal: true });
+      throw new LimitError(
+        `its states are too large: ${moreThan(limits.answerCharactersInAll, 'characters')} of JSON in all answers together`,
+        { isFinal: true },
+      );
     // A program may write a letter as a number.
     if (
       text.includes('"__proto__"') ||
@@ -129,7 +134,9 @@ export abstract class JsonNode implements RaftNode {
     const value: unknown = JSON.parse(text);
     // A short answer cannot be nested so deeply that it does harm.
     if (text.length > 4000 && isDeeperThan(limits.answerLevels, value))
-      throw new LimitError('its state and effects are nested too deeply');
+      throw new LimitError(
+        `its state and effects are nested too deeply: ${moreThan(limits.answerLevels, 'levels')}`,
+      );
     return value;
   }
 

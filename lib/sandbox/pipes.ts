@@ -6,6 +6,13 @@ export interface Launch {
   readonly folder: string;
   /** Without it, the program gets our variables. */
   readonly env?: Readonly<Record<string, string>> | undefined;
+  /** What the command itself sets, so that a message can name them. */
+  readonly limits?: SystemLimits;
+}
+
+export interface SystemLimits {
+  readonly memoryMegabytes: number;
+  readonly fileMegabytes: number;
 }
 
 /** The most that an answer may have, and that is kept of standard error. */

@@ -11,7 +11,7 @@ import { sayEffect, sayValue } from '../trace/words.ts';
 import { ContractError } from './errors.ts';
 import type { NodeOutput, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
-import type { Launch } from './pipes.ts';
+import type { Launch, SystemLimits } from './pipes.ts';
 import {
   pipesTo,
   Process,
@@ -28,6 +28,9 @@ export interface Program extends Launch {
   readonly build?: string;
   /** Without it, compiling may take any time. */
   readonly maxBuildSeconds?: number;
+  readonly buildLimits?: SystemLimits;
+  /** What compiles or runs it, such as `Go 1.19.8`, if that is known. */
+  readonly version?: string | undefined;
   /** The file that was handed in, for people, if it is known. */
   readonly file?: string;
 }
@@ -38,6 +41,8 @@ const usualLimits = { secondsPerAnswer: 10, secondsInAll: 120 };
 export class ProcessNode extends JsonNode {
   /** Whether it was stopped at a limit of time. */
   wasTooSlow = false;
+  /** The first time that its program ended instead of answering. */
+  crash: { readonly during: 'start' | 'step'; readonly says: string } | undefined;
   private readonly program: Program;
   private readonly limits: typeof usualLimits;
   private readonly connect: typeof pipesTo;
@@ -74,6 +79,8 @@ export class ProcessNode extends JsonNode {
       if (isAskedAgain(this.requests++)) this.mustAgree(answer, request);
       return { effects: [], ...answer };
     } catch (error) {
+      if (error instanceof ProgramEnded)
+        this.crash ??= { during: isInit ? 'start' : 'step', says: error.message };
       if (error instanceof ProgramEnded && !isInit) throw error;
       if (error instanceof ProgramEnded) [this.brokenAt] = error.places;
       this.wasTooSlow = error instanceof TooSlow;

@@ -3,7 +3,7 @@
 import { ThrownError } from './errors.ts';
 import { NamedPipes } from './named-pipes.ts';
 import { framesWithin } from './own-frames.ts';
-import type { Launch, Pipes } from './pipes.ts';
+import type { Launch, Pipes, SystemLimits } from './pipes.ts';
 import { maxBytes } from './pipes.ts';
 import { crashIn } from './places.ts';
 import { RelayedPipes } from './relayed-pipes.ts';
@@ -40,10 +40,10 @@ export class ProgramEnded extends ThrownError {}
 
 export class Process {
   private readonly pipes: Pipes;
-  private readonly folder: string;
+  private readonly launch: Launch;
 
   constructor(launch: Launch, start = pipesTo) {
-    this.folder = launch.folder;
+    this.launch = launch;
     this.pipes = start(launch);
   }
 
@@ -92,11 +92,22 @@ export class Process {
   /** Why the program has ended, according to its standard error. */
   private ended(): ProgramEnded {
     const { says, frames } = crashIn(this.pipes.errors().replaceAll('\r\n', '\n'));
+    const { folder, limits } = this.launch;
     return new ProgramEnded(
-      says === '' ? 'it ended, or closed its output' : says.slice(0, shownCharacters),
-      framesWithin(this.folder, frames),
+      says === ''
+        ? 'it ended, or closed its output'
+        : says.slice(0, shownCharacters) + limitBehind(says, limits),
+      framesWithin(folder, frames),
     );
   }
+}
+
+/** The end of a message, if the errors of a program show that the system has stopped it at one of these limits. */
+export function limitBehind(errors: string, limits: SystemLimits | undefined): string {
+  if (!limits) return '';
+  if (/MemoryError|out of memory|cannot allocate memory/i.test(errors))
+    return ` (a process may use ${limits.memoryMegabytes} MB)`;
+  return /file too large/i.test(errors) ? ` (a file may have ${limits.fileMegabytes} MB)` : '';
 }
 
 /** Waits for a program: not at all at first, then longer and longer. */

@@ -41,7 +41,7 @@ async function bundled(submitted: Submitted, withMap: boolean) {
   const isSlow = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
       void stop();
-      reject(new ProgramError('it takes too long to parse'));
+      reject(new ProgramError(`it takes too long to parse: more than ${maxBundlingMs / 1000} s`));
     }, maxBundlingMs);
   });
   try {

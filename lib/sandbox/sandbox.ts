@@ -8,7 +8,7 @@ import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-e
 import { newQuickJSWASMModule, newVariant, RELEASE_SYNC } from 'quickjs-emscripten';
 import type { NodeId } from '../node/contract.ts';
 import type { Place } from './errors.ts';
-import { LimitError, ProgramError } from './errors.ts';
+import { LimitError, moreThan, ProgramError, ThrownError } from './errors.ts';
 import type { NodeOutput, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
 import { Memory } from './memory.ts';
@@ -27,6 +27,16 @@ const limits = {
   interruptsPerStep: 300,
   interruptsInAll: 10_000,
 };
+
+const work = (interrupts: number) => moreThan(10_000 * interrupts, 'jumps and calls');
+
+/** The engine tells a program of these two limits with an error, in words that have no number. */
+function withNumber(thrown: string, bytes: number): string {
+  if (thrown === 'out of memory') return `${thrown}: it may use ${bytes / 1_000_000} MB`;
+  return thrown === 'stack overflow'
+    ? `${thrown}: it may use ${limits.stackBytes / 1000} kB`
+    : thrown;
+}
 
 type CallResult = ReturnType<QuickJSContext['callFunction']>;
 
@@ -87,14 +97,15 @@ export class Sandbox extends JsonNode {
       context.setProp(context.global, 'print', context.newFunction('print', hear));
     }
     const script = scriptOf(print ? printing + program : program);
-    this.program = this.attempt(() =>
+    this.program = this.attempt('to load', () =>
       this.context.evalCode(script, 'submission.js', { type: 'global', strip: !map }),
     );
     if (this.context.typeof(this.program) === 'string') {
       const { context } = this;
       const left = (name: string) => context.getString(context.getProp(context.global, name));
       const [place] = this.placesIn(left('stack'));
-      throw new ProgramError(context.getString(this.program), place, left('refused') || undefined);
+      const says = withNumber(context.getString(this.program), limits.bytesToLoad);
+      throw new ProgramError(says, place, left('refused') || undefined);
     }
     runtime.setMemoryLimit(limits.bytesPerStep);
     this.memory.save();
@@ -111,9 +122,16 @@ export class Sandbox extends JsonNode {
       this.linesFor(this.map ? { ...question, want: { careful: true, stack: true } } : question),
     );
     const text = context.getString(
-      this.attempt(() => context.callFunction(this.program, context.undefined, asked)),
+      this.attempt('in one step', () =>
+        context.callFunction(this.program, context.undefined, asked),
+      ),
     );
-    return this.answerIn(text, (stack) => this.placesIn(stack));
+    try {
+      return this.answerIn(text, (stack) => this.placesIn(stack));
+    } catch (error) {
+      if (!(error instanceof ThrownError)) throw error;
+      throw new ThrownError(withNumber(error.message, limits.bytesPerStep), error.places);
+    }
   }
 
   private placesIn(stack: string): Place[] {
@@ -121,18 +139,27 @@ export class Sandbox extends JsonNode {
   }
 
   /** The result of a call into the engine. Throws LimitError if the program was stopped. */
-  private attempt(call: () => CallResult): QuickJSHandle {
+  private attempt(when: 'to load' | 'in one step', call: () => CallResult): QuickJSHandle {
     let result: CallResult;
     try {
       result = call();
     } catch {
-      throw (this.fatal = new LimitError('it uses up the stack', { isFinal: true }));
+      const says = `it uses up the stack, which has ${limits.stackBytes / 1000} kB`;
+      throw (this.fatal = new LimitError(says, { isFinal: true }));
     }
     if (!result.error) return result.value;
     if (this.interrupts > limits.interruptsInAll) {
-      throw (this.fatal = new LimitError('its steps take too long', { isFinal: true }));
+      const says = `its steps take too long: ${work(limits.interruptsInAll)} together`;
+      throw (this.fatal = new LimitError(says, { isFinal: true }));
     }
-    const isSlow = this.interrupts > this.maxInterrupts;
-    throw new LimitError(isSlow ? 'it takes too long' : 'it needs too much memory');
+    const [interrupts, bytes] =
+      when === 'to load'
+        ? [limits.interruptsToLoad, limits.bytesToLoad]
+        : [limits.interruptsPerStep, limits.bytesPerStep];
+    throw new LimitError(
+      this.interrupts > this.maxInterrupts
+        ? `it takes too long: ${work(interrupts)} ${when}`
+        : `it needs too much memory: ${moreThan(bytes / 1_000_000, 'MB')} ${when}`,
+    );
   }
 }

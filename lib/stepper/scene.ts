@@ -31,11 +31,7 @@ export interface Scene extends Table {
   readonly inFlight: readonly (readonly InFlight[])[];
 }
 
-export function sceneOf(
-  chapter: Chapter,
-  recorded: Trace,
-  named?: readonly TurningPoint[],
-): Scene {
+export function sceneOf(chapter: Chapter, recorded: Trace, named?: readonly TurningPoint[]): Scene {
   const trace = readable(recorded);
   const points = named ?? turningPointsOf(trace, momentsOf(trace));
   const states = statesOf(trace);

@@ -151,7 +151,7 @@ print(child.pid, file=open('${pids}', 'a'))`,
   for (const [name, says] of Object.entries({
     memory: /MemoryError/,
     output: /printed (more than|this before)/,
-    disk: /File too large/,
+    disk: /File too large.*20 MB/,
     helper: /Exception: none/,
     typo: /raft.go:3.*undefined: missing/,
   }))

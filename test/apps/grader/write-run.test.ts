@@ -1,9 +1,13 @@
 // The run that went wrong, as a result shows it.
 
 import test from 'tape';
+import { record as recordAny } from '../../../apps/api/traces.ts';
 import { writeRun } from '../../../apps/grader/write-run.ts';
+import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { ProcessNode } from '../../../lib/sandbox/process-node.ts';
 import { record, scenarioOf } from '../../../lib/scenario/scenario.ts';
 import { emptyFolder } from '../database/folders.ts';
+import { pythonWith } from '../../plain/python.ts';
 import { chapterNamed } from '../../support.ts';
 
 test('the diagram has the step that went wrong, even if it seems to change nothing', (t) => {
@@ -15,5 +19,26 @@ test('the diagram has the step that went wrong, even if it seems to change nothi
   const shows = (step?: number) =>
     writeRun(trace, runs, step).picture.includes(`data-step="${refusal}"`);
   t.deepEqual([shows(), shows(refusal)], [false, true]);
+  t.end();
+});
+
+test('the diagram of a node that votes twice has both votes, each with its label', (t) => {
+  const assignment = assignmentNamed('capstone-elect');
+  const forgets = ['self.votedFor = msg["from"]', 'pass'] as const;
+  const node = new ProcessNode(pythonWith('test/cases/capstone/correct.py', [forgets]));
+  t.teardown(() => node.stop());
+  const properties = assignment.rubric.checks
+    .map(({ property }) => property)
+    .filter(({ name }) => name === 'A vote counts for one candidate');
+  const trace = recordAny(node, { nodes: ['A', 'B', 'C'], properties }, (run) => {
+    for (const candidate of ['B', 'A']) {
+      run.timeout(candidate);
+      run.deliver('RequestVote', candidate, 'C');
+    }
+  });
+  const { picture } = writeRun(trace, { folder: emptyFolder(t) }, 2);
+  t.equal(picture.match(/>my vote</g)?.length, 2);
+  const words = picture.replace(/(<[^>]*>|\s)+/g, ' ');
+  t.match(words, /Step 2: C votes for B in term 1.*Step 4: C votes for A in term 1/);
   t.end();
 });

@@ -87,11 +87,11 @@ test('a node gets its log back in the form in which it wrote it', async (t) => {
 
 test('a step that does too much is stopped, and the next one works', async (t) => {
   const attacks = [
-    ['for (;;);', /takes too long/],
-    ['new Array(10_000_000).fill(0)', /memory/],
+    ['for (;;);', /takes too long: more than 3,000,000 jumps and calls in one step/],
+    ['new Array(10_000_000).fill(0)', /memory.* 32 MB/],
     ['const all = []; for (;;) all.push(new Array(1000).fill(all))', /memory|too long/],
-    ['const again = () => again() + 1; again()', /stack/],
-    ['me.text = "x".repeat(1_000_000)', /too large/],
+    ['const again = () => again() + 1; again()', /stack.*200 kB/],
+    ['me.text = "x".repeat(1_000_000)', /too large: more than 300,000 characters/],
     ['me.role = Math.random() < 0.5 ? "leader" : "follower"', /random numbers/],
     ['me.time = Date.now()', /Date cannot be used/],
     ['me.votes = new Set()', /plain data in votes, found a Set/],
@@ -118,9 +118,9 @@ test('a step that changes its state in place works on a copy, and is noted', asy
 
 test('a program that cannot be loaded says why', async (t) => {
   const broken = [
-    ['for (;;);', /takes too long/],
+    ['for (;;);', /takes too long: more than 20,000,000 jumps and calls to load/],
     ['throw new Error("no")', /^no$/],
-    ['const all = []; for (;;) all.push([all])', /memory/],
+    ['const all = []; for (;;) all.push([all])', /memory.* 3 MB/],
     ["import { readFileSync } from 'node:fs'; readFileSync('x')", /'node:fs' cannot be imported/],
     ["import { voting } from './voting.ts'; export default voting", /voting.ts cannot be imported/],
     ['export const x = 1', /init and step/],

@@ -1,0 +1,27 @@
+// `run --exercise` takes no Python or Go, and says what does.
+
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import test from 'tape';
+import { root, textOf } from '../../../lib/root.ts';
+import { quoted } from '../../../lib/terminal/typed.ts';
+import { holding } from '../grader/handed-in.ts';
+
+const skip = process.platform === 'win32';
+
+test('the command that it recommends for a program grades that program', { skip }, (t) => {
+  const cwd = holding({ 'my node/node.py': textOf('starters/python/node.py') });
+  const notebook = [process.execPath, join(root, 'bin/raft-notebook.js')]
+    .map((each) => quoted(each))
+    .join(' ');
+  const env = { ...process.env, npm_package_name: '' };
+  const typed = (line) =>
+    spawnSync(`${notebook} ${line}`, { cwd, env, shell: true, encoding: 'utf8' });
+  const [ofFile, ofFolder] = ['my node/node.py', 'my node'].map((path) =>
+    typed(`run 1 --exercise '${path}'`),
+  );
+  t.deepEqual([ofFile.status, ofFolder.stderr], [2, ofFile.stderr]);
+  const [, advice] = ofFile.stderr.split('npx raft-notebook ');
+  t.equal(typed(advice).status, 0, advice);
+  t.end();
+});
