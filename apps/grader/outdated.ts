@@ -6,6 +6,9 @@ const current = { Go: { major: 1, minor: 26 }, Python: { major: 3, minor: 14 } }
 /** What Go prints if `go.mod` asks for a later release, whichever that is. */
 const asksForNewerGo = /requires go >= |module requires Go /;
 
+/** How newer syntax, imports, and annotations fail while a Python program starts. */
+const missesFeature = /^(Syntax|Import|ModuleNotFound|Attribute|Type|Name)Error\b/;
+
 /** Once it has started, a Python program can still miss something in the standard library. */
 const missesLibrary = /^(ImportError|ModuleNotFoundError|AttributeError: module)\b/;
 
@@ -26,8 +29,7 @@ export function doubtAbout(
   const mayBeWhy =
     language === 'Go'
       ? during === 'build' && (isOld || asksForNewerGo.test(says))
-      : isOld &&
-        (during === 'start' ? !/^(Indentation|Tab)Error/.test(says) : missesLibrary.test(says));
+      : isOld && (during === 'start' ? missesFeature.test(says) : missesLibrary.test(says));
   return mayBeWhy
     ? `It failed with ${version}, which may be too old for it. If it works with a newer ${language}, grade it again with that.`
     : undefined;
