@@ -1,12 +1,12 @@
 // The steps of an exercise, as `watch` and `progress` show them.
 
 import type { TriedStep } from '../../lib/exercise/steps.ts';
-import { sayStep } from '../../lib/exercise/steps.ts';
+import { brokenIn, sayStep } from '../../lib/exercise/steps.ts';
 import { beside, plainText, styled } from '../../lib/terminal/text.ts';
 
-/** A line for each step. The first that does not work also says what its run expects. */
+/** A line for each step. The first that fails, or else the next to write, also says what its run expects. */
 export function stepLines(steps: readonly TriedStep[], margin = ''): string {
-  const current = steps.find(({ works }) => !works);
+  const current = brokenIn(steps) ?? steps.find(({ works }) => !works);
   return steps
     .flatMap((each) => [
       `${margin}${markOf(each)} ${sayStep(each)}`,

@@ -4,12 +4,16 @@ import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { todosIn } from '../../lib/exercise/gaps.ts';
+import { sayUnchecked } from '../../chapters/unchecked.ts';
+import { gapsOf, listsRules, todosIn, whyMoreGaps } from '../../lib/exercise/gaps.ts';
+import type { TriedStep } from '../../lib/exercise/steps.ts';
+import { brokenIn } from '../../lib/exercise/steps.ts';
 import { writeText } from '../../lib/report/text.ts';
 import type { Report } from '../../lib/report/report.ts';
 import { counts, forStudent } from '../../lib/report/report.ts';
 import { bugFile, chapterNumber, exerciseFile } from '../../lib/scenario/files.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { wrap } from '../../lib/terminal/text.ts';
 import { pageCommand, typed } from '../../lib/terminal/typed.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import type { WatchFlags } from './capstone.ts';
@@ -86,10 +90,12 @@ async function watchExercise(
     };
     const report = forStudent(await grade({ ...submission, title: shown }, grading));
     const text = textIn(submission, chapter);
-    const next = bug ? aboutBug(report) : nextStep(chapter, text, report);
-    const steps = bug ? '' : stepLines(await stepsIn(submission, chapter));
+    const tried = bug ? [] : await stepsIn(submission, chapter);
+    const next = bug ? aboutBug(report) : nextStep(chapter, text, report, tried);
+    const steps = stepLines(tried);
+    const notes = bug ? [] : notesOn(chapter, text, report).flatMap((note) => wrap(note, 80));
     screen.end(
-      `${writeText(report, { color: process.stdout.isTTY })}${steps && `\n${steps}\n`}${next}\n`,
+      `${writeText(report, { color: process.stdout.isTTY })}${steps && `\n${steps}\n`}${[...notes, next].join('\n')}\n`,
     );
     return todosIn(text).size === 0 && report.tests.every(counts);
   };
@@ -108,12 +114,37 @@ async function watchExercise(
 const aboutBug = ({ tests }: Report) =>
   tests.every(counts) ? 'You fixed the bug.' : 'Find the mistake, fix it, and save.';
 
+/** While rules are left, why there are more than in the lesson. Once every test passes, what that leaves open. */
+function notesOn(chapter: Chapter, text: string, { tests }: Report): string[] {
+  if (todosIn(text).size > 0) {
+    const why = whyMoreGaps(chapter, text);
+    return why === undefined ? [] : [why];
+  }
+  if (!tests.every(counts) || !listsRules(text)) return [];
+  return sayUnchecked(
+    chapter.name,
+    gapsOf(chapter, text).map(({ rule }) => rule.name),
+  );
+}
+
 /** The rule to fix or to write, and where to get a hint. If there is none, the next chapter. */
-function nextStep(chapter: Chapter, text: string, { tests }: Report): string {
+function nextStep(
+  chapter: Chapter,
+  text: string,
+  { tests }: Report,
+  steps: readonly TriedStep[],
+): string {
   const wrong = tests.find(({ finding }) => finding)?.finding?.rule;
   const [todo] = todosIn(text, chapter);
   const next = chapters[chapters.indexOf(chapter) + 1];
-  if (tests.every(counts) && !todo) {
+  const isPassed = tests.every(counts) && !todo;
+  const broken = brokenIn(steps);
+  if (broken && wrong === undefined) {
+    const [only = '', ...others] = broken.step.rules;
+    const hint = `${typed('hint')} ${chapterNumber(chapter.name)} ${others.length > 0 ? '' : only}`;
+    return `${isPassed ? 'Every test passes, but step' : 'Step'} ${broken.number} does not work yet. Hint: ${hint.trimEnd()}`;
+  }
+  if (isPassed) {
     if (!next) return 'All chapters are done.';
     const number = chapterNumber(next.name);
     return [

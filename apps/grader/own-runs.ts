@@ -73,7 +73,6 @@ async function adviceOnProgram(path: string, { name }: Chapter): Promise<UsageEr
 /** How far the steps of an exercise are. A node that is not a list of rules has none. */
 export async function stepsIn(submission: Submission, chapter: Chapter): Promise<TriedStep[]> {
   const text = textIn(submission, chapter);
-  if (!/\brules: \[/.test(text)) return [];
   if (writtenSteps(chapter, text).length === 0) return triedSteps(chapter, text);
   const node = await sandboxOf(chapter, submission, submission.title).catch((error: unknown) => {
     // The grade says why it cannot be loaded.

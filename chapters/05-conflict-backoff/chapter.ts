@@ -11,6 +11,7 @@ import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
 import { scenarios } from './scenarios.ts';
 import { testScenarios } from './scenarios/for-tests.ts';
+import { steps } from './steps.ts';
 
 export const chapter: Chapter = {
   name: '05-conflict-backoff',
@@ -28,4 +29,5 @@ export const chapter: Chapter = {
   challenges,
   hints,
   finished: Object.values(finished),
+  steps,
 };

@@ -44,6 +44,40 @@ export interface Hint {
 
 const { rule, refine } = rulesFor<ConflictBackoff>();
 
+// ===== Step 1 of 4: A follower replaces an entry that conflicts =====
+// B has x=2 at index 2, where the new leader, A, puts y=2. B keeps x=1, and replaces x=2 with y=2.
+
+// You can use:
+//   me.log.firstConflict(index: number, entries: readonly Entry[]): number | undefined
+//       The first index at which an entry of this log conflicts with one of the given entries,
+//       because the terms differ (Fig. 2 AppendEntries 3).
+//   me.log.upTo(index: number): Log
+//       A new log with the entries up to and including an index.
+//   append.entries: readonly Entry[]
+//       The entries to store, or none in a heartbeat.
+//   append.prevLogIndex: number
+//       The index just before the entries.
+//   me.log: Log
+//       The entries that this node has stored.
+// Hints: npm run hint -- 5 truncate-conflict
+export const truncateConflict = rule({
+  name: 'truncate-conflict',
+  paper: '§5.3, Fig. 2 AppendEntries 3',
+  says: 'Delete any entry that conflicts with a new one, and everything after it.',
+  on: 'AppendEntries',
+  when: {
+    'an entry conflicts with the log': (me, append) => todo('truncate-conflict'),
+  },
+  then(me, append) {
+    todo('truncate-conflict');
+  },
+});
+
+// ===== Step 2 of 4: A rejection says what the follower has =====
+// B and C reject a heartbeat with prevLogIndex 5. B's log ends at index 1, so it replies with
+// conflictTerm 0 and conflictIndex 2. C has term 2 from index 3 on, so it replies with conflictTerm
+// 2 and conflictIndex 3.
+
 /** The hint with which a follower rejects entries. */
 export function hintFor(
   { log }: Readonly<ReplicationState>,
@@ -81,35 +115,14 @@ export const checkConsistency = refine(chapter4.checkConsistency, {
   },
 });
 
-// You can use:
-//   me.log.firstConflict(index: number, entries: readonly Entry[]): number | undefined
-//       The first index at which an entry of this log conflicts with one of the given entries,
-//       because the terms differ (Fig. 2 AppendEntries 3).
-//   me.log.upTo(index: number): Log
-//       A new log with the entries up to and including an index.
-//   append.entries: readonly Entry[]
-//       The entries to store, or none in a heartbeat.
-//   append.prevLogIndex: number
-//       The index just before the entries.
-//   me.log: Log
-//       The entries that this node has stored.
-// Hints: npm run hint -- 5 truncate-conflict
-export const truncateConflict = rule({
-  name: 'truncate-conflict',
-  paper: '§5.3, Fig. 2 AppendEntries 3',
-  says: 'Delete any entry that conflicts with a new one, and everything after it.',
-  on: 'AppendEntries',
-  when: {
-    'an entry conflicts with the log': (me, append) => todo('truncate-conflict'),
-  },
-  then(me, append) {
-    todo('truncate-conflict');
-  },
-});
-
 type Me = Readonly<ReplicationState>;
 
 type Reply = MessageOf<ConflictBackoff, 'AppendEntriesReply'>;
+
+// ===== Step 3 of 4: The leader goes back as far as the hint says =====
+// After one rejection each, nextIndex is 2 for B, whose log is too short, 3 for C, whose term 2 A
+// lacks, and 4 for D, whose term 1 A has up to index 3. Once B is repaired, a late copy of its
+// rejection doesn't move nextIndex.
 
 /** The conditions under which a rejection makes the leader go back. */
 const refusedInTime = {
@@ -145,6 +158,11 @@ export const jumpBack = rule({
     todo('jump-back');
   },
 });
+
+// ===== Step 4 of 4: A follower catches up without waiting for heartbeats =====
+// B rejects one heartbeat, and gets its four missing entries before the next. Then A sends it a new
+// entry, and a late copy of the rejection arrives. A doesn't send that entry again, because it
+// would be the very attempt that the copy rejects.
 
 // You can use:
 //   sendEntries(me, peer: NodeId, act)

@@ -22,6 +22,9 @@ export function rulesWrittenIn({ node, hints, steps = [] }: Chapter): Gap[] {
 export const importsFinished = (text: string): boolean =>
   /\/finished(\.[jt]s)?['"]/i.test(withoutComments(text));
 
+/** False for a node that is written in another way. */
+export const listsRules = (text: string): boolean => /\brules: \[/.test(text);
+
 /**
  * The gaps of a chapter's exercise. Given what someone has written, those of that file: an exercise from an earlier release also
  * asks for the rules that now come finished, and lacks the rules that are newer.
@@ -33,15 +36,22 @@ export function gapsOf(chapter: Chapter, written?: string): Gap[] {
   if (written === undefined) return unfinished;
   const isNewerThanFile = (name: string) =>
     name in { ...added, ...corrected } &&
-    /\brules: \[/.test(written) &&
+    listsRules(written) &&
     declarationOf(name, written) === undefined;
   return (importsFinished(written) ? unfinished : all).filter(
     ({ rule }) => !isNewerThanFile(rule.name),
   );
 }
 
+/** Why a file asks for more rules than the lesson says. Undefined if it does not. */
+export function whyMoreGaps(chapter: Chapter, written: string): string | undefined {
+  const [own, today] = [gapsOf(chapter, written).length, gapsOf(chapter).length];
+  if (own <= today || !listsRules(written)) return undefined;
+  return `This file has ${own} rules to write, as exercises did before release 0.3.0. The lesson says ${today}, because the others now come finished. You can keep working on it.`;
+}
+
 /** The same text with spaces for its comments, so that every line and column stays. */
-const withoutComments = (text: string) =>
+export const withoutComments = (text: string): string =>
   text.replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, (comment) => comment.replace(/[^\n]/g, ' '));
 
 /**

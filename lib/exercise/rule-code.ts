@@ -3,6 +3,7 @@
 import ts from 'typescript';
 import type { RuleInfo } from '../rules/rule.ts';
 import { startOf } from './earlier-action.ts';
+import { todosIn } from './gaps.ts';
 import type { SourceText } from './syntax.ts';
 import { isOnly, namesOf, namesUsed, parse } from './syntax.ts';
 
@@ -177,7 +178,7 @@ export function inOrder(source: SourceText, order: readonly string[]): string {
 export function filledIn(exercise: SourceText, solution: SourceText): string {
   const textOf = (statements: readonly ts.Statement[]) =>
     statements.map((each) => each.getFullText()).join('');
-  const written = parse(exercise).statements.filter((each) => !each.getText().includes('todo('));
+  const written = parse(exercise).statements.filter((each) => todosIn(each.getText()).size === 0);
   const names = new Set(written.flatMap(namesOf));
   const missing = parse(solution).statements.filter(
     (each) => typedRules.test(each.getText()) || !namesOf(each).some((name) => names.has(name)),

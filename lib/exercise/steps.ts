@@ -4,13 +4,13 @@ import { Run } from '../cluster/run.ts';
 import type { Act } from '../cluster/step.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Chapter, ExerciseStep } from '../scenario/scenario.ts';
-import { todosIn } from './gaps.ts';
+import { importsFinished, listsRules, todosIn } from './gaps.ts';
 
 export interface TriedStep {
   readonly step: ExerciseStep;
   /** From 1. */
   readonly number: number;
-  /** Undefined while it or an earlier step has a todo, because then the run would show our rules. */
+  /** Undefined while one of its rules has a todo, because then the run would show our rules. */
   readonly works: boolean | undefined;
   /** The run, as far as it went. */
   readonly acts: readonly Act[];
@@ -37,22 +37,32 @@ export function playStep(
   }
 }
 
-/** The steps up to the first one that still has a todo. */
-export function writtenSteps({ steps = [] }: Chapter, text: string): readonly ExerciseStep[] {
+/** The steps that this file has. A node that is not a list of rules has none. */
+function stepsOf({ steps = [] }: Chapter, text: string): readonly ExerciseStep[] {
+  const isAsked = ({ newerCondition }: ExerciseStep) =>
+    newerCondition === undefined || importsFinished(text) || text.includes(newerCondition);
+  return listsRules(text) ? steps.filter(isAsked) : [];
+}
+
+/** The steps without a todo. A student may write them in any order. */
+export function writtenSteps(chapter: Chapter, text: string): readonly ExerciseStep[] {
   const todos = todosIn(text);
-  const open = steps.findIndex(({ rules }) => rules.some((rule) => todos.has(rule)));
-  return open < 0 ? steps : steps.slice(0, open);
+  return stepsOf(chapter, text).filter(({ rules }) => !rules.some((rule) => todos.has(rule)));
 }
 
 /** `node` runs the exercise, with our rules wherever a todo is left. Without it, no step is tried. */
 export function triedSteps(chapter: Chapter, text: string, node?: RaftNode): TriedStep[] {
   const written = writtenSteps(chapter, text);
-  return (chapter.steps ?? []).map((step, place) => ({
+  return stepsOf(chapter, text).map((step, place) => ({
     step,
     number: place + 1,
     ...(node && written.includes(step) ? playStep(step, node) : { works: undefined, acts: [] }),
   }));
 }
+
+/** The first step that is written and does not work. */
+export const brokenIn = (steps: readonly TriedStep[]): TriedStep | undefined =>
+  steps.find(({ works }) => works === false);
 
 /** `Step 1 works: A write reaches the followers` */
 export const sayStep = ({ step, number, works }: TriedStep): string =>
@@ -63,5 +73,5 @@ export function newsIn(steps: readonly TriedStep[], text: string): TriedStep | u
   const todos = todosIn(text);
   const last = steps.findLast(({ works }) => works);
   const isFresh = steps[last?.number ?? 0]?.step.rules.every((rule) => todos.has(rule)) ?? true;
-  return steps.find(({ works }) => works === false) ?? (isFresh ? last : undefined);
+  return brokenIn(steps) ?? (isFresh ? last : undefined);
 }

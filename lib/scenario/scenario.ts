@@ -49,12 +49,14 @@ export type Hint = readonly [question: string, fields: string, nearlyTheAnswer: 
 /** The hints of one chapter, for each rule that it writes. An exercise from an earlier release may ask for any of them. */
 export type Hints = Readonly<Record<string, Hint>>;
 
-/** A few rules of a long exercise, and a run that works once they and those of the earlier steps are written. */
+/** A few rules of an exercise, and a run that works once they and those of the earlier steps are written. */
 export interface ExerciseStep extends ClusterOptions {
   /** What works then, in plain words: `A write reaches the followers`. */
   readonly goal: string;
   /** In the order in which to write them. */
   readonly rules: readonly string[];
+  /** A condition that the run needs, and that earlier releases did not ask for. Their exercises don't have this step. */
+  readonly newerCondition?: string;
   /** What happens in the run if it works, in a sentence or two. */
   readonly about: string;
   /** Plays the run, and returns whether it has worked. It must not depend on the order in which a rule sends its messages. */
@@ -100,7 +102,7 @@ export interface Chapter {
   readonly hints: Hints;
   /** The rules that its exercise imports from `finished.ts`, and does not ask for. */
   readonly finished?: readonly RuleInfo[];
-  /** If the exercise is long: all rules that it asks for, in steps. */
+  /** If the exercise is long, or asks for more than the grader does: all rules that it asks for, in steps. */
   readonly steps?: readonly ExerciseStep[];
 }
 

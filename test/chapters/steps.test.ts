@@ -11,6 +11,7 @@ import { textOf } from '../../lib/root.ts';
 import { exerciseFile } from '../../lib/scenario/files.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { withRules } from '../apps/cli/solutions.ts';
+import { filesOf } from '../released/files.ts';
 import { chapterNamed } from '../support.ts';
 import { isLong } from '../tiers.ts';
 
@@ -85,4 +86,33 @@ test('a step whose rule is wrong does not work', async (t) => {
   const chapter = chapterNamed('04-replication');
   const text = afterSteps(chapter, 2).replace('me.commitIndex = majorityIndex(me);', '');
   t.deepEqual(await worksIn(chapter, text), [true, false, undefined]);
+});
+
+const backoff = chapterNamed('05-conflict-backoff');
+
+test('a helper is checked with its rule, also before the earlier steps are written', async (t) => {
+  const text = withRules(
+    textOf(exerciseFile(backoff)),
+    ['check-consistency'],
+    solutionText(backoff),
+  );
+  const ignoresShortLog = text.replace(/if \(conflictTerm === 0\) return .*/, '');
+  t.deepEqual(await worksIn(backoff, text), [undefined, true, undefined, undefined]);
+  t.deepEqual(await worksIn(backoff, ignoresShortLog), [undefined, false, undefined, undefined]);
+});
+
+test('a late rejection shows what jump-back and catch-up lack, without a lost disk', (t) => {
+  const firstToFail = (rule: string, condition: string) =>
+    backoff.steps.find((step) => !playStep(step, backoff.node.without(rule, condition)).works)
+      ?.rules;
+  t.deepEqual(firstToFail('jump-back', 'the logs are not known to match there'), ['jump-back']);
+  t.deepEqual(firstToFail('catch-up', 'it would not repeat a rejected attempt'), ['catch-up']);
+  t.end();
+});
+
+test('an exercise that never asked for a condition does not get the step that needs it', async (t) => {
+  const solvedIn = (release: string) =>
+    filesOf(release).stored(`solved/${exerciseFile(backoff)}.gz`);
+  t.deepEqual(await worksIn(backoff, solvedIn('41a1adc4')), [true, true, true]);
+  t.deepEqual(await worksIn(backoff, solvedIn('f3cd4f9e')), [true, true, true, true]);
 });

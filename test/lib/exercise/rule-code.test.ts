@@ -12,6 +12,14 @@ test('an import stays if it is used, also as the short form of a property', (t) 
   t.end();
 });
 
+test('a todo that is commented out does not make our rule stand in', (t) => {
+  const text = "export const one = () => {\n  // todo('one');\n  return 'mine';\n};\n";
+  const ours = "export const one = () => 'ours';\n";
+  const file = 'exercise.ts';
+  t.equal(filledIn({ file, text }, { file, text: ours }).trim(), text.trim());
+  t.end();
+});
+
 test('an exercise is filled in only where something is missing', (t) => {
   const exercise = "export const one = 'mine';\n\nexport const two = () => todo('two');\n";
   const solution = "export const one = 'ours';\n\nexport const two = () => 'ours';\n";

@@ -2,6 +2,8 @@
 
 import { gapsOf, todosIn } from '../../../../lib/exercise/gaps.ts';
 import type { Texts } from '../../../../lib/exercise/rule-code.ts';
+import type { TriedStep } from '../../../../lib/exercise/steps.ts';
+import { brokenIn, triedSteps } from '../../../../lib/exercise/steps.ts';
 import type { Mistake } from '../../../../lib/mistakes/mistakes.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { Sandbox } from '../../../../lib/sandbox/sandbox.ts';
@@ -14,7 +16,9 @@ import type { Checked, TypeQuestion } from './types.ts';
 
 /** A student's rules, ready to run, and what the grader says about them. */
 export interface Tried extends Judged {
+  readonly text: string;
   readonly node: RaftNode;
+  readonly steps: readonly TriedStep[];
   /** What they were judged against. */
   readonly assignment: Assignment;
   /** Whether only the shortest runs were played, and the rest goes on. */
@@ -96,7 +100,7 @@ export class Checker {
       // What holds back the later milestones comes before what only costs points.
       const tried =
         (last.isReached || !last.failed ? stages.find(({ failed }) => failed) : undefined) ?? last;
-      const isSolved = todos === 0 && !tried.failed && !last.isFirstLook;
+      const isSolved = todos === 0 && !tried.failed && !brokenIn(tried.steps) && !last.isFirstLook;
       return { kind: 'judged', mistakes, tried, stages: [...stages, last], isSolved };
     };
     const from = async (
@@ -124,14 +128,14 @@ export class Checker {
     const exercise = { chapter: assignment.name, program, map, text, seed: 1 };
     const look = await this.played<Judged | undefined>({ ...exercise, isFirstLook: true }, signal);
     const node = await Sandbox.load(program);
-    if (look) onFirstLook({ ...look, assignment, node, isFirstLook: true });
+    const own = { assignment, text, node, steps: triedSteps(assignment, text, node) };
+    if (look) onFirstLook({ ...look, ...own, isFirstLook: true });
     const judged = await this.played<Judged>({ ...exercise, isFirstLook: false }, signal);
     // A student who is stepping through the first failure keeps their place, if the verdict is about the same one.
     const isSame = JSON.stringify(look?.failed) === JSON.stringify(judged.failed);
     return {
       ...judged,
-      assignment,
-      node,
+      ...own,
       isFirstLook: false,
       ...(isSame && { failed: look?.failed }),
     };

@@ -14,10 +14,13 @@ interface Options {
   readonly parent: HTMLElement;
   readonly text: string;
   readonly changed: (text: string) => void;
-  /** The student has put the cursor into this line. */
+  /** The student has put the cursor into this line, or has typed there. */
   readonly moved: (line: number) => void;
   readonly complete: (text: string, at: number) => Promise<readonly Completion[]>;
 }
+
+/** What moves the cursor, unless the page does. */
+const byStudent = ['select', 'input', 'delete', 'move', 'undo', 'redo'];
 
 export class Editor {
   private readonly view: EditorView;
@@ -36,7 +39,7 @@ export class Editor {
         EditorView.contentAttributes.of({ 'aria-label': 'The exercise', tabindex: '0' }),
         EditorView.updateListener.of(({ docChanged, state, transactions }) => {
           if (docChanged) changed(state.doc.toString());
-          if (transactions.some((each) => each.isUserEvent('select')))
+          if (transactions.some((each) => byStudent.some((event) => each.isUserEvent(event))))
             moved(state.doc.lineAt(state.selection.main.head).number);
         }),
         autocompletion({

@@ -15,10 +15,14 @@ interface Props {
   /** The rules that are still to be written. */
   readonly todos: ReadonlyMap<string, number>;
   readonly steps: readonly TriedStep[];
+  /** Why it has more rules than the lesson says, if it does. */
+  readonly whyMore: string | undefined;
   readonly choose: (rule: string) => void;
 }
 
-export function Task({ chapter, gaps, gap: { rule, hint }, lesson, todos, steps, choose }: Props) {
+export function Task(props: Props) {
+  const { chapter, gaps, gap, lesson, todos, steps, whyMore, choose } = props;
+  const { rule, hint } = gap;
   const [opened, setOpened] = useState<Readonly<Record<string, number>>>({});
   const names = gaps.map((each) => each.rule.name);
   const count = opened[rule.name] ?? 0;
@@ -44,6 +48,11 @@ export function Task({ chapter, gaps, gap: { rule, hint }, lesson, todos, steps,
         Chapter {chapterNumber(chapter.name)} · rule {names.indexOf(rule.name) + 1} of{' '}
         {names.length}
       </p>
+      {whyMore !== undefined && (
+        <p class="quiet">
+          {whyMore} To switch, choose “Download all work” below, and then “Reset the code”.
+        </p>
+      )}
       <nav class="rules" aria-label="Rules">
         {steps.map((each) => (
           <div

@@ -1,16 +1,19 @@
 // Says below an exercise what is wrong or missing, what the rules have printed, and what to do next.
 
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
-import { todosIn } from '../../../../lib/exercise/gaps.ts';
+import { sayUnchecked } from '../../../../chapters/unchecked.ts';
+import { brokenIn } from '../../../../lib/exercise/steps.ts';
 import { ruleNamed } from '../../../../lib/scenario/assignment.ts';
 import { chapterNumber } from '../../../../lib/scenario/files.ts';
 import type { Chapter } from '../../../../lib/scenario/scenario.ts';
 import type { Tried, Verdict } from './checker.ts';
+import { standingOf } from './standing.ts';
 
 interface Props {
   readonly chapter: Chapter;
   readonly root: string;
-  readonly text: string;
+  /** The rule that is being edited. */
+  readonly rule: string | undefined;
   readonly verdict: Verdict;
   readonly toLine: (line: number) => void;
   readonly toRule: (rule: string) => void;
@@ -46,8 +49,10 @@ export function Says(props: Props) {
         (verdict.mistakes.length > 0 ? (
           <details>
             <summary class="quiet">
-              {verdict.tried.failed ? 'A run fails, too.' : 'No run has failed.'} Fix the code above
-              first.
+              {verdict.tried.failed || brokenIn(verdict.tried.steps)
+                ? 'A run fails, too.'
+                : 'No run has failed.'}{' '}
+              Fix the code above first.
             </summary>
             <Judgment {...props} {...verdict} />
           </details>
@@ -65,15 +70,12 @@ const withCode = (message: string) =>
     return place % 2 ? <code class={isLine ? 'line' : ''}>{part}</code> : part;
   });
 
-function sayNoFailure(isSolved: boolean, isFirstLook: boolean): string {
-  if (isFirstLook) return 'Nothing wrong so far.';
-  return isSolved ? 'Solved. Every check passes.' : 'Your rules pass every check so far.';
-}
-
 function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boolean }) {
-  const { chapter, root, text, tried, isSolved, toLine, toRule, toCluster } = props;
-  const { failed, notes, printed, isFirstLook } = tried;
-  const [todo] = todosIn(text, chapter).keys();
+  const { chapter, root, rule, tried, isSolved, toLine, toRule, toCluster } = props;
+  const { text, failed, notes, printed, isFirstLook } = tried;
+  const { mood, says, todoLine, next: todo } = standingOf(chapter, tried, rule);
+  const unchecked =
+    mood === 'passes' && rule !== undefined ? sayUnchecked(chapter.name, [rule]) : [];
   // The capstone is no chapter, and leads to the last one, where the student's node runs for real.
   const next = chapters.includes(chapter)
     ? chapters[chapters.indexOf(chapter) + 1]
@@ -93,7 +95,18 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
     });
   return (
     <>
-      <h2>{failed?.verdict ?? sayNoFailure(isSolved, isFirstLook)}</h2>
+      <h2>{says}</h2>
+      {todoLine !== undefined && (
+        <p class="quiet">
+          It has a <code>todo</code> on {linked(`line ${todoLine}`, /(line \d+)/)}, so ours still
+          stands in. The rules that you have finished pass every check so far.
+        </p>
+      )}
+      {unchecked.map((each) => (
+        <p key={each} class="quiet">
+          {each}
+        </p>
+      ))}
       {isFirstLook && <p class="quiet">That is from the shortest runs. Checking the rest…</p>}
       {printed.length > 0 && (
         <pre class="printed" tabindex={0} role="group" aria-label="Console">
@@ -120,7 +133,7 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
         ))}
       <p class="next">
         {failed?.harm !== undefined && <a href={root + failed.harm}>See how this does harm</a>}
-        {!failed && todo !== undefined && (
+        {todo !== undefined && (
           <button type="button" class="main" onClick={() => toRule(todo)}>
             Next rule: {todo}
           </button>
@@ -135,7 +148,7 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
               : 'Back to the first page'}
           </a>
         )}
-        {(isSolved || failed?.run) && (
+        {(isSolved || failed?.run || (!failed && mood === 'fails')) && (
           <button type="button" class="narrow" onClick={() => toCluster()}>
             {isSolved ? 'See it run' : 'See the run'}
           </button>

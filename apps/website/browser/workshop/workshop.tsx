@@ -1,11 +1,11 @@
 // The workshop on one screen: the task, the editor with the grader's verdict, and a cluster that runs the student's rules.
 
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { gapsOf, lineOf, todosIn } from '../../../../lib/exercise/gaps.ts';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { gapsOf, lineOf, todosIn, whyMoreGaps } from '../../../../lib/exercise/gaps.ts';
+import { ruleAt } from '../../../../lib/exercise/rule-at.ts';
 import { newsIn, sayStep, triedSteps } from '../../../../lib/exercise/steps.ts';
 import type { Mistake } from '../../../../lib/mistakes/mistakes.ts';
 import type { Assignment } from '../../../../lib/scenario/assignment.ts';
-import type { Chapter } from '../../../../lib/scenario/scenario.ts';
 import { setSolved } from '../solved.ts';
 import { forget, onStored, store, stored } from '../storage.ts';
 import type { Tried, Verdict } from './checker.ts';
@@ -15,6 +15,7 @@ import type { ExerciseData } from './exercise-data.ts';
 import type { FailingRun } from './grading-worker.ts';
 import { Milestones } from './milestones.tsx';
 import { Result } from './result.tsx';
+import { standingOf } from './standing.ts';
 import { Task } from './task.tsx';
 import { Toolbar } from './toolbar.tsx';
 import { Says } from './verdict.tsx';
@@ -60,14 +61,19 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
   const gaps = gapsOf(chapter, written);
   const run = tried?.failed?.run;
   // They belong to the text that was tried, so they stay as they are while the student types.
-  const { steps, news } = useMemo(() => {
-    const steps = triedSteps(chapter, written, tried?.node);
-    return { steps, news: newsIn(steps, written) };
-  }, [tried?.node]);
+  const steps = tried?.steps ?? triedSteps(chapter, written);
+  const news = tried && newsIn(steps, tried.text);
   const isSolved = verdict.kind === 'judged' && verdict.isSolved;
   // A run that fails beside a type error is shown only on request, like its verdict.
   const isHeldBack = verdict.mistakes.length > 0 && run !== undefined && asked?.run !== run;
   const gap = gaps.find((each) => each.rule.name === rule) ?? gaps[0];
+
+  const mood = () => {
+    if (verdict.kind === 'error' || verdict.mistakes.length > 0) return 'fails';
+    if (verdict.kind !== 'judged') return 'open';
+    const { mood } = standingOf(chapter, verdict.tried, gap?.rule.name);
+    return isOld && mood === 'passes' ? 'open' : mood;
+  };
 
   const say = (next: Verdict) => {
     setOld(false);
@@ -79,7 +85,9 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
     setStages(next.kind === 'judged' ? next.stages : []);
   };
   const follow = (line: number) => {
-    const found = ruleAt(line, editor.current?.text ?? '', chapter);
+    const now = editor.current?.text ?? '';
+    const rules = gapsOf(chapter, now).map((each) => each.rule.name);
+    const found = ruleAt(line, now, text, rules);
     if (found !== undefined) setRule(found);
   };
   const choose = (name: string) => {
@@ -182,6 +190,7 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
             lesson={lessons[gap.rule.name]}
             todos={todos}
             steps={steps}
+            whyMore={whyMoreGaps(chapter, written)}
             choose={(name) => {
               choose(name);
               focus();
@@ -193,7 +202,7 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
       <section {...paneOf('Code')}>
         <div class="editor" ref={box} />
         <aside
-          class={moodOf(verdict)}
+          class={mood()}
           tabindex={0}
           aria-label="Verdict"
           aria-live="polite"
@@ -219,7 +228,7 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
           <Says
             chapter={chapter}
             root={root}
-            text={written}
+            rule={gap?.rule.name}
             verdict={verdict}
             toLine={(line) => {
               editor.current?.goTo(line);
@@ -251,20 +260,4 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
       </section>
     </div>
   );
-}
-
-function moodOf(verdict: Verdict): string {
-  if (verdict.kind === 'error' || verdict.mistakes.length > 0) return 'fails';
-  if (verdict.kind !== 'judged') return '';
-  if (verdict.tried.failed) return 'fails';
-  return verdict.tried.isFirstLook ? '' : 'passes';
-}
-
-/** The rule to whose declaration a line belongs. A rule ends where its call is closed at the start of a line. */
-function ruleAt(line: number, text: string, chapter: Chapter): string | undefined {
-  const lines = text.split('\n');
-  return Object.keys(chapter.hints).find((name) => {
-    const start = lineOf(name, text);
-    return start <= line && !lines.slice(start, line - 1).some((each) => each.startsWith('})'));
-  });
 }

@@ -7,8 +7,11 @@ import type { Locator, Page } from 'playwright-core';
 import { chapter as roles } from '../../../../chapters/01-roles/chapter.ts';
 import { chapter as voting } from '../../../../chapters/03-voting/chapter.ts';
 import { chapter as replication } from '../../../../chapters/04-replication/chapter.ts';
+import { chapter as backoff } from '../../../../chapters/05-conflict-backoff/chapter.ts';
 import { chapter as paxos } from '../../../../chapters/12-paxos/chapter.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { textOf as textOfFile } from '../../../../lib/root.ts';
+import { exerciseFile } from '../../../../lib/scenario/files.ts';
 import { typeCheck } from '../../../../lib/sandbox/type-check.ts';
 import { solutionText, withRules } from '../../cli/solutions.ts';
 import { visit } from './in-browser.ts';
@@ -298,6 +301,35 @@ visit(
     await says(page, 'Step 1 works: A write reaches the followers');
     await paneOf(page, 'Cluster').getByText('in the run of step 1').waitFor();
     t.equal(await task.getByRole('img', { name: 'works' }).count(), 1);
+  },
+);
+
+visit(
+  'the task follows a helper, and the bar is green only once its rule is finished and right',
+  'chapters/05-conflict-backoff/exercise.ts.html',
+  async (t, _, page) => {
+    const [blank, solved] = [textOfFile(exerciseFile(backoff)), solutionText(backoff)];
+    const [task, moodOf] = [paneOf(page, 'Task'), () => verdictOf(page).getAttribute('class')];
+    await write(page, withRules(blank, ['truncate-conflict'], solved));
+    await task.getByRole('button', { name: 'truncate-conflict, written' }).click();
+    await verdictOf(page)
+      .getByRole('button', { name: 'Next rule: check-consistency' })
+      .click({ timeout: 120_000 });
+    await says(page, 'check-consistency is not checked yet');
+    t.equal(await moodOf(), 'open');
+    t.doesNotMatch(await textOf(verdictOf(page)), /Next rule/);
+
+    const finished = withRules(blank, ['truncate-conflict', 'check-consistency'], solved);
+    await write(page, finished.replace(/if \(conflictTerm === 0\) return .*/, '// Too short?'));
+    await task.getByRole('button', { name: 'truncate-conflict, written' }).click();
+    await page.getByText('// Too short?').click();
+    await task.getByRole('heading', { name: 'check-consistency' }).waitFor();
+    await says(page, 'The run of step 2 goes wrong');
+    t.equal(await moodOf(), 'fails');
+
+    await write(page, finished);
+    await says(page, 'Next rule: jump-back');
+    t.equal(await moodOf(), 'passes');
   },
 );
 

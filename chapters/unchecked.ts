@@ -1,0 +1,45 @@
+// The conditions that an exercise asks for, and without which our node still passes every test and every step. Some follow from
+// other conditions, and some need a run that we don't play. unchecked.nightly.ts finds them again, with the workshop's seed.
+
+import { list } from '../lib/trace/words.ts';
+
+/** By chapter, and by rule. */
+export const unchecked: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
+  '01-roles': { 'start-election': ['is not the leader'] },
+  '03-voting': { 'request-votes': ['is a candidate'], 'count-vote': ['is still a candidate'] },
+  '05-conflict-backoff': { 'jump-back': ['the entries were rejected'] },
+  '06-partitions': { 'note-contact': ['is the leader', 'the reply is from the current term'] },
+  '07-prevote': {
+    'grant-pre-vote': ["the candidate's next term is newer than mine"],
+  },
+  '09-clients': { 'note-round': ['the reply is for a later round than before'] },
+  '10-snapshots': { 'count-snapshot': ['the reply is from the current term'] },
+  '11-membership': {
+    'change-one': ['leadership is not being transferred'],
+    'enter-joint': ['leadership is not being transferred'],
+    'leave-joint': ['an entry of its own term is committed', 'leadership is not being transferred'],
+    'disregard-candidate': ['the request has a newer term'],
+    'transfer-leadership': ['leadership is not being transferred'],
+    'send-timeout-now': ['is handing over and has not sent TimeoutNow yet'],
+    'obey-timeout-now': ['is a voter, or its removal may not be committed yet'],
+  },
+  '12-paxos': {
+    'note-request': ['wants no value yet'],
+    prepare: ['wants a value', 'does not know which value is chosen'],
+    'count-promise': ['is still a candidate'],
+    choose: ['is the leader'],
+  },
+  '13-database': {
+    'catch-up': ['the reply is for the latest round'],
+    'begin-read-round': ['a majority has replied to the latest round'],
+  },
+};
+
+/** A sentence for each of these rules that has such conditions. */
+export const sayUnchecked = (chapter: string, rules: readonly string[]): string[] =>
+  rules.flatMap((rule) => {
+    const names = unchecked[chapter]?.[rule]?.map((name) => `“${name}”`);
+    return names
+      ? `Not fully checked in ${rule}: ${list(names)}. Our runs also pass without ${names.length > 1 ? 'any one of them' : 'it'}.`
+      : [];
+  });

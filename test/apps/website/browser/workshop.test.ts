@@ -1,0 +1,102 @@
+// What the workshop claims, and which rule it shows, without a browser.
+
+import test from 'tape';
+import { standingOf } from '../../../../apps/website/browser/workshop/standing.ts';
+import { gradedChapters } from '../../../../chapters/chapters.ts';
+import { gapsOf, whyMoreGaps } from '../../../../lib/exercise/gaps.ts';
+import { ruleAt } from '../../../../lib/exercise/rule-at.ts';
+import { triedSteps } from '../../../../lib/exercise/steps.ts';
+import { textOf } from '../../../../lib/root.ts';
+import { exerciseFile } from '../../../../lib/scenario/files.ts';
+import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import { filesOf } from '../../../released/files.ts';
+import { chapterNamed } from '../../../support.ts';
+
+const backoff = chapterNamed('05-conflict-backoff');
+const blankOf = (chapter: Chapter) => textOf(exerciseFile(chapter));
+const blankOf020 = (chapter: Chapter) =>
+  filesOf('41a1adc4').stored(`blank/${exerciseFile(chapter)}.gz`);
+const rulesIn = (chapter: Chapter, text: string) =>
+  gapsOf(chapter, text).map(({ rule }) => rule.name);
+/** Only whether a todo is left matters here. */
+const written = (text: string, rules = '[\\w-]+') =>
+  text.replace(new RegExp(`todo\\('(${rules})'\\)`, 'g'), 'mine');
+
+test('the line of each todo belongs to its rule, before and after it is written', (t) => {
+  for (const chapter of gradedChapters) {
+    const blank = blankOf(chapter);
+    const rules = rulesIn(chapter, blank);
+    const todos = blank.split('\n').flatMap((line, place) => {
+      const rule = /todo\('(.*?)'\)/.exec(line)?.[1];
+      return rule ? [{ line: place + 1, rule }] : [];
+    });
+    for (const text of [blank, written(blank)])
+      t.deepEqual(
+        todos.map(({ line }) => ({ line, rule: ruleAt(line, text, blank, rules) })),
+        todos,
+        chapter.name,
+      );
+  }
+  t.end();
+});
+
+test("a student's own helper belongs to the rule that uses it, and types and the list to none", (t) => {
+  const blank = blankOf(backoff);
+  const text = `${blank.replace("todo('catch-up')", 'lacks(me)')}\nfunction lacks(me) {\n  return mine;\n}\n`;
+  const ruleWith = (words: string) =>
+    ruleAt(
+      text.split('\n').findIndex((line) => line.includes(words)) + 1,
+      text,
+      blank,
+      rulesIn(backoff, text),
+    );
+  t.equal(ruleWith('return mine'), 'catch-up');
+  t.equal(ruleWith('hint -- 5 jump-back'), 'jump-back', 'so does the comment above a rule');
+  for (const words of ['import { todo }', 'conflictTerm: number;', '    jumpBack,'])
+    t.equal(ruleWith(words), undefined, words);
+  t.end();
+});
+
+const standing = (text: string, rule: string, node = backoff.node) =>
+  standingOf(
+    backoff,
+    { text, steps: triedSteps(backoff, text, node), failed: undefined, isFirstLook: false },
+    rule,
+  );
+
+test('a rule with a todo, also in its helper, is neither green nor offered as the next', (t) => {
+  const first = written(blankOf(backoff), 'truncate-conflict');
+  const onlyHelperLeft = first.replace("    todo('check-consistency');", '');
+  for (const text of [first, onlyHelperLeft]) {
+    const { mood, next, todoLine = 0 } = standing(text, 'check-consistency');
+    t.deepEqual([mood, next], ['open', undefined]);
+    t.match(text.split('\n')[todoLine - 1], /todo\('check-consistency'\)/);
+  }
+  const { mood, next } = standing(first, 'truncate-conflict');
+  t.deepEqual([mood, next], ['passes', 'check-consistency']);
+  t.end();
+});
+
+test('an exercise is not solved while the run of a step goes wrong', (t) => {
+  const text = written(blankOf(backoff));
+  t.match(standing(text, 'catch-up').says, /^Solved/);
+  t.deepEqual(
+    standing(
+      text,
+      'catch-up',
+      backoff.node.without('catch-up', 'it would not repeat a rejected attempt'),
+    ),
+    {
+      mood: 'fails',
+      says: 'The run of step 4 goes wrong. No graded run does, so it costs no points.',
+    },
+  );
+  t.end();
+});
+
+test('an exercise from 0.2.0 says why it has more rules than the lesson', (t) => {
+  const replication = chapterNamed('04-replication');
+  t.match(whyMoreGaps(replication, blankOf020(replication)), /has 17 rules.*lesson says 11/);
+  for (const chapter of gradedChapters) t.equal(whyMoreGaps(chapter, blankOf(chapter)), undefined);
+  t.end();
+});

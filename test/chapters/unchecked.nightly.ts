@@ -1,0 +1,31 @@
+// Takes away each condition that an exercise asks for, and finds those that nothing misses.
+
+import test from 'tape';
+import { assignmentNamed } from '../../chapters/assignments.ts';
+import { gradedChapters } from '../../chapters/chapters.ts';
+import { unchecked } from '../../chapters/unchecked.ts';
+import { gapsOf } from '../../lib/exercise/gaps.ts';
+import { playStep } from '../../lib/exercise/steps.ts';
+import { assess } from '../../lib/grader/assess.ts';
+import type { RaftNode } from '../../lib/node/contract.ts';
+import type { Chapter } from '../../lib/scenario/scenario.ts';
+
+const passes = (chapter: Chapter, node: RaftNode) =>
+  (chapter.steps ?? []).every((step) => playStep(step, node).works) &&
+  assess(assignmentNamed(chapter.name), node, 1, { stopsAtFailure: true })
+    .unexplained()
+    .every(({ status }) => status === 'passed');
+
+for (const chapter of gradedChapters) {
+  test(`${chapter.name}: a student is told of exactly the conditions that no run needs`, (t) => {
+    const found = gapsOf(chapter).flatMap(({ rule: { name, conditions, refines } }) => {
+      const names = conditions
+        .filter((each) => !refines?.conditions.includes(each))
+        .map((each) => each.name)
+        .filter((condition) => passes(chapter, chapter.node.without(name, condition)));
+      return names.length > 0 ? [[name, names]] : [];
+    });
+    t.deepEqual(Object.fromEntries(found), unchecked[chapter.name] ?? {});
+    t.end();
+  });
+}
