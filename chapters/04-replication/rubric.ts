@@ -10,6 +10,7 @@ import {
   onlyOwnClientsAreAnswered,
 } from '../../lib/checks/apply-properties.ts';
 import { machineFollowsLog } from '../../lib/checks/client-properties.ts';
+import { newerTermKeepsTimer } from '../../lib/checks/election-properties.ts';
 import {
   commitIndexOnlyGrows,
   commitIsInLog,
@@ -98,6 +99,10 @@ const replication: Feature = {
     departure(clientsAreSentToLeaders, 'A client is not told where the leader is.'),
     // Figure 2 lets a late rejection lower nextIndex.
     difference(nextIndexAfterMatchIndex, 'The leader sends some entries twice.'),
+    difference(
+      newerTermKeepsTimer,
+      'A candidate whose log is too old to win can keep the others from trying, so an election can take long.',
+    ),
     difference(onlyOwnClientsAreAnswered, 'A node answers a client that has not asked it.'),
   ],
   goals: [longerButOlder],

@@ -6,6 +6,7 @@ import {
   committedIsOnDisk,
   entriesStayOnDisk,
   logOnDiskIsInOrder,
+  ownVoteIsWrittenFirst,
   restartsAsFollower,
   startsFromDisk,
   termIsWrittenFirst,
@@ -31,6 +32,7 @@ export const persistence: Feature = {
   abilities: { restarts: true },
   checks: [
     ...promisesOnDisk,
+    departure(ownVoteIsWrittenFirst, 'After a crash, a candidate forgets that it has voted.'),
     unsafe(committedIsOnDisk, lostEntry),
     unsafe(entriesStayOnDisk, lostEntry),
     unsafe(voteStaysOnDisk, twoLeaders),

@@ -12,7 +12,7 @@ import { sizeOf } from './difference.ts';
 import type { HandledStep } from './evidence.ts';
 import { harmIn, outputsOfEffects } from './harm.ts';
 import type { Fields } from './fields.ts';
-import { contractFields, counterpartOf, ofLeaders, pick } from './fields.ts';
+import { comparedFields, contractFields, counterpartOf, ofLeaders, pick } from './fields.ts';
 import {
   inOneWrite,
   isSame,
@@ -23,7 +23,6 @@ import {
   withoutResult,
   withSnapshotApart,
 } from './harmless.ts';
-import { PrivateFields } from './private-fields.ts';
 import { Translator } from './translator.ts';
 
 /** After this, only the rules for any event apply. */
@@ -31,7 +30,6 @@ const idle: NodeEvent = { type: 'Idle', from: '', to: '' };
 
 export class Comparison {
   private readonly reference: RuleNode;
-  readonly fields = new PrivateFields();
   readonly translator = new Translator();
   /** What our node would be in a state of the other one, and how it would say a message. */
   private states = new WeakMap<NodeState, NodeState>();
@@ -47,34 +45,30 @@ export class Comparison {
   private answersCandidates = false;
   private readonly leadersUseElectionTimer: boolean;
 
-  /** Learns from some steps how the other node names its fields. */
+  /** Learns from some steps which fields of the other node's messages mean the same as ours. */
   constructor(reference: RuleNode, known: readonly HandledStep[]) {
     this.reference = reference;
     const leader = { ...reference.init('A', ['B', 'C']), role: 'leader' } as const;
     this.leadersUseElectionTimer =
       reference.step(leader, { type: 'ElectionTimeout' }).state.role !== 'leader';
     for (const theirs of known) {
-      const isNew = !this.states.has(theirs.before);
-      const { before, ours } = this.follow(theirs);
-      this.fields.learn(before, ours.state, theirs, isNew);
+      const { ours } = this.follow(theirs);
       for (const message of messagesIn(theirs.effects)) {
         this.translator.learn(message, counterpartOf(message, ours.effects));
       }
     }
     this.states = new WeakMap();
     this.messages = new WeakMap();
-    this.fields.finishLearning();
   }
 
   /** Shows our node the next step of the other one. */
-  follow(step: HandledStep): ComparedStep {
-    const theirs = this.fields.inOurNames(step);
+  follow(theirs: HandledStep): ComparedStep {
     const { before: their } = theirs;
     const { snapshot } = theirs.state;
     if (snapshot && snapshot !== their.snapshot && theirs.event.type !== 'InstallSnapshot')
       this.contents.set(snapshot.lastIncludedIndex, contentOf(snapshot));
-    const common = pick(their, contractFields);
-    const own = this.states.get(their) ?? this.started(their, common);
+    const common = pick(their, comparedFields);
+    const own = this.states.get(their) ?? this.started(their, pick(their, contractFields));
     // Our node forgets what it knew as a leader.
     const read = Object.keys(own).filter(
       (field) => their.role === 'leader' || !ofLeaders.includes(field),
@@ -112,14 +106,10 @@ export class Comparison {
     const { id, peers } = their;
     const fresh = this.reference.init(id, peers);
     const isFresh = sameContent(pick(fresh, contractFields), common);
-    const own: NodeState = { ...(isFresh ? fresh : this.reference.init(id, peers, common)) };
-    for (const field of this.fields.names.keys())
-      Reflect.set(own, field, this.fields.valueOf(field, their, own));
-    return own;
+    return isFresh ? fresh : this.reference.init(id, peers, common);
   }
 
-  private compare(before: NodeState, event: NodeEvent, step: HandledStep): ComparedStep {
-    const theirs = this.fields.inOurNames(step);
+  private compare(before: NodeState, event: NodeEvent, theirs: HandledStep): ComparedStep {
     const idleStep = { state: before, effects: [] };
     return (
       // A faulty node may send what ours cannot handle.
@@ -200,7 +190,7 @@ export class Comparison {
       thatMatter(this.inOurWords(theirs, ours)),
     );
     const areLeaders = state.role === 'leader' && theirs.state.role === 'leader';
-    const fields = contractFields.filter(
+    const fields = comparedFields.filter(
       (field) =>
         field in state &&
         field in theirs.state &&
@@ -210,30 +200,9 @@ export class Comparison {
     return { fields, missing, extra };
   }
 
-  /** The same step, but our node begins with what the other one has in some private fields. */
-  withTheirFields(
-    fields: readonly string[],
-    { theirs, before, event }: ComparedStep,
-  ): ComparedStep {
-    const values = fields.map((field): [string, unknown] => [
-      field,
-      this.fields.valueOf(field, theirs.before, before),
-    ]);
-    return this.compare({ ...before, ...Object.fromEntries(values) }, event, theirs);
-  }
-
-  /** The private fields in which the nodes differ after a step, but not before it. */
-  newPrivateDifferences({ ours, theirs, before }: ComparedStep): string[] {
-    const known = this.fields.differenceOf(before, theirs.before);
-    return this.fields
-      .differenceOf(ours.state, theirs.state)
-      .filter((field) => !known.includes(field));
-  }
-
   /** In how many things our node differs from the other one in a step. */
   distanceIn(step: ComparedStep): number {
-    const privately = this.fields.differenceOf(step.ours.state, step.theirs.state);
-    return harmIn(step).length + sizeOf(step) + privately.length;
+    return harmIn(step).length + sizeOf(step);
   }
 
   /** The fields and kinds of effects that differ in a step, the worst first. */
@@ -244,7 +213,6 @@ export class Comparison {
       ...fields,
       ...outputsOfEffects(missing, extra),
       ...outputsOfEffects(extra, missing),
-      ...this.newPrivateDifferences(step),
     ];
   }
 }

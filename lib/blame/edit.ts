@@ -11,13 +11,15 @@ import type { ComparedStep } from './difference.ts';
 import { sizeOf } from './difference.ts';
 import type { Cause, Evidence, HandledStep } from './evidence.ts';
 import { stepsIn } from './evidence.ts';
-import { contractFields, pick } from './fields.ts';
+import { comparedFields, pick } from './fields.ts';
 import { harmIn } from './harm.ts';
 import { withOurNoOps } from './no-ops.ts';
 import { onlyRuleFor } from './only-rule.ts';
 import type { Edit } from './small-edits.ts';
 import { editsOf } from './small-edits.ts';
 import { inTheirWords, sayEdit } from './their-words.ts';
+import { mayComeFromUnread } from './unread.ts';
+import { unwritten } from './unwritten.ts';
 import { wrongStart } from './wrong-start.ts';
 import { wrongSenderOf, wrongStep } from './wrong-step.ts';
 
@@ -56,20 +58,19 @@ export function byEditing(
       rule: name,
       paper: rule.paper,
       isInSubmission: false,
-      ...(typeof blamed !== 'string' && sayEdit(blamed, comparison, original)),
+      ...(typeof blamed !== 'string' && sayEdit(blamed, original)),
       ...inTheirWords(comparison, step, original),
     };
   };
+  const ofWrite = unwritten(node, comparison, steps, evidence);
+  if (ofWrite) return ofWrite;
   const first = steps.slice(0, limits.stepsOfFailure);
   const exact = sameMistake(reference, comparison, first, usual, evidence);
-  // If the best edit leaves a harmful difference, our node does not do the same, and the evidence points to two places.
-  if (exact) return exact.leavesHarm ? undefined : causeIn(exact.step, exact.edit);
+  if (exact) return exact.isAmbiguous ? undefined : causeIn(exact.step, exact.edit);
   const wrong = wrongStep(comparison, steps, evidence.violation !== undefined);
-  if (!wrong) {
-    return wrongStart(reference, evidence.nodes, starts, (ours, theirs) =>
-      comparison.fields.differenceOf(ours, theirs),
-    );
-  }
+  if (!wrong || mayComeFromUnread(reference, comparison, wrong)) return undefined;
+  // Our node takes a pre-vote that travels as a vote for a real one, so it differs wherever there is one.
+  if (failing.some(({ event }) => 'preVote' in event)) return undefined;
   // Where the code for several events looks wrong, only the step that fails says which of them matters.
   // What a node makes of a wrong message is only a consequence.
   const events = new Set(
@@ -119,7 +120,7 @@ function changesBy(
   const own = new Map<NodeState, NodeState>();
   return steps.map((step) => {
     const kept = own.get(step.theirs.before);
-    const before = kept ? { ...kept, ...pick(step.before, contractFields) } : step.before;
+    const before = kept ? { ...kept, ...pick(step.before, comparedFields) } : step.before;
     try {
       const { state, effects } = node.step(before, step.event);
       own.delete(step.theirs.before);
@@ -160,7 +161,8 @@ function sameMistake(
       (one, other) =>
         sum(one.changes) - sum(other.changes) || sum(one.elsewhere) - sum(other.elsewhere),
     );
-  const found = closer.find(({ edit }) => replays.some((fails) => fails(edit.node)));
+  const failsToo = ({ edit }: { edit: Edit }) => replays.some((fails) => fails(edit.node));
+  const found = closer.find(failsToo);
   const step = found && steps[found.changes.findIndex((change) => change < 0)];
   if (!found || !step) return undefined;
   const untouched = steps.filter((_, at) => found.changes[at] === 0);
@@ -168,6 +170,15 @@ function sameMistake(
   changesBy(found.edit.node, comparison, steps, (each, instead) => {
     if (each === step) edited = instead;
   });
-  const leavesHarm = [edited, ...untouched].some((each) => harmIn(each).length > 0);
-  return { edit: found.edit, step, leavesHarm };
+  // The evidence points to two places if the edit leaves a harmful difference, or if an edit of another rule fits as well.
+  const isAmbiguous =
+    [edited, ...untouched].some((each) => harmIn(each).length > 0) ||
+    closer.some(
+      (other) =>
+        other.edit.rule !== found.edit.rule &&
+        sum(other.changes) === sum(found.changes) &&
+        sum(other.elsewhere) === sum(found.elsewhere) &&
+        failsToo(other),
+    );
+  return { edit: found.edit, step, isAmbiguous };
 }

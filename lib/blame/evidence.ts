@@ -44,17 +44,25 @@ export interface Cause {
     readonly name: string;
     readonly theirs: unknown;
     readonly ours: unknown;
+    /** Its value before that step. */
+    readonly before?: unknown;
   }[];
   /** What only our node does, and what only this one does. */
   readonly missing: readonly Effect[];
   readonly extra: readonly Effect[];
 }
 
-export const valuesIn = (names: readonly string[], theirs: object, ours: object): Cause['fields'] =>
+export const valuesIn = (
+  names: readonly string[],
+  theirs: object,
+  ours: object,
+  before?: object,
+): Cause['fields'] =>
   names.map((name) => ({
     name,
     theirs: Reflect.get(theirs, name) as unknown,
     ours: Reflect.get(ours, name) as unknown,
+    ...(before && { before: Reflect.get(before, name) as unknown }),
   }));
 
 /** What a node did with an event. */

@@ -41,8 +41,13 @@ export function matters(
 }
 
 /** Whether two nodes have the same in a field. Each decides by itself when to replace applied entries by a snapshot (§7). */
-export function isSame(field: keyof NodeState, ours: NodeState, theirs: NodeState): boolean {
-  const [mine, other] = [ours[field], theirs[field]];
+export function isSame(field: string, ours: NodeState, theirs: NodeState): boolean {
+  const mine: unknown = Reflect.get(ours, field);
+  const other: unknown = Reflect.get(theirs, field);
+  // Either node may apply entries later than the other.
+  if (field === 'machine' && ours.lastApplied !== theirs.lastApplied) return true;
+  // A node that asks for pre-votes may go on calling itself a follower.
+  if (field === 'role' && mine === 'pre-candidate' && other === 'follower') return true;
   if (field === 'log') {
     const [left, right] = [logOf(ours), logOf(theirs)];
     return left.lastIndex === right.lastIndex && left.firstDifference(right) > left.lastIndex;

@@ -104,7 +104,7 @@ export class RuleMixer {
     for (const rule of this.order) {
       const theirs = resultOfRule(this.theirs, rule, state, event);
       const ours = resultOfRule(this.ours, rule, state, event);
-      const difference = differenceOf(theirs, ours);
+      const difference = differenceOf(theirs, ours, state);
       if (difference) found.push({ ...difference, rule, step, state, event, theirs, ours });
       if (theirs.isLast || 'error' in theirs) break;
       state = theirs.state;
@@ -132,6 +132,7 @@ function resultOfRule(rules: ByRule, rule: string, state: NodeState, event: Node
 function differenceOf(
   theirs: RuleResult,
   ours: RuleResult,
+  before: NodeState,
 ): Pick<Cause, 'fields' | 'missing' | 'extra'> | undefined {
   if ('error' in theirs)
     return 'error' in ours ? undefined : { fields: [], missing: [], extra: [] };
@@ -147,7 +148,7 @@ function differenceOf(
     !isOrder
   )
     return undefined;
-  return { fields: valuesIn(names, theirs.state, ours.state), missing, extra };
+  return { fields: valuesIn(names, theirs.state, ours.state, before), missing, extra };
 }
 
 /** A crash can come between two writes, so their order matters. */

@@ -52,11 +52,8 @@ function bestEdits(
   seen: readonly ComparedStep[],
 ) {
   const { step, what } = wrong;
-  const { ours, theirs, event } = step;
-  const values = Object.entries({
-    ...pick(theirs.state, step.fields),
-    ...comparison.fields.valuesOf(ours.state, theirs.state),
-  });
+  const { theirs, event } = step;
+  const values = Object.entries(pick(theirs.state, step.fields));
   const maySet = ({ rule, changed }: RuleExplanation, field: string, value: unknown) =>
     field in changed ||
     (rule.on !== 'any message' &&

@@ -12,7 +12,7 @@ export interface Edit {
   readonly condition?: string;
   /** What our rule lacks then: `its condition 'is the leader'`. */
   readonly lacks: string;
-  /** The field that completes `lacks`: `its change to` votedFor. Another node may have another name for it, or none. */
+  /** The field that completes `lacks`: `its change to` votedFor. Another node may lack it. */
   readonly field?: string;
   readonly node: RuleNode;
 }
@@ -53,19 +53,6 @@ export function editsOf(reference: RuleNode, explanation: RuleExplanation): Edit
           act.effects.push(...own.effects.filter((each) => kindOf(each) !== kind));
       },
     }));
-  const uncounted = (field: string) =>
-    edit('the node itself in', ({ then }) => ({
-      then(me, event, act) {
-        then(me, event, act);
-        const list: unknown = Reflect.get(me, field);
-        if (Array.isArray(list))
-          Reflect.set(
-            me,
-            field,
-            list.filter((id) => id !== me.id),
-          );
-      },
-    }));
   const whole = { rule: name, lacks: 'everything', node: reference.without(name) };
   if (refused !== undefined) {
     const failed = conditions.filter(({ held }) => held !== true).map((each) => each.name);
@@ -78,18 +65,12 @@ export function editsOf(reference: RuleNode, explanation: RuleExplanation): Edit
   return [
     ...Object.keys(changed).map((field) => ({ ...keeping(field), field })),
     ...[...new Set(effects.map(kindOf))].map(dropping),
-    ...Object.keys(changed)
-      .filter((field) => isOneName(changed[field]))
-      .map((field) => ({ ...uncounted(field), field })),
     ...(last ? [edit('its end to the step', () => ({ last: false }))] : []),
     // Then it refuses, if it has an action for that.
     edit('its action', () => ({ conditions: [{ name: 'never', holds: () => false }] })),
     whole,
   ];
 }
-
-const isOneName = (value: unknown) =>
-  Array.isArray(value) && value.length === 1 && typeof value[0] === 'string';
 
 /** Our node, but a rule leaves a given value in a field. That can explain only the step that the value comes from. */
 export const withValue = (

@@ -1,4 +1,4 @@
-// Says what a comparison has found with only the names that the other node has, because its author has never seen ours.
+// Says what a comparison has found with only the fields that the other node has, and whose meaning is certain.
 
 import { messagesIn } from '../checks/effects.ts';
 import type { Effect } from '../node/contract.ts';
@@ -7,6 +7,7 @@ import type { Comparison } from './comparison.ts';
 import type { ComparedStep } from './difference.ts';
 import type { Cause, HandledStep } from './evidence.ts';
 import { valuesIn } from './evidence.ts';
+import { comparedFields } from './fields.ts';
 import { harmIn, isOptional } from './harm.ts';
 import type { Edit } from './small-edits.ts';
 
@@ -16,38 +17,27 @@ export function inTheirWords(
   step: ComparedStep,
   original: HandledStep,
 ): Pick<Cause, 'step' | 'node' | 'event' | 'fields' | 'missing' | 'extra'> {
-  const { theirs, ours, fields } = step;
+  const { ours, fields } = step;
   // Beside a difference that can do harm, one that is only a matter of design would be a false lead.
   const isHarmful = harmIn(step).length > 0;
   const harmful = (effects: readonly Effect[]) =>
     effects.filter((each) => !isHarmful || !isOptional(each, step));
   const [missing, extra] = [harmful(step.missing), harmful(step.extra)];
+  const certain = (effect: Effect): Effect =>
+    effect.type === 'send'
+      ? { ...effect, message: comparison.translator.certainPartOf(effect.message) }
+      : effect;
   const asSent = (effect: Effect): Effect => {
     const message = messagesIn(original.effects)[comparison.places.get(effect) ?? -1];
-    return message ? { type: 'send', message } : effect;
+    return certain(message ? { type: 'send', message } : effect);
   };
-  const asTheyWould = (effect: Effect): Effect =>
-    effect.type === 'send'
-      ? { ...effect, message: comparison.translator.inTheirWords(effect.message) }
-      : effect;
-  // Two messages that differ only in what the other node does not say are the same to its author.
-  const [onlyOurs, onlyTheirs] = compareEffects(missing.map(asTheyWould), extra.map(asSent));
-  const values = valuesIn(fields, { ...theirs.state, ...original.state }, ours.state);
+  // Two messages that differ only in other fields may well say the same.
+  const [onlyOurs, onlyTheirs] = compareEffects(missing.map(certain), extra.map(asSent));
   return {
     step: original.number,
     node: original.before.id,
     event: original.event,
-    fields: [
-      ...values.flatMap((each) => {
-        const name = comparison.fields.nameOf(each.name, original.state);
-        return name === undefined ? [] : { ...each, name };
-      }),
-      ...comparison.fields.valuesIn(
-        isHarmful ? [] : comparison.newPrivateDifferences(step),
-        ours.state,
-        theirs.state,
-      ),
-    ],
+    fields: valuesIn(fields, original.state, ours.state, original.before),
     missing: onlyOurs,
     extra: onlyTheirs,
   };
@@ -56,11 +46,10 @@ export function inTheirWords(
 /** The edit with which our node makes the same mistake. */
 export function sayEdit(
   { lacks, field, condition }: Edit,
-  comparison: Comparison,
   { state }: HandledStep,
 ): Pick<Cause, 'says' | 'condition'> {
-  const name = field && comparison.fields.nameOf(field, state);
-  const ofField = name === undefined ? 'a part of that rule' : `${lacks} ${name}`;
+  const isRead = comparedFields.some((each) => each === field && each in state);
+  const ofField = isRead ? `${lacks} ${field}` : 'a part of that rule';
   const part = lacks === 'everything' ? 'that rule' : field === undefined ? lacks : ofField;
   return {
     says: `Without ${part}, our node does the same, and fails, too.`,

@@ -1,19 +1,27 @@
-// Translates messages between our node and another one, which may name their fields differently.
+// Translates messages between our node and another one, as far as the meaning of their fields is certain.
 
+import { startedTermOf } from '../checks/effects.ts';
+import { sameContent } from '../node/canonical.ts';
 import type { Message } from '../node/contract.ts';
 import { piecesOfText } from './chunks.ts';
-import { FieldNames } from './field-names.ts';
 import type { Fields } from './fields.ts';
-import { flat, pick } from './fields.ts';
+import { pick } from './fields.ts';
 import { isNothing } from './harmless.ts';
+
+/** The fields of messages that Figures 2 and 13 name, besides `term`. */
+const ofPaper = new Set([
+  ...['lastLogIndex', 'lastLogTerm', 'voteGranted'],
+  ...['prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit', 'success'],
+  ...['lastIncludedIndex', 'lastIncludedTerm', 'offset', 'data', 'done'],
+]);
 
 /** Replies that accept something and those that reject it say different things. */
 const kindOfMessage = (message: Message): string =>
   `${message.type} ${'success' in message ? String(message.success) : ''}`;
 
 export class Translator {
-  /** For each kind of message, what the other node calls our fields. */
-  private readonly fields = new Map<string, FieldNames>();
+  /** For each kind of message and each field that both nodes send: whether it has always had our value. */
+  private readonly agrees = new Map<string, boolean>();
   /** Each field that the other node has sent, after the type of its message. */
   private readonly used = new Set<string>();
   /** Whether the offset of a snapshot says how many messages came before, and not how many characters. */
@@ -21,47 +29,49 @@ export class Translator {
 
   /** Learns from a message of the other node, and what ours would have said instead, if anything. */
   learn(message: Message, counterpart: Message | undefined): void {
-    const fields = this.fields.get(kindOfMessage(message)) ?? new FieldNames({ isOfMessage: true });
-    this.fields.set(kindOfMessage(message), fields);
-    for (const field of Object.keys(message)) this.used.add(`${message.type} ${field}`);
-    if (counterpart) fields.learn(counterpart, flat(message));
+    const expected: Fields = { ...counterpart };
+    for (const [field, value] of Object.entries(message)) {
+      this.used.add(`${message.type} ${field}`);
+      if (!(field in expected) || !counterpart) continue;
+      if (kindOfMessage(counterpart) !== kindOfMessage(message)) continue;
+      const key = `${kindOfMessage(message)} ${field}`;
+      this.agrees.set(key, this.agrees.get(key) !== false && sameContent(value, expected[field]));
+    }
+  }
+
+  /** The fields of a message whose meaning is certain: the paper names them, or they have our name and always our value. */
+  certainIn(message: Message): string[] {
+    return Object.keys(message).filter(
+      (field) =>
+        ['type', 'from', 'to'].includes(field) ||
+        (this.used.has(`${message.type} ${field}`) &&
+          (ofPaper.has(field) ||
+            (field === 'term' && startedTermOf(message) !== undefined) ||
+            this.agrees.get(`${kindOfMessage(message)} ${field}`) === true)),
+    );
   }
 
   /** A message of the other node in our words. What we cannot translate is as our node would say it. */
   inOurWords(message: Message, counterpart: Message | undefined): Message {
-    const names = this.fields.get(kindOfMessage(message))?.names;
-    if (!names) return message;
-    const { type, from, to } = message;
-    const said = flat(message);
-    const known = [...names].filter(([, name]) => name in said);
+    if (!counterpart) return message;
+    const said: Fields = { ...message };
     const expected: Fields = { ...counterpart };
     const fields = Object.fromEntries(
-      known.map(([field, name]): [string, unknown] => {
-        const isSame = isNothing(said[name]) && isNothing(expected[field]);
-        return [field, isSame ? expected[field] : said[name]];
-      }),
+      this.certainIn(message)
+        .filter((field) => field in expected)
+        .map((field): [string, unknown] => {
+          const isSame = isNothing(said[field]) && isNothing(expected[field]);
+          return [field, isSame ? expected[field] : said[field]];
+        }),
     );
-    const text = Object.entries(said).find(
-      ([field, value]) => typeof value === 'string' && !['type', 'from', 'to'].includes(field),
-    );
-    const data = said[names.get('data') ?? ''] ?? text?.[1];
-    const isOther = type === 'InstallSnapshot' && Array.isArray(expected.data);
-    const pieces = isOther && !Array.isArray(data) ? this.piecesOf(data, fields.offset) : {};
-    return { ...counterpart, type, from, to, ...fields, ...pieces };
+    const isOther = message.type === 'InstallSnapshot' && !Array.isArray(said.data);
+    return { ...counterpart, ...fields, ...(isOther && this.piecesOf(said.data, fields.offset)) };
   }
 
-  /** A message of ours with only the fields that the other node's messages of this type have, under their names. */
-  inTheirWords(message: Message): Message {
+  /** A message with only the fields that may be shown side by side. */
+  certainPartOf(message: Message): Message {
     const { type, from, to } = message;
-    const said: Fields = { ...message };
-    const fields = [...(this.fields.get(kindOfMessage(message))?.names ?? [])]
-      .filter(([field]) => field in said)
-      .map(([field, name]): [string, unknown] => [name, said[field]]);
-    // These have the same name in every node that has them.
-    const common = ['term', 'success', 'voteGranted'].filter((field) =>
-      this.used.has(`${type} ${field}`),
-    );
-    return { type, from, to, ...pick(said, common), ...Object.fromEntries(fields) };
+    return { type, from, to, ...pick(message, this.certainIn(message)) };
   }
 
   /**

@@ -37,14 +37,12 @@ export function wrongStep(
   const found =
     (isViolation ? wrongWrite(steps.at(-1)) : undefined) ??
     choose(steps.filter((step) => harmIn(step).length > 0)) ??
-    choose(steps.filter((step) => sizeOf(step) > 0)) ??
-    choose(steps.filter((step) => comparison.newPrivateDifferences(step).length > 0));
+    choose(steps.filter((step) => sizeOf(step) > 0));
   // Correct nodes differ in nextIndex all the time, so it explains only a check that fails in the same step.
   const isFree = found?.what === 'nextIndex' && harmIn(found.step).length === 0;
   if (isFree && isViolation && found.step !== steps.at(-1)) return undefined;
   if (!found) return undefined;
-  const sender = wrongSenderOf(steps, found.step);
-  return originOf(comparison, steps, (sender ?? found).step) ?? sender ?? found;
+  return wrongSenderOf(steps, found.step) ?? found;
 }
 
 /** A node may apply entries later than ours, and that changes no message. */
@@ -82,24 +80,4 @@ function mostFrequent(wrongs: readonly WrongStep[]): WrongStep | undefined {
   for (const kind of wrongs.map(kindOf)) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   const most = Math.max(...counts.values());
   return wrongs.find((each) => counts.get(kindOf(each)) === most);
-}
-
-/** If our node would do the same with what the other one has in a private field: the step in which that went wrong. */
-function originOf(
-  comparison: Comparison,
-  steps: readonly ComparedStep[],
-  wrong: ComparedStep,
-): WrongStep | undefined {
-  const what = comparison.fields
-    .differenceOf(wrong.before, wrong.theirs.before)
-    .find((field) => sizeOf(comparison.withTheirFields([field], wrong)) < sizeOf(wrong));
-  if (what === undefined) return undefined;
-  const step = steps
-    .slice(0, steps.indexOf(wrong))
-    .findLast(
-      (each) =>
-        each.theirs.before.id === wrong.before.id &&
-        comparison.newPrivateDifferences(each).includes(what),
-    );
-  return step && { step, what };
 }

@@ -192,6 +192,22 @@ export const refusalKeepsTimer = everyStep({
   },
 });
 
+export const newerTermKeepsTimer = everyStep({
+  name: 'A newer term alone does not reset the election timer',
+  paper: 'Fig. 2 Followers 2',
+  says: 'A follower that refuses its vote keeps waiting as before, even if it adopts the term of the candidate.',
+  breaks({ node, state: { votedFor, currentTerm }, event, effects }, before) {
+    if (event?.type !== 'RequestVote' || isPreVote(event) || votedFor) return undefined;
+    if (before?.state.role !== 'follower' || before.state.currentTerm === currentTerm)
+      return undefined;
+    if (!resetsElectionTimer(effects)) return undefined;
+    return [
+      `${node} adopts term ${currentTerm}, and refuses its vote`,
+      `${node} resets its election timer`,
+    ];
+  },
+});
+
 export const someTimerRuns = everyStep({
   name: 'Nobody waits forever',
   paper: '§5.2, Fig. 2 Followers 2, Leaders 1',

@@ -5,7 +5,6 @@ import { isReply } from '../node/contract.ts';
 import type { Log } from '../node/log.ts';
 import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
-import { sayValue } from '../trace/words.ts';
 import { startedTermOf, writtenBeforeSent } from './effects.ts';
 import type { NodeStep } from './property.ts';
 import { everyStep } from './property.ts';
@@ -24,8 +23,19 @@ export const writtenBeforeSaid = everyStep({
 export const termIsWrittenFirst = everyStep({
   name: 'A term is written before it is sent',
   paper: 'Fig. 2 Persistent state, thesis §3.8',
-  says: 'A node writes its term before it refuses a request, and a candidate writes its term and its vote before it asks for votes.',
-  breaks: writtenBeforeSent(missing),
+  says: 'A node writes its term before it refuses a request, or asks for votes.',
+  breaks: writtenBeforeSent((message, _, saved) => missingTerm(message, saved)),
+});
+
+export const ownVoteIsWrittenFirst = everyStep({
+  name: 'A candidate writes its own vote',
+  paper: 'Fig. 2 Persistent state, Candidates 1',
+  says: 'A candidate writes its vote for itself before it asks for votes.',
+  breaks: writtenBeforeSent((message, memory, saved) =>
+    message.type !== 'RequestVote' || missingTerm(message, saved)
+      ? undefined
+      : missing(message, memory, saved),
+  ),
 });
 
 /** A refusal and a pre-vote bind nobody, and a candidacy ends with a crash. */
@@ -37,11 +47,14 @@ const promisesNothing = (message: Message, { role }: NodeState): boolean =>
       field(message, 'success') === false ||
       field(message, 'voteGranted') === false;
 
+const missingTerm = (message: Message, { currentTerm = 0 }: Saved): string | undefined =>
+  (startedTermOf(message) ?? 0) > currentTerm ? `term ${currentTerm}` : undefined;
+
 /** What is on disk instead of what a message of this node relies on. */
 function missing(message: Message, memory: NodeState, saved: Saved): string | undefined {
   const { currentTerm = 0, votedFor = null } = saved;
-  if ((startedTermOf(message) ?? 0) > currentTerm) return `term ${currentTerm}`;
-  if (isPreVote(message)) return undefined;
+  const term = missingTerm(message, saved);
+  if (term !== undefined || isPreVote(message)) return term;
   const { type, from, to } = message;
   const isOwn = type === 'RequestVote' || (type === 'AppendEntries' && memory.votedFor === from);
   const votes = isOwn || (type === 'RequestVoteReply' && field(message, 'voteGranted') === true);
@@ -106,9 +119,14 @@ export const startsFromDisk = everyStep({
     const isReplaced =
       snapshot && !saved.mayHold(snapshot.lastIncludedIndex, snapshot.lastIncludedTerm);
     if (isSame || isReplaced) return undefined;
+    const index = log.firstDifference(saved);
+    const sayEntry = (from: Log) => {
+      const entry = from.entryAt(index);
+      return entry ? `${entry.command ?? 'an entry'} of term ${entry.term}` : 'no entry';
+    };
     return [
-      `${holds} the log ${sayValue(saved)}`,
-      `${node} restarts with the log ${sayValue(log)}`,
+      `${holds} ${sayEntry(saved)} at ${index}`,
+      `${node} restarts with ${sayEntry(log)} there`,
     ];
   },
 });

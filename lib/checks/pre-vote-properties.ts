@@ -52,6 +52,8 @@ export const preVotesAreHonest = everyStep({
       if (!received || !event || !isPreVote(event)) return undefined;
       const said = answerTo(effects, `${event.type}Reply`);
       const { sender } = received;
+      // A yes about a term that has begun can win no election. `stalePreVotesAreRefused` notes it.
+      if (termOf(sender) < termOf(before)) return undefined;
       const says = `${before.id} says ${said ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
       const isOver = termOf(state) > termOf(before) || successors.has(sender.id, termOf(sender));
       if (said && !isOver && (contact?.follows || before.role === 'leader')) {
@@ -62,7 +64,7 @@ export const preVotesAreHonest = everyStep({
       if (!isUpToDate(sender, before))
         return said ? [`${sayLog(sender)}, and ${sayLog(before)}`, says] : undefined;
       const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
-      if (said || isBusy || termOf(sender) < termOf(before)) return undefined;
+      if (said || isBusy) return undefined;
       return [`${before.id} hears from no leader and could vote for ${sender.id}`, says];
     });
     return (now, before) => {

@@ -1,6 +1,8 @@
 // Says two values so that a reader sees how they differ. The usual words for a value leave out some of its parts.
 
+import { isRecord, ofLeaders } from '../blame/fields.ts';
 import { sameContent } from '../node/canonical.ts';
+import type { PlainLog } from '../node/log.ts';
 import { Log } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
 
@@ -15,10 +17,34 @@ interface Contrast {
 export function contrastOf(name: string, theirs: unknown, ours: unknown): Contrast | undefined {
   if (sameContent(theirs, ours)) return undefined;
   const said = { name, theirs: sayValue(theirs, true), ours: sayValue(ours, true) };
-  return said.theirs === said.ours ? contrastOfParts(name, theirs, ours) : said;
+  // Of a number for each follower, only the one that differs is of interest.
+  const isTable = ofLeaders.includes(name) && isRecord(theirs) && isRecord(ours);
+  return isTable || said.theirs === said.ours ? contrastOfParts(name, theirs, ours) : said;
 }
 
-/** The same for values that are known to read the same: the first part in which they differ. */
+/** How a log differs from ours after a step, in place of two logs to compare. Undefined if they differ only in their snapshots. */
+export function sayLogDifference(...logs: readonly unknown[]): string | undefined {
+  const [theirs, ours, before] = logs.map((log) => Log.of((log ?? []) as PlainLog));
+  if (!theirs || !ours || !before) return undefined;
+  const index = theirs.firstDifference(ours);
+  const [own, other, old] = [theirs, ours, before].map((log) => log.entryAt(index));
+  const upToEnd = ({ lastIndex }: Log) =>
+    lastIndex === index ? `entry ${index}` : `entries ${index} to ${lastIndex}`;
+  if (own && other && own.term === other.term) return undefined;
+  if (own && own.term === old?.term) {
+    const instead = other ? `replaces it with one of term ${other.term}` : 'deletes it';
+    return `you kept entry ${index}, of term ${own.term}; ours ${instead}`;
+  }
+  if (own && other)
+    return `your entry ${index} is of term ${own.term}; ours, of term ${other.term}`;
+  if (own) return `you appended ${upToEnd(theirs)}; our log ends at ${index - 1}`;
+  if (!other) return undefined;
+  return other.term === old?.term
+    ? `you deleted ${upToEnd(before)}; ours keeps entry ${index}`
+    : `your log ends at ${index - 1}; ours appends ${upToEnd(ours)}`;
+}
+
+/** The same as `contrastOf`, for values that are known to read the same: the first part in which they differ. */
 export function contrastOfParts(
   name: string,
   theirs: unknown,

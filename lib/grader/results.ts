@@ -82,7 +82,12 @@ export function resultsOf(
   const unearned = stall?.isTotal ? onlyInKnownRuns(stall) : undefined;
   const paper = againstPaper(goals, verdict);
   const free = [...departures, ...differences].filter((each) => each !== paper);
-  const notes = [...(context.notes ?? []), ...free.map(sayNote)];
+  const isWaived = paper === undefined && departures.length > 0;
+  const notes = [
+    ...(context.notes ?? []),
+    ...(isWaived ? [notChargedTwice] : []),
+    ...free.map(sayNote),
+  ];
   return [
     ...goals.map((goal) => resultOf(goal, missed.get(goal) ?? unearned, milliseconds.get(goal))),
     withNotes(resultOf(paperTest, paper), notes),
@@ -101,6 +106,9 @@ function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
     .map(codeOfCheck)
     .join('\n');
 }
+
+const notChargedTwice =
+  'It does depart from the paper, as follows. That may be the same mistake that misses a goal, so it costs no more points.';
 
 const nothingReached = 'It reaches no goal, and a node that does nothing breaks nothing.';
 

@@ -13,7 +13,7 @@ import type { Place } from '../sandbox/errors.ts';
 import type { Assignment } from '../scenario/assignment.ts';
 import { sayEffect, sayFields, sayMessage, sayValues } from '../trace/words.ts';
 import type { Explanation } from './explain.ts';
-import { contrastOf, contrastOfParts } from './contrast.ts';
+import { contrastOf, contrastOfParts, sayLogDifference } from './contrast.ts';
 import { hasHarmRun } from './harm-runs.ts';
 import type { Failure } from './judge-by-rubric.ts';
 
@@ -133,9 +133,13 @@ export function sayStep({
           `${who} ${sayEffect(first, node)}${rest.length > 0 ? `, and has ${rest.length} more ${rest.length === 1 ? 'effect' : 'effects'}` : ''}`,
         ]
       : [];
-  const changes = fields
-    .flatMap(({ name, theirs, ours }) => contrastOf(name, theirs, ours) ?? [])
-    .map(({ name, theirs, ours }) => `afterward, ${name} is ${theirs}; with ours, ${ours}`);
+  const changes = fields.flatMap(({ name, theirs, ours, before }) => {
+    const ofLogs = name === 'log' ? sayLogDifference(theirs, ours, before) : undefined;
+    const part = contrastOf(name, theirs, ours);
+    return (
+      ofLogs ?? (part ? `afterward, ${part.name} is ${part.theirs}; with ours, ${part.ours}` : [])
+    );
+  });
   return [
     `step ${step}: ${node} ${what}`,
     ...conditions.map((each) => {

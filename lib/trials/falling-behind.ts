@@ -145,12 +145,29 @@ function writeOn(run: Run): void {
   });
 }
 
+/** The leader crashes when each follower has its whole log in a snapshot, which alone knows the last term then (§7). */
+function electFromSnapshot(run: Run): void {
+  const followers = () => others(run, currentLeader(run).id);
+  const isCompacted = (id: NodeId) => {
+    const { lastIncludedIndex, lastIndex } = logOf(run.stateOf(id));
+    return lastIncludedIndex > 0 && lastIncludedIndex === lastIndex;
+  };
+  // Each node decides by itself when to compact its log, so it may never happen.
+  for (let count = 0; count < 20 && !followers().every(isCompacted); count++)
+    replicate(run, `x=${count}`);
+  const [leader, rest] = [currentLeader(run).id, followers()];
+  run.crash(leader);
+  elect(run, rest);
+  run.restart(leader);
+}
+
 /** The rounds of each run. What a node keeps of one snapshot may spoil the next. */
 const rounds: readonly (readonly ((run: Run) => void)[])[] = [
   Object.values(interruptions).map((interrupt) => missSnapshot(fewKeys, interrupt)),
   [missSnapshot(manyKeys, interruptions.otherCrashes)],
   [missSnapshot(manyKeys, interruptions.leaderIsCutOff)],
   [writeOn],
+  [electFromSnapshot],
 ];
 
 export const interrupted: Trial = {
@@ -159,7 +176,7 @@ export const interrupted: Trial = {
   paper: '§7, Fig. 13, thesis §6.2',
   says:
     'A node needs a snapshot. While it arrives, one of the three nodes crashes, the leader is cut off, a reply is lost, or ' +
-    'clients keep writing. The node catches up in the end.',
+    'clients keep writing. The node catches up in the end. Nodes whose whole log is in a snapshot elect a leader.',
   runs: rounds.length,
   nodes: () => nodesNamed(3),
   timing: stormyTiming,

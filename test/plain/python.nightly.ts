@@ -1,4 +1,4 @@
-// A complete node in Python gets full credit, and ten mistakes in it are found. Most are blamed on the right rule.
+// A complete node in Python gets full credit, and ten mistakes in it are found. None is blamed on a wrong rule.
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
@@ -98,14 +98,14 @@ play(`a node in Python gets full credit with three seeds${skip}`, (t) => {
   t.end();
 });
 
-play(`ten mistakes are found, and nine are blamed on the right rule${skip}`, (t) => {
+play(`ten mistakes are found, most with their cause, and none with a wrong one${skip}`, (t) => {
   let blamed = 0;
   for (const { name, edit, rule } of mistakes) {
     const found = verdictOn([edit], 1);
     t.ok(found.failed.length > 0, name);
     if (found.blamed === rule) blamed += 1;
-    else t.comment(`${name}: expected ${rule}, found ${found.blamed}`);
+    else t.equal(found.blamed, undefined, name);
   }
-  t.ok(blamed >= 9, `${blamed} of 10`);
+  t.ok(blamed > mistakes.length / 2, `${blamed} of 10`);
   t.end();
 });

@@ -21,8 +21,68 @@ const lineOf = (part: string) => 1 + correct.split('\n').findIndex((line) => lin
 async function failureOf(chapter: string, ...edits: Edit[]) {
   const submitted = pythonWith(python, edits);
   const { results } = await judgeJob({ kind: 'runs', chapter, seed: 1, submitted });
-  return results.find(({ isMain }) => isMain) ?? results[0];
+  const notes = results.flatMap((each) => each.notes ?? []).join('\n');
+  return { ...(results.find(({ isMain }) => isMain) ?? results[0]), notes };
 }
+
+test('a write after its reply is the cause, and no value is called wrong', { skip }, async (t) => {
+  const { finding, details } = await failureOf(
+    'capstone-restart',
+    ['        for offset, entry in', '        self._late = None\n$&'],
+    ['self.save_log_from(index)', 'self._late = index'],
+    ['        reply(True)\n', '$&        if self._late: self.save_log_from(self._late)\n'],
+  );
+  t.equal(finding?.rule, 'append-entries');
+  t.match(details, /It sends AppendEntriesReply before it writes log to disk/);
+  t.doesNotMatch(details, /ours/);
+});
+
+test('a candidate that writes only its term is told about its vote', { skip }, async (t) => {
+  const { finding, details, notes } = await failureOf(
+    'capstone-restart',
+    ['self.currentTerm += 1\n', '$&        self.save_term_and_vote()\n'],
+    [
+      'self.save_term_and_vote()\n        self.reset_timer("election")\n        last',
+      'self.reset_timer("election")\n        last',
+    ],
+  );
+  t.equal(finding?.rule, 'start-election');
+  t.match(details, /It changes votedFor, and does not write/);
+  t.doesNotMatch(notes, /forgets a term/);
+});
+
+test(
+  "a leader's mistake is not blamed on the fields of a follower's reply",
+  { skip },
+  async (t) => {
+    const { finding, details } = await failureOf('capstone-repair', [
+      'msg["after"] + msg["count"])',
+      'self.last_index())',
+    ]);
+    t.ok([undefined, 'count-acknowledgment'].includes(finding?.rule), finding?.rule);
+    t.doesNotMatch(details, /ours, with (after|count)/);
+  },
+);
+
+test('a departure that costs nothing beside a missed goal says why', { skip }, async (t) => {
+  const { notes } = await failureOf(
+    'capstone-repair',
+    [
+      'msg["from"]\n        self.reset_timer("election")\n        if prev',
+      'msg["from"]\n        if prev',
+    ],
+    ['        reply(True)\n', '$&        self.reset_timer("election")\n'],
+  );
+  t.match(notes, /It does depart from the paper.*\n.*"A node follows the leader"/);
+});
+
+test('a follower that restarts its timer at every newer term gets a note', { skip }, async (t) => {
+  const { notes } = await failureOf('capstone-replicate', [
+    'self.stop_timer("heartbeat")\n    ',
+    'self.stop_timer("heartbeat")\n',
+  ]);
+  t.match(notes, /A newer term alone does not reset the election timer/);
+});
 
 test('writes to disk ahead of the milestone are not the cause', { skip }, async (t) => {
   const { finding, details } = await failureOf(

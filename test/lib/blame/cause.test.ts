@@ -67,7 +67,7 @@ test('a rule that throws is named; if the rules cannot be seen, none is', (t) =>
   t.end();
 });
 
-test('a candidate that forgets its own vote goes wrong when it starts the election', (t) => {
+test('a candidate that forgets its own vote gets no cause, because one that wants a vote too many does the same', (t) => {
   const modest: RaftNode<PlainState> = {
     init: plainVoting.init,
     step(state, event) {
@@ -76,7 +76,8 @@ test('a candidate that forgets its own vote goes wrong when it starts the electi
       return { ...result, state: { ...result.state, votesGranted: [] } };
     },
   };
-  t.equal(explained('03-voting', modest, false)?.cause?.rule, 'start-election');
+  for (const stops of [false, true])
+    t.equal(explained('03-voting', modest, stops).cause, undefined);
   t.end();
 });
 
@@ -106,7 +107,7 @@ longTest(
   },
 );
 
-test('a mistake is found in a table of followers with names of its own', (t) => {
+test('a mistake in a table of followers with names of its own gets no cause, because its meaning is a guess', (t) => {
   const guessing = chapterNamed('05-conflict-backoff').node.edited(
     'count-acknowledgment',
     ({ then, ...rule }) => ({
@@ -119,7 +120,7 @@ test('a mistake is found in a table of followers with names of its own', (t) => 
       },
     }),
   );
-  t.equal(causeIn('05-conflict-backoff', withFollowers(guessing))?.rule, 'count-acknowledgment');
+  t.equal(causeIn('05-conflict-backoff', withFollowers(guessing)), undefined);
   t.end();
 });
 

@@ -43,7 +43,7 @@ test('a wrong message is traced back to the step that has sent it', { skip }, as
   ];
   const { cause, details } = await verdictOn(alwaysBacksOff, 'capstone-replicate');
   t.equal(cause?.event.type, 'AppendEntriesReply');
-  t.match(details, /afterward, nextIndex is \{[^}]*\w 0\b/);
+  t.match(details, /afterward, nextIndex\.\w is 0\b/);
 });
 
 test('a node that grants a pre-vote is not told about a refusal', async (t) => {
