@@ -15,10 +15,11 @@ const fieldsWritten = (effects: readonly Effect[]): string[] => [
 
 type Result = Pick<HandledStep, 'before' | 'state' | 'effects'>;
 
-/** Whether a step changes the term or the vote, and leaves another value on disk. */
-const forgets = ({ before, state, effects }: Result, field: 'currentTerm' | 'votedFor'): boolean =>
-  before[field] !== state[field] &&
-  effects.filter(isWrite).findLast(({ fields }) => field in fields)?.fields[field] !== state[field];
+/** Whether a step changes the term or the vote, in memory or on disk, and leaves different values there. */
+function forgets({ before, state, effects }: Result, field: 'currentTerm' | 'votedFor'): boolean {
+  const write = effects.filter(isWrite).findLast(({ fields }) => field in fields);
+  return (write?.fields ?? before)[field] !== state[field];
+}
 
 export function unwritten(
   node: RaftNode,

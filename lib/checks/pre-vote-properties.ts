@@ -52,7 +52,7 @@ export const preVotesAreHonest = everyStep({
       if (!received || !event || !isPreVote(event)) return undefined;
       const said = answerTo(effects, `${event.type}Reply`);
       const { sender } = received;
-      // A yes about a term that has begun can win no election. `stalePreVotesAreRefused` notes it.
+      // The election after such a yes is in no newer term than this node's, so it deposes nobody. `stalePreVotesAreRefused` notes it.
       if (termOf(sender) < termOf(before)) return undefined;
       const says = `${before.id} says ${said ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
       const isOver = termOf(state) > termOf(before) || successors.has(sender.id, termOf(sender));

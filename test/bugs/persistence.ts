@@ -34,6 +34,22 @@ export const persistence: readonly Bug[] = [
     node: replacing(protocol, chapter7.startElection),
   },
   {
+    name: 'own-vote-not-written',
+    chapter,
+    wrong: 'A candidate writes its new term to disk before it has voted for itself.',
+    origin: 'Fig. 2 Candidates 1, Persistent state',
+    damages: ['start-election'],
+    node: replacing(
+      protocol,
+      refine(chapter7.startElection, {
+        then(me, event, act) {
+          act.persist({ currentTerm: me.currentTerm + 1, votedFor: null });
+          chapter7.startElection.then(me, event, act);
+        },
+      }),
+    ),
+  },
+  {
     name: 'newer-term-not-written',
     chapter,
     wrong: 'A node that adopts a newer term does not write it to disk.',

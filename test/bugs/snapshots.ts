@@ -79,6 +79,23 @@ export const snapshots: readonly Bug[] = [
     }),
   },
   {
+    name: 'no-last-term-without-entries',
+    chapter,
+    wrong: 'A candidate whose whole log is in its snapshot asks for votes with lastLogTerm 0.',
+    origin: '§7',
+    damages: ['start-election'],
+    node: protocol.edited('start-election', (old) => ({
+      ...old,
+      then(me, event, act) {
+        const { log } = me;
+        if (log.lastIndex === log.lastIncludedIndex)
+          me.log = Log.empty.compactedTo(log.lastIndex, 0);
+        old.then(me, event, act);
+        me.log = log;
+      },
+    })),
+  },
+  {
     name: 'term-from-the-snapshot',
     chapter,
     wrong: 'A node that installs a snapshot uses lastIncludedTerm as its currentTerm.',

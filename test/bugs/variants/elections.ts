@@ -270,6 +270,25 @@ export const elections: readonly Variant[] = [
     ),
   },
   {
+    name: 'yes-to-its-own-leader',
+    chapter: '07-prevote',
+    allowed:
+      "A follower says yes to a late copy of its own leader's pre-vote. That leader ignores it.",
+    origin: 'thesis §9.6 leaves it open',
+    node: replacing(
+      chapter7.preVote,
+      rulesFor<PreVote>().refine(chapter7.grantPreVote, {
+        when: {
+          "the candidate's next term is newer than mine": (me, { from, nextTerm }) =>
+            nextTerm > me.currentTerm || from === me.leaderId,
+          'does not hear from a leader': (me, { from, nextTerm }) =>
+            (me.role !== 'leader' && !me.hearsLeader) ||
+            (nextTerm <= me.currentTerm && from === me.leaderId),
+        },
+      }),
+    ),
+  },
+  {
     name: 'candidate-refuses-pre-votes',
     chapter: '07-prevote',
     allowed: 'A candidate says no to pre-votes. Its election ends soon, and then it says yes.',

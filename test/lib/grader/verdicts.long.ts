@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { withFeatures } from '../../../chapters/features.ts';
 import { nodeOf } from '../../../apps/grader/load.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
@@ -78,5 +79,19 @@ test('a leader that only applies late is not blamed for what a follower makes of
   const plans = plansOf(assignment, 1).filter(({ isHeavy }) => isHeavy);
   const { explanation } = assess(assignment, { ...member, step }, 1, { plans }).explained();
   t.equal(explanation?.cause?.rule, 'learn-commit-index');
+  t.end();
+});
+
+test('a node that counts a late yes is not blamed for the term in that yes', (t) => {
+  const choices = { preVoteType: 'PreVote', preVoteTerm: 'next', preVoteRole: 'pre-candidate' };
+  const member = nodeWith({ ...designOf(0, ['prevote', 'check-quorum']), ...choices });
+  const step = (before, event) => {
+    const isYes = event.type === 'PreVoteReply' && event.voteGranted;
+    return member.step(before, isYes ? { ...event, term: before.currentTerm + 1 } : event);
+  };
+  const assignment = withFeatures(['prevote', 'check-quorum']);
+  const { cause, shortest } = assess(assignment, { ...member, step }, 1).explained().explanation;
+  t.equal(shortest.violation.property, 'An election needs pre-votes from a majority');
+  t.ok([undefined, 'count-pre-vote'].includes(cause?.rule), cause?.rule);
   t.end();
 });
