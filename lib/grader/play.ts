@@ -68,7 +68,7 @@ function playAndWatch(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watc
       // A node that throws has done nothing in that step. Trials stop as soon as a run has a violation.
       run.violation = goal ? undefined : watch.unsafe;
       if (error !== undefined && throws.length >= watching.maxThrows) throw new Abandoned(error);
-      if (run.steps > maxSteps) throw new Abandoned(endless);
+      if (run.steps > maxSteps) throw new Abandoned(endless());
     });
     trial.play(run, seed, abilities);
   } catch (error) {

@@ -16,7 +16,7 @@ export class TestRun extends WaitingRun {
     super(node, { nodes, seed, properties: safetyOf(rubric) });
     this.listen(() => {
       if (this.violation) throw new Error(describeViolation(this.violation));
-      if (this.steps > maxSteps) throw new Error(endless);
+      if (this.steps > maxSteps) throw new Error(endless(maxSteps));
     });
   }
 }

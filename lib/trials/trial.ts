@@ -103,7 +103,8 @@ export const startOf = (
 /** The longest run of our own nodes has a third of this. */
 export const maxSteps = 12_000;
 
-export const endless = 'the nodes send more and more messages';
+export const endless = (limit = maxSteps): string =>
+  `the nodes send more and more messages, so the run is stopped after ${limit.toLocaleString('en-US')} steps`;
 
 /** One run of a trial, the same for the same seed. It also fails if a property is violated. */
 export function tryOut(
@@ -115,7 +116,7 @@ export function tryOut(
 ): { readonly run: Run; readonly problem: string | undefined; readonly harm?: string } {
   const run = startOf(trial, node, seed, properties);
   run.listen(() => {
-    if (run.steps > maxSteps) miss(endless, 'The network is flooded.');
+    if (run.steps > maxSteps) miss(endless(), 'The network is flooded.');
   });
   const missed = missedIn(() => trial.play(run, seed, abilities));
   if (run.violation) return { run, problem: describeViolation(run.violation) };
