@@ -161,7 +161,8 @@ export async function watchCapstone(
   const check = async (screen: Screen): Promise<boolean> => {
     const seed = randomInt(1_000_000);
     const options = { ...grading, ...screen.following, seed, skipTypes: false };
-    const report = await gradeStages({ path, ...flags }, stages, options, (stage, itsReport) =>
+    const work = { path, ...flags, offersDebugger: true };
+    const report = await gradeStages(work, stages, options, (stage, itsReport) =>
       screen.add(sayStage(stage, itsReport)),
     );
     screen.end(sayVerdict(stages, report, process.stdout.isTTY));

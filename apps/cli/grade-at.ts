@@ -109,13 +109,15 @@ async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<
   const course = await courseFor(flags, submission.chapters);
   if (out !== undefined) mustBeWritable(out);
   mustBeWritable(join(runsFolder, 'index.html'));
+  const isDebuggable =
+    isForAuthor && isReadHere(flags) && !commands && /\.([jt]s|py|go)$/.test(path);
   const report = await gradeHandedIn(submission, asked, {
     course,
     // Programs have their own processes and their own limits.
     workers: commands ? new Workers(0) : workers,
     seed: course.seed ?? randomInt(1_000_000),
     skipTypes,
-    runs: { folder: runsFolder },
+    runs: { folder: runsFolder, ...(isDebuggable && { program: path }) },
     hasSpareThread:
       (asked.isCapstone === true || submission.exercises.size === 1) && availableParallelism() > 1,
   }).finally(() => rmSync(scratch, { recursive: true, force: true }));
@@ -132,7 +134,7 @@ async function gradeCapstone(
   workers: Workers,
 ): Promise<Outcome> {
   const { out, runs = join(usualRuns(flags), capstone), skipTypes = false } = flags;
-  const [work, stages] = [{ ...flags, path }, asked.chapters];
+  const [work, stages] = [{ ...flags, path, offersDebugger: isReadHere(flags) }, asked.chapters];
   const course = await courseFor(flags, stages);
   if (out !== undefined) mustBeWritable(out);
   mustBeWritable(join(runs, 'index.html'));
@@ -152,6 +154,9 @@ async function courseFor(flags: Flags, counting: readonly Assignment[]) {
   for (const warning of course.warnings) console.error(warning);
   return course;
 }
+
+/** A result in a file or in another format goes to a platform, where a command for a debugger is of no use. */
+const isReadHere = ({ out, format }: Flags) => out === undefined && format === 'text';
 
 const usualRuns = ({ out }: Flags) =>
   join(out === undefined ? inProject('graded') : dirname(out), 'runs');

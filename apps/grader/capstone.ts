@@ -54,10 +54,12 @@ export function usualFlags(file: string): ProgramFlags {
 /** A file or a folder, and how to start the program there, if its name does not tell. */
 export interface Work extends ProgramFlags {
   readonly path: string;
+  /** Whether its author reads the verdict on this computer, and so can debug a step. */
+  readonly offersDebugger?: boolean;
 }
 
-/** Looks for the program once, so that every stage judges the same one. */
-function submissionsOf({ path, ...flags }: Work): (stage: Assignment) => Promise<Submission> {
+/** Looks for the program once, so that every stage judges the same one. `program` is its file, unless a command starts it. */
+function submissionsOf({ path, ...flags }: Work) {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory();
   const file = isFolder ? (begunIn(path) ?? join(path, 'raft.ts')) : path;
   const title = flags.exec ?? shownPath(file);
@@ -65,7 +67,7 @@ function submissionsOf({ path, ...flags }: Work): (stage: Assignment) => Promise
   const commands = commandsFrom(isGiven ? flags : usualFlags(file), { chapters: milestones });
   if (!isGiven && isFolder && !existsSync(file))
     throw new UsageError(`You have begun no raft.ts, raft.py, or raft.go in ${path}.`);
-  return async (stage) => {
+  const submissionFor = async (stage: Assignment): Promise<Submission> => {
     const asked = { chapters: [stage] };
     try {
       const found = commands
@@ -78,18 +80,23 @@ function submissionsOf({ path, ...flags }: Work): (stage: Assignment) => Promise
       throw error;
     }
   };
+  return { submissionFor, program: isGiven ? undefined : file };
 }
 
 /** Hears of each stage that is reached, with the report on it alone. */
 type OnReached = (stage: Assignment, report: Report) => void;
 
 /** A student's own work. */
-export const gradeStages = async (
+export async function gradeStages(
   work: Work,
   stages: readonly Assignment[],
   grading: Grading,
   onReached?: OnReached,
-): Promise<Report> => inOrder(submissionsOf(work), stages, grading, onReached);
+): Promise<Report> {
+  const { submissionFor, program } = submissionsOf(work);
+  const runs = grading.runs && { ...grading.runs, ...(work.offersDebugger && { program }) };
+  return inOrder(submissionFor, stages, { ...grading, runs }, onReached);
+}
 
 /** The report on what was handed in. A capstone takes the same way as in its student's `grade capstone`. */
 export async function gradeHandedIn(
@@ -113,7 +120,7 @@ export async function gradeHandedIn(
 
 /** The extensions may run on the same chapter as the last milestone, and their runs must not replace its. */
 const runsOf = (stage: Assignment, { runs }: Grading): Grading['runs'] =>
-  runs && !milestones.includes(stage) ? { folder: join(runs.folder, 'extensions') } : runs;
+  runs && !milestones.includes(stage) ? { ...runs, folder: join(runs.folder, 'extensions') } : runs;
 
 /** Stops at the first stage that is not reached. The report has the tests of all stages. */
 async function inOrder(

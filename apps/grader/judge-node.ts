@@ -15,6 +15,7 @@ import type { Job } from './job.ts';
 import { placeOfUse } from './place-of-use.ts';
 import type { Pulse } from './pulse.ts';
 import type { Runner } from './runner.ts';
+import { Requests, writeSteps } from './write-steps.ts';
 
 export interface Judging {
   readonly assignment: Assignment;
@@ -73,8 +74,15 @@ export const judgeInFull = (
     const traced = hasThrown(verdict) ? await runner.traced() : undefined;
     const { writeRun } = await import('./write-run.ts');
     const show = ({ shortest, cause }: Explanation) => {
-      const trace = runs && traceOf(assignment, node, shortest, cause);
-      return runs && trace && writeRun(trace, runs, cause?.step);
+      if (!runs) return undefined;
+      const requests = runs.program === undefined ? undefined : new Requests(node);
+      const trace = traceOf(assignment, requests ?? node, shortest, cause, requests?.onStep);
+      if (!trace) return undefined;
+      const step = cause?.step ?? shortest.violation?.later.step ?? trace.steps.length;
+      return {
+        ...writeRun(trace, runs, cause?.step),
+        ...(requests && writeSteps(requests.byStep, runs, trace.header.chapter, step)),
+      };
     };
     return { hasGap, results: complete(explained({ traced, show }).results) };
   });

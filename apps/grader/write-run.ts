@@ -18,6 +18,8 @@ const maxCharactersInPage = 2_000_000;
 export interface Runs {
   /** The commands in a result have it as it is written here. */
   readonly folder: string;
+  /** The file of the node, if its author is the one who grades it, and so can debug it. */
+  readonly program?: string | undefined;
 }
 
 /**

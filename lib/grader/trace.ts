@@ -29,6 +29,8 @@ function recorded(
   node: RaftNode,
   failure: Failure,
   cause?: Cause,
+  /** Hears the number of each step once it is taken, and 0 once the nodes have started. */
+  onStep?: (step: number) => void,
 ): Trace | undefined {
   const { nodes, start, acts, violation, check, plan, expectation, isCut } = failure;
   const harm = sayHarm(failure);
@@ -62,6 +64,8 @@ function recorded(
       ...(!violation && { seed, ...(trial.timing && { timing: trial.timing }) }),
     },
     (run) => {
+      onStep?.(0);
+      run.listen(() => onStep?.(run.steps));
       for (const [place, act] of acts.entries()) {
         if (place === expectation?.after && place < acts.length - 1)
           run.note('From here on, the test waits.');

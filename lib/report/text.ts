@@ -91,18 +91,19 @@ function testLines(test: TestResult, said: Set<string>): string[] {
 
 function inFull(test: TestResult, isTerminal: boolean): string[] {
   const { mark, style } = marks[test.status];
+  const { command, debug } = test;
   return [
     styled(style, `${mark} ${oneLine(test.name)}`),
     ...barred(explanation({ ...test, notes: [] })),
-    ...(test.command === undefined ? [] : commandLines(test.command, isTerminal)),
+    ...(command === undefined ? [] : commandLines('See this run:', command, isTerminal)),
+    ...(debug ? commandLines(`Debug step ${debug.step}:`, debug.command, isTerminal) : []),
   ];
 }
 
 /** A terminal would wrap a long command inside a word. So it is broken between words, as a shell reads it. */
-function commandLines(typed: string, isTerminal: boolean): string[] {
+function commandLines(label: string, typed: string, isTerminal: boolean): string[] {
   // Every space in a path has to stay as it is.
   const command = severalLines(typed).replaceAll('\n', ' ');
-  const label = 'See this run:';
   const whole = `${label} ${command}`;
   if (!isTerminal || whole.length <= columns) return [whole];
   if (command.length <= columns) return [label, command];

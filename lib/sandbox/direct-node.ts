@@ -92,6 +92,11 @@ export class DirectNode extends JsonNode {
     return this.answerIn(text);
   }
 
+  protected override textOf(state: NodeState): string {
+    const known = this.own.get(state);
+    return known ? JSON.stringify(known) : super.textOf(state);
+  }
+
   private load(context: Context): Ask {
     const program: unknown = this.during((): unknown => runInContext(this.script, context));
     if (typeof program === 'function') return program as Ask;

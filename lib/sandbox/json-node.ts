@@ -39,6 +39,10 @@ export interface Question {
   readonly want?: Want;
 }
 
+/** A question as a line of the protocol. */
+export const requestOf = ({ state, event }: Question): string =>
+  event === '' ? `{"init":${state}}` : `{"step":{"state":${state},"event":${event}}}`;
+
 /** What a node answers. */
 export type NodeOutput = StepResult<NodeState>;
 
@@ -99,6 +103,11 @@ export abstract class JsonNode implements RaftNode {
         },
       }
     );
+  }
+
+  /** The line that a program gets for this step (docs/protocol.md). */
+  requestFor(state: NodeState, event: NodeEvent): string {
+    return requestOf(this.questionOf(state, event));
   }
 
   /** Forgets its answers, so that the program really takes the next step. */

@@ -10,7 +10,7 @@ import type { NodeAnswer } from '../trace/trace.gen.ts';
 import { sayEffect, sayValue } from '../trace/words.ts';
 import { ContractError } from './errors.ts';
 import type { NodeOutput, Question } from './json-node.ts';
-import { JsonNode } from './json-node.ts';
+import { JsonNode, requestOf } from './json-node.ts';
 import type { Launch, SystemLimits } from './pipes.ts';
 import {
   pipesTo,
@@ -69,10 +69,11 @@ export class ProcessNode extends JsonNode {
   }
 
   /** Throws ContractError if the program does not speak the protocol, and ProgramEnded if it fails in a step. */
-  protected ask({ id, state, event }: Question): NodeOutput {
+  protected ask(question: Question): NodeOutput {
     if (this.broken) throw this.broken;
+    const { id, event } = question;
     const isInit = event === '';
-    const request = isInit ? `{"init":${state}}` : `{"step":{"state":${state},"event":${event}}}`;
+    const request = requestOf(question);
     try {
       if (isInit) this.end(id);
       const answer = this.answerOf(id, request);

@@ -7,8 +7,8 @@ import { programOf } from '../../../lib/sandbox/program.ts';
 import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../support.ts';
 
-/** The result of a run of nodes that do this in each step, and count as followers in term `me.currentTerm`. */
-async function play(code: string, before = ''): Promise<number | string | undefined> {
+/** A node that does this in each step, and counts as a follower in term `me.currentTerm`. */
+async function nodeThat(code: string, before = '') {
   const submitted = submittedText(
     chapterNamed('01-roles'),
     `${before}
@@ -17,7 +17,12 @@ async function play(code: string, before = ''): Promise<number | string | undefi
     const step = (state, event) => { const me = { ...state }; ${code}; return { state: me, effects: [] }; };
     export default { init, step };`,
   );
-  const node = DirectNode.load(await programOf(submitted), (call) => call());
+  return DirectNode.load(await programOf(submitted), (call) => call());
+}
+
+/** The result of a run of such nodes. */
+async function play(code: string, before = ''): Promise<number | string | undefined> {
+  const node = await nodeThat(code, before);
   if (!node) return undefined;
   const run = new Run(node, { nodes: ['A', 'B', 'C'], seed: 1 });
   run.runFor(5000);
@@ -36,5 +41,12 @@ test('a program is left to the sandbox if that may come to another verdict', asy
   t.equal(await play("me.known.push('x')"), undefined, 'a step that changes its state');
   t.equal(await play('me.known = new Set(me.known)'), undefined, 'no plain data');
   t.equal(await play('', 'missing();'), undefined, 'an error while it is loaded');
+  t.end();
+});
+
+test('the request for a step has the log in the form in which the node keeps it', async (t) => {
+  const [node, event] = [await nodeThat(''), { type: 'ElectionTimeout' } as const];
+  const request = node?.requestFor(node.step(node.init('A', []), event).state, event);
+  t.match(request ?? '', /"log":\{"lastIncludedIndex":0,/);
   t.end();
 });

@@ -1,0 +1,39 @@
+"""Lets a node answer one request in pdb: python3 debug.py raft.py 7.json"""
+
+import os
+import pdb
+import re
+import sys
+import tokenize
+
+
+class Debugger(pdb.Pdb):
+    """Both pdb and the node read standard input. It is the keyboard only while the node is stopped."""
+
+    def interaction(self, *given):
+        request, sys.stdin = sys.stdin, sys.__stdin__
+        try:
+            super().interaction(*given)
+        finally:
+            sys.stdin = request
+
+
+program, request = map(os.path.abspath, sys.argv[1:])
+if not os.path.exists(request):
+    print(f"There is no file {sys.argv[2]}. Only a step in which a node runs has one.", file=sys.stderr)
+    sys.exit(2)
+with open(request, encoding="utf-8") as file:
+    function = "init" if file.read().startswith('{"init"') else "step"
+with tokenize.open(program) as file:
+    source = file.read()
+
+debugger = Debugger()
+# If the starter's function is gone, it stops where the request is parsed, or else in the first line.
+if re.search(rf"^def {function}\(", source, re.MULTILINE):
+    debugger.rcLines += [f"break {function}", "continue"]
+elif "json.loads(" in source:
+    line = source.count("\n", 0, source.rindex("json.loads(")) + 1
+    debugger.rcLines += [f"break {line}", "continue"]
+sys.argv, sys.path[0] = [program], os.path.dirname(program)
+sys.stdin = open(request, encoding="utf-8")
+debugger.run(compile(source, program, "exec"), {"__name__": "__main__", "__file__": program})

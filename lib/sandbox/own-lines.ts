@@ -1,0 +1,24 @@
+// Moves compiled code back to the lines on which it was written, because `node inspect` reads no source maps.
+
+import { decode } from '@jridgewell/sourcemap-codec';
+
+/** Takes what esbuild has made, with its source map. Code from several files, or with a string of several lines, stays as it is. */
+export function onOwnLines(compiled: string): string {
+  const [code = '', map = ''] = compiled.split(/^\/\/# sourceMappingURL=.*base64,/m);
+  const { sources, mappings } = JSON.parse(Buffer.from(map, 'base64').toString()) as {
+    sources: string[];
+    mappings: string;
+  };
+  const generated = code.split('\n');
+  const places = decode(mappings);
+  const kept = [...generated.entries()].filter(([, line]) => !/^\s*\/\//.test(line));
+  if (sources.length > 1 || kept.some(([, line]) => line.split('`').length % 2 === 0))
+    return compiled;
+  const lines: string[] = [];
+  for (const [number, line] of kept) {
+    // Lines are only joined, never broken or reordered, so the program means the same.
+    const own = Math.max(places[number]?.[0]?.[2] ?? 0, lines.length - 1);
+    lines[own] = lines[own] === undefined ? line : `${lines[own]} ${line.trim()}`;
+  }
+  return lines.join('\n');
+}

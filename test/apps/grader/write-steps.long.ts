@@ -1,0 +1,144 @@
+// The steps of a failing run in the student's debugger: what each request holds, and where the printed command stops.
+
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import test from 'tape';
+import { writeSteps } from '../../../apps/grader/write-steps.ts';
+import { root, textOf } from '../../../lib/root.ts';
+import { readTrace } from '../../../lib/trace/files.ts';
+import { statesOf } from '../../../lib/trace/trace.ts';
+import { withEdits } from '../../bugs/edited.ts';
+import { loaded, nodeAfter } from '../../chapters/capstone/partial.ts';
+
+const project = mkdtempSync(join(tmpdir(), "raft's steps "));
+test.onFinish(() => rmSync(project, { recursive: true, force: true }));
+
+// After an npm script, the command would work in the checkout.
+const options = { cwd: project, env: { ...process.env, npm_package_name: '' } };
+const typed = (...args: string[]) =>
+  String(
+    spawnSync(process.execPath, [join(root, 'bin/raft-notebook.js'), ...args], options).stdout,
+  );
+
+/** Types each line once the debugger has said what it waits for. Returns all that it says. */
+async function session(command: string, cwd: string, ...turns: [awaited: RegExp, line: string][]) {
+  const child = spawn('sh', ['-c', command], { cwd, timeout: 120_000 });
+  let said = '';
+  child.stdout.on('data', (chunk: Buffer) => {
+    said += chunk.toString();
+    if (turns[0]?.[0].test(said)) child.stdin.write(`${turns.shift()?.[1]}\n`);
+  });
+  await once(child, 'close');
+  return said;
+}
+
+/** It forgets its vote in a crash. It also deletes a field in every other step, which no trace records. */
+const forgetful = withEdits(nodeAfter(5), [
+  ['saved?.votedFor ?? null', 'null'],
+  ['const node = { ...before };', '$& if (before.odd) delete node.odd; else node.odd = true;'],
+]);
+writeFileSync(join(project, 'my raft.ts'), forgetful.replaceAll('../../', 'raft-notebook/'));
+const grade = ['grade', 'capstone', 'my raft.ts', '--chapter', 'restart', '--skip-types'];
+
+test('each request is what the node got, also after a restart, and the command stops in its own line', async (t) => {
+  const verdict = typed(...grade, '--seed', '1');
+  const [, file = ''] = /See this run: npx raft-notebook run (\S+)/.exec(verdict) ?? [];
+  const [trace, node] = [readTrace(join(project, file)), loaded(forgetful)];
+  const latest = new Map<string, unknown>(Object.entries(trace.header.initial));
+  const restart = trace.steps.find(({ act }) => act.type === 'restart');
+  t.ok(restart, 'the run has a restart');
+  for (const { step, act, node: id = '', event, effects = [] } of trace.steps) {
+    if (!event && act.type !== 'restart') continue;
+    const request = JSON.parse(readFileSync(join(project, file, `../steps/${step}.json`), 'utf8'));
+    if (request.init) {
+      const { peers, saved } = request.init;
+      const recorded = statesOf(trace)[step]?.[id];
+      t.deepEqual(
+        [request.init.id, peers, saved.currentTerm],
+        [id, recorded?.peers, recorded?.currentTerm],
+      );
+      latest.set(id, node.init(id, peers, { ...saved, log: undefined }));
+      continue;
+    }
+    t.deepEqual(request.step, { state: latest.get(id), event }, `the request of step ${step}`);
+    const answer = node.step(request.step.state, request.step.event);
+    t.deepLooseEqual(
+      answer.effects.slice(0, 'crashAfter' in act ? act.crashAfter : undefined),
+      effects.map((each) =>
+        each.type === 'send' ? { type: 'send', message: each.message } : each,
+      ),
+    );
+    latest.set(id, answer.state);
+  }
+  const [, command = ''] = /^Debug step \d+: (.*)/m.exec(verdict) ?? [];
+  for (const [name, step] of [
+    ['step', 1],
+    ['init', restart?.step],
+  ] as const) {
+    const line = forgetful.split('\n').findIndex((each) => each.startsWith(`function ${name}(`));
+    const other = command.replace(/\d+\.json/, `${step}.json`);
+    const said = await session(other, project, [/break in/, 'c'], [/"effects"/, '.exit']);
+    const stopped = Number(/break in .*my raft.ts:(\d+)/.exec(said)?.[1]);
+    // The first line of step is a comment.
+    t.equal(
+      stopped,
+      line + (name === 'step' ? 3 : 2),
+      `it stops in the first statement of ${name}`,
+    );
+  }
+});
+
+test('a result for a platform offers no debugger', (t) => {
+  typed(...grade, '--seed', '1', '--out', 'result.txt');
+  const result = readFileSync(join(project, 'result.txt'), 'utf8');
+  t.match(result, /See this run/);
+  t.doesNotMatch(result, /Debug step/);
+  t.end();
+});
+
+const start = { id: 'A', peers: [] };
+const requests = new Map([
+  [0, JSON.stringify({ init: start })],
+  [1, JSON.stringify({ step: { state: start, event: { type: 'ElectionTimeout' } } })],
+]);
+
+const minorOf = (command: string) =>
+  Number(/1\.(\d+)/.exec(String(spawnSync(command, ['version']).stdout))?.[1]);
+
+const isUsable = {
+  python3: spawnSync('python3', ['--version']).status === 0,
+  // Delve refuses a Go that is newer than itself.
+  dlv: minorOf('dlv') >= minorOf('go'),
+};
+
+for (const [ending, tool, prompt, functions] of [
+  ['py', 'python3', /\(Pdb\)/, [/raft.py\(\d+\)init\(\)/, /raft.py\(\d+\)step\(\)/]],
+  ['go', 'dlv', /=>/, [/> main.initialize\(\)/, /> main.step\(\)/]],
+] as const) {
+  const skip = !isUsable[tool];
+  const piped = tool === 'dlv' ? ' --allow-non-terminal-interactive' : '';
+  test(`${tool} stops in the functions of each released starter`, { skip }, async (t) => {
+    const program = join(project, `raft.${ending}`);
+    for (const starter of [
+      textOf(`test/released/6ed37a5d/starter.${ending}.txt`),
+      gunzipSync(readFileSync(join(root, `test/released/f3cd4f9e/starters/raft.${ending}.gz`))),
+    ]) {
+      writeFileSync(program, starter);
+      for (const [step, stop] of functions.entries()) {
+        const { debug } = writeSteps(requests, { folder: project, program }, 'chapter', step);
+        const said = await session(
+          `${debug?.command}${piped}`,
+          '.',
+          [prompt, 'c'],
+          [/"state"/, 'q'],
+        );
+        t.match(said, stop);
+        t.match(said, /"state": ?\{"id": ?"A"/);
+      }
+    }
+  });
+}
