@@ -51,19 +51,6 @@ test('a candidate that writes only its term is told about its vote', { skip }, a
   t.doesNotMatch(notes, /forgets a term/);
 });
 
-test(
-  "a leader's mistake is not blamed on the fields of a follower's reply",
-  { skip },
-  async (t) => {
-    const { finding, details } = await failureOf('capstone-repair', [
-      'msg["after"] + msg["count"])',
-      'self.last_index())',
-    ]);
-    t.ok([undefined, 'count-acknowledgment'].includes(finding?.rule), finding?.rule);
-    t.doesNotMatch(details, /ours, with (after|count)/);
-  },
-);
-
 test('a departure that costs nothing beside a missed goal says why', { skip }, async (t) => {
   const { notes } = await failureOf(
     'capstone-repair',

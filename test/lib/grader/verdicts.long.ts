@@ -82,16 +82,18 @@ test('a leader that only applies late is not blamed for what a follower makes of
   t.end();
 });
 
-test('a node that counts a late yes is not blamed for the term in that yes', (t) => {
-  const choices = { preVoteType: 'PreVote', preVoteTerm: 'next', preVoteRole: 'pre-candidate' };
+test('a node that counts a late yes is not blamed for how it asks or answers', (t) => {
+  const choices = { preVoteType: 'RequestVote', preVoteTerm: 'next', preVoteRole: 'pre-candidate' };
   const member = nodeWith({ ...designOf(0, ['prevote', 'check-quorum']), ...choices });
   const step = (before, event) => {
-    const isYes = event.type === 'PreVoteReply' && event.voteGranted;
+    const isYes = event.preVote && event.voteGranted;
     return member.step(before, isYes ? { ...event, term: before.currentTerm + 1 } : event);
   };
   const assignment = withFeatures(['prevote', 'check-quorum']);
-  const { cause, shortest } = assess(assignment, { ...member, step }, 1).explained().explanation;
-  t.equal(shortest.violation.property, 'An election needs pre-votes from a majority');
-  t.ok([undefined, 'count-pre-vote'].includes(cause?.rule), cause?.rule);
+  const { explanation } = assess(assignment, { ...member, step }, 1, {
+    stopsAtFailure: true,
+  }).explained();
+  t.equal(explanation.shortest.violation.property, 'An election needs pre-votes from a majority');
+  t.equal(explanation.cause, undefined);
   t.end();
 });
