@@ -56,6 +56,7 @@ import { rubricOf } from '../../lib/scenario/rubric.ts';
 import { lateRejections, sentTooFarBack } from '../../lib/trials/late-rejections.ts';
 import { longerButOlder, replicates, successor } from '../../lib/trials/logs.ts';
 import { oldTail } from '../../lib/trials/old-tail.ts';
+import { smallCommits, smallVotes } from '../../lib/trials/small-cases.ts';
 import { rubric as before } from '../03-voting/rubric.ts';
 
 const wrongState = 'A state machine can end up with the wrong values.';
@@ -106,12 +107,15 @@ const replication: Feature = {
     difference(onlyOwnClientsAreAnswered, 'A node answers a client that has not asked it.'),
   ],
   goals: [longerButOlder],
+  smallCases: [smallCommits],
   shortRuns: [oldTail, lateRejections, sentTooFarBack],
 };
 
 export const rubric = rubricOf([...before.features, replication], {
   idea: [replicates],
   goals: [successor],
+  // From chapter 5 on, these runs go on to the repair.
+  smallCases: [smallVotes],
   // Until chapter 6, the protocol itself can lose a committed entry (Fig. 8).
   tolerates: commitNeedsOwnTerm,
 });

@@ -5,9 +5,14 @@ import type { Feature } from '../../lib/scenario/rubric.ts';
 import { rubricOf } from '../../lib/scenario/rubric.ts';
 import { bursts } from '../../lib/trials/bursts.ts';
 import { repairsLogs } from '../../lib/trials/logs.ts';
+import { smallRepairs } from '../../lib/trials/small-cases.ts';
 import { rubric as before } from '../04-replication/rubric.ts';
 
-const repair: Feature = { abilities: { repairs: true }, heavyRuns: [bursts] };
+const repair: Feature = {
+  abilities: { repairs: true },
+  smallCases: [smallRepairs],
+  heavyRuns: [bursts],
+};
 
 export const rubric = rubricOf([...before.features, repair], {
   idea: [repairsLogs],

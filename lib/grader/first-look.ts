@@ -1,4 +1,4 @@
-// The first stage of an answer for somebody who waits: only the shortest runs, up to the first failure. Most mistakes show in them.
+// The first stage of an answer for somebody who waits: only the small cases and the shortest runs, up to the first failure. Most mistakes show in them.
 // They are among the runs of the whole grading, so a node that fails here fails there. Points cannot be known from them.
 
 import type { Unscored } from '../report/manifest.ts';
@@ -46,12 +46,15 @@ function shortestPlans(assignment: Assignment): readonly Plan[] {
     play(plan, node, rubric, { checks: [], maxThrows: 1 }).acts.length;
   let steps = 0;
   // Without the drawn runs, the seed makes no difference.
-  const plans = plansOf(assignment, 0)
-    .filter(({ isDrawn, isHeavy }) => !isDrawn && !isHeavy)
+  const all = plansOf(assignment, 0);
+  const others = all
+    .filter(({ isDrawn, isHeavy, isSmall }) => !isDrawn && !isHeavy && !isSmall)
     .map((plan) => ({ plan, length: lengthOf(plan) }))
     .sort((one, other) => one.length - other.length)
     .filter(({ length }) => (steps += length) <= maxSteps)
     .map(({ plan }) => plan);
+  // In the order of the whole grading, so that both show the same smallest case.
+  const plans = [...all.filter(({ isSmall }) => isSmall), ...others];
   shortest.set(name, plans);
   return plans;
 }

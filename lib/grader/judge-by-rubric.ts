@@ -6,7 +6,7 @@ import { isAboutSafety } from '../checks/stakes.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Assignment } from '../scenario/assignment.ts';
 import type { Schedule } from '../search/shorten.ts';
-import type { Expectation, Trial } from '../trials/trial.ts';
+import type { Expectation, ShortRun, Trial } from '../trials/trial.ts';
 import { Missed } from '../trials/trial.ts';
 import type { Stall } from './at-work.ts';
 import { stallOf } from './at-work.ts';
@@ -50,6 +50,8 @@ export interface Verdict {
   /** Where it departs from the paper, or throws. */
   readonly departures: readonly Failure[];
   readonly differences: readonly Failure[];
+  /** For each kind of small cases, the number of runs that got to their case. */
+  readonly covered: ReadonlyMap<ShortRun, number>;
   /** How long the runs of each goal took, and those without one. */
   readonly milliseconds: ReadonlyMap<Trial | undefined, number>;
   /** Some runs that show what the node usually does. */
@@ -87,6 +89,7 @@ export function judge(
   const missed = new Map<Trial, Failure>();
   const broken = new Map<Check, Failure>();
   const milliseconds = new Map<Trial | undefined, number>();
+  const covered = new Map<ShortRun, number>();
   const samples: Schedule[] = [];
   let checks = checksFor(node, rubric);
   let [throwing, throws]: [Failure | undefined, number] = [undefined, 0];
@@ -94,10 +97,12 @@ export function judge(
   let unread: Check | undefined;
   for (const [place, plan] of plans.entries()) {
     if (node.broken !== undefined || node.gap !== undefined || plan.isHeavy) break;
-    const { goal, isDrawn } = plan;
+    const { trial, goal, isDrawn, isSmall } = plan;
     if (checks.length === 0 && (!goal || missed.has(goal))) continue;
-    const isSample = plan.seed === 0 && samples.length < samplesForBlame;
-    if (screening?.reaches(place) && !isSample && node.hasSentAll) continue;
+    // Each of them could run into the same limit, and leave nothing for the goals.
+    if (isSmall && node.limit) continue;
+    const isSample = plan.seed === 0 && !isSmall && samples.length < samplesForBlame;
+    if (screening?.reaches(place) && !isSample && !isSmall && node.hasSentAll) continue;
     beforeRun?.();
     const begun = performance.now();
     const played = play(plan, node, rubric, {
@@ -105,6 +110,7 @@ export function judge(
       maxThrows: throws < patience.throwsInAll && !node.limit ? patience.throwsPerRun : 1,
     });
     milliseconds.set(goal, (milliseconds.get(goal) ?? 0) + performance.now() - begun);
+    if (isSmall && played.isComplete) covered.set(trial, (covered.get(trial) ?? 0) + 1);
     if (isSample) samples.push(scheduleOf(plan, played));
     for (const [check, violation] of played.broken) {
       broken.set(check, { ...upTo(violation, plan, played), harm: check.harm, check });
@@ -140,6 +146,7 @@ export function judge(
     ...(stall && !node.limit?.isFinal && { stall }),
     departures: [...(throwing ? [throwing] : []), ...at('departure')],
     differences: at('difference'),
+    covered,
     milliseconds,
     samples,
   };

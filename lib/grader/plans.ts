@@ -28,6 +28,8 @@ export interface Plan {
   readonly isDrawn?: true;
   /** Whether only unsafe behavior counts in it. */
   readonly isHeavy?: true;
+  /** Whether it is one of the small cases. */
+  readonly isSmall?: true;
 }
 
 const seedsOf = (runs: number) => Array.from({ length: runs }, (_, seed) => seed);
@@ -61,12 +63,16 @@ function isSameRun(one: Plan, other: Plan, usual: Abilities): boolean {
 }
 
 function ownPlans(assignment: Assignment, seed: number): Plan[] {
-  const { goals, shortRuns, heavyRuns } = assignment.rubric;
+  const { smallCases, goals, shortRuns, heavyRuns } = assignment.rubric;
   // The same for each trial, so that it does not depend on which others the rubric has.
   const drawn = randomFrom(seed).between(1000, 1_000_000);
   const runsOf = ({ runs, runsBesideHeavy = runs }: ShortRun) =>
     heavyRuns.length > 0 ? runsBesideHeavy : runs;
   return [
+    // The first failure is the one that is explained.
+    ...smallCases.flatMap((trial) =>
+      seedsOf(trial.runs).map((seed): Plan => ({ trial, seed, isSmall: true })),
+    ),
     ...goals.flatMap((goal) => seedsOf(goal.runs).map((seed) => ({ trial: goal, seed, goal }))),
     ...recordedPlans(assignment),
     ...(assignment.schedules ?? []).map((schedule) => replaying('found-by-search', schedule)),

@@ -35,6 +35,8 @@ export interface Played {
   readonly unread?: Check;
   /** Why the run did not get to its end. */
   readonly stopped?: Error;
+  /** Whether it got to its end, no node threw, and the checks could read every state. */
+  readonly isComplete: boolean;
 }
 
 export interface Watching {
@@ -44,11 +46,11 @@ export interface Watching {
 }
 
 export function play(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watching): Played {
-  if (!plan.isHeavy) return playAndWatch(plan, node, rubric, watching);
+  if (!plan.isHeavy && !plan.isSmall) return playAndWatch(plan, node, rubric, watching);
   // A node that throws, floods the network, or reaches a limit only ends such a run.
   const checks = watching.checks.filter(isAboutSafety);
-  const { acts, broken } = playAndWatch(plan, node, rubric, { checks, maxThrows: 1 });
-  return { acts, broken, throws: 0 };
+  const { acts, broken, isComplete } = playAndWatch(plan, node, rubric, { checks, maxThrows: 1 });
+  return { acts, broken, isComplete, throws: 0 };
 }
 
 function playAndWatch(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watching): Played {
@@ -57,6 +59,7 @@ function playAndWatch(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watc
   let acts: readonly Act[] = [];
   const throws: Throw[] = [];
   let stopped: Error | undefined;
+  let isComplete = false;
   try {
     const run = startOf(trial, startingFrom(start, node), seed);
     acts = run.acts;
@@ -71,6 +74,7 @@ function playAndWatch(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watc
       if (run.steps > maxSteps) throw new Abandoned(endless());
     });
     trial.play(run, seed, abilities);
+    isComplete = throws.length === 0 && !watch.unread;
   } catch (error) {
     // After a loss that the protocol itself allows, nothing can be expected any more.
     const isExcused = error instanceof Missed && (watch.isExcused || !goal);
@@ -81,6 +85,7 @@ function playAndWatch(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watc
     acts,
     broken: watch.broken,
     throws: throws.length,
+    isComplete,
     ...(watch.unread && { unread: watch.unread }),
     ...(threw && { threw }),
     ...(stopped && { stopped }),

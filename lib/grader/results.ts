@@ -81,6 +81,7 @@ export function resultsOf(
   const { goals } = assignment.rubric;
   const unearned = stall?.isTotal ? onlyInKnownRuns(stall) : undefined;
   const paper = againstPaper(goals, verdict);
+  const safety = againstSafety(assignment, verdict, context);
   const free = [...departures, ...differences].filter((each) => each !== paper);
   const isWaived = paper === undefined && departures.length > 0;
   const notes = [
@@ -91,8 +92,22 @@ export function resultsOf(
   return [
     ...goals.map((goal) => resultOf(goal, missed.get(goal) ?? unearned, milliseconds.get(goal))),
     withNotes(resultOf(paperTest, paper), notes),
-    resultOf(safetyTest, againstSafety(assignment, verdict, context), milliseconds.get(undefined)),
+    {
+      ...resultOf(safetyTest, safety, milliseconds.get(undefined)),
+      ...(safety === undefined && { details: sayCovered(assignment, verdict) }),
+    },
   ];
+}
+
+/** What a pass of `safety` covers. */
+function sayCovered({ rubric: { smallCases } }: Assignment, { covered }: Verdict): string {
+  const kinds = smallCases.map((kind) => {
+    const count = covered.get(kind) ?? 0;
+    return count === kind.runs
+      ? `every small case of ${kind.covers}`
+      : `the ${count} of ${kind.runs} small runs of ${kind.covers} that it could be steered through`;
+  });
+  return kinds.length > 0 ? `The runs include ${kinds.join(', and ')}. That is no proof.` : '';
 }
 
 const withNotes = (result: Unscored, notes: readonly string[]): Unscored =>
@@ -181,7 +196,7 @@ export function asUnfinished(
   return results.map((result) => {
     if (result.status !== 'passed') return result;
     return result.id.endsWith(`/${safetyTest.name}`)
-      ? { ...result, status: 'failed', verdict }
+      ? { ...result, status: 'failed', verdict, details: '' }
       : { ...result, share };
   });
 }

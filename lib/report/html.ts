@@ -74,7 +74,13 @@ function chapterLines(tests: readonly TestResult[]): string[] {
   }
   return [
     ...[...alike.values()].flatMap(failureLines),
-    ...tests.filter(counts).flatMap((test) => [`<p>${headOf(test)}</p>`, ...noteLines(test)]),
+    ...tests
+      .filter(counts)
+      .flatMap((test) => [
+        `<p>${headOf(test)}</p>`,
+        ...(test.details ? [`<p>${escaped(oneLine(test.details, 1000))}</p>`] : []),
+        ...noteLines(test),
+      ]),
   ];
 }
 

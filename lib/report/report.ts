@@ -29,7 +29,7 @@ export interface TestResult {
   readonly maxPoints: number;
   /** One line: what is wrong. */
   readonly verdict: string;
-  /** Everything a student needs to find the mistake; several lines, empty for a plain pass. */
+  /** Everything a student needs to find the mistake; several lines. For a pass: what it covers, or empty. */
   readonly details: string;
   /** Whether this is the failure to look at first in its chapter. */
   readonly isMain?: true;

@@ -78,15 +78,16 @@ const neverRanLines = (line: string): string[] =>
     (row, place) => `${place === 0 ? styled(marks.missing.style, marks.missing.mark) : ' '} ${row}`,
   );
 
-/** A verdict that was `said` for another test is not repeated. */
+/** What was `said` for another test is not repeated. The details of a pass tell what it covers. */
 function testLines(test: TestResult, said: Set<string>): string[] {
-  const { status, name, verdict } = test;
+  const { status, name, verdict, details } = test;
   const { mark, style } = marks[status];
   const line = `  ${styled(style, mark)} ${oneLine(name)}`;
   if (status === 'missing') return [`${line}: ${oneLine(verdict)}`];
-  if (status === 'passed' || said.has(verdict)) return [line];
-  said.add(verdict);
-  return [line, ...wrapped(oneLine(verdict), '    │ ')];
+  const says = status === 'passed' ? details : verdict;
+  if ((status === 'passed' && !details) || said.has(says)) return [line];
+  said.add(says);
+  return [line, ...wrapped(oneLine(says, status === 'passed' ? 1000 : undefined), '    │ ')];
 }
 
 function inFull(test: TestResult, isTerminal: boolean): string[] {

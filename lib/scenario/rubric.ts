@@ -3,7 +3,7 @@
 import type { Property } from '../checks/property.ts';
 import type { Check } from '../checks/stakes.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
-import type { Abilities, ShortRun, Trial } from '../trials/trial.ts';
+import type { Abilities, ShortRun, SmallCases, Trial } from '../trials/trial.ts';
 
 /** A part of a protocol, and what follows from it for every node that has it. */
 export interface Feature {
@@ -13,6 +13,7 @@ export interface Feature {
   readonly checks?: readonly Check[];
   /** Each goal is a test. It is judged only by whether it is reached. */
   readonly goals?: readonly Trial[];
+  readonly smallCases?: readonly SmallCases[];
   readonly shortRuns?: readonly ShortRun[];
   /** They ask more than a node has to carry, so only unsafe behavior counts in them. */
   readonly heavyRuns?: readonly ShortRun[];
@@ -45,6 +46,7 @@ export function rubricOf(
     messages: Object.fromEntries(each(({ messages = {} }) => Object.entries(messages))),
     checks: each(({ checks }) => checks),
     goals: each(({ goals }) => goals),
+    smallCases: each(({ smallCases }) => smallCases),
     shortRuns: each(({ shortRuns }) => shortRuns),
     heavyRuns: each(({ heavyRuns }) => heavyRuns),
   };

@@ -47,6 +47,12 @@ export interface ShortRun extends Pick<Trial, 'name' | 'runs' | 'nodes' | 'timin
   readonly isVaried?: true;
 }
 
+/** Runs that go through all cases of a kind, the smallest first. Only unsafe behavior counts in them. */
+export interface SmallCases extends ShortRun {
+  /** Which cases those are, for the result. */
+  readonly covers: string;
+}
+
 /** What a cluster must achieve from whatever state it is in. So the acts that led there can be shortened. */
 export interface Expectation {
   /** What it means if this is missed, in one sentence without names and numbers. */

@@ -3,6 +3,7 @@
 import test from 'tape';
 import { explain } from '../../../lib/grader/explain.ts';
 import { judge } from '../../../lib/grader/judge-by-rubric.ts';
+import { plansOf } from '../../../lib/grader/plans.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import type { RuleNode } from '../../../lib/rules/node.ts';
@@ -126,8 +127,12 @@ test('a mistake in a table of followers with names of its own gets no cause, bec
 
 test('if two rules explain a step equally well, neither is named', (t) => {
   const { chapter, node } = bugs.find(({ name }) => name === 'entries-appended-blindly');
-  const { cause, error, shortest } = explained(chapter, hidden(node));
+  const [assignment, subject] = [chapterNamed(chapter), hidden(node)];
+  const plans = plansOf(assignment, 1).filter(({ isSmall }) => !isSmall);
+  const verdict = judge(assignment, subject, 1, { plans, stopsAtFailure: true });
+  const { cause, error, shortest } = explain(assignment, subject, verdict);
   t.deepEqual([cause, error, shortest.check.stake], [undefined, undefined, 'guarantee']);
+  t.equal(causeIn(chapter, subject)?.rule, 'append-entries', 'a small case tells them apart');
   t.end();
 });
 

@@ -32,7 +32,11 @@ test('a node with malformed states and effects always gets a result', (t) => {
 /** What the first run of a milestone shows about the contract. */
 function adviceFor(node, name = 'capstone-replicate') {
   const assignment = assignmentNamed(name);
-  return judge(assignment, node, 1, { plans: plansOf(assignment, 1).slice(0, 1) }).contract;
+  return judge(assignment, node, 1, {
+    plans: plansOf(assignment, 1)
+      .filter(({ goal }) => goal)
+      .slice(0, 1),
+  }).contract;
 }
 
 /** The same for the correct capstone in Python, with some of its text replaced. */
@@ -146,7 +150,11 @@ test('more fields in an entry cost nothing, and a run with them can be shown', (
     },
   });
   const assignment = assignmentNamed('figure-2');
-  const verdict = judge(assignment, node, 1, { plans: plansOf(assignment, 1).slice(0, 1) });
+  const verdict = judge(assignment, node, 1, {
+    plans: plansOf(assignment, 1)
+      .filter(({ goal }) => goal)
+      .slice(0, 1),
+  });
   const trace = traceOf(assignment, node, explain(assignment, node, verdict).shortest);
   t.match(writeRun(trace, { folder }).picture, /<svg/);
   t.end();
