@@ -66,7 +66,12 @@ export function byEditing(
   if (ofWrite) return ofWrite;
   const first = steps.slice(0, limits.stepsOfFailure);
   const exact = sameMistake(reference, comparison, first, usual, evidence);
-  if (exact) return exact.isAmbiguous ? undefined : causeIn(exact.step, exact.edit);
+  if (exact) {
+    const { step, edit, isAmbiguous } = exact;
+    const [what = ''] = comparison.differencesIn(step);
+    const isOpen = isAmbiguous || mayComeFromUnread(reference, comparison, { step, what });
+    return isOpen ? undefined : causeIn(step, edit);
+  }
   const wrong = wrongStep(comparison, steps, evidence.violation !== undefined);
   if (!wrong || mayComeFromUnread(reference, comparison, wrong)) return undefined;
   // Our node takes a pre-vote that travels as a vote for a real one, so it differs wherever there is one.

@@ -1,6 +1,7 @@
 // Names the rule behind a wrong step, unless another rule could be behind it just as well. A student who is sent to the wrong
 // place is worse off than one who has only the facts.
 
+import { sameContent } from '../node/canonical.ts';
 import { isMessage } from '../node/contract.ts';
 import type { RuleNode } from '../rules/node.ts';
 import type { RuleExplanation } from '../rules/step.ts';
@@ -25,6 +26,12 @@ export function onlyRuleFor(
   const writers = namesOf(
     explanations.filter((each) => outputsOfRule(each).includes(outputOfField(what))),
   );
+  // A rule for any message comes first. If the node ends with neither that rule's value nor the old one, later code may have set it.
+  const isSetEarly = explanations.some(
+    ({ rule, changed }) => rule.on === 'any message' && what in changed,
+  );
+  const [old, own] = [step.theirs.before, step.theirs.state].map((state) => pick(state, [what]));
+  if (isSetEarly && step.fields.includes(what) && !sameContent(old, own)) return undefined;
   const { rules, isComplete } = bestEdits(chapter, reference, comparison, wrong, seen);
   // What the edit leaves unexplained may come from the other writer.
   if (rules.length > 0 && !isComplete && writers.length > 1) return undefined;

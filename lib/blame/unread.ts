@@ -7,9 +7,11 @@ import { logOf } from '../node/log.ts';
 import type { RuleNode } from '../rules/node.ts';
 import type { Comparison } from './comparison.ts';
 import { comparedFields, isRecord } from './fields.ts';
+import { harmIn } from './harm.ts';
+import { withValue } from './small-edits.ts';
 import type { WrongStep } from './wrong-step.ts';
 
-/** Whether our node would do the same in that step, if one such field had another value. */
+/** Whether our node would do the same in that step, if one such field had another value, or got one in the step. */
 export function mayComeFromUnread(
   reference: RuleNode,
   comparison: Comparison,
@@ -26,16 +28,32 @@ export function mayComeFromUnread(
   const inEvent = isMessage(theirs.event)
     ? comparison.translator.certainIn(theirs.event)
     : Object.keys(event);
-  const differs = (start: Parameters<Comparison['stepOf']>[1]) => {
-    const instead = comparison.stepOf(reference, start);
-    return !instead || comparison.differencesIn(instead).includes(what);
-  };
   // Nodes that differ only in how they write the same are not compared in this way.
-  if (!differs(step)) return false;
-  return ![
-    ...varied(before, inState).map((other) => ({ theirs, before: other, event })),
-    ...varied(event, inEvent).map((other) => ({ theirs, before, event: other })),
-  ].every(differs);
+  const again = comparison.stepOf(reference, step);
+  if (again && !comparison.differencesIn(again).includes(what)) return false;
+  const setOtherwise = comparison.explain(step).flatMap((each) =>
+    Object.entries(each.changed)
+      .filter(([field]) => !inState.includes(field))
+      .flatMap(([field, value]) =>
+        otherValues(value, before).map((other) => withValue(reference, each, field, other).node),
+      ),
+  );
+  const harm = harmIn(step);
+  return [
+    ...varied(before, inState).map((other) =>
+      comparison.stepOf(reference, { ...step, before: other }),
+    ),
+    ...varied(event, inEvent).map((other) =>
+      comparison.stepOf(reference, { ...step, event: other }),
+    ),
+    ...setOtherwise.map((node) => comparison.stepOf(node, step)),
+  ].some(
+    (instead) =>
+      instead !== undefined &&
+      !comparison.differencesIn(instead).includes(what) &&
+      // A value that trades this difference for another one explains nothing.
+      harmIn(instead).every((each) => harm.includes(each)),
+  );
 }
 
 /** What a node might have in a field instead: a flag, an index or a term, a set of nodes, or a number for each of them. */
