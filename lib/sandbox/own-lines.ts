@@ -16,8 +16,10 @@ export function onOwnLines(compiled: string): string {
     return compiled;
   const lines: string[] = [];
   for (const [number, line] of kept) {
-    // Lines are only joined, never broken or reordered, so the program means the same.
-    const own = Math.max(places[number]?.[0]?.[2] ?? 0, lines.length - 1);
+    // Lines are only joined, never broken or reordered, so the program means the same. An import has moved to the top, so its
+    // own line would push all that follows past theirs.
+    const written = line.includes('require(') ? 0 : (places[number]?.[0]?.[2] ?? 0);
+    const own = Math.max(written, lines.length - 1);
     lines[own] = lines[own] === undefined ? line : `${lines[own]} ${line.trim()}`;
   }
   return lines.join('\n');
