@@ -43,7 +43,7 @@ export const matchIndexIsTrue = everyStep({
           ? `the log of ${follower} ends at ${theirs.lastIndex}`
           : `${follower} stores an entry of term ${term} at ${stored}`;
       // Then the mistake is the follower's, although the property is about the leader.
-      const deletes = hasDeleted ? `${follower} deletes entries, and now ` : '';
+      const deletes = hasDeleted ? `${follower} deletes entries, so ` : '';
       const stores = { step: other.step, says: deletes + holds };
       return leader.step <= other.step ? [counts, stores.says] : [stores, counts.says];
     };

@@ -18,6 +18,9 @@ export function recordIn(some: object | undefined, name: string): [string, unkno
   return typeof value === 'object' && value !== null ? Object.entries(value) : [];
 }
 
-/** True for a reply that says no. */
-export const isNo = (message: object): boolean =>
-  ['voteGranted', 'success'].some((name) => fieldOf(message, name) === false);
+/** True for a reply that says no. A program with one struct for all messages also sends the other fields, as false. */
+export function isNo(message: object): boolean {
+  const type = String(fieldOf(message, 'type'));
+  const answer = type.includes('Vote') ? 'voteGranted' : 'success';
+  return type.endsWith('Reply') && fieldOf(message, answer) === false;
+}

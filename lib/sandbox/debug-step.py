@@ -32,6 +32,7 @@ debugger = Debugger()
 if re.search(rf"^def {function}\(", source, re.MULTILINE):
     debugger.rcLines += [f"break {function}", "continue"]
 elif "json.loads(" in source:
+    print(f"There is no function {function}. To get to your own, enter b and its line number, and then c.")
     line = source.count("\n", 0, source.rindex("json.loads(")) + 1
     debugger.rcLines += [f"break {line}", "continue"]
 sys.argv, sys.path[0] = [program], os.path.dirname(program)

@@ -29,6 +29,15 @@ function fiveWithLeader() {
   return { simulation, leader, others: Object.keys(states).filter((id) => id !== leader) };
 }
 
+test('a field that belongs to another type of message rejects nothing', (t) => {
+  const unused = { success: false, voteGranted: false };
+  t.notOk(isNo({ ...unused, type: 'AppendEntriesReply', success: true }));
+  t.notOk(isNo({ ...unused, type: 'RequestVoteReply', voteGranted: true }));
+  t.notOk(isNo({ ...unused, type: 'AppendEntries' }));
+  t.ok(isNo({ ...unused, type: 'RequestVoteReply', success: true }));
+  t.end();
+});
+
 test('every rejection in a figure is called one, with its reason', (t) => {
   const rejections = told.filter(({ record: { effects = [] } }) =>
     effects.some((each) => each.type === 'send' && isNo(each.message)),
