@@ -414,7 +414,7 @@ test("Safety: A node restarts from its disk", async (t) => {
   t.equal(broken('A node restarts from its disk'), undefined);
 });
 
-// A node writes its term before it refuses a request, and a candidate writes its term and its vote before it asks for votes. (Fig. 2 Persistent state, thesis §3.8)
+// A node writes its term before it refuses a request, or asks for votes. (Fig. 2 Persistent state, thesis §3.8)
 // Its code is in lib/checks/persistence-properties.ts.
 test("Paper: A term is written before it is sent", async (t) => {
   t.equal(broken('A term is written before it is sent'), undefined);
@@ -424,6 +424,12 @@ test("Paper: A term is written before it is sent", async (t) => {
 // Its code is in lib/checks/persistence-properties.ts.
 test("Paper: A node restarts as a follower", async (t) => {
   t.equal(broken('A node restarts as a follower'), undefined);
+});
+
+// A candidate writes its vote for itself before it asks for votes. (Fig. 2 Persistent state, Candidates 1)
+// Its code is in lib/checks/persistence-properties.ts.
+test("Paper: A candidate writes its own vote", async (t) => {
+  t.equal(broken('A candidate writes its own vote'), undefined);
 });
 
 // A leader commits only entries that are on enough disks that no crash can undo them. (§5.3, thesis §3.8, §10.2.1)

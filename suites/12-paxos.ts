@@ -54,7 +54,7 @@ test("Safety: A node restarts from its disk", async (t) => {
   t.equal(broken('A node restarts from its disk'), undefined);
 });
 
-// A node writes its term before it refuses a request, and a candidate writes its term and its vote before it asks for votes. (Fig. 2 Persistent state, thesis §3.8)
+// A node writes its term before it refuses a request, or asks for votes. (Fig. 2 Persistent state, thesis §3.8)
 // Its code is in lib/checks/persistence-properties.ts.
 test("Paper: A term is written before it is sent", async (t) => {
   t.equal(broken('A term is written before it is sent'), undefined);
