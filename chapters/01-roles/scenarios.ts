@@ -135,7 +135,7 @@ const lostHeartbeat: Scenario = {
     run.deliver('AppendEntries', 'C', 'B');
     run.ask(
       'A is still the leader, and now it hears from another one. What does it do?',
-      'It follows C. In this chapter, a node follows the last leader that it heard from.',
+      'It follows C. In chapter 1, a node follows the last leader that it heard from.',
       ['It follows C', 'It stays leader', 'It starts an election'],
     );
     run.deliver('AppendEntries', 'C', 'A');

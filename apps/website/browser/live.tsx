@@ -4,6 +4,7 @@ import { useMemo, useRef, useState } from 'preact/hooks';
 import { chapters } from '../../../chapters/chapters.ts';
 import { allPowers, diskPowers, movesIn } from '../../../lib/cluster/moves.ts';
 import { sceneAt } from '../../../lib/picture/recorded.ts';
+import { chapterNumber } from '../../../lib/scenario/files.ts';
 import type { Place } from './address.ts';
 import { addressOf, correctionIn, hasAddress } from './address.ts';
 import { Details } from './details.tsx';
@@ -106,6 +107,7 @@ export function Live({ original, shared, warning, isBorrowed, protocol, script }
       <header>
         <span class="name">
           <strong>{scenario.title}</strong>{' '}
+          {isBorrowed && <span>with chapter {chapterNumber(chapter.name)}’s rules </span>}
           {live.without.length > 0 && (
             <span class="wrong">without {live.without.map(sayPart).join(' and ')} </span>
           )}

@@ -8,7 +8,7 @@ import { logsWidth } from '../../../lib/picture/logs.ts';
 import { sceneAt, settingOf } from '../../../lib/picture/recorded.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import { prologueOf } from '../../../lib/trace/trace.ts';
-import { pathOf } from '../../../lib/scenario/files.ts';
+import { chapterNumber, lessonFile, pathOf } from '../../../lib/scenario/files.ts';
 import { stepAnchor } from '../../../lib/walkthrough/steps.ts';
 import { pictureName } from '../../../lib/walkthrough/walkthrough.ts';
 import { logsFile, pageFile, pathBetween } from './links.ts';
@@ -30,8 +30,14 @@ export function mainPicture(lesson: string, trace: Trace): string {
     says = '',
   } = mainPointOf(turningPointsOf(trace, momentsOf(trace))) ?? {};
   const image = `![${markdown(`${title}. ${says}`)}](${pathBetween(lesson, pictureName(pathOf(header), step))})`;
-  return `[${image}](${pathBetween(lesson, pageFile(header))})`;
+  return `[${image}](${pathBetween(lesson, pageFile(header))})${whoseRules(lesson, trace)}`;
 }
+
+/** A lesson may borrow a run from another chapter, whose nodes behave differently. */
+const whoseRules = (lesson: string, { header: { chapter } }: Trace): string =>
+  lesson.startsWith('chapters/') && lesson !== lessonFile(chapter)
+    ? `<br>*These nodes follow the rules of chapter ${chapterNumber(chapter)}.*`
+    : '';
 
 /** This word after the steps adds the marks for nextIndex. */
 const progress = 'nextIndex';

@@ -68,7 +68,7 @@ export const figure8: Scenario = {
     run.deliver('AppendEntriesReply', 'C', 'A');
     run.deliver('AppendEntries', 'A', 'C');
     run.ask(
-      "A, B, and C now store the entry from term 2. With this chapter's rules, does A commit it?",
+      "A, B, and C now store the entry from term 2. With chapter 5's rules, does A commit it?",
       'A commits it and applies it, because a majority stores it. But the entry can still be lost.',
       yes,
     );

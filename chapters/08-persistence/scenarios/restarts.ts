@@ -133,7 +133,7 @@ export const executedTwice: Scenario = {
     run.request('B', 'x+=a');
     run.turningPoint(
       'The client asks again',
-      'The client cannot tell whether its command or only the answer was lost. In this chapter, nothing marks a request as a retry, so B appends it like any other.',
+      'The client cannot tell whether its command or only the answer was lost. In chapter 8, nothing marks a request as a retry, so B appends it like any other.',
     );
     run.prologue(() => run.drop('AppendEntries', 'B', 'A'));
     run.ask(

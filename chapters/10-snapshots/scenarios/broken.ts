@@ -59,7 +59,7 @@ export const nobodyTakesOver: Scenario = {
     run.dropAll();
     run.mainPoint(
       'A cannot commit x=2, and D cannot help',
-      'A commit takes two of A, B, and C. In this chapter, the members are fixed from the start, so A sends D nothing, and would not count its copy.',
+      'A commit takes two of A, B, and C. In chapter 10, the members are fixed from the start, so A sends D nothing, and would not count its copy.',
     );
     run.prologue(() => {
       run.timeout('A');

@@ -1,0 +1,19 @@
+// The figures that a lesson borrows from another chapter.
+
+import test from 'tape';
+import { chapters } from '../../../../chapters/chapters.ts';
+import { textOf } from '../../../../lib/root.ts';
+import { chapterNumber, lessonFile } from '../../../../lib/scenario/files.ts';
+
+test('a borrowed figure says whose rules it runs, and its run never says "this chapter"', (t) => {
+  const marker = /<!-- picture: ([\w-]+)\/([\w-]+).*?<!-- \/picture -->/gs;
+  const borrowed = chapters.flatMap(({ name }) =>
+    [...textOf(lessonFile(name)).matchAll(marker)].filter(([, owner]) => owner !== name),
+  );
+  t.ok(borrowed.length > 0);
+  for (const [region, owner, run] of borrowed) {
+    t.ok(region.includes(`the rules of chapter ${chapterNumber(owner)}.`), run);
+    t.notOk(/this chapter/i.test(textOf(`traces/${owner}/${run}.trace.jsonl`)), run);
+  }
+  t.end();
+});
