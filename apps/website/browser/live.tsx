@@ -5,15 +5,18 @@ import { chapters } from '../../../chapters/chapters.ts';
 import { allPowers, diskPowers, movesIn } from '../../../lib/cluster/moves.ts';
 import { sceneAt } from '../../../lib/picture/recorded.ts';
 import { chapterNumber } from '../../../lib/scenario/files.ts';
+import type { FigureMarker } from '../markdown/figure-marker.ts';
 import type { Place } from './address.ts';
 import { addressOf, correctionIn, hasAddress } from './address.ts';
 import { Details } from './details.tsx';
 import { Caption } from './figure/caption.tsx';
 import { Controls } from './figure/controls.tsx';
+import { Invitation, isSwitchedOff } from './figure/invitation.tsx';
 import { usePlayer } from './figure/player.ts';
 import { useWatch } from './figure/watch.ts';
 import { useClicker, usePresentation } from './lecture/presentation.ts';
 import { Tools } from './lecture/tools.tsx';
+import type { LiveRun } from './live-run.ts';
 import { sayPart } from './part-picker.tsx';
 import { isAboutNodes } from './question.tsx';
 import { openRecording } from './recording/open.ts';
@@ -28,6 +31,8 @@ interface Props {
   readonly warning?: string | undefined;
   /** True in the lesson of another chapter, where a link has to name the figure's own. */
   readonly isBorrowed?: boolean;
+  /** What its lesson says about it. */
+  readonly marker?: FigureMarker | undefined;
   /** Where the page with the code of all rules is. */
   readonly protocol: string;
   /** Where the script of the notebook is; searches run it in a worker. */
@@ -36,12 +41,13 @@ interface Props {
 
 const report = (error: unknown) => alert(error instanceof Error ? error.message : String(error));
 
-export function Live({ original, shared, warning, isBorrowed, protocol, script }: Props) {
+export function Live({ original, shared, warning, isBorrowed, marker, protocol, script }: Props) {
   const player = usePlayer(original, shared ?? original);
   const watching = useWatch(player, report);
   const presentation = usePresentation();
   const { isFullSize } = presentation;
-  const [wantsDetails, setDetails] = useState((shared?.live.without.length ?? 0) > 0);
+  const lacksOthers = (run: LiveRun) => run.without.length > 0 && !isSwitchedOff(run, marker?.rule);
+  const [wantsDetails, setDetails] = useState(shared !== undefined && lacksOthers(shared.live));
   const hasDetails = wantsDetails && !isFullSize;
   const box = useRef<HTMLElement>(null);
   const { live, played, step, choices, go, change, pause } = player;
@@ -108,7 +114,7 @@ export function Live({ original, shared, warning, isBorrowed, protocol, script }
         <span class="name">
           <strong>{scenario.title}</strong>{' '}
           {isBorrowed && <span>with chapter {chapterNumber(chapter.name)}’s rules </span>}
-          {live.without.length > 0 && (
+          {lacksOthers(live) && (
             <span class="wrong">without {live.without.map(sayPart).join(' and ')} </span>
           )}
           <span class="quiet">
@@ -126,6 +132,7 @@ export function Live({ original, shared, warning, isBorrowed, protocol, script }
             {warning}
           </p>
         )}
+        {marker && (marker.rule || !isFullSize) && <Invitation {...{ player, original, marker }} />}
       </header>
       <Stage
         scene={scene}
@@ -142,11 +149,11 @@ export function Live({ original, shared, warning, isBorrowed, protocol, script }
         make={({ act }) => player.move(act)}
         onMenu={(isOpen) => isOpen && pause()}
       />
+      <Caption
+        {...{ player, answer }}
+        correction={shared?.live === live ? correctionIn(shared) : undefined}
+      />
       <footer>
-        <Caption
-          {...{ player, answer }}
-          correction={shared?.live === live ? correctionIn(shared) : undefined}
-        />
         <Controls player={player}>
           {!isFullSize && (
             <button

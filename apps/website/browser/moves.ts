@@ -1,6 +1,7 @@
 // Changes a live run: one more move after some step, or other rules.
 
 import { eventBetween } from '../../../lib/narrator/events.ts';
+import type { Place } from './address.ts';
 import type { LiveRun, ReaderMove, Played } from './live-run.ts';
 import { play } from './live-run.ts';
 
@@ -12,8 +13,10 @@ export function withMove(
   next: ReaderMove,
 ): LiveRun {
   const { upTo = trace.steps.length, moves } = live;
-  if (step === trace.steps.length) return { ...live, upTo, moves: joined(moves, next) };
-  if (live.without.length > 0) {
+  const hasOtherRules = live.without.length > 0;
+  if (step === trace.steps.length && (!hasOtherRules || live.upTo !== undefined))
+    return { ...live, upTo, moves: joined(moves, next) };
+  if (hasOtherRules) {
     // With other rules, some acts of the scenario were not possible, so its steps have other numbers.
     const acts = trace.steps.slice(0, step).map(({ act }) => act);
     return { ...live, upTo: 0, moves: [...acts, next] };
@@ -66,4 +69,12 @@ export function firstDifference(one: Played, other: Played): number | undefined 
     return !before || say(before) !== say(step);
   });
   return found?.step;
+}
+
+/** Where a run shows how it ends: at its last step, or, without a rule, where the last property breaks. */
+export function endingOf(live: LiveRun): Place {
+  const { violations, trace } = play(live);
+  const broken = [...violations.values()].map(({ later }) => later.step);
+  const isBroken = live.without.length > 0 && broken.length > 0;
+  return { live, step: isBroken ? Math.max(...broken) : trace.steps.length };
 }

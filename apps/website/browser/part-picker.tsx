@@ -10,8 +10,8 @@ export const toggled = (parts: readonly Part[], part: Part): readonly Part[] =>
     ? parts.filter((each) => !samePart(each, part))
     : [...parts, part];
 
-export const sayPart = ({ rule, condition }: Part): string =>
-  condition ? `“${condition}” in ${rule}` : rule;
+export const sayPart = ({ rule, condition, asBefore }: Part): string =>
+  condition ? `“${condition}” in ${rule}` : asBefore ? `what is new in ${rule}` : rule;
 
 interface Props {
   readonly node: RuleNode;

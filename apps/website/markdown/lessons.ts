@@ -14,6 +14,7 @@ import {
 } from './lesson.ts';
 import { contradictionLines } from './contradiction.ts';
 import { experimentPicture } from './experiment.ts';
+import { figureMarker } from './figure-marker.ts';
 import { experimentFile } from './links.ts';
 import { exerciseLines } from './exercise.ts';
 import { lessonFile } from '../../../lib/scenario/files.ts';
@@ -96,7 +97,7 @@ function fillersOf(
       const source = sourceOf(declared(posix.join(posix.dirname(file), path), names));
       return ['```ts', ...source.split('\n'), '```'];
     },
-    picture: (name = '') => [mainPicture(file, runNamed(name))],
+    picture: (argument = '') => [mainPicture(file, runNamed(figureMarker(argument).run))],
     terminal: (_, text) => [text],
     answers: (name = '') => contradictionLines(file, runNamed(name)),
     logs: (argument = '') => {

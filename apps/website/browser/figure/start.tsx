@@ -3,6 +3,7 @@
 import { render } from 'preact';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { allScenarios } from '../../../../lib/scenario/scenario.ts';
+import { figureMarker } from '../../markdown/figure-marker.ts';
 import { linkedIn } from '../address.ts';
 import { isEmbedded } from '../lecture/embed.ts';
 import { asRecorded, play } from '../live-run.ts';
@@ -20,6 +21,14 @@ function placesInPage(): [Element, string][] {
     image.closest('p') ?? image,
     pictureOfRun.exec(image.src)?.[1] ?? '',
   ]);
+}
+
+/** The marker of a lesson stays in its page, as a comment before the picture. */
+function markerBefore(place: Element) {
+  let node = place.previousSibling;
+  while (node instanceof Text) node = node.previousSibling;
+  const [, argument] = /^ picture: (.+)/.exec(node instanceof Comment ? node.data : '') ?? [];
+  return argument === undefined ? undefined : figureMarker(argument);
 }
 
 async function runNamed(folder: string, name: string, linked: string | null) {
@@ -54,11 +63,13 @@ export async function startFigures(address: string): Promise<void> {
     // The page of a run has an anchor for each step.
     const [, step = play(live).points[0]?.step ?? 0] = /^step-(\d+)$/.exec(address) ?? [];
     const box = document.createElement('div');
+    const marker = markerBefore(place);
     place.replaceWith(box);
     render(
       <Live
         original={{ live, step: Number(step) }}
         {...(figure === linked && linkedIn(address, chapter))}
+        marker={marker}
         isBorrowed={lesson !== undefined && lesson !== chapter.name}
         protocol={`${root}traces/${chapter.name}/protocol.html`}
         script={`${root}notebook.js`}
