@@ -6,7 +6,7 @@ import { color } from './colors.ts';
 import type { Box, Point } from './geometry.ts';
 import { along, bottomOf, boxFrom, leftOf, pointOn, topOf } from './geometry.ts';
 import type { Grouping } from './groups.ts';
-import { cracksBetween, drawGrouping, groupingOf, labelPx } from './groups.ts';
+import { cracksBetween, drawGrouping, groupingOf, labelPxOf } from './groups.ts';
 import { unequal } from './icons.ts';
 import { layoutOf, leastHeight } from './layout.ts';
 import type { PlacedParcel } from './messages.ts';
@@ -28,15 +28,16 @@ export interface DrawnCluster {
 }
 
 /** The room above and below the zones, and between them. */
-function marginsOf(scene: Scene, { outlines, isSplit }: Grouping) {
+function marginsOf(scene: Scene, grouping: Grouping) {
+  const { outlines, isSplit } = grouping;
   const { clients, majorities } = scene.topics;
-  const labels = outlines.length > 0 ? labelPx : 0;
+  const labels = labelPxOf(grouping);
   const isJoint = outlines.some(({ look }) => look === 'new');
   const gap = isSplit
     ? { width: 24, height: 22 + labels }
     : { width: 14, height: 8 + labels * (isJoint ? 2 : 1) };
   return {
-    above: (clients ? clientsPx + 6 : 2) + (isJoint ? labelPx : 0),
+    above: (clients ? clientsPx + 6 : 2) + (isJoint ? labels : 0),
     below: (majorities ? talliesPx : 0) + labels + 4,
     beside: isJoint ? 8 : 3,
     spacing: { cell: cellOf(scene), gap },
@@ -81,9 +82,7 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
   const outlines = drawGrouping(grouping, areas);
   const links = drawLinks(moment.world, grouping, nodes, sky);
   const clash = drawClash(scene, nodes, sky);
-  const [[head, foot] = []] = isSplit
-    ? cracksBetween(areas, grouping.outlines.length > 0 ? labelPx : 0)
-    : [];
+  const [[head, foot] = []] = isSplit ? cracksBetween(areas, labelPxOf(grouping)) : [];
   const damage =
     foot && head
       ? along(foot, head, 22 / Math.hypot(head.x - foot.x, head.y - foot.y))

@@ -1,9 +1,8 @@
 // Decides which nodes stand together, and what is drawn around them: the sides of a partition, groups of voters, or data centers.
 
-import { groupsOf, isMajority } from '../checks/quorums.ts';
+import { groupsOf, isMajority, isSame } from '../checks/quorums.ts';
 import type { World } from '../cluster/world.ts';
 import { islandsOf } from '../cluster/world.ts';
-import { runningIn } from '../moment/reach.ts';
 import type { NodeId } from '../node/contract.ts';
 import type { Configuration } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
@@ -29,6 +28,8 @@ import {
 interface Outline {
   readonly nodes: readonly NodeId[];
   readonly label: string;
+  /** A second line: the voters by which these nodes count, if others count by different ones. */
+  readonly voters?: string;
   readonly look: keyof typeof looks;
 }
 
@@ -48,12 +49,14 @@ export const looks = {
 };
 
 /** Nodes disagree while the members change. These are the voters of the leader, or else of the node that is furthest ahead. */
-export function votersIn(world: World): Configuration {
-  const running = runningIn(world);
-  const [ahead] = (running.length > 0 ? running : Object.values(world.states)).sort(
+export function votersIn(world: World, among = world.nodes): Configuration {
+  const states = Object.values(world.states).filter(({ id }) => among.includes(id));
+  const running = states.filter(({ id }) => !world.down.has(id));
+  const [ahead] = (running.length > 0 ? running : states).toSorted(
     (a, b) => logOf(b).lastTerm - logOf(a).lastTerm || logOf(b).lastIndex - logOf(a).lastIndex,
   );
-  const state = leaderIn(world.states, world.down) ?? ahead;
+  const state =
+    leaderIn(Object.fromEntries(states.map((each) => [each.id, each])), world.down) ?? ahead;
   return state ? groupsOf(state) : [world.nodes];
 }
 
@@ -61,9 +64,7 @@ export function groupingOf({ moment: { world }, topics, sites, isAsking }: Scene
   const { nodes } = world;
   const islands = islandsOf(world);
   if (islands.length > 1) {
-    const outlines = topics.majorities
-      ? islands.flatMap((each) => sideOf(world, each, isAsking))
-      : [];
+    const outlines = topics.majorities ? islands.map((each) => sideOf(world, each, isAsking)) : [];
     return { zones: islands, outlines, isSplit: true };
   }
   const zonesOf = (...some: readonly (readonly NodeId[])[]) =>
@@ -99,26 +100,35 @@ export function groupingOf({ moment: { world }, topics, sites, isAsking }: Scene
   };
 }
 
-/** Nothing is said of a side unless all nodes agree on the voters. */
-function sideOf(world: World, nodes: readonly NodeId[], isAsking = false): Outline[] {
-  const views = Object.values(world.states).map((state) => groupsOf(state));
-  const [groups] = views;
-  const keys = views.map((view) => view.map((voters) => voters.toSorted().join()).join(' '));
-  if (!groups || new Set(keys).size > 1) return [];
-  if (isAsking) return [{ nodes, label: '', look: 'outside' }];
-  return isMajority(groups, new Set(nodes.filter((id) => !world.down.has(id))))
-    ? [{ nodes, label: 'a majority', look: 'majority' }]
-    : [{ nodes, label: 'no majority', look: 'outside' }];
+/** Each side counts by its own voters. If those differ, two sides can both be a majority. */
+function sideOf(world: World, nodes: readonly NodeId[], isAsking = false): Outline {
+  const groups = votersIn(world, nodes);
+  const isAgreed = islandsOf(world).every((side) => isSame(votersIn(world, side), groups));
+  const running = new Set(nodes.filter((id) => !world.down.has(id)));
+  const lacking = isAsking ? [] : groups.filter((group) => !isMajority([group], running));
+  const named = (lacking.length > 0 ? lacking : groups)
+    .map((group) => group.join(''))
+    .join(' and ');
+  const side = { nodes, ...(!isAgreed && { voters: isAsking ? named : `of ${named}` }) };
+  if (isAsking) return { ...side, label: isAgreed ? '' : 'counts by', look: 'outside' };
+  return lacking.length === 0
+    ? { ...side, label: 'a majority', look: 'majority' }
+    : { ...side, label: 'no majority', look: 'outside' };
 }
 
-/** The room above and below the zones for the labels of outlines. */
-export const labelPx = 20;
+const linePx = 15;
+
+/** The room above or below the zones for the labels of outlines. */
+export const labelPxOf = ({ outlines }: Grouping): number =>
+  outlines.length === 0 ? 0 : 20 + (outlines.some(({ voters }) => voters) ? linePx : 0);
 
 /** `areas` are those of the zones. The `boxes` of the result are what the labels cover. */
-export function drawGrouping({ zones, outlines, isSplit }: Grouping, areas: readonly Box[]) {
+export function drawGrouping(grouping: Grouping, areas: readonly Box[]) {
+  const { zones, outlines, isSplit } = grouping;
+  const labelPx = labelPxOf(grouping);
   const boxes: Box[] = [];
   const isJoint = outlines.some(({ look }) => look === 'new');
-  const drawn = outlines.map(({ nodes, label, look }) => {
+  const drawn = outlines.map(({ nodes, label, voters, look }) => {
     const own = areas.filter((_, place) => zones[place]?.some((id) => nodes.includes(id)));
     if (own.length === 0) return undefined;
     const inner = around(own);
@@ -133,18 +143,21 @@ export function drawGrouping({ zones, outlines, isSplit }: Grouping, areas: read
     );
     const { paint, dashes, opacity } = looks[look];
     const font = { size: 12.5, isBold: true, fill: paint };
-    const says = fitted(label, font, box.width - 8);
+    const lines = [label, ...(voters ? [voters] : [])].map((line) =>
+      fitted(line, font, box.width - 8),
+    );
     const side = isOld
       ? { x: leftOf(box) + 14, anchor: 'start' as const }
       : { x: rightOf(box) - 16, anchor: 'end' as const };
     const { x, anchor } = isJoint && box.width > 100 ? side : { x: box.x, anchor: undefined };
-    const y = isOld ? topOf(box) + 13 : bottomOf(box) - 12;
-    const width = widthOf(says, font);
+    const y = isOld ? topOf(box) + 13 : bottomOf(box) - labelPx + 8;
+    const width = Math.max(...lines.map((line) => widthOf(line, font)));
+    const morePx = (lines.length - 1) * linePx;
     boxes.push({
       x: x + (anchor === 'start' ? width / 2 : anchor ? -width / 2 : 0),
-      y,
+      y: y + morePx / 2,
       width,
-      height: 16,
+      height: 16 + morePx,
     });
     return [
       rect(box, 20, {
@@ -156,11 +169,13 @@ export function drawGrouping({ zones, outlines, isSplit }: Grouping, areas: read
         'label',
         nodes.join() + look,
         origin,
-        text(says, { x, y }, { ...font, ...(anchor && { anchor }) }),
+        ...lines.map((line, place) =>
+          text(line, { x, y: y + place * linePx }, { ...font, ...(anchor && { anchor }) }),
+        ),
       ),
     ];
   });
-  const cracks = isSplit ? cracksBetween(areas, outlines.length > 0 ? labelPx : 0) : [];
+  const cracks = isSplit ? cracksBetween(areas, labelPx) : [];
   const shapes: Shapes = [
     drawn,
     cracks.map(([from, to]) => {

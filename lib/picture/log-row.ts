@@ -5,10 +5,11 @@ import { logOf } from '../node/log.ts';
 import { color, termColor } from './colors.ts';
 import type { Column } from './columns.ts';
 import { endOf } from './columns.ts';
+import { comparedIn } from './consistency-check.ts';
 import { drawEntry, drawFree, drawHole, drawSnapshot } from './entries.ts';
 import type { Box, Point } from './geometry.ts';
 import { around, boxFrom, leftOf, rightOf, topOf } from './geometry.ts';
-import { cross, crown, exclamation } from './icons.ts';
+import { check, cross, crown, exclamation } from './icons.ts';
 import type { Row } from './log-contents.ts';
 import { sayStore } from './notes.ts';
 import type { Scene } from './scene.ts';
@@ -166,6 +167,26 @@ export function drawMarks(row: Row, columns: readonly PlacedColumn[], scene: Sce
     return [
       rect(box, 6, stroke(color('bad'), 2.5)),
       exclamation({ x: rightOf(box), y: topOf(box) + 5 }),
+    ];
+  });
+}
+
+/** A frame around an entry that the consistency check compares, and on the follower's, the result. */
+export function drawCompared(row: Row, columns: readonly PlacedColumn[], scene: Scene): Shapes {
+  return comparedIn(scene).map(({ node, index, matches }) => {
+    const column = columns.find(({ first, isGap }) => first === index && !isGap);
+    if (node !== row.node || !column) return undefined;
+    const box = around(Object.values(placesOf(column)), 1.5);
+    const corner = { x: rightOf(box), y: topOf(box) + 6 };
+    return [
+      rect(box, 6, stroke(color('text'), 2.5)),
+      matches !== undefined && [
+        circle(corner, 8.5, {
+          fill: color('paper'),
+          ...stroke(color(matches ? 'good' : 'bad'), 1.5),
+        }),
+        matches ? check(corner) : cross(corner, 3.5),
+      ],
     ];
   });
 }

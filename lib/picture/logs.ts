@@ -3,11 +3,12 @@
 import type { Tally } from '../moment/tallies.ts';
 import { color } from './colors.ts';
 import { columnsOf, comfortablePx, endOf } from './columns.ts';
+import { comparedIn } from './consistency-check.ts';
 import type { Box, Point } from './geometry.ts';
 import { bottomOf, boxFrom, clamp, leftOf, rightOf, sum } from './geometry.ts';
 import { unequal } from './icons.ts';
 import type { Row } from './log-contents.ts';
-import { drawMarks, drawName, drawNext, drawRow, entryPx } from './log-row.ts';
+import { drawCompared, drawMarks, drawName, drawNext, drawRow, entryPx } from './log-row.ts';
 import { sayStore } from './notes.ts';
 import type { Scene } from './scene.ts';
 import { marksOf } from './scene.ts';
@@ -59,7 +60,9 @@ export function drawLogs(
 ): Shape {
   const { topics } = scene;
   const marked = marksOf(scene).flatMap(({ index }) => index || []);
-  const counted = tallies.flatMap(({ index }) => index ?? []).slice(0, 1);
+  const counted = [...comparedIn(scene), ...tallies]
+    .flatMap(({ index }) => index ?? [])
+    .slice(0, 1);
   const replaced = rows.flatMap((row) =>
     row.deleted.flatMap(({ index }) => (index <= endOf(row) ? index : [])),
   );
@@ -114,6 +117,7 @@ export function drawLogs(
         drawName(row, { x: left + 14, y: 0 }),
         group({ opacity: row.role === 'down' ? '0.55' : undefined }, drawRow(row, columns, scene)),
         drawMarks(row, columns, scene),
+        drawCompared(row, columns, scene),
         topics.stores && drawStore(row, boxFrom(stores + 8, -12, storePx - 10, 24), scene),
       ),
     ),
@@ -162,7 +166,7 @@ function drawClash(ys: readonly number[], x: number): Shapes {
 }
 
 /** What the looks mean that occur, as far as there is room. */
-function drawKey({ topics }: Scene, rows: readonly Row[], room: Box, left: number): Shapes {
+function drawKey(scene: Scene, rows: readonly Row[], room: Box, left: number): Shapes {
   const entries = rows.flatMap((row) => row.entries);
   const swatch = (look: Parameters<typeof rect>[2]) => (at: Point) =>
     rect({ ...at, width: 13, height: 10 }, 2.5, look);
@@ -173,6 +177,11 @@ function drawKey({ topics }: Scene, rows: readonly Row[], room: Box, left: numbe
       says: 'filled: known to be committed',
       occurs: entries.some(({ committed }) => committed),
       draw: swatch({ fill: color('muted') }),
+    },
+    {
+      says: 'compared',
+      occurs: comparedIn(scene).length > 0,
+      draw: swatch({ fill: color('paper'), ...stroke(color('text'), 2.5) }),
     },
     {
       says: 'not on disk',
@@ -186,7 +195,7 @@ function drawKey({ topics }: Scene, rows: readonly Row[], room: Box, left: numbe
     },
     {
       says: 'nextIndex',
-      occurs: topics.nextIndex && rows.some(({ nextIndex }) => nextIndex),
+      occurs: scene.topics.nextIndex && rows.some(({ nextIndex }) => nextIndex),
       draw: drawNext,
     },
   ].filter(({ occurs }) => occurs);

@@ -2,6 +2,7 @@
 
 import { groupsOf, isSame } from '../checks/quorums.ts';
 import { electionTimeout } from '../cluster/random.ts';
+import { islandsOf } from '../cluster/world.ts';
 import { fieldOf, recordIn } from '../moment/happened.ts';
 import { holdsLease } from '../moment/leases.ts';
 import { storeOf } from '../moment/past.ts';
@@ -128,7 +129,9 @@ const catchingUp: Finder = ({ id }, { moment: { world } }) =>
 
 const ownVoters: Finder = ({ configuration, id }, { topics, moment: { world } }) => {
   if (!topics.members || !configuration) return undefined;
-  const shown = votersIn(world);
+  // The outline of each side of a partition names its voters.
+  const side = topics.majorities ? islandsOf(world).find((each) => each.includes(id)) : undefined;
+  const shown = votersIn(world, side);
   const isInvolved = [...configuration, ...shown].flat().includes(id);
   const voters = configuration.map((group) => group.join('')).join('+');
   return (

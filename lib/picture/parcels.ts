@@ -10,6 +10,7 @@ import type { Message } from '../node/contract.ts';
 import { isReply } from '../node/contract.ts';
 import { noOp } from '../node/key-value.ts';
 import { logOf } from '../node/log.ts';
+import { sayCheck } from './consistency-check.ts';
 import type { Scene } from './scene.ts';
 
 /** One or more messages of a link. */
@@ -71,7 +72,8 @@ function isMoot(message: Message, { states, down }: World): boolean {
   return /^(PreVote|RequestVote)/.test(message.type) && (states[id]?.role !== role || down.has(id));
 }
 
-function flyingParcels({ moment, awaited, topics, isQuiet, leftover, since }: Scene): Parcel[] {
+function flyingParcels(scene: Scene): Parcel[] {
+  const { moment, awaited, topics, isQuiet, leftover, since } = scene;
   const { world, before, diskFaults, happened } = moment;
   const links = new Map<string, Flying[]>();
   for (const each of world.inFlight) {
@@ -119,7 +121,7 @@ function flyingParcels({ moment, awaited, topics, isQuiet, leftover, since }: Sc
         ...{ messages, shown: message, id, fate },
         key: place === 0 ? key : `${key} ${id}`,
         label: fate === 'held' ? `${gistOf(message)} waits` : label,
-        longLabel: label && reasonOf(message, world),
+        longLabel: label && (sayCheck(message, scene) ?? reasonOf(message, world)),
       };
     });
   });

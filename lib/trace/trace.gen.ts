@@ -231,6 +231,10 @@ export interface Shows {
    */
   stores?: boolean;
   nextIndex?: boolean;
+  /**
+   * The entry that an AppendEntries names, and whether the follower has it.
+   */
+  consistencyCheck?: boolean;
   disks?: boolean;
   timers?: boolean;
   /**

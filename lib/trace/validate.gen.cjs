@@ -4,7 +4,7 @@ exports.validateHeader = validate20;
 const schema31 = {"$id":"TraceHeader","$ref":"trace.schema.json#/$defs/TraceHeader"};
 const schema33 = {"title":"TraceHeader","description":"The first line: which run this is, and where it starts.","type":"object","additionalProperties":false,"required":["format","version","chapter","scenario","title","about","nodes","initial","outcome","steps"],"properties":{"format":{"const":"raft-notebook-trace"},"version":{"const":1,"description":"The version of this format."},"chapter":{"type":"string","pattern":"^[0-9]{2}-[a-z0-9-]+$"},"scenario":{"type":"string","pattern":"^[a-z0-9-]+$"},"title":{"type":"string","minLength":1},"about":{"type":"string","minLength":1},"seed":{"type":"integer","description":"There when the run was drawn from a seed."},"log":{"const":true,"description":"There when it shows the log of a real system, which no rules have made. Then the time of a step is a line of that log."},"variant":{"type":"string","description":"There when a variant of the chapter's rules ran it."},"myth":{"type":"string","pattern":"^[a-z0-9-]+$","description":"There when a false claim about Raft, written as an edit of the chapter's rules, ran it."},"without":{"description":"There when the chapter's rules ran it without one of them, without one condition of it, or with one as the chapter before had it.","type":"object","additionalProperties":false,"required":["rule"],"properties":{"rule":{"type":"string","minLength":1},"condition":{"type":"string","minLength":1},"asBefore":{"const":true},"besides":{"type":"string","minLength":1}}},"given":{"const":true,"description":"There when the nodes start from given states, not fresh."},"clockRates":{"description":"There when the clocks of some nodes run too fast or too slow: their rates.","type":"object","additionalProperties":{"type":"number","exclusiveMinimum":0}},"nodes":{"type":"array","minItems":1,"uniqueItems":true,"items":{"$ref":"#/$defs/NodeName"}},"initial":{"description":"The state in which each node starts.","type":"object","additionalProperties":{"$ref":"#/$defs/NodeRecord"}},"story":{"description":"There when the author has given the reasons for a walkthrough.","type":"object","additionalProperties":false,"required":["stake","teaches"],"properties":{"stake":{"type":"string","description":"What is at stake, for a reader who knows nothing of the run. It may give away the end."},"teaches":{"type":"string","description":"What to learn from it."}}},"sites":{"description":"There when it matters where the nodes are: those of each data center.","type":"array","items":{"type":"array","items":{"$ref":"#/$defs/NodeName"}}},"shows":{"$ref":"#/$defs/Shows"},"turningPoints":{"description":"There when the author has named the moments that matter, in their order. The first sets up the story.","type":"array","items":{"$ref":"#/$defs/TurningPoint"}},"violation":{"$ref":"#/$defs/ViolationRecord"},"findings":{"description":"There when a test has found something else at some steps. They become turning points, besides those that follow from what happens.","type":"array","items":{"$ref":"#/$defs/TurningPoint"}},"outcome":{"$ref":"#/$defs/Outcome"},"steps":{"type":"integer","minimum":0,"description":"How many steps follow, so that a truncated file is noticed."}}};
 const schema34 = {"title":"NodeName","type":"string","pattern":"^[A-Z][A-Za-z0-9]*$"};
-const schema55 = {"title":"Shows","description":"What the pictures of a run draw or leave out, where that does not follow from what happens in it.","type":"object","additionalProperties":false,"properties":{"clients":{"type":"boolean"},"majorities":{"type":"boolean"},"logs":{"type":"boolean"},"stores":{"type":"boolean","description":"What each state machine holds."},"nextIndex":{"type":"boolean"},"disks":{"type":"boolean"},"timers":{"type":"boolean"},"contact":{"type":"boolean","description":"Whether each follower hears from a leader."},"leases":{"type":"boolean"},"members":{"type":"boolean"}}};
+const schema55 = {"title":"Shows","description":"What the pictures of a run draw or leave out, where that does not follow from what happens in it.","type":"object","additionalProperties":false,"properties":{"clients":{"type":"boolean"},"majorities":{"type":"boolean"},"logs":{"type":"boolean"},"stores":{"type":"boolean","description":"What each state machine holds."},"nextIndex":{"type":"boolean"},"consistencyCheck":{"type":"boolean","description":"The entry that an AppendEntries names, and whether the follower has it."},"disks":{"type":"boolean"},"timers":{"type":"boolean"},"contact":{"type":"boolean","description":"Whether each follower hears from a leader."},"leases":{"type":"boolean"},"members":{"type":"boolean"}}};
 const schema56 = {"title":"TurningPoint","description":"A moment that matters.","type":"object","additionalProperties":false,"required":["step","title","says"],"properties":{"step":{"type":"integer","minimum":0,"description":"How many steps have happened."},"title":{"type":"string","minLength":1,"description":"What has happened, as a heading."},"says":{"type":"string","description":"Why it has, or why it matters."},"main":{"const":true,"description":"There for the moment that shows the idea of the run best."}}};
 const schema61 = {"title":"Outcome","description":"What holds when the run is over: a sentence, and the fields that show it.","type":"object","additionalProperties":false,"required":["says","nodes"],"properties":{"says":{"type":"string","minLength":1},"nodes":{"type":"object","additionalProperties":{"type":"object","additionalProperties":true}},"violates":{"type":"string","description":"The safety property that this run breaks, when it shows what is still broken."}}};
 const func1 = Object.prototype.hasOwnProperty;
@@ -2262,9 +2262,9 @@ vErrors.push(err61);
 errors++;
 }
 }
-if(data28.disks !== undefined){
-if(typeof data28.disks !== "boolean"){
-const err62 = {instancePath:instancePath+"/shows/disks",schemaPath:"#/$defs/Shows/properties/disks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.consistencyCheck !== undefined){
+if(typeof data28.consistencyCheck !== "boolean"){
+const err62 = {instancePath:instancePath+"/shows/consistencyCheck",schemaPath:"#/$defs/Shows/properties/consistencyCheck/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err62];
 }
@@ -2274,9 +2274,9 @@ vErrors.push(err62);
 errors++;
 }
 }
-if(data28.timers !== undefined){
-if(typeof data28.timers !== "boolean"){
-const err63 = {instancePath:instancePath+"/shows/timers",schemaPath:"#/$defs/Shows/properties/timers/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.disks !== undefined){
+if(typeof data28.disks !== "boolean"){
+const err63 = {instancePath:instancePath+"/shows/disks",schemaPath:"#/$defs/Shows/properties/disks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err63];
 }
@@ -2286,9 +2286,9 @@ vErrors.push(err63);
 errors++;
 }
 }
-if(data28.contact !== undefined){
-if(typeof data28.contact !== "boolean"){
-const err64 = {instancePath:instancePath+"/shows/contact",schemaPath:"#/$defs/Shows/properties/contact/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.timers !== undefined){
+if(typeof data28.timers !== "boolean"){
+const err64 = {instancePath:instancePath+"/shows/timers",schemaPath:"#/$defs/Shows/properties/timers/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err64];
 }
@@ -2298,9 +2298,9 @@ vErrors.push(err64);
 errors++;
 }
 }
-if(data28.leases !== undefined){
-if(typeof data28.leases !== "boolean"){
-const err65 = {instancePath:instancePath+"/shows/leases",schemaPath:"#/$defs/Shows/properties/leases/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.contact !== undefined){
+if(typeof data28.contact !== "boolean"){
+const err65 = {instancePath:instancePath+"/shows/contact",schemaPath:"#/$defs/Shows/properties/contact/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err65];
 }
@@ -2310,9 +2310,9 @@ vErrors.push(err65);
 errors++;
 }
 }
-if(data28.members !== undefined){
-if(typeof data28.members !== "boolean"){
-const err66 = {instancePath:instancePath+"/shows/members",schemaPath:"#/$defs/Shows/properties/members/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.leases !== undefined){
+if(typeof data28.leases !== "boolean"){
+const err66 = {instancePath:instancePath+"/shows/leases",schemaPath:"#/$defs/Shows/properties/leases/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err66];
 }
@@ -2322,9 +2322,9 @@ vErrors.push(err66);
 errors++;
 }
 }
-}
-else {
-const err67 = {instancePath:instancePath+"/shows",schemaPath:"#/$defs/Shows/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data28.members !== undefined){
+if(typeof data28.members !== "boolean"){
+const err67 = {instancePath:instancePath+"/shows/members",schemaPath:"#/$defs/Shows/properties/members/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err67];
 }
@@ -2334,15 +2334,9 @@ vErrors.push(err67);
 errors++;
 }
 }
-if(data.turningPoints !== undefined){
-let data39 = data.turningPoints;
-if(Array.isArray(data39)){
-const len3 = data39.length;
-for(let i4=0; i4<len3; i4++){
-let data40 = data39[i4];
-if(data40 && typeof data40 == "object" && !Array.isArray(data40)){
-if(data40.step === undefined){
-const err68 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
+}
+else {
+const err68 = {instancePath:instancePath+"/shows",schemaPath:"#/$defs/Shows/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err68];
 }
@@ -2351,8 +2345,16 @@ vErrors.push(err68);
 }
 errors++;
 }
-if(data40.title === undefined){
-const err69 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
+}
+if(data.turningPoints !== undefined){
+let data40 = data.turningPoints;
+if(Array.isArray(data40)){
+const len3 = data40.length;
+for(let i4=0; i4<len3; i4++){
+let data41 = data40[i4];
+if(data41 && typeof data41 == "object" && !Array.isArray(data41)){
+if(data41.step === undefined){
+const err69 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
 if(vErrors === null){
 vErrors = [err69];
 }
@@ -2361,8 +2363,8 @@ vErrors.push(err69);
 }
 errors++;
 }
-if(data40.says === undefined){
-const err70 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
+if(data41.title === undefined){
+const err70 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
 if(vErrors === null){
 vErrors = [err70];
 }
@@ -2371,9 +2373,8 @@ vErrors.push(err70);
 }
 errors++;
 }
-for(const key6 in data40){
-if(!((((key6 === "step") || (key6 === "title")) || (key6 === "says")) || (key6 === "main"))){
-const err71 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key6},message:"must NOT have additional properties"};
+if(data41.says === undefined){
+const err71 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
 if(vErrors === null){
 vErrors = [err71];
 }
@@ -2382,11 +2383,9 @@ vErrors.push(err71);
 }
 errors++;
 }
-}
-if(data40.step !== undefined){
-let data41 = data40.step;
-if(!(((typeof data41 == "number") && (!(data41 % 1) && !isNaN(data41))) && (isFinite(data41)))){
-const err72 = {instancePath:instancePath+"/turningPoints/" + i4+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+for(const key6 in data41){
+if(!((((key6 === "step") || (key6 === "title")) || (key6 === "says")) || (key6 === "main"))){
+const err72 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key6},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err72];
 }
@@ -2395,9 +2394,11 @@ vErrors.push(err72);
 }
 errors++;
 }
-if((typeof data41 == "number") && (isFinite(data41))){
-if(data41 < 0 || isNaN(data41)){
-const err73 = {instancePath:instancePath+"/turningPoints/" + i4+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data41.step !== undefined){
+let data42 = data41.step;
+if(!(((typeof data42 == "number") && (!(data42 % 1) && !isNaN(data42))) && (isFinite(data42)))){
+const err73 = {instancePath:instancePath+"/turningPoints/" + i4+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err73];
 }
@@ -2406,13 +2407,9 @@ vErrors.push(err73);
 }
 errors++;
 }
-}
-}
-if(data40.title !== undefined){
-let data42 = data40.title;
-if(typeof data42 === "string"){
-if(func2(data42) < 1){
-const err74 = {instancePath:instancePath+"/turningPoints/" + i4+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+if((typeof data42 == "number") && (isFinite(data42))){
+if(data42 < 0 || isNaN(data42)){
+const err74 = {instancePath:instancePath+"/turningPoints/" + i4+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err74];
 }
@@ -2422,8 +2419,12 @@ vErrors.push(err74);
 errors++;
 }
 }
-else {
-const err75 = {instancePath:instancePath+"/turningPoints/" + i4+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
+}
+if(data41.title !== undefined){
+let data43 = data41.title;
+if(typeof data43 === "string"){
+if(func2(data43) < 1){
+const err75 = {instancePath:instancePath+"/turningPoints/" + i4+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err75];
 }
@@ -2433,9 +2434,8 @@ vErrors.push(err75);
 errors++;
 }
 }
-if(data40.says !== undefined){
-if(typeof data40.says !== "string"){
-const err76 = {instancePath:instancePath+"/turningPoints/" + i4+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+else {
+const err76 = {instancePath:instancePath+"/turningPoints/" + i4+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err76];
 }
@@ -2445,9 +2445,9 @@ vErrors.push(err76);
 errors++;
 }
 }
-if(data40.main !== undefined){
-if(true !== data40.main){
-const err77 = {instancePath:instancePath+"/turningPoints/" + i4+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
+if(data41.says !== undefined){
+if(typeof data41.says !== "string"){
+const err77 = {instancePath:instancePath+"/turningPoints/" + i4+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err77];
 }
@@ -2457,9 +2457,9 @@ vErrors.push(err77);
 errors++;
 }
 }
-}
-else {
-const err78 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data41.main !== undefined){
+if(true !== data41.main){
+const err78 = {instancePath:instancePath+"/turningPoints/" + i4+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err78];
 }
@@ -2471,12 +2471,24 @@ errors++;
 }
 }
 else {
-const err79 = {instancePath:instancePath+"/turningPoints",schemaPath:"#/properties/turningPoints/type",keyword:"type",params:{type: "array"},message:"must be array"};
+const err79 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err79];
 }
 else {
 vErrors.push(err79);
+}
+errors++;
+}
+}
+}
+else {
+const err80 = {instancePath:instancePath+"/turningPoints",schemaPath:"#/properties/turningPoints/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err80];
+}
+else {
+vErrors.push(err80);
 }
 errors++;
 }
@@ -2488,24 +2500,14 @@ errors = vErrors.length;
 }
 }
 if(data.findings !== undefined){
-let data46 = data.findings;
-if(Array.isArray(data46)){
-const len4 = data46.length;
+let data47 = data.findings;
+if(Array.isArray(data47)){
+const len4 = data47.length;
 for(let i5=0; i5<len4; i5++){
-let data47 = data46[i5];
-if(data47 && typeof data47 == "object" && !Array.isArray(data47)){
-if(data47.step === undefined){
-const err80 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
-if(vErrors === null){
-vErrors = [err80];
-}
-else {
-vErrors.push(err80);
-}
-errors++;
-}
-if(data47.title === undefined){
-const err81 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
+let data48 = data47[i5];
+if(data48 && typeof data48 == "object" && !Array.isArray(data48)){
+if(data48.step === undefined){
+const err81 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
 if(vErrors === null){
 vErrors = [err81];
 }
@@ -2514,8 +2516,8 @@ vErrors.push(err81);
 }
 errors++;
 }
-if(data47.says === undefined){
-const err82 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
+if(data48.title === undefined){
+const err82 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
 if(vErrors === null){
 vErrors = [err82];
 }
@@ -2524,9 +2526,8 @@ vErrors.push(err82);
 }
 errors++;
 }
-for(const key7 in data47){
-if(!((((key7 === "step") || (key7 === "title")) || (key7 === "says")) || (key7 === "main"))){
-const err83 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key7},message:"must NOT have additional properties"};
+if(data48.says === undefined){
+const err83 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
 if(vErrors === null){
 vErrors = [err83];
 }
@@ -2535,11 +2536,9 @@ vErrors.push(err83);
 }
 errors++;
 }
-}
-if(data47.step !== undefined){
-let data48 = data47.step;
-if(!(((typeof data48 == "number") && (!(data48 % 1) && !isNaN(data48))) && (isFinite(data48)))){
-const err84 = {instancePath:instancePath+"/findings/" + i5+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+for(const key7 in data48){
+if(!((((key7 === "step") || (key7 === "title")) || (key7 === "says")) || (key7 === "main"))){
+const err84 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key7},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err84];
 }
@@ -2548,9 +2547,11 @@ vErrors.push(err84);
 }
 errors++;
 }
-if((typeof data48 == "number") && (isFinite(data48))){
-if(data48 < 0 || isNaN(data48)){
-const err85 = {instancePath:instancePath+"/findings/" + i5+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data48.step !== undefined){
+let data49 = data48.step;
+if(!(((typeof data49 == "number") && (!(data49 % 1) && !isNaN(data49))) && (isFinite(data49)))){
+const err85 = {instancePath:instancePath+"/findings/" + i5+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err85];
 }
@@ -2559,13 +2560,9 @@ vErrors.push(err85);
 }
 errors++;
 }
-}
-}
-if(data47.title !== undefined){
-let data49 = data47.title;
-if(typeof data49 === "string"){
-if(func2(data49) < 1){
-const err86 = {instancePath:instancePath+"/findings/" + i5+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+if((typeof data49 == "number") && (isFinite(data49))){
+if(data49 < 0 || isNaN(data49)){
+const err86 = {instancePath:instancePath+"/findings/" + i5+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err86];
 }
@@ -2575,8 +2572,12 @@ vErrors.push(err86);
 errors++;
 }
 }
-else {
-const err87 = {instancePath:instancePath+"/findings/" + i5+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
+}
+if(data48.title !== undefined){
+let data50 = data48.title;
+if(typeof data50 === "string"){
+if(func2(data50) < 1){
+const err87 = {instancePath:instancePath+"/findings/" + i5+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err87];
 }
@@ -2586,9 +2587,8 @@ vErrors.push(err87);
 errors++;
 }
 }
-if(data47.says !== undefined){
-if(typeof data47.says !== "string"){
-const err88 = {instancePath:instancePath+"/findings/" + i5+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+else {
+const err88 = {instancePath:instancePath+"/findings/" + i5+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err88];
 }
@@ -2598,9 +2598,9 @@ vErrors.push(err88);
 errors++;
 }
 }
-if(data47.main !== undefined){
-if(true !== data47.main){
-const err89 = {instancePath:instancePath+"/findings/" + i5+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
+if(data48.says !== undefined){
+if(typeof data48.says !== "string"){
+const err89 = {instancePath:instancePath+"/findings/" + i5+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err89];
 }
@@ -2610,9 +2610,9 @@ vErrors.push(err89);
 errors++;
 }
 }
-}
-else {
-const err90 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data48.main !== undefined){
+if(true !== data48.main){
+const err90 = {instancePath:instancePath+"/findings/" + i5+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err90];
 }
@@ -2624,7 +2624,7 @@ errors++;
 }
 }
 else {
-const err91 = {instancePath:instancePath+"/findings",schemaPath:"#/properties/findings/type",keyword:"type",params:{type: "array"},message:"must be array"};
+const err91 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err91];
 }
@@ -2634,11 +2634,9 @@ vErrors.push(err91);
 errors++;
 }
 }
-if(data.outcome !== undefined){
-let data52 = data.outcome;
-if(data52 && typeof data52 == "object" && !Array.isArray(data52)){
-if(data52.says === undefined){
-const err92 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
+}
+else {
+const err92 = {instancePath:instancePath+"/findings",schemaPath:"#/properties/findings/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err92];
 }
@@ -2647,8 +2645,12 @@ vErrors.push(err92);
 }
 errors++;
 }
-if(data52.nodes === undefined){
-const err93 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "nodes"},message:"must have required property '"+"nodes"+"'"};
+}
+if(data.outcome !== undefined){
+let data53 = data.outcome;
+if(data53 && typeof data53 == "object" && !Array.isArray(data53)){
+if(data53.says === undefined){
+const err93 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
 if(vErrors === null){
 vErrors = [err93];
 }
@@ -2657,9 +2659,8 @@ vErrors.push(err93);
 }
 errors++;
 }
-for(const key8 in data52){
-if(!(((key8 === "says") || (key8 === "nodes")) || (key8 === "violates"))){
-const err94 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key8},message:"must NOT have additional properties"};
+if(data53.nodes === undefined){
+const err94 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "nodes"},message:"must have required property '"+"nodes"+"'"};
 if(vErrors === null){
 vErrors = [err94];
 }
@@ -2668,12 +2669,9 @@ vErrors.push(err94);
 }
 errors++;
 }
-}
-if(data52.says !== undefined){
-let data53 = data52.says;
-if(typeof data53 === "string"){
-if(func2(data53) < 1){
-const err95 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+for(const key8 in data53){
+if(!(((key8 === "says") || (key8 === "nodes")) || (key8 === "violates"))){
+const err95 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key8},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err95];
 }
@@ -2683,8 +2681,11 @@ vErrors.push(err95);
 errors++;
 }
 }
-else {
-const err96 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data53.says !== undefined){
+let data54 = data53.says;
+if(typeof data54 === "string"){
+if(func2(data54) < 1){
+const err96 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err96];
 }
@@ -2694,15 +2695,8 @@ vErrors.push(err96);
 errors++;
 }
 }
-if(data52.nodes !== undefined){
-let data54 = data52.nodes;
-if(data54 && typeof data54 == "object" && !Array.isArray(data54)){
-for(const key9 in data54){
-let data55 = data54[key9];
-if(data55 && typeof data55 == "object" && !Array.isArray(data55)){
-}
 else {
-const err97 = {instancePath:instancePath+"/outcome/nodes/" + key9.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/$defs/Outcome/properties/nodes/additionalProperties/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err97 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err97];
 }
@@ -2712,9 +2706,15 @@ vErrors.push(err97);
 errors++;
 }
 }
+if(data53.nodes !== undefined){
+let data55 = data53.nodes;
+if(data55 && typeof data55 == "object" && !Array.isArray(data55)){
+for(const key9 in data55){
+let data56 = data55[key9];
+if(data56 && typeof data56 == "object" && !Array.isArray(data56)){
 }
 else {
-const err98 = {instancePath:instancePath+"/outcome/nodes",schemaPath:"#/$defs/Outcome/properties/nodes/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err98 = {instancePath:instancePath+"/outcome/nodes/" + key9.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/$defs/Outcome/properties/nodes/additionalProperties/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err98];
 }
@@ -2724,9 +2724,9 @@ vErrors.push(err98);
 errors++;
 }
 }
-if(data52.violates !== undefined){
-if(typeof data52.violates !== "string"){
-const err99 = {instancePath:instancePath+"/outcome/violates",schemaPath:"#/$defs/Outcome/properties/violates/type",keyword:"type",params:{type: "string"},message:"must be string"};
+}
+else {
+const err99 = {instancePath:instancePath+"/outcome/nodes",schemaPath:"#/$defs/Outcome/properties/nodes/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err99];
 }
@@ -2736,9 +2736,9 @@ vErrors.push(err99);
 errors++;
 }
 }
-}
-else {
-const err100 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data53.violates !== undefined){
+if(typeof data53.violates !== "string"){
+const err100 = {instancePath:instancePath+"/outcome/violates",schemaPath:"#/$defs/Outcome/properties/violates/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err100];
 }
@@ -2748,10 +2748,9 @@ vErrors.push(err100);
 errors++;
 }
 }
-if(data.steps !== undefined){
-let data57 = data.steps;
-if(!(((typeof data57 == "number") && (!(data57 % 1) && !isNaN(data57))) && (isFinite(data57)))){
-const err101 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+}
+else {
+const err101 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err101];
 }
@@ -2760,9 +2759,11 @@ vErrors.push(err101);
 }
 errors++;
 }
-if((typeof data57 == "number") && (isFinite(data57))){
-if(data57 < 0 || isNaN(data57)){
-const err102 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data.steps !== undefined){
+let data58 = data.steps;
+if(!(((typeof data58 == "number") && (!(data58 % 1) && !isNaN(data58))) && (isFinite(data58)))){
+const err102 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err102];
 }
@@ -2771,16 +2772,27 @@ vErrors.push(err102);
 }
 errors++;
 }
-}
-}
-}
-else {
-const err103 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if((typeof data58 == "number") && (isFinite(data58))){
+if(data58 < 0 || isNaN(data58)){
+const err103 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err103];
 }
 else {
 vErrors.push(err103);
+}
+errors++;
+}
+}
+}
+}
+else {
+const err104 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err104];
+}
+else {
+vErrors.push(err104);
 }
 errors++;
 }

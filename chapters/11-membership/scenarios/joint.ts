@@ -65,7 +65,7 @@ export const changedAtOnce: Scenario = {
       'Unlike in Raft, a leader in this run may switch to any list of voters in one step.',
       () =>
         run.ask(
-          'D and E have caught up, so A appends the new configuration and uses it. How many nodes must store an entry now?',
+          'D and E have caught up, so A switches to the new list of voters. How many nodes must store an entry now?',
           'Any three of the five will do. A, D, and E are enough, and B and C know nothing about it.',
           ['Any three of the five', 'Any two of A, B, and C', 'All five of them'],
         ),
@@ -73,20 +73,20 @@ export const changedAtOnce: Scenario = {
         run.deliver('AppendEntriesReply', 'E', 'A');
         run.turningPoint(
           'A commits the change with D and E',
-          'Once D and E had caught up, A appended the list of five voters, and used it at once. Three of five store it, so it is committed, although B and C have never seen it.',
+          'A has put the new list of five voters into its log, and counts by it at once. A, D, and E store it, and are three of five, so it is committed. B and C have never seen it.',
         );
         run.beatUntilTimeout('B', 'A', 'D', 'E');
         run.ask(
-          'B and C still use the old configuration. B has not heard from A for a while and starts an election. Can it win?',
-          'B can win, because B and C are two of three. But A has committed an entry that neither of them stores.',
+          'B and C still use the old list. B has not heard from A for a while and starts an election. Can it win?',
+          'B can win. By its list, the voters are A, B, and C, and it needs only two of them.',
           yes,
         );
       },
     );
     run.deliver('RequestVoteReply', 'C', 'B');
     run.mainPoint(
-      'B is elected by the old voters',
-      "B and C still count three voters, so their two votes are a majority. It has no node in common with A's, and B leads without an entry that A has committed.",
+      'Two majorities have no node in common',
+      'A, D, and E are three of the new five. B and C are two of the old three, so they elect B. Both sides have counted correctly, and yet B leads without the entry that A has committed.',
     );
   },
   outcome: {

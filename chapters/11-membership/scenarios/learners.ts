@@ -85,22 +85,22 @@ export const tooSlow: Scenario = {
     run.change('A', 'A', 'B', 'C');
     run.turningPoint(
       'C is to join over a slow link',
-      'A new node must catch up before it may vote. A begins a catch-up round, in which C is to get everything that is in the log now.',
+      'A and B are the voters, and C must catch up before it may vote. A begins a catch-up round, in which C is to get everything that is in the log now.',
     );
     run.prologue(() => {
       for (let count = 0; count < 3; count++) {
         run.timeout('A', 'heartbeat');
         run.settle('A', 'B');
       }
-      run.note('Meanwhile, A takes a command.');
+      run.note('Meanwhile, A takes a command. Its message to B is lost.');
       run.request('A', 'x=1');
       run.drop('AppendEntries', 'A', 'B');
     });
     run.note("A's election timer runs out, and C has not replied yet.");
     run.timeout('A');
     run.turningPoint(
-      'An election timeout passes without a reply',
-      'That is how long followers wait for a silent leader, and A uses it as the limit for a round. Meanwhile, clients go on writing, so the log has grown by x=1.',
+      'The round is taking too long',
+      "C hasn't answered for an election timeout, which A uses as the limit for a round. Meanwhile, a client has written x=1. The message with it to B was lost, so it isn't committed.",
     );
     run.note('The message reaches C only after three heartbeats.');
     run.deliver('AppendEntries', 'A', 'C');
@@ -113,7 +113,7 @@ export const tooSlow: Scenario = {
     run.deliver('AppendEntries', 'A', 'C');
     run.note("C's reply is still on its way when A takes another command.");
     run.request('A', 'x=2');
-    run.note('That command does not reach the others yet.');
+    run.note('The messages with that command are lost, both to B and to C.');
     run.prologue(() => {
       for (const node of ['B', 'C']) run.drop('AppendEntries', 'A', node);
     });
@@ -125,7 +125,7 @@ export const tooSlow: Scenario = {
     run.deliver('AppendEntriesReply', 'C', 'A');
     run.mainPoint(
       'C finishes the round, but too slowly',
-      'The round took longer than an election timeout, and C already lacks x=2. As a voter, it might keep the others waiting. So A starts a second round.',
+      'The round took longer than an election timeout. A has taken x=2 since, and those messages to B and C were lost, too. As a voter, C might keep the others waiting, so A starts a second round.',
     );
     run.note('The second round is short, so C becomes a voter.', {
       A: { configuration: [['A', 'B', 'C']] },
@@ -133,7 +133,7 @@ export const tooSlow: Scenario = {
     run.settle('A', 'C');
     run.turningPoint(
       'A quick second round makes C a voter',
-      'This time, C had only x=2 to get, so A has made it a voter. A and C are two of three voters, so A commits the change and both writes. To save space, it replaces them with a snapshot of their result.',
+      'This time, C had only x=2 to get, so A has made it a voter. B still has neither write. But A and C are two of three voters, so A commits the change and both writes. To save space, it replaces them with a snapshot of their result.',
     );
   },
   outcome: {

@@ -273,7 +273,7 @@ export const oneAfterTheOther: Scenario = {
     stake:
       'Adding or removing one voter is safe, because every majority of the old list shares a node with every majority of the new one. But two such changes in quick succession add up to a big one. Here, an impatient administrator asks for the second before the first is committed, that is, safely stored on a majority.',
     teaches:
-      'Majorities are only sure to overlap if their lists differ by at most one voter. Once a change is committed, the nodes that missed it can no longer elect a leader by the old list, so the next change can begin (thesis §4.1). In the dissertation, an early request waits for that, while these nodes refuse it, and the administrator asks again.',
+      'If two lists differ by only one voter, their majorities always overlap. If they differ by two, they may not. Once a change is committed, the nodes that missed it can no longer elect a leader by the old list, so the next change can begin (thesis §4.1). In the dissertation, an early request waits for that, while these nodes refuse it, and the administrator asks again.',
   },
   ...ledByA(['A', 'B', 'C'], ['D']),
   script(run) {

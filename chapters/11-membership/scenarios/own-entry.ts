@@ -61,7 +61,7 @@ export const noOwnEntryFirst: Scenario = {
     split(run);
     run.turningPoint(
       "B leads, and doesn't know of A's change",
-      'In term 1, A began to add E, but only E got that entry. Then B was elected, and now the network splits. These are the rules as first published: a new leader may change the voters right away.',
+      'The voters were A, B, C, and D. In term 1, A added E, but only E got that entry. Then B, C, and D elected B, and now the network splits. By the rules as first published, B may change the voters right away.',
     );
     run.ask(
       'Only A and E store the configuration that adds E. B does not know about it, and is asked to remove A. By how many nodes will the configurations of A and B differ?',
@@ -75,7 +75,7 @@ export const noOwnEntryFirst: Scenario = {
     run.roundTrip('AppendEntries', 'B', 'C');
     run.turningPoint(
       'B removes A, and commits that with C',
-      'B now counts only B, C, and D, so two copies are enough. A counts all five nodes. Each leader changed only one voter, but their lists differ by two.',
+      'B now counts by B, C, and D, so two copies are enough. A still counts by all five. Each leader changed only one voter, but their lists differ by two, and each side is a majority of its own.',
     );
     run.beatUntilTimeout('A', 'B', 'C');
     run.note('A starts an election. It needs three of the five nodes in its configuration.');
@@ -88,7 +88,7 @@ export const noOwnEntryFirst: Scenario = {
     run.deliver('RequestVoteReply', 'E', 'A');
     run.mainPoint(
       "A is elected without B's committed entries",
-      'A times out and asks for votes. A, D, and E are three of its five voters, so it wins term 3. None of them has what B committed, because the two majorities have no node in common.',
+      'A had added E, and B has removed A. So A, D, and E are a majority for A, while B and C are one for B. A wins term 3 without asking any node that has what B committed.',
     );
   },
   outcome: {

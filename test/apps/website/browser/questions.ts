@@ -56,9 +56,9 @@ export const laterQuestions: Record<string, RegExp> = {
   'how many failures can five nodes tolerate':
     /#quorum|#raft-needs-an-odd|#availability|#how-many-nodes/,
   'explain figure 8': /06-.*(html$|#figure-8)|challenges\/figure-8/,
-  'removing the leader from the cluster': /11-.*#optional-remove-the-leader/,
+  'removing the leader from the cluster': /11-.*#remove-the-leader/,
   'what are non-voting members': /#learner|11-.*(#let-a-new-node|when-a-learner)/,
-  'transferring leadership': /#leadership-transfer|11-.*#optional-hand-over/,
+  'transferring leadership': /#leadership-transfer|11-.*#hand-over/,
   'why fsync before replying': /#fsync|08-.*#(the-idea|what-it-takes)/,
   'are heartbeats empty AppendEntries': /#heartbeat|04-.*step-1|myths\/index.html$/,
   'speed up decrementing nextIndex': /05-.*#(skip-a-whole|on-the-leader|the-idea)/,
