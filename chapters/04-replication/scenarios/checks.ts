@@ -21,7 +21,7 @@ export const entryBefore: Scenario = {
     stake:
       "All nodes must apply the same commands in the same order. But a follower's log can be as long as the leader's, and still hold a different command, left over from an old leader. The leader can't send its whole log with every message. How does the follower notice?",
     teaches:
-      'Each message names the entry before the new ones, by its index and its term, and a follower accepts the message only if it has that entry. That entry got into the log by the same check, and so did the one before it. So one comparison covers the whole log up to there (Log Matching, §5.3). The check only finds a difference; chapter 5 repairs it.',
+      "Each message names the entry before the new ones, by its index and its term, and a follower accepts the message only if it has that entry. So every entry is stored right after the same one as in the leader's log, and one comparison covers the whole log up to there (Log Matching, §5.3). The check only finds a difference; chapter 5 repairs it.",
   },
   challenge: 'different-commands',
   ...startAfter(replication, ['A', 'B', 'C'], (run) => elect(run, 'A', 'C'), {

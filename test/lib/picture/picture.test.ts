@@ -67,6 +67,21 @@ test('joint consensus has two groups, each with its own count', (t) => {
   t.end();
 });
 
+test('each side of a partition names its voters, if the sides count by different ones', (t) => {
+  has(t, drawn('11-membership', 'changed-at-once'), 'a majority', 'of ABCDE', 'of ABC');
+  has(t, drawn('11-membership', 'no-own-entry-first', 1), 'no majority', 'of ABCD');
+  const joint = drawn('11-membership', 'joint-consensus', 14);
+  t.equal(joint[joint.indexOf('no majority') + 1], 'of ABC', 'only the group that is lacking');
+  t.notOk(drawn('11-membership', 'changed-at-once', 2).includes('of ABC'));
+  t.end();
+});
+
+test('the consistency check shows the entry that a message names, and why it fails', (t) => {
+  has(t, drawn('04-replication', 'entry-before', 1), 'y=1 after index 3, term 2', 'compared');
+  has(t, drawn('04-replication', 'entry-before', 4), 'no: mine is of term 1');
+  t.end();
+});
+
 test('a run about an election draws no logs, clients, or disks', (t) => {
   const words = drawn('07-prevote', 'clean-pre-vote');
   t.deepEqual(
