@@ -28,9 +28,14 @@ export function sayNode(world: World, node: NodeId): string {
 /** A longer log would not be listened to. */
 const mostEntries = 12;
 
-function sayRow({ node, lastIncludedIndex, entries, deleted }: Row): string {
+function sayRow({ node, lastIncludedIndex, entries, deleted, state }: Row): string {
+  const isSaved = (state.snapshot?.lastIncludedIndex ?? 0) >= lastIncludedIndex;
   const parts = [
-    ...(lastIncludedIndex > 0 ? [`a snapshot up to index ${lastIncludedIndex}`] : []),
+    ...(lastIncludedIndex > 0
+      ? [
+          `${isSaved ? 'a snapshot' : 'neither a snapshot nor entries'} up to index ${lastIncludedIndex}`,
+        ]
+      : []),
     ...entries
       .slice(-mostEntries)
       .map(

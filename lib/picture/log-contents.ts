@@ -59,6 +59,13 @@ export function rowsOf(scene: Scene): Row[] {
       ...{ ...row, role, nextIndex, state },
       deleted: deleted
         .filter(({ index }) => index > row.lastIncludedIndex)
+        // A faulty node can replace an entry and keep those after it.
+        .filter(
+          ({ index, term, command }) =>
+            !row.entries.some(
+              (kept) => kept.index === index && kept.term === term && kept.command === command,
+            ),
+        )
         .sort((a, b) => a.index - b.index),
       lastNextIndex: earlier[place]?.nextIndex,
       unsafeFrom: safeLogOf(row.node)?.firstDifference(log) ?? Infinity,

@@ -83,7 +83,7 @@ export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {
       [`## ${anchorsOf(trace, from, step)}${place === 0 ? '' : `${place}. `}${markdown(title)}`],
       says ? [markdown(says)] : [],
       [image(`${title}. ${sayScene(scene)}`, file)],
-      standing ? [`*${markdown(standing)}*`] : [],
+      standing && !says.includes(standing) ? [`*${markdown(standing)}*`] : [],
       between(from, step),
     );
   });

@@ -95,6 +95,14 @@ export const clients: readonly Harm[] = [
       replicate(run, 'A', 'y=1', 'B');
       readX(run, 'A', 'B', 'Ann reads x and gets aa, although only one a was ever appended.', 1);
     },
+    repair: {
+      does: 'lastApplied is the last entry that is already applied. While it is less than commitIndex, first add 1 to it, and then apply the entry at that index.',
+      here: 'A executes x+=a once, so Ann reads “a”.',
+      paper: 'Raft paper, §5.3; Figure 2, the first rule for “All Servers”',
+      rules: ['apply-committed'],
+      alsoCheck:
+        'that you skip no entry when commitIndex jumps by more than 1, and that you count log indexes from 1',
+    },
   },
   {
     property: machineFollowsLog,
@@ -110,6 +118,14 @@ export const clients: readonly Harm[] = [
       exchange(run, 'AppendEntries', 'A', 'B');
       readX(run, 'A', 'B', 'Ann reads x and gets aa, although she meant to append one a.');
     },
+    repair: {
+      does: 'Check for a repeat when you apply an entry, because a command can be in the log twice. For each client, keep the number of its last executed command and the result. If an entry has that number again, answer with that result, and execute nothing.',
+      here: 'A executes the first copy and skips the second, so Ann reads “a”.',
+      paper: 'Raft paper, §8; dissertation, §6.3',
+      rules: ['apply-committed'],
+      alsoCheck:
+        'that the state machine changes only when a committed entry is applied or a snapshot is loaded',
+    },
   },
   {
     property: machinesAgree,
@@ -118,6 +134,9 @@ export const clients: readonly Harm[] = [
     nodes: three,
     script(run) {
       asksTwice(run);
+      run.note('B stores both copies, so A commits them. It answers “a” both times.', {
+        A: { commitIndex: 3 },
+      });
       exchange(run, 'AppendEntries', 'A', 'B');
       run.note(
         "A remembers Ann's last command in her session, so it has skipped the second copy, and x is a. B has no sessions and executes both, so there x is aa.",
@@ -131,6 +150,14 @@ export const clients: readonly Harm[] = [
         'C',
         'Ann reads x at the new leader and gets aa, although she meant to append one a.',
       );
+    },
+    repair: {
+      does: 'Make the sessions part of the state machine. Every node updates them and skips repeats as it applies entries, whatever its role. Only answering the client is left to the leader.',
+      here: 'B skips the second copy, as A did, so Ann reads “a”.',
+      paper: 'Raft paper, §2 and §8; dissertation, §6.3',
+      rules: ['apply-committed'],
+      alsoCheck:
+        "that applying an entry depends on nothing but the entry and the state machine: not on a clock, a random number, or the node's role",
     },
   },
   {
@@ -147,6 +174,14 @@ export const clients: readonly Harm[] = [
       run.note('A is cut off before any other node stores x=1.');
       leadApart(run, 'B', 'C');
       replicate(run, 'B', readByAnn, 'C');
+    },
+    repair: {
+      does: 'Tell a client that its command is done only after its entry is committed and applied. Until then, another leader may replace the entry.',
+      here: 'A never tells Ann that x=1 is done, so it is no contradiction that B finds no value.',
+      paper: 'Raft paper, §5.3; Figure 2, the second rule for “Leaders”',
+      rules: ['append-command', 'apply-committed'],
+      alsoCheck:
+        'that the entry that you apply is the one that the client is waiting for. After a change of leader, another command can have its index',
     },
   },
   {
@@ -167,15 +202,39 @@ export const clients: readonly Harm[] = [
 
       run.request('B', appendByAnn);
     },
+    repair: {
+      does: "When you execute a command, save its result in the client's session, with its number. Do that on every node, since a retry may go to a new leader. Answer a repeat with the saved result.",
+      here: "B finds the result “a” in Ann's session, and answers with that.",
+      paper: 'Raft paper, §8; dissertation, §6.3',
+      rules: ['apply-committed', 'answer-again'],
+      alsoCheck:
+        'that you answer with the saved result, not with the value that the key has by now',
+    },
   },
   {
     property: readsAreFresh,
     mistake: 'A new leader answers a read before it has committed an entry of its own term.',
     ...fromLesson(chapter, 'read-too-early'),
+    repair: {
+      does: 'A new leader has every committed entry, but may not know which ones those are. So answer no read from the state machine until an entry of your own term is committed; that is what the no-op is for. Until then, let a read wait, or send it through the log.',
+      here: "B puts Ann's read in its log, after x=1 and the no-op, and does not answer yet.",
+      paper: 'Raft paper, §8; dissertation, §6.4, step 1',
+      rules: ['read-by-index', 'append-command'],
+      alsoCheck:
+        'that you answer only after you have applied everything that was committed when the read arrived',
+    },
   },
   {
     property: readsAreConfirmed,
     mistake: 'A leader answers a read without checking that it still leads.',
     ...fromLesson(chapter, 'stale-read'),
+    repair: {
+      does: 'Before you answer a read, send a new round of heartbeats, and wait until a majority, you included, has replied in your term. That shows that no later leader had been elected when the read arrived.',
+      here: "A's heartbeats reach nobody, so A keeps Ann waiting, and does not give her the old value.",
+      paper: 'Raft paper, §8; dissertation, §6.4, step 3',
+      rules: ['read-by-index', 'answer-reads'],
+      alsoCheck:
+        'that you count only replies to messages that you sent after the read arrived, and each follower once',
+    },
   },
 ];

@@ -70,6 +70,14 @@ export const disks: readonly Harm[] = [
     property: writtenBeforeSaid,
     mistake: 'A follower acknowledges entries before it writes them to disk.',
     ...fromLesson(chapter, 'reply-too-early'),
+    repair: {
+      does: 'Write first, and reply only when the write is on disk. A reply is a promise that has to outlast a crash.',
+      here: 'B crashes after the write and before the reply. A gets no acknowledgment, so it does not tell the client that x=1 is done.',
+      paper: 'Raft paper, Figure 2, “Persistent state”',
+      rules: ['append-entries', 'acknowledge'],
+      alsoCheck:
+        'currentTerm and votedFor: they must be on disk before you grant a vote or ask for one',
+    },
   },
   {
     property: startsFromDisk,
@@ -82,6 +90,14 @@ export const disks: readonly Harm[] = [
         () => run.crash('B'),
         'B comes back in term 0. Its vote for A is on its disk, but it does not look there.',
       ),
+    repair: {
+      does: 'On a restart, load currentTerm, votedFor, and the log from disk before you handle any message. Start with term 0 and an empty log only on the very first boot.',
+      here: 'B comes back in term 1 with its vote for A, so it refuses C.',
+      paper: 'Raft paper, Figure 2, “Persistent state”; dissertation, §3.8',
+      rules: [],
+      alsoCheck:
+        'that nothing in your startup code resets votedFor after it is loaded, as a shared “become follower” function might',
+    },
   },
   {
     property: voteStaysOnDisk,
@@ -105,6 +121,14 @@ export const disks: readonly Harm[] = [
       };
       votesTwice(run, crash, "B's disk says that it has not voted in term 1.");
     },
+    repair: {
+      does: 'Write the new term and the cleared vote in one atomic write. If that takes two writes, write the term first. The disk must never hold the old term without its vote.',
+      here: "B comes back in term 2, so it refuses C's request from term 1.",
+      paper:
+        'Raft paper, Figure 2, “Persistent state”. The order of the writes is not spelled out there',
+      rules: ['adopt-newer-term'],
+      alsoCheck: 'that stepping down within a term leaves votedFor as it is',
+    },
   },
   {
     property: committedIsOnDisk,
@@ -123,6 +147,15 @@ export const disks: readonly Harm[] = [
       run.restart('A');
       connect(run, 'A', 'C');
       elect(run, 'A', 'C');
+    },
+    repair: {
+      does: "Count a copy toward a majority only when it is on disk, the leader's own included. The simplest way is to finish your write before you send the entry.",
+      here: "x=1 is on A's disk before A commits it, so A still has it after the restart.",
+      paper:
+        'Raft paper, Figure 2, “Persistent state”; dissertation, §10.2.1, on writing and sending in parallel',
+      rules: ['append-command'],
+      alsoCheck:
+        'that the leader writes every entry that it creates, also a no-op, and that followers write before they acknowledge',
     },
   },
   {
@@ -146,9 +179,17 @@ export const disks: readonly Harm[] = [
 
       run.crashAfter(afterFirstWrite);
       run.deliver('AppendEntries', 'A', 'B');
+      run.note('B has only what is on its disk, so it no longer has the x=1 that it acknowledged.');
       run.restart('B');
       connect(run, 'B', 'C');
       elect(run, 'B', 'C');
+    },
+    repair: {
+      does: 'Leave the entries that you already have on disk. Cut the log only at a real conflict (same index, different term), and append only what is missing. A crash can come between any two writes.',
+      here: 'B only adds x=2, so x=1 is still on its disk after the crash.',
+      paper: 'Raft paper, §5.3; Figure 2, steps 3 and 4 of AppendEntries, and “Persistent state”',
+      rules: ['append-entries', 'truncate-conflict'],
+      alsoCheck: 'that you never save the log by emptying it and then writing it again',
     },
   },
   {
@@ -171,6 +212,13 @@ export const disks: readonly Harm[] = [
       run.restart('C');
       run.note('With its next event, C applies what it believes to be committed.');
       run.timeout('C');
+    },
+    repair: {
+      does: "You don't have to write commitIndex at all: it can restart at 0, and the node learns it again. If you do write it, write the entries up to that index first.",
+      here: 'C writes only the term and the entries. It comes back with commitIndex 0, and applies nothing yet.',
+      paper: 'Raft paper, Figure 2, “Volatile state on all servers”; dissertation, §3.8',
+      rules: ['append-entries', 'learn-commit-index'],
+      alsoCheck: 'that the commitIndex that you write is never beyond the last entry on disk',
     },
   },
   {
@@ -196,6 +244,13 @@ export const disks: readonly Harm[] = [
       // To step down takes two effects, and the second entry takes another.
       run.crashAfter(2 + afterFirstWrite + 1);
       deliverLatest(run, 'AppendEntries', 'B', 'A');
+    },
+    repair: {
+      does: 'At a conflict, first delete the conflicting entry and all that follow it from disk, and then write the new entries. Or do both in one atomic write. Then a crash leaves a short log at worst, never a mixed one.',
+      here: "A deletes x=1, x=2, and x=3 before it writes B's entries, so x=3 cannot outlive the crash.",
+      paper: 'Raft paper, §5.3; Figure 2, steps 3 and 4 of AppendEntries, in that order',
+      rules: ['truncate-conflict', 'append-entries'],
+      alsoCheck: 'that you cut the log on disk whenever you cut it in memory',
     },
   },
 ];

@@ -60,6 +60,13 @@ export const elections: readonly Harm[] = [
 
       run.roundTrip('RequestVote', 'C', 'B');
     },
+    repair: {
+      does: 'Adopt the term of a message only if it is greater than currentTerm. Refuse a request from an older term, and put currentTerm in the reply.',
+      here: 'B stays in term 2 and refuses C, so only A leads term 1.',
+      paper: 'Raft paper, §5.1; Figure 2, “All Servers” and step 1 of RequestVote',
+      rules: ['adopt-newer-term', 'refuse-stale-candidate'],
+      alsoCheck: 'every line that sets currentTerm, also those that handle a reply or a restart',
+    },
   },
   {
     property: leadersAreElected,
@@ -77,6 +84,14 @@ export const elections: readonly Harm[] = [
       run.timeout('C');
       run.roundTrip('RequestVote', 'C', 'D');
     },
+    repair: {
+      does: 'Lead only with the votes of more than half of all voters, the candidate included. Half is not enough, because the other half can elect somebody else.',
+      here: 'A and C each have two of the three votes that they need, so both stay candidates.',
+      paper: 'Raft paper, §5.2; Figure 2, “Candidates”',
+      rules: ['become-leader', 'count-vote'],
+      alsoCheck:
+        'that you count each voter once, only if it grants its vote, and only in the term of this election',
+    },
   },
   {
     property: voteCountsOnce,
@@ -90,6 +105,14 @@ export const elections: readonly Harm[] = [
       );
 
       run.roundTrip('RequestVote', 'C', 'B');
+    },
+    repair: {
+      does: 'Set votedFor when you grant a vote. For the rest of that term, refuse every other candidate.',
+      here: 'B remembers its vote for A and refuses C, so only A leads term 1.',
+      paper: 'Raft paper, §5.2; Figure 2, step 2 of RequestVote',
+      rules: ['grant-vote'],
+      alsoCheck:
+        'that only a newer term clears votedFor, and that a candidate records its vote for itself',
     },
   },
   {
@@ -110,6 +133,14 @@ export const elections: readonly Harm[] = [
       run.timeout('C');
       run.note('B has x=1 and C does not, so B should refuse. But it votes for C.');
       run.roundTrip('RequestVote', 'C', 'B');
+    },
+    repair: {
+      does: 'Before you vote, compare the last entries of the two logs. The log whose last entry has the later term is more up to date; if the terms are equal, the longer log is. Refuse a candidate whose log is less up to date than yours.',
+      here: 'B refuses C, whose log is empty, so C does not win.',
+      paper: 'Raft paper, §5.4.1; Figure 2, step 2 of RequestVote',
+      rules: ['grant-vote'],
+      alsoCheck:
+        'that you compare the terms before the lengths, and use the term of your last entry, not currentTerm',
     },
   },
   {
@@ -134,6 +165,14 @@ export const elections: readonly Harm[] = [
         C: { role: 'leader' },
       });
       proposeToB(run, 'C', 'x=2');
+    },
+    repair: {
+      does: 'Write the accepted value and its term to disk, and only then reply.',
+      here: 'B still knows x=1 after its restart and reports it, so C has to propose x=1, too.',
+      paper: 'Paxos Made Simple, §2.5',
+      rules: ['accept'],
+      alsoCheck:
+        'that the write comes before the reply, and that it happens again for each later proposal that you accept',
     },
   },
 ];

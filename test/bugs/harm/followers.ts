@@ -50,13 +50,15 @@ const commitWhatIsStored = refine(chapter4.learnCommitIndex, {
 });
 
 /** A commits two entries with B. Then a message that has only the first one reaches B. */
-function lateMessage(run: Run, meanwhile?: () => void): void {
+function lateMessage(run: Run, although: string, meanwhile?: () => void): void {
   leadApart(run, 'A', 'B');
   run.note("A's message with x=1 is delayed, and the next one, with x=1 and x=2, overtakes it.");
   run.request('A', 'x=1');
   replicate(run, 'A', 'x=2', 'B');
   meanwhile?.();
-  run.note('The delayed message arrives. Nothing in it conflicts with x=2, but B deletes it.');
+  run.note(
+    `The delayed message arrives. Nothing in it conflicts with x=2, but B deletes that entry, although ${although}.`,
+  );
   run.deliver('AppendEntries', 'A', 'B');
   connect(run, 'B', 'C');
   elect(run, 'B', 'C');
@@ -81,6 +83,12 @@ function overwritesC(run: Run, note: string): void {
   elect(run, 'C', 'A');
 }
 
+const deleteOnlyConflicts =
+  'Delete entries only from the first one that conflicts with the message: same index, different term. If none conflicts, append what is missing and keep the rest, because the message may be an old one.';
+
+const commitUpToTheMessage =
+  'When you accept an AppendEntries whose leaderCommit is greater than your commitIndex, advance to the smaller of leaderCommit and the index of the last new entry, which is prevLogIndex plus the number of entries in the message. Never lower commitIndex.';
+
 export const followers: readonly Harm[] = [
   {
     property: staleEntriesAreRejected,
@@ -94,6 +102,13 @@ export const followers: readonly Harm[] = [
         run,
         'A has not heard of term 2, and still sends x=1. C should reject a leader of term 1, but it replaces x=2 with that entry.',
       );
+    },
+    repair: {
+      does: 'Before anything else, compare the term of an AppendEntries with currentTerm. If it is older, change nothing, and reply false with your own term.',
+      here: "C rejects A's message and keeps x=2, so it still has that entry when it is elected.",
+      paper: 'Raft paper, §5.1; Figure 2, step 1 of AppendEntries',
+      rules: ['refuse-stale-leader'],
+      alsoCheck: 'that your handler returns after it has sent the rejection',
     },
   },
   {
@@ -114,18 +129,43 @@ export const followers: readonly Harm[] = [
         'The message has term 2, so C takes A for the leader of that term, and replaces x=2 with x=1.',
       );
     },
+    repair: {
+      does: 'Send AppendEntries only while you are the leader. Check that each time you send, because a timer can still fire after you have stepped down.',
+      here: 'A sends nothing when its heartbeat timer runs out, so C keeps x=2.',
+      paper: 'Raft paper, §5.1; Figure 2, “All Servers” and “Leaders”',
+      rules: ['send-heartbeats'],
+      alsoCheck:
+        'retries after a rejection, and that a leader that adopts a newer term becomes a follower in the same step',
+    },
   },
   {
     property: matchIndexIsTrue,
     ...fromZoo('always-cut-after-prev'),
     nodes: three,
-    script: lateMessage,
+    script: (run) => lateMessage(run, "A's matchIndex says that B stores it"),
+    repair: {
+      does: deleteOnlyConflicts,
+      here: "B finds that it already has x=1, and keeps x=2. So A's matchIndex stays true, and B has x=2 when it is elected.",
+      paper: 'Raft paper, §5.3; Figure 2, steps 3 and 4 of AppendEntries',
+      rules: ['truncate-conflict', 'append-entries'],
+      alsoCheck:
+        "the leader: after a success, matchIndex is prevLogIndex plus the number of entries in that request, not the length that the leader's log has by now",
+    },
   },
   {
     property: committedStays,
     ...fromZoo('always-cut-after-prev'),
     nodes: three,
-    script: (run) => lateMessage(run, () => beat(run, 'A', 'B')),
+    script: (run) =>
+      lateMessage(run, 'a heartbeat has told it that x=2 is committed', () => beat(run, 'A', 'B')),
+    repair: {
+      does: deleteOnlyConflicts,
+      here: 'B finds that it already has x=1, and keeps x=2, so it has both entries when it is elected.',
+      paper: 'Raft paper, §5.3; Figure 2, steps 3 and 4 of AppendEntries',
+      rules: ['truncate-conflict', 'append-entries'],
+      alsoCheck:
+        'that a heartbeat without entries deletes nothing. If a real conflict hits a committed entry, the mistake came earlier, in voting or in committing',
+    },
   },
   {
     property: onlyConflictsDelete,
@@ -143,6 +183,14 @@ export const followers: readonly Harm[] = [
       run.timeout('B');
       run.roundTrip('RequestVote', 'B', 'C');
     },
+    repair: {
+      does: 'Keep your log when your role or your term changes. An entry after your commitIndex may be committed without your knowing it. Delete an entry only when the current leader sends one that conflicts with it, or with one before it.',
+      here: 'B keeps x=1 as a candidate, so it has that entry when it is elected.',
+      paper: 'Raft paper, §5.3; Figure 2, step 3 of AppendEntries',
+      rules: ['start-election'],
+      alsoCheck:
+        'every other line that shortens the log, such as after a heartbeat or a failed consistency check',
+    },
   },
   {
     property: onlyLeadersCreate,
@@ -152,13 +200,21 @@ export const followers: readonly Harm[] = [
     script(run) {
       leadApart(run, 'A', 'B');
       run.note(
-        'A client asks B, which is only a follower. B should send it to A, but appends x=1 itself.',
+        'A client asks B, which is only a follower. B should refer the client to A, but appends x=1 itself.',
       );
       run.request('B', 'x=1');
       run.note(
         "Another client asks A for x=2. Nodes compare entries only by index and term, so none will ever notice that A's entry is not B's.",
       );
       run.request('A', 'x=2');
+    },
+    repair: {
+      does: "Append a client's command only if you are the leader. Otherwise, refuse it, and tell the client who leads if you know.",
+      here: "B refers the client to A, so the only entry with index 1 and term 1 is A's.",
+      paper: 'Raft paper, §5.3 and §8; Figure 2, “Leaders”',
+      rules: ['append-command'],
+      alsoCheck:
+        'that a candidate refuses commands, too, and so does a leader that has stepped down',
     },
   },
   {
@@ -175,6 +231,14 @@ export const followers: readonly Harm[] = [
       run.request('C', 'x=2');
       run.note("C's first entry reaches D, which applies it at once, too.");
       deliverLatest(run, 'AppendEntries', 'C', 'D');
+    },
+    repair: {
+      does: `A follower cannot tell by itself what is committed. ${commitUpToTheMessage}`,
+      here: 'leaderCommit is 0, so B stores x=1 but does not apply it, and D does the same with x=2.',
+      paper: 'Raft paper, §5.3; Figure 2, step 5 of AppendEntries',
+      rules: ['learn-commit-index'],
+      alsoCheck:
+        'that you take the minimum of the two numbers, not the maximum, and that only a leader commits by counting copies',
     },
   },
   {
@@ -194,6 +258,14 @@ export const followers: readonly Harm[] = [
       );
       run.deliver('AppendEntries', 'A', 'C');
     },
+    repair: {
+      does: commitUpToTheMessage,
+      here: 'C commits and applies only the three entries that it has.',
+      paper: 'Raft paper, §5.3; Figure 2, step 5 of AppendEntries',
+      rules: ['learn-commit-index'],
+      alsoCheck:
+        'that you update commitIndex only after the consistency check has passed and the entries are appended',
+    },
   },
   {
     property: onlyMatchingEntriesCount,
@@ -210,6 +282,14 @@ export const followers: readonly Harm[] = [
         "C's first heartbeat says that index 1 is committed. A has another entry there, but does not compare, and applies its own.",
       );
       run.deliver('AppendEntries', 'C', 'A');
+    },
+    repair: {
+      does: 'Treat a heartbeat like any other AppendEntries. If your log has no entry with prevLogTerm at prevLogIndex, reject it, and leave commitIndex alone.',
+      here: "A's entry 1 is from term 1 and C's is from term 2, so A rejects the heartbeat and applies nothing.",
+      paper: 'Raft paper, §5.3; Figure 2, steps 2 and 5 of AppendEntries',
+      rules: ['check-consistency', 'learn-commit-index'],
+      alsoCheck:
+        'that you limit commitIndex by the last index that the message covers, not by the end of your own log',
     },
   },
 ];

@@ -19,11 +19,26 @@ interface Mistaken {
   readonly knownAs?: { readonly variant: string } | { readonly without: Part };
 }
 
+/** It has to make sense to a student whose node has no rules, or other ones. */
+interface Repair {
+  /** What the right code does, in the paper's words. */
+  readonly does: string;
+  /** What the chapter's own node makes of the same acts. It follows “With that repair,”. */
+  readonly here: string;
+  /** Where that is written. The Raft paper is the extended one. */
+  readonly paper: string;
+  /** The rules of the chapter to compare with. None if the repair is outside of the rules. */
+  readonly rules: readonly string[];
+  /** Where to look for a different mistake that fails the same check. It follows “check”. */
+  readonly alsoCheck: string;
+}
+
 export interface Harm extends Mistaken, ClusterOptions, Pick<Scenario, 'shows'> {
   /** The check that the mistake breaks on its way to the harm. */
   readonly property: Property;
   /** One sentence: what the node does wrong. */
   readonly mistake: string;
+  readonly repair: Repair;
   /** Unless it names its turning points, it has a note on the step that breaks the check. */
   readonly script: (run: Run) => void;
 }
@@ -48,7 +63,10 @@ export function fromZoo(name: string): Mistaken & Pick<Harm, 'mistake'> {
 }
 
 /** The run in which a lesson shows a mistake, with the node that makes it. */
-export function fromLesson(name: string, scenario: string): Omit<Harm, 'property' | 'mistake'> {
+export function fromLesson(
+  name: string,
+  scenario: string,
+): Omit<Harm, 'property' | 'mistake' | 'repair'> {
   const chapter = chapterNamed(name);
   const { nodes, start, script, variant, shows } = scenarioOf(chapter, scenario);
   if (variant === undefined) throw new Error(`expected a variant to run ${scenario}`);

@@ -73,6 +73,13 @@ export const leaders: readonly Harm[] = [
       leadsAgain(run);
       commitsWithD(run);
     },
+    repair: {
+      does: 'Each time a node becomes leader, set matchIndex to 0 and nextIndex to its last log index + 1 for every follower. Since it last led, any log may have changed, even its own.',
+      here: 'A counts only itself and D. That is two of five, so it commits nothing.',
+      paper: 'Raft paper, Figure 2, “Volatile state on leaders”',
+      rules: ['become-leader'],
+      alsoCheck: "that matchIndex starts at 0, not at the end of the leader's log",
+    },
   },
   {
     property: oldRepliesCountForNothing,
@@ -91,6 +98,14 @@ export const leaders: readonly Harm[] = [
       run.deliver('AppendEntriesReply', 'B', 'A');
       commitsWithD(run);
     },
+    repair: {
+      does: 'Use a reply to AppendEntries only if you still lead the term in which you sent the request. An older reply is about a log that you may no longer have.',
+      here: "A does not count B's reply from term 1. It counts only itself and D, so it commits nothing.",
+      paper: 'Raft paper, §5.1, on stale terms. Figure 2 does not spell this out for replies',
+      rules: ['count-acknowledgment'],
+      alsoCheck:
+        'rejections: one that answers a request from an earlier term can carry your current term',
+    },
   },
   {
     property: commitNeedsMajority,
@@ -103,6 +118,14 @@ export const leaders: readonly Harm[] = [
         { A: { commitIndex: 2 } },
       );
       storedByMinority(run);
+    },
+    repair: {
+      does: 'Advance commitIndex to an entry of your own term only when more than half of all nodes store it. Count yourself, and each follower whose matchIndex is at least that index.',
+      here: 'x=1 is on two of five nodes, so A does not commit it, and does not tell the client that it is done.',
+      paper: 'Raft paper, §5.3; Figure 2, the last rule for “Leaders”',
+      rules: ['advance-commit-index'],
+      alsoCheck:
+        'that you count by matchIndex, not by nextIndex or by the number of replies, and that nodes that are down count toward the size of the cluster',
     },
   },
   {
@@ -132,6 +155,14 @@ export const leaders: readonly Harm[] = [
         "C's last entry is from term 2, and B's is from term 1, so C's log counts as newer.",
       );
       elect(run, 'C', 'B');
+    },
+    repair: {
+      does: 'Count copies only for an entry whose term is currentTerm. Once that entry is committed, so are all entries before it.',
+      here: 'A waits for its no-op of term 3 to reach a majority, which never happens. C still wins, but x=1 and x=2 were never committed.',
+      paper: 'Raft paper, §5.4.2 and Figure 8; Figure 2, the last rule for “Leaders”',
+      rules: ['advance-commit-index'],
+      alsoCheck:
+        'that you test the term of the entry that you are about to commit, not that of your last entry',
     },
   },
 ];

@@ -47,6 +47,14 @@ export const leases: readonly Harm[] = [
       exchange(run, 'RequestVote', 'C', 'B');
       staleRead(run, 'A', 'C', 'B');
     },
+    repair: {
+      does: 'If leaders answer reads from a lease, grant no vote within the minimum election timeout of hearing from a leader, unless that leader has asked for the election. The lease counts on that. Check it for the real vote, too, not only for the pre-vote.',
+      here: 'B refuses C, so C is not elected, and nobody commits x=2 while A trusts its lease.',
+      paper: 'Raft paper, §6; dissertation, §4.2.3 and §6.4.1',
+      rules: ['grant-vote'],
+      alsoCheck:
+        'a node that has just restarted: it may have replied to a leader right before the crash, so it has to wait, too',
+    },
   },
   {
     property: noLeaseAfterTransfer,
@@ -73,6 +81,13 @@ export const leases: readonly Harm[] = [
         'C',
         ' But a lease holds only while nobody votes, and A itself has asked for an election.',
       );
+    },
+    repair: {
+      does: 'Give up your lease before you send TimeoutNow, and use none for the rest of your term, since that message can arrive at any time. Confirm each read with a majority instead.',
+      here: "A sends a round of heartbeats for Ann's read, and does not answer from its old state.",
+      paper: "Ongaro's dissertation, §3.10 and §6.4.1",
+      rules: ['send-timeout-now', 'read-by-lease'],
+      alsoCheck: 'that neither new replies nor an aborted transfer bring the lease back',
     },
   },
   {
@@ -110,6 +125,14 @@ export const leases: readonly Harm[] = [
       run.note('A votes although it hears from B, because C says that the leader wants it.');
       exchange(run, 'RequestVote', 'C', 'A');
       staleRead(run, 'B', 'C', 'A');
+    },
+    repair: {
+      does: 'Treat TimeoutNow like any other request: do not act on one whose term is older than currentTerm. Only its sender has given up a lease, and a later leader has not.',
+      here: 'C is in term 2, so it ignores the message from term 1. B stays the leader, and C commits nothing.',
+      paper: 'Raft paper, §5.1; dissertation, §3.10 and §4.2.3',
+      rules: ['obey-timeout-now'],
+      alsoCheck:
+        "that a candidate claims the leader's permission only in the one election that TimeoutNow has started",
     },
   },
 ];

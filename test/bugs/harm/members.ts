@@ -53,16 +53,41 @@ export const members: readonly Harm[] = [
       run.note('By its log, A needs three of four votes. But it still counts two of three.');
       elect(run, 'A', 'C');
     },
+    repair: {
+      does: 'Always use the latest configuration in your log, committed or not. If that entry is deleted, go back to the one before it, which may be in your snapshot.',
+      here: 'A counts four voters again. With only C on its side, it has two of four, and is not elected.',
+      paper: 'Raft paper, §6; dissertation, §4.1',
+      rules: ['use-configuration'],
+      alsoCheck:
+        'that a configuration takes effect when it is appended, not when it is committed, and that you find it again after a restart',
+    },
   },
   {
     property: oneChangeAtATime,
     mistake: 'A new leader changes the voters before it has committed an entry of its own term.',
     ...fromLesson(chapter, 'no-own-entry-first'),
+    repair: {
+      does: 'As a new leader, commit an entry of your own term, such as the no-op, before you add or remove a voter. After that, no node can win with an uncommitted configuration from an earlier term that you lack.',
+      here: 'B refuses to remove A, because it has not committed its no-op, and cannot with C alone. A still wins, but B has committed nothing that A lacks.',
+      paper:
+        "Ongaro's dissertation, §4.1, as Ongaro corrected it on the raft-dev mailing list in 2015",
+      rules: ['begin-change'],
+      alsoCheck:
+        'that you start no change while the latest configuration in your log is uncommitted',
+    },
   },
   {
     property: changesOverlap,
     mistake: 'A leader adds several voters in one step, without a joint configuration.',
     ...fromLesson(chapter, 'changed-at-once'),
+    repair: {
+      does: 'Add or remove one voter at a time, or else go through a joint configuration. While that is in force, elections and commits need a majority of the old voters and a majority of the new voters.',
+      here: 'A appends a joint configuration, and cannot commit it without B or C. So B lacks no committed entry when it wins.',
+      paper: 'Raft paper, §6 and Figures 10 and 11; dissertation, §4.1 and §4.3',
+      rules: ['enter-joint', 'change-one'],
+      alsoCheck:
+        'that you treat replacing a voter as two changes, and leave a joint configuration only after it is committed',
+    },
   },
   {
     property: everyGroupCommits,
@@ -77,15 +102,26 @@ export const members: readonly Harm[] = [
       run.note(
         'A appends x=1, and is asked to add D. The voters are still A, B, and C, because D has to catch up first.',
       );
-      run.note('D acknowledges x=1, and A commits it. But of the three voters, only A has it.', {
-        A: { commitIndex: 2 },
-      });
+      run.note(
+        'D acknowledges x=1, and A commits it, although of those three only A has it. D has now caught up, so in the same step A makes it the fourth voter. Two of four are no majority either.',
+        {
+          A: { commitIndex: 2 },
+        },
+      );
 
       run.change('A', ...four);
       exchange(run, 'AppendEntries', 'A', 'D');
       exchange(run, 'AppendEntries', 'A', 'D');
       run.note('B and C are a majority of the voters that they know, and neither stores x=1.');
       elect(run, 'B', 'C');
+    },
+    repair: {
+      does: 'To commit, count only the voters of your latest configuration. A node that is catching up gets entries, but its copies do not count until it is a voter.',
+      here: 'A makes D a voter, but does not commit x=1, which is on only two of the four voters.',
+      paper: 'Raft paper, §6; dissertation, §4.2.1',
+      rules: ['advance-commit-index'],
+      alsoCheck:
+        'that a joint configuration needs a majority of each group, and that a leader that is removing itself does not count its own copy toward the new group',
     },
   },
   {
@@ -114,6 +150,14 @@ export const members: readonly Harm[] = [
       replicate(run, 'A', 'x=2', 'D', 'E');
       run.note('C would need three of five votes. But it still counts two of three.');
       elect(run, 'C', 'B');
+    },
+    repair: {
+      does: 'Store in each snapshot the latest configuration as of its last index, and send it along. When you install a snapshot, use that configuration, unless the log that you keep has a later one.',
+      here: 'C learns that there are five voters. With only B on its side, it has two of five, and is not elected.',
+      paper: 'Raft paper, §7; dissertation, §5.1 and Figure 5.3',
+      rules: ['install-snapshot', 'use-configuration'],
+      alsoCheck:
+        'that a snapshot does not get a configuration from after its last index, which may still be deleted',
     },
   },
 ];

@@ -42,6 +42,14 @@ export const snapshots: readonly Harm[] = [
     mistake:
       'A node discards entries on its disk before it writes the snapshot that replaces them.',
     ...fromLesson(chapter, 'log-gone-first'),
+    repair: {
+      does: 'Write the snapshot to disk first, and only then discard the entries up to its last index. Or do both in one atomic write.',
+      here: "B's disk holds the entries or their snapshot whenever it crashes, so B gets back to x=2 and y=3.",
+      paper: 'Raft paper, §7 and Figure 12; dissertation, §5.1',
+      rules: ['compact-log'],
+      alsoCheck:
+        "that you discard no further than the snapshot's last index, which is lastApplied, not commitIndex or the end of the log",
+    },
   },
   {
     property: snapshotIsTrue,
@@ -49,7 +57,7 @@ export const snapshots: readonly Harm[] = [
     nodes: three,
     script(run) {
       leadApart(run, 'A', 'B');
-      run.note('Ann asks A to append a to x. The answer will not reach her.');
+      run.note('Ann asks A to append a to x, which gives a.');
 
       replicate(run, 'A', appendByAnn, 'B');
       run.note(
@@ -61,9 +69,17 @@ export const snapshots: readonly Harm[] = [
       run.note('A continues from its snapshot, so it no longer knows anything of Ann.');
       run.restart('A');
       lead(run, 'A', 'B');
-      run.note('Ann sends the same command again.');
+      run.note('Ann sends the same command again, as a client does if an answer is lost.');
       replicate(run, 'A', appendByAnn, 'B');
       readX(run, 'A', 'B', 'Ann reads x and gets aa, although she meant to append one a.');
+    },
+    repair: {
+      does: "Put everything in the snapshot that applying entries has built: the keys and values, and each client's session. Restore all of it after a restart, and when you install a snapshot.",
+      here: "A still has Ann's session after its restart. It answers her retry with the saved result, and she reads “a”.",
+      paper: 'Raft paper, §7 and §8; dissertation, §6.3',
+      rules: ['compact-log', 'install-snapshot'],
+      alsoCheck:
+        'that the snapshot is a copy that later commands cannot change, and that its last index is that of the last entry applied',
     },
   },
   {
@@ -100,6 +116,13 @@ export const snapshots: readonly Harm[] = [
       connect(run, 'B', 'C');
       elect(run, 'B', 'C');
     },
+    repair: {
+      does: "Look in your log for an entry with the snapshot's lastIncludedIndex and lastIncludedTerm. If it is there, keep the entries after it: you may have acknowledged them already.",
+      here: 'C keeps x=4, so it would not vote for B, which lacks that entry.',
+      paper: 'Raft paper, §7; Figure 13, step 6',
+      rules: ['discard-log'],
+      alsoCheck: 'that those entries also stay on disk, and keep their indexes',
+    },
   },
   {
     property: snapshotsReplaceConflicts,
@@ -122,6 +145,14 @@ export const snapshots: readonly Harm[] = [
         "B's snapshot replaces A's log up to index 4. It conflicts with that log, so the rest must go, too. But A keeps it.",
       );
       run.deliver('InstallSnapshot', 'B', 'A');
+    },
+    repair: {
+      does: 'When you install a snapshot, look in your log for an entry with its lastIncludedIndex and lastIncludedTerm. If there is none, discard the whole log, also the entries after that index.',
+      here: "A's entry 4 is from term 1 and the snapshot's is from term 2, so A discards x=4 with the rest.",
+      paper: 'Raft paper, §7; Figure 13, steps 6 and 7',
+      rules: ['discard-log'],
+      alsoCheck:
+        'that you compare the terms before you drop the entries up to that index, and that the log on disk is discarded, too',
     },
   },
   {
@@ -146,6 +177,15 @@ export const snapshots: readonly Harm[] = [
       run.deliver('InstallSnapshot', 'A', 'C');
       leadApart(run, 'C', 'B');
       replicate(run, 'C', readByAnn, 'B');
+    },
+    repair: {
+      does: "If a snapshot's lastIncludedIndex is not beyond your commitIndex, reply to it, but install nothing. You already have everything that it holds, and maybe more.",
+      here: 'C keeps x=1 in its state machine, so Ann reads 1.',
+      paper:
+        'Raft paper, §7; Figure 13, step 6. The figure does not spell out a snapshot whose last entry you have already discarded',
+      rules: ['skip-old-snapshot'],
+      alsoCheck:
+        'that you also skip a snapshot that is older than your own, not only one that is the same',
     },
   },
 ];

@@ -135,6 +135,34 @@ test('a run of harm names its mistake once, has words under each heading, and sa
   t.end();
 });
 
+test('a run of harm opens with how things stand, and ends with the repair, also in the stepper', (t) => {
+  const traces = within('traces/harm').filter((file) => file.endsWith('.trace.jsonl'));
+  t.ok(traces.length > 40);
+  const faulty = traces.filter((file) => {
+    const text = textOf(file.replace('.trace.jsonl', '.md'));
+    const opening = text.split('\n## ')[1];
+    return !(
+      /The nodes are [^.]*\. (. leads term \d|Nobody leads)\./.test(opening) &&
+      !/elects? |mistake/.test(sectionsIn(text)[0].says + sectionsIn(text)[0].title) &&
+      text.split('The nodes are').length === 2 &&
+      text.split('\n## ').at(-1).startsWith('The repair\n') &&
+      readTrace(join(root, file)).header.outcome.says.includes('The repair: ')
+    );
+  });
+  t.deepEqual(faulty, []);
+  t.end();
+});
+
+test('a picture shows no entry as deleted that a node has kept, and no snapshot that it lacks', (t) => {
+  const shown = (name: string) => textOf(`traces/harm/${name}.svg`);
+  t.match(
+    shown('a-snapshot-replaces-a-log-that-conflicts-with-it.step-35'),
+    /Log of A: a snapshot up to index 4, x=4 of term 1\./,
+  );
+  t.match(shown('the-snapshot-covers-what-the-log-lacks.step-16'), /Log of B: neither a snapshot/);
+  t.end();
+});
+
 test('an alarm points at the entries that are wrong, even if no two nodes have applied different ones', (t) => {
   for (const [run, title, marked] of [
     ['a-committed-entry-is-in-the-log', 'A missing entry was applied', 'A4,C4'],
