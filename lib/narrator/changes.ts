@@ -41,12 +41,13 @@ function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
   const phrases: VerbPhrase[] = [];
   const [old, log] = [logOf(before), logOf(after)];
   const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
-  if (from <= old.lastIndex) phrases.push(['delete', sayEntries(from, old.lastIndex, old)]);
-  const appended = from <= log.lastIndex && sayEntries(from, log.lastIndex, log);
+  const term = after.currentTerm;
+  if (from <= old.lastIndex) phrases.push(['delete', sayEntries(from, old.lastIndex, old, term)]);
+  const appended = from <= log.lastIndex && sayEntries(from, log.lastIndex, log, term);
   if (appended) phrases.push(['append', appended]);
   const [first, last] = [(before.commitIndex ?? 0) + 1, after.commitIndex ?? 0];
   if (first > last) return phrases;
-  const committed = sayEntries(first, last, logWith(last, before, after));
+  const committed = sayEntries(first, last, logWith(last, before, after), term);
   // Two entries may go by the same words.
   phrases.push(['commit', committed === appended && first !== from ? `entry ${first}` : committed]);
   return phrases;
@@ -101,12 +102,16 @@ export function sayPhrases(phrases: readonly VerbPhrase[], areSeveral = false): 
     : list(said);
 }
 
-/** A single entry goes by its command. */
-export function sayEntries(first: number, last: number, log: Log): string {
+/** A single entry goes by its command. Every term has a no-op, so one that is not from `currentTerm` names its own. */
+export function sayEntries(first: number, last: number, log: Log, currentTerm?: number): string {
   const only = first === last ? log.entryAt(first) : undefined;
   if (only?.configuration)
     return `the ${only.configuration.length > 1 ? 'joint' : 'new'} configuration`;
-  if (only?.command) return only.command === noOp ? 'the no-op' : only.command;
+  if (only?.command === noOp)
+    return (currentTerm ?? only.term) === only.term
+      ? 'the no-op'
+      : `the no-op of term ${only.term}`;
+  if (only?.command) return only.command;
   if (last > first + 1) return `entries ${first} to ${last}`;
   return first === last ? `entry ${first}` : `entries ${first} and ${last}`;
 }

@@ -124,6 +124,18 @@ export function sayChangesIn(moments: readonly Moment[]): string {
   const settledAt = (of: (moment: Moment) => unknown) =>
     moments.findLastIndex((moment) => !sameContent(of(moment), of(last)));
   const leads = ({ role }: NodeState) => Number(role === 'leader');
+  const newestTerm = Math.max(...statesIn(world).map(({ currentTerm = 0 }) => currentTerm));
+  /** A node that is left in an older term may go on for long, but its sentence belongs where it took its role in that term. */
+  const toldAt = (id: NodeId) => {
+    const { currentTerm = 0 } = world.states[id] ?? {};
+    const roleAt = settledAt(({ world: { states } }) => [
+      states[id]?.role,
+      states[id]?.currentTerm,
+    ]);
+    return currentTerm < newestTerm && roleAt >= 0 && !world.down.has(id)
+      ? roleAt
+      : settledAt((moment) => phrasesBetween(first, moment, id));
+  };
   const nodes = alike(
     statesIn(world).sort((a, b) => leads(b) - leads(a)),
     ({ id }) => phrasesBetween(first, last, id),
@@ -132,16 +144,21 @@ export function sayChangesIn(moments: readonly Moment[]): string {
     .slice(0, mostSentences)
     .map(([ids, phrases]) => ({
       says: `${list(ids)} ${sayPhrases(phrases, ids.length > 1)}.`,
-      step: Math.min(...ids.map((id) => settledAt((moment) => phrasesBetween(first, moment, id)))),
+      step: Math.min(...ids.map(toldAt)),
+      term: Number(/(?:in|to) term (\d+)/.exec(sayPhrases(phrases))?.[1]),
     }));
   const linksIn = (moment: Moment) => [...moment.world.cut].sort();
   const split = islandsOf(world).length > 1 ? 'The network splits.' : sayCuts(world);
   const network = {
     says: world.cut.size === 0 ? 'The network heals.' : split,
     step: settledAt(linksIn),
+    term: NaN,
   };
   return [...(sameContent(linksIn(first), linksIn(last)) ? [] : [network]), ...nodes]
     .sort((one, other) => one.step - other.step)
-    .map(({ says }) => says)
+    .map(({ says, term }, place, all) =>
+      // Messages can be late. An older term after a newer one would look like a slip of ours.
+      all.slice(0, place).some((earlier) => earlier.term > term) ? `Only then, ${says}` : says,
+    )
     .join(' ');
 }

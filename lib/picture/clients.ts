@@ -24,20 +24,38 @@ const personPx = 38;
 const paddingPx = 8;
 const iconPx = 15;
 
-export function sayAsked({ command, isRetry }: Exchange): string {
+interface Shown extends Exchange {
+  /** True for a read that was answered before a write that is done by now. Side by side, it would look like a stale read. */
+  readonly isPast?: boolean;
+}
+
+const isOvertaken = (read: Exchange, all: readonly Exchange[]): boolean =>
+  read.status === 'done' &&
+  isRead(read.command) &&
+  all.some(
+    ({ status, command, changedAt }) =>
+      status === 'done' &&
+      changedAt > read.changedAt &&
+      !isRead(command) &&
+      keyOf(command) === keyOf(read.command),
+  );
+
+export function sayAsked({ command, isRetry, isPast }: Shown): string {
   const [, target] = /^leader (.*)/.exec(command) ?? [];
   if (target) return `let ${target} lead`;
+  if (isPast) return `read ${command.slice(0, -1)} earlier`;
   if (isRead(command)) return `read ${command.slice(0, -1)}${isRetry ? ' again' : ''}`;
   if (isRetry) return `${command} again`;
   return keyOf(command) && !command.includes(' ') ? `write ${command}` : shortCommand(command);
 }
 
-export function sayTold({ status, command, result, leaderId, node }: Exchange): string {
+export function sayTold({ status, command, result, leaderId, node, isPast }: Shown): string {
   if (status === 'waiting' || status === 'answered') return status;
   if (status === 'planned') return 'not sent';
   if (status === 'abandoned') return 'no answer';
   if (status === 'refused') return leaderId && leaderId !== node ? `ask ${leaderId}` : 'refused';
   const says = sayResult(command, result);
+  if (isPast) return says.replace(/ (is|has) /, (_, verb) => (verb === 'is' ? ' was ' : ' had '));
   return isRead(command)
     ? says
     : says
@@ -55,12 +73,12 @@ const looks = {
   refused: { paint: color('muted'), icon: (at: Box) => cross(at, 3.5, color('muted')) },
 };
 
-const bubbleWidthOf = (exchange: Exchange): number =>
+const bubbleWidthOf = (exchange: Shown): number =>
   2 * paddingPx +
   Math.max(widthOf(sayAsked(exchange), askFont), widthOf(sayTold(exchange), toldFont) + iconPx);
 
 /** The exchanges that are worth the room, the most important first: what contradicts, then the latest. */
-export function exchangesShown({ exchanges, contradiction }: Moment): Exchange[] {
+export function exchangesShown({ exchanges, contradiction }: Moment): Shown[] {
   const isMarked = ({ askedAt }: Exchange) =>
     Number(contradiction?.answers?.includes(askedAt) ?? false);
   const latest = exchanges.toSorted((a, b) => b.changedAt - a.changedAt || b.askedAt - a.askedAt);
@@ -80,13 +98,14 @@ export function exchangesShown({ exchanges, contradiction }: Moment): Exchange[]
         each.status === 'abandoned' && exchanges.indexOf(each) < exchanges.length - 2;
       return isMarked(each) || !(isOutdated || isForgotten) || each.changedAt === newest?.changedAt;
     })
-    .sort((a, b) => isMarked(b) - isMarked(a));
+    .sort((a, b) => isMarked(b) - isMarked(a))
+    .map((each) => ({ ...each, isPast: !isMarked(each) && isOvertaken(each, exchanges) }));
 }
 
 /** `strip` is their room, and `room` what their lines may cross. */
 export function drawClients(moment: Moment, nodes: readonly PlacedNode[], strip: Box, room: Box) {
   const wanted = exchangesShown(moment).slice(0, 3);
-  const widthsOf = (some: readonly Exchange[]) =>
+  const widthsOf = (some: readonly Shown[]) =>
     some.map((each) => personPx + bubbleWidthOf(each) + 4);
   // Two always get their place, if need be with fewer words.
   const shown = sum(widthsOf(wanted)) > strip.width ? wanted.slice(0, 2) : wanted;
@@ -107,7 +126,8 @@ export function drawClients(moment: Moment, nodes: readonly PlacedNode[], strip:
     // The person stands on the side of the node.
     const side = (node?.at.x ?? 0) < box.x ? -1 : 1;
     const isMarked = moment.contradiction?.answers?.includes(exchange.askedAt) ?? false;
-    const paint = isMarked ? color('bad') : looks[exchange.status].paint;
+    const usual = exchange.isPast ? color('muted') : looks[exchange.status].paint;
+    const paint = isMarked ? color('bad') : usual;
     const at = { x: box.x + (side * (box.width - personPx)) / 2, y: box.y };
     const [route] = node ? routesOf({ at, boxes: [box] }, node, nodes, room, 0) : [];
     return {
@@ -126,7 +146,7 @@ export function drawClients(moment: Moment, nodes: readonly PlacedNode[], strip:
 }
 
 function drawClient(
-  exchange: Exchange,
+  exchange: Shown,
   width: number,
   side: number,
   paint: string,
@@ -137,7 +157,7 @@ function drawClient(
   const bubble = { x: (-side * personPx) / 2, y: 0, width: width - personPx, height: 38 };
   const roomPx = bubble.width - 2 * paddingPx + 6;
   const told = fitted(sayTold(exchange), toldFont, roomPx - iconPx);
-  const icon = isMarked ? exclamation : looks[status].icon;
+  const icon = isMarked ? exclamation : exchange.isPast ? undefined : looks[status].icon;
   const before = icon ? iconPx : 0;
   const iconAt = { ...bubble, x: bubble.x - (widthOf(told, toldFont) + before) / 2 + 4, y: 8 };
   const edge = bubble.x + (side * bubble.width) / 2;

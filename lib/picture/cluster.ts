@@ -10,7 +10,7 @@ import { cracksBetween, drawGrouping, groupingOf, labelPxOf } from './groups.ts'
 import { unequal } from './icons.ts';
 import { layoutOf, leastHeight } from './layout.ts';
 import type { PlacedParcel } from './messages.ts';
-import { drawParcel, drawWay, placeParcels } from './messages.ts';
+import { drawParcel, drawSignKey, drawWay, placeParcels } from './messages.ts';
 import type { PlacedNode } from './node.ts';
 import { cellOf, placeNode } from './node.ts';
 import { drawLinks, routesOf } from './routes.ts';
@@ -108,6 +108,8 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
       nodes.map(({ shape }) => shape),
     ),
     group({}, parcels.map(drawParcel)),
+    // A message that moves explains itself.
+    group({}, !wayOf && drawSignKey(parcels, taken, sky)),
     group({}, clients, topics.majorities && drawTallies(scene, tallies, nodes, counts)),
   ];
   return { shapes, nodes, parcels, damage };

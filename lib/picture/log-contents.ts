@@ -36,7 +36,9 @@ export function rowsOf(scene: Scene): Row[] {
   const leads = (world: World) => leaderIn(world.states, world.down)?.currentTerm;
   const earlier =
     leads(since) === leads(moment.world) ? logRows(since.states, since.states, since.down) : [];
-  return logRows(leftStates, since.states).flatMap((row, place) => {
+  // What a node knew to be committed is gone with its memory, but a contradiction may be about just that.
+  const forgetful = [...down].filter((id) => marksOf(scene).every(({ node }) => node !== id));
+  return logRows(leftStates, since.states, new Set(forgetful)).flatMap((row, place) => {
     const state = leftStates[row.node];
     if (!state) return [];
     const log = logOf(state);

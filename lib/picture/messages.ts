@@ -7,7 +7,16 @@ import type { Message } from '../node/contract.ts';
 import { isReply } from '../node/contract.ts';
 import { color, termColor } from './colors.ts';
 import type { Box, Curve, Size } from './geometry.ts';
-import { contains, degreesOn, overlaps, partOf, pointOn } from './geometry.ts';
+import {
+  boxFrom,
+  contains,
+  degreesOn,
+  leftOf,
+  overlaps,
+  partOf,
+  pointOn,
+  topOf,
+} from './geometry.ts';
 import { arrowhead, camera, cross, hourglass } from './icons.ts';
 import type { PlacedNode } from './node.ts';
 import type { Parcel } from './parcels.ts';
@@ -145,12 +154,59 @@ export function drawWay(parcel: PlacedParcel): Shapes {
     return [path(curved(partOf(route, 0, way)), stroke(paint, 1.3, '3 4'))];
   if (!label)
     return [
-      path(curved(partOf(route, Math.max(0, way - 0.3), way)), {
+      path(curved(partOf(route, 0, way)), {
         ...stroke(paint, 1.3),
         opacity: '0.4',
       }),
     ];
   return [path(curved(route), stroke(paint, 1.3)), arrowhead(route.to, degreesOn(route, 1), paint)];
+}
+
+/** Says what the signs without words are, in the free corner or at the free edge that comes first. */
+export function drawSignKey(
+  parcels: readonly PlacedParcel[],
+  taken: readonly Box[],
+  room: Box,
+): Shapes {
+  const fates = parcels.flatMap(({ label, fate }) => (label ? [] : fate));
+  const quiet = { size: 11, fill: color('muted'), anchor: 'start' } as const;
+  const signs = [
+    fates.some((fate) => fate === 'flying' || fate === 'held') && {
+      says: 'message in flight',
+      sign: arrowhead({ x: 2, y: 0 }, 0, color('muted')),
+    },
+    fates.includes('lost') && { says: 'lost message', sign: cross(origin, 4) },
+  ].filter((each) => each !== false);
+  if (signs.length === 0) return [];
+  const width = Math.max(...signs.map(({ says }) => widthOf(says, quiet))) + 27;
+  const height = signs.length * 15 + 5;
+  const boxes = [...taken, ...parcels.map(({ box }) => box)];
+  const place = [0, 1, 0.1, 0.9, 0.2, 0.8, 0.35, 0.65, 0.5]
+    .flatMap((down) =>
+      [0, 1, 0.5].map((across) =>
+        boxFrom(
+          leftOf(room) + across * (room.width - width),
+          topOf(room) + down * (room.height - height),
+          width,
+          height,
+        ),
+      ),
+    )
+    .find((box) => boxes.every((other) => !overlaps(box, other)));
+  if (!place) return [];
+  return [
+    // Lines may pass beneath it.
+    rect(place, 5, { fill: color('paper'), ...stroke(color('line'), 1) }),
+    signs.map(({ says, sign }, row) =>
+      part(
+        'key',
+        says,
+        { x: leftOf(place) + 10, y: topOf(place) + 10 + row * 15 },
+        sign,
+        text(says, { x: 11, y: 0 }, quiet),
+      ),
+    ),
+  ];
 }
 
 /** A request is outlined, and a reply is filled. */

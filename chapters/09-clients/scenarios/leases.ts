@@ -176,7 +176,7 @@ export const noLeaseYet: Scenario = {
   },
   repeats: 'read-too-early',
   nodes: ['A', 'B', 'C'],
-  shows: { leases: false, majorities: false },
+  shows: { majorities: false },
   script(run) {
     lead(run, 'A', 'B');
     run.request('A', setByAnn);

@@ -82,6 +82,43 @@ test('the consistency check shows the entry that a message names, and why it fai
   t.end();
 });
 
+test('a read that a write has overtaken does not look like a stale read, but a stale read does', (t) => {
+  has(t, drawn('09-clients', 'read-by-lease', 43), 'read x earlier', 'x was 1');
+  t.notOk(drawn('09-clients', 'stale-read').includes('x was 1'));
+  t.end();
+});
+
+test('a node that has crashed knows of no committed entry', (t) => {
+  const key = 'filled: known to be committed';
+  has(t, drawn('08-persistence', 'whole-cluster', 2), key);
+  t.notOk(drawn('08-persistence', 'whole-cluster', 3).includes(key));
+  t.end();
+});
+
+test('a new leader holds its lease before it may use it', (t) => {
+  has(t, drawn('09-clients', 'no-lease-yet', 28), 'holds a lease');
+  t.notOk(drawn('09-clients', 'no-lease-yet', 27).includes('holds a lease'));
+  t.end();
+});
+
+test('an arrow without words has a key', (t) => {
+  const chapter = chapterNamed('05-conflict-backoff');
+  const { trace } = runsOf(chapter).find(({ scenario }) => scenario.name === 'figure-8');
+  for (const width of [340, 736]) {
+    const wrong = trace.steps.filter(({ step }) => {
+      const { shape, parcels } = pictureOf(sceneOf(chapter, trace, step), width);
+      const isBare = parcels.some(({ label, fate }) => !label && fate === 'flying');
+      return isBare !== JSON.stringify(shape).includes('message in flight');
+    });
+    t.deepEqual(
+      wrong.map(({ step }) => step),
+      [],
+      `${width} px`,
+    );
+  }
+  t.end();
+});
+
 test('a run about an election draws no logs, clients, or disks', (t) => {
   const words = drawn('07-prevote', 'clean-pre-vote');
   t.deepEqual(
