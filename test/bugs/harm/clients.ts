@@ -119,7 +119,7 @@ export const clients: readonly Harm[] = [
       readX(run, 'A', 'B', 'Ann reads x and gets aa, although she meant to append one a.');
     },
     repair: {
-      does: 'Check for a repeat when you apply an entry, because a command can be in the log twice. For each client, keep the number of its last executed command and the result. If an entry has that number again, answer with that result, and execute nothing.',
+      does: 'Check for a repeat when you apply an entry, because a command can be in the log twice. For each client, keep the number of its last executed command and the result. If an entry has that number again, answer with that result, and execute nothing. Do not execute an older number either.',
       here: 'A executes the first copy and skips the second, so Ann reads “a”.',
       paper: 'Raft paper, §8; dissertation, §6.3',
       rules: ['apply-committed'],

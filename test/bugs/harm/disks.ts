@@ -71,7 +71,7 @@ export const disks: readonly Harm[] = [
     mistake: 'A follower acknowledges entries before it writes them to disk.',
     ...fromLesson(chapter, 'reply-too-early'),
     repair: {
-      does: 'Write first, and reply only when the write is on disk. A reply is a promise that has to outlast a crash.',
+      does: 'Write new entries first, and acknowledge them only when the write is on disk. A reply is a promise that has to outlast a crash.',
       here: 'B crashes after the write and before the reply. A gets no acknowledgment, so it does not tell the client that x=1 is done.',
       paper: 'Raft paper, Figure 2, “Persistent state”',
       rules: ['append-entries', 'acknowledge'],

@@ -86,7 +86,7 @@ export const elections: readonly Harm[] = [
     },
     repair: {
       does: 'Lead only with the votes of more than half of all voters, the candidate included. Half is not enough, because the other half can elect somebody else.',
-      here: 'A and C each have two of the three votes that they need, so both stay candidates.',
+      here: 'A and C stay candidates: each has two votes, and needs three.',
       paper: 'Raft paper, §5.2; Figure 2, “Candidates”',
       rules: ['become-leader', 'count-vote'],
       alsoCheck:

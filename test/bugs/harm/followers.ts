@@ -164,7 +164,7 @@ export const followers: readonly Harm[] = [
       paper: 'Raft paper, §5.3; Figure 2, steps 3 and 4 of AppendEntries',
       rules: ['truncate-conflict', 'append-entries'],
       alsoCheck:
-        'that a heartbeat without entries deletes nothing. If a real conflict hits a committed entry, the mistake came earlier, in voting or in committing',
+        'that a heartbeat without entries deletes nothing. If a real conflict hits a committed entry, look earlier: at voting, at committing, and at what survives a crash',
     },
   },
   {
@@ -234,7 +234,7 @@ export const followers: readonly Harm[] = [
     },
     repair: {
       does: `A follower cannot tell by itself what is committed. ${commitUpToTheMessage}`,
-      here: 'leaderCommit is 0, so B stores x=1 but does not apply it, and D does the same with x=2.',
+      here: 'B stores x=1 but does not apply it, because leaderCommit is 0. D does the same with x=2.',
       paper: 'Raft paper, §5.3; Figure 2, step 5 of AppendEntries',
       rules: ['learn-commit-index'],
       alsoCheck:
@@ -285,7 +285,7 @@ export const followers: readonly Harm[] = [
     },
     repair: {
       does: 'Treat a heartbeat like any other AppendEntries. If your log has no entry with prevLogTerm at prevLogIndex, reject it, and leave commitIndex alone.',
-      here: "A's entry 1 is from term 1 and C's is from term 2, so A rejects the heartbeat and applies nothing.",
+      here: "A sees that its entry 1 is from term 1 and C's is from term 2, so it rejects the heartbeat and applies nothing.",
       paper: 'Raft paper, §5.3; Figure 2, steps 2 and 5 of AppendEntries',
       rules: ['check-consistency', 'learn-commit-index'],
       alsoCheck:

@@ -121,7 +121,7 @@ export const leaders: readonly Harm[] = [
     },
     repair: {
       does: 'Advance commitIndex to an entry of your own term only when more than half of all nodes store it. Count yourself, and each follower whose matchIndex is at least that index.',
-      here: 'x=1 is on two of five nodes, so A does not commit it, and does not tell the client that it is done.',
+      here: 'A does not commit x=1, which is on only two of five nodes, and the client is not told that it is done.',
       paper: 'Raft paper, §5.3; Figure 2, the last rule for “Leaders”',
       rules: ['advance-commit-index'],
       alsoCheck:

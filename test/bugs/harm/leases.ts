@@ -128,7 +128,7 @@ export const leases: readonly Harm[] = [
     },
     repair: {
       does: 'Treat TimeoutNow like any other request: do not act on one whose term is older than currentTerm. Only its sender has given up a lease, and a later leader has not.',
-      here: 'C is in term 2, so it ignores the message from term 1. B stays the leader, and C commits nothing.',
+      here: 'C ignores the message from term 1, because it is in term 2. B stays the leader, and C commits nothing.',
       paper: 'Raft paper, §5.1; dissertation, §3.10 and §4.2.3',
       rules: ['obey-timeout-now'],
       alsoCheck:

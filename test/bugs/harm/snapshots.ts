@@ -148,7 +148,7 @@ export const snapshots: readonly Harm[] = [
     },
     repair: {
       does: 'When you install a snapshot, look in your log for an entry with its lastIncludedIndex and lastIncludedTerm. If there is none, discard the whole log, also the entries after that index.',
-      here: "A's entry 4 is from term 1 and the snapshot's is from term 2, so A discards x=4 with the rest.",
+      here: "A sees that its entry 4 is from term 1 and the snapshot's is from term 2, so it discards x=4 with the rest.",
       paper: 'Raft paper, §7; Figure 13, steps 6 and 7',
       rules: ['discard-log'],
       alsoCheck:
