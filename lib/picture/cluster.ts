@@ -1,12 +1,13 @@
 // Draws the cluster: clients at the top, the nodes in their groups with the messages between them, and the counts below.
 
+import { islandsOf } from '../cluster/world.ts';
 import type { Tally } from '../moment/tallies.ts';
 import { clientsPx, drawClients } from './clients.ts';
 import { color } from './colors.ts';
 import type { Box, Point } from './geometry.ts';
 import { along, bottomOf, boxFrom, leftOf, pointOn, topOf } from './geometry.ts';
 import type { Grouping } from './groups.ts';
-import { cracksBetween, drawGrouping, groupingOf, labelPxOf } from './groups.ts';
+import { cracksBetween, drawCrackAround, drawGrouping, groupingOf, labelPxOf } from './groups.ts';
 import { unequal } from './icons.ts';
 import { layoutOf, leastHeight } from './layout.ts';
 import type { PlacedParcel } from './messages.ts';
@@ -44,15 +45,29 @@ function marginsOf(scene: Scene, grouping: Grouping) {
   };
 }
 
+const placesOf = (scene: Scene): Grouping =>
+  scene.isCalm ? { zones: [scene.moment.world.nodes], outlines: [] } : groupingOf(scene);
+
+/** In a calm picture, each node that is cut off from all others has a crack around it, in place of its broken links. */
+function drawDamage(scene: Scene, grouping: Grouping, nodes: readonly PlacedNode[], sky: Box) {
+  const { world } = scene.moment;
+  const islands = scene.isCalm ? islandsOf(world) : [];
+  const alone = nodes.filter(({ id }) => islands.some((each) => each.join() === id));
+  const [first] = alone;
+  if (!first) return { ...drawLinks(world, grouping, nodes, sky), spot: undefined };
+  const spot = { x: first.at.x + (first.at.x > sky.x + 1 ? -62 : 62), y: first.at.y };
+  return { shapes: alone.map(({ at }) => drawCrackAround(at)), boxes: [], spot };
+}
+
 export function clusterHeight(scene: Scene, width: number): number {
-  const grouping = groupingOf(scene);
+  const grouping = placesOf(scene);
   const { above, below, beside, spacing } = marginsOf(scene, grouping);
   return above + leastHeight(grouping.zones, width - 2 * beside, spacing) + below;
 }
 
 export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box): DrawnCluster {
   const { moment, topics, wayOf } = scene;
-  const grouping = groupingOf(scene);
+  const grouping = placesOf(scene);
   const { zones, isSplit } = grouping;
   const { above, below, beside, spacing } = marginsOf(scene, grouping);
   const [left, top] = [leftOf(room), topOf(room)];
@@ -80,7 +95,7 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
     room.height - (topics.clients ? clientsPx : 0) - (topics.majorities ? talliesPx : 0),
   );
   const outlines = drawGrouping(grouping, areas);
-  const links = drawLinks(moment.world, grouping, nodes, sky);
+  const links = drawDamage(scene, grouping, nodes, sky);
   const clash = drawClash(scene, nodes, sky);
   const [[head, foot] = []] = isSplit ? cracksBetween(areas, labelPxOf(grouping)) : [];
   const damage =
@@ -88,7 +103,7 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
       ? along(foot, head, 22 / Math.hypot(head.x - foot.x, head.y - foot.y))
       : links.boxes.length > 0
         ? { x: left + room.width - 28, y: topOf(sky) + 16 }
-        : undefined;
+        : links.spot;
   const taken = [
     ...(damage && !scene.isQuiet ? [{ ...damage, width: 50, height: 28 }] : []),
     ...nodes.flatMap(({ boxes }) => boxes),

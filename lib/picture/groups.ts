@@ -188,6 +188,15 @@ export function drawGrouping(grouping: Grouping, areas: readonly Box[]) {
   return { shapes, boxes };
 }
 
+/** It goes around the node's crown and its words, too. */
+export function drawCrackAround({ x, y }: Point): Shapes {
+  const bends = Array.from({ length: 33 }, (_, bend) => {
+    const [angle, outPx] = [(bend * Math.PI) / 16, bend % 2 ? 3 : -3];
+    return { x: x + (48 + outPx) * Math.cos(angle), y: y + (56 + outPx) * Math.sin(angle) };
+  });
+  return [path(through(...bends), { class: 'crack', ...stroke(color('bad'), 2.5) })];
+}
+
 export function cracksBetween(areas: readonly Box[], labelsPx = 0): [from: Point, to: Point][] {
   const all = around(areas);
   return areas.slice(1).map((area, place) => {

@@ -36,7 +36,7 @@ export interface PlacedParcel extends Parcel {
 const font = { size: 12, isBold: true };
 const widestLabelPx = 200;
 const arrow = { width: 24, height: 24 };
-/** With more messages in motion, their labels would cover each other. */
+/** With more messages in motion, nobody could read their labels. */
 const mostMoving = 8;
 
 const hasIcon = ({ fate, shown }: Parcel) => fate !== 'flying' || shown.type === 'InstallSnapshot';
@@ -71,7 +71,9 @@ export function placeParcels(
   const { inFlight } = moment.world;
   if (wayOf) {
     const known = new Map<string, Curve | undefined>();
-    return inFlight.flatMap((flying) => {
+    const covered = scene.isCalm ? [...taken] : [];
+    const isCrowded = !scene.isCalm && inFlight.length > mostMoving;
+    const moving = inFlight.flatMap((flying) => {
       const { message: shown, id } = flying;
       const key = link(shown.from, shown.to);
       const route = known.get(key) ?? routesFor(shown)[0];
@@ -79,8 +81,7 @@ export function placeParcels(
       if (!route) return [];
       const isRoomy = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y) > 40;
       const words = scene.wordsOn?.(shown) ?? (isRoutine(shown) ? '' : gistOf(shown));
-      const label =
-        inFlight.length > mostMoving || !isRoomy ? '' : fitted(words, font, widestLabelPx);
+      const label = isCrowded || !isRoomy ? '' : fitted(words, font, widestLabelPx);
       const parcel: Parcel = {
         key: String(id),
         messages: [flying],
@@ -89,13 +90,16 @@ export function placeParcels(
         fate: 'flying',
         label,
       };
-      return {
-        ...parcel,
-        route,
-        way: wayOf(flying),
-        box: { ...pointOn(route, wayOf(flying)), ...sizeOf(parcel) },
-      };
+      const way = wayOf(flying);
+      const box = { ...pointOn(route, way), ...sizeOf(parcel) };
+      // Of two labels that would cover each other, the older one stays.
+      if (!label || covered.some((other) => overlaps(box, other)))
+        return { ...parcel, label: '', route, way, box: { ...box, ...arrow } };
+      covered.push(box);
+      return { ...parcel, route, way, box };
     });
+    // Arrows pass under labels.
+    return moving.sort((a, b) => Number(a.label !== '') - Number(b.label !== ''));
   }
   const boxes = [...taken];
   const isFree = (box: Box) =>

@@ -32,6 +32,8 @@ export interface Scene extends Setting {
   readonly isAsking?: boolean;
   /** Leaves out the messages that have no words, which are only there to be clicked. */
   readonly isQuiet?: boolean;
+  /** For a first look: nodes keep their places when they are cut off, and no moving label passes over one. */
+  readonly isCalm?: boolean;
   /** Leaves out the cluster. */
   readonly onlyLogs?: boolean;
 }

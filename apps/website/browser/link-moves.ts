@@ -39,6 +39,16 @@ export function withLinkMoves(world: World, moves: readonly Move[]): LinkMove[] 
   ];
 }
 
+/** A cut leaves its node alone, where it would otherwise join those that were cut off before. */
+export const withLoneCuts = (world: World, moves: readonly Move[]): Move[] =>
+  moves.map((move) => {
+    const node = world.nodes.find((id) => move.name === `cut ${id}`);
+    if (node === undefined) return move;
+    const rest = islandsOf(world).map((island) => island.filter((id) => id !== node));
+    const groups = [[node], ...rest.filter(({ length }) => length > 0)];
+    return { ...move, label: 'Cut off', act: { type: 'partition', groups } };
+  });
+
 function moveOf(world: World, act: Cut): LinkMove {
   const { from, to } = act;
   const words = (verb: string) => ({

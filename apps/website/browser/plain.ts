@@ -13,7 +13,16 @@ export function withoutTerms(world: World): World {
     ...state,
     role: state.role === 'pre-candidate' ? 'follower' : state.role,
   }));
-  return { ...world, states: Object.fromEntries(states.map((state) => [state.id, state])) };
+  // A message has the color of its term.
+  const inFlight = world.inFlight.map((each) => ({
+    ...each,
+    message: { ...each.message, term: 1 },
+  }));
+  return {
+    ...world,
+    inFlight,
+    states: Object.fromEntries(states.map((state) => [state.id, state])),
+  };
 }
 
 /** Empty for a message that needs no words. */
@@ -28,8 +37,16 @@ export function plainScene({ moment }: Scene): Scene {
   const world = withoutTerms(moment.world);
   return {
     topics: { clients: true, stores: true, timers: true },
-    moment: { ...moment, world, before: world },
-    wordsOn: plainWordsOn,
+    // An older write that got no answer would look like a second client, and “stepped down” would hide the data.
+    moment: {
+      ...moment,
+      world,
+      before: world,
+      exchanges: moment.exchanges.slice(-1),
+      demotions: {},
+    },
+    wordsOn: (message) => (world.down.has(message.to) ? '' : plainWordsOn(message)),
+    isCalm: true,
   };
 }
 

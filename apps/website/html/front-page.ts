@@ -2,21 +2,61 @@
 
 import { chapters } from '../../../chapters/chapters.ts';
 import { markup } from '../../../lib/diagram/markup.ts';
+import { textOf } from '../../../lib/root.ts';
 import { chapterNumber } from '../../../lib/scenario/files.ts';
 import type { Page } from './site-frame.ts';
 import { challengesPage, playgroundPage, tourPage } from './site-frame.ts';
 
 const challengeCount = chapters.flatMap(({ challenges = [] }) => challenges).length;
 
-const card = (address: string, title: string, says: string) =>
-  `<li><a href="${address}"><b>${markup(title)}</b> <small>${markup(says)}</small></a></li>`;
+/** The picture in traces/ that stands for each chapter. A whole one would be too small to read, so a card shows a part. */
+const covers = new Map<string, readonly [picture: string, leftPx: number, widthPx: number]>([
+  ['01-roles', ['first-to-time-out.step-1', 78, 420]],
+  ['02-terms', ['newer-term-wins.step-14', 78, 420]],
+  ['03-voting', ['one-vote-a-term.step-4', 73, 430]],
+  ['04-replication', ['one-entry.step-3', 440, 310]],
+  ['05-conflict-backoff', ['conflict-repaired.logs-4', -10, 370]],
+  ['06-partitions', ['leader-steps-down.step-6', -4, 530]],
+  ['07-prevote', ['returns-in-peace.step-22', 68, 440]],
+  ['08-persistence', ['vote-remembered.step-11', 38, 500]],
+  ['09-clients', ['read-waits.step-44', 38, 500]],
+  ['10-snapshots', ['at-the-edge.step-16', 350, 375]],
+  ['11-membership', ['whole-new-cluster.step-6', -14, 476]],
+  ['12-paxos', ['value-adopted.step-13', 68, 440]],
+  ['13-database', ['sent-together.step-5', -6, 460]],
+  ['14-operations', ['slow-leader.step-10', -48, 490]],
+]);
+
+const fileOf = (chapter: string, picture: string) => `traces/${chapter}/${picture}.svg`;
+
+export const coverFiles = [...covers].map(([chapter, [picture]]) => fileOf(chapter, picture));
+
+/** The words of the card say what it shows, so the picture has none for a screen reader. */
+function coverOf(chapter: string): string {
+  const cover = covers.get(chapter);
+  if (!cover) return '';
+  const [picture, leftPx, widthPx] = cover;
+  const file = fileOf(chapter, picture);
+  const [, wholePx] = /viewBox="0 0 (\S+)/.exec(textOf(file)) ?? [];
+  const share = (px: number) => `${((100 * px) / widthPx).toFixed(1)}%`;
+  const style = `left: ${share(-leftPx)}; width: ${share(Number(wholePx))}`;
+  return `<span class="cover"><img src="${file}" alt="" loading="lazy" style="${style}"></span>`;
+}
+
+const card = (address: string, title: string, says: string, cover = '') =>
+  `<li><a href="${address}">${cover}<b>${markup(title)}</b> <small>${markup(says)}</small></a></li>`;
 
 const cards = (...all: readonly string[]) => `<ul class="cards">\n${all.join('\n')}\n</ul>`;
 
 // A chapter's title is a word that it teaches, so the first sentence of its summary stands in for it.
 const lessons = chapters.map(({ name, adds }) => {
   const [first, ...rest] = adds.split('. ');
-  return card(`chapters/${name}/index.html`, `${chapterNumber(name)} ${first}`, rest.join('. '));
+  return card(
+    `chapters/${name}/index.html`,
+    `${chapterNumber(name)} ${first}`,
+    rest.join('. '),
+    coverOf(name),
+  );
 });
 
 const content = `<section class="hero">

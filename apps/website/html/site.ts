@@ -24,7 +24,7 @@ import { parser, rewriteAddresses, sectionsOf, titleOf } from './markdown.ts';
 import { pageFiles, within } from '../markdown/files.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { knownFindings } from '../markdown/known-findings.ts';
-import { frontPage } from './front-page.ts';
+import { coverFiles, frontPage } from './front-page.ts';
 import { playPages, recordingPage } from './play-pages.ts';
 import type { Entry } from './search-index.ts';
 import { entriesOf } from './search-index.ts';
@@ -50,7 +50,7 @@ function writePages(folder: string, repository?: string): void {
   const writePage = (page: Page) =>
     write(folder, addressOf(page.file), framed(page, addressOf, repository));
   const pages = pageFiles();
-  const others = new Set<string>();
+  const others = new Set(coverFiles);
   for (const file of pages) {
     writePage(render(textOf(file), shownAs(file), pages, others));
   }

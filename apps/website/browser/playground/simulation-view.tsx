@@ -33,7 +33,7 @@ const warmUpMs = 590;
 
 export function SimulationView({ shared, controls, isSimple = false, ...setup }: Props) {
   const start = () => {
-    const made = new Simulation(setup);
+    const made = new Simulation({ ...setup, isSimple });
     if (isSimple) made.advance(warmUpMs);
     made.news = '';
     return made;
@@ -88,7 +88,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
       aria-label={isSimple ? 'Five running servers' : 'A running cluster'}
     >
       <Stage
-        scene={{ ...scene, wayOf: isRunning ? simulation.wayOf : undefined }}
+        scene={{ ...scene, wayOf: isRunning || isSimple ? simulation.wayOf : undefined }}
         moves={moves}
         make={({ name }) => {
           simulation.make(name);

@@ -22,7 +22,7 @@ import { topicsIn } from '../../../../lib/picture/topics.ts';
 import type { RuleInfo } from '../../../../lib/rules/rule.ts';
 import { sayAct } from '../../../../lib/trace/words.ts';
 import type { LinkMove } from '../link-moves.ts';
-import { withLinkMoves } from '../link-moves.ts';
+import { withLinkMoves, withLoneCuts } from '../link-moves.ts';
 
 /** Slower than in the lessons' runs, so that the eye can follow a message without waiting long for a timeout. */
 const latency = { low: 15, high: 21 };
@@ -52,6 +52,8 @@ export interface Setup {
   readonly cutsLinks?: boolean;
   /** True if the reader can restart a node with an empty disk. Then nothing that Raft promises is sure anymore. */
   readonly losesDisks?: boolean;
+  /** For a first visit: x only goes up, however many digits that takes, and a node that is cut off is always alone. */
+  readonly isSimple?: boolean;
   /** The run stops when it has this many steps, moves of the reader, or messages in flight. */
   readonly most?: { readonly steps: number; readonly moves: number; readonly messages: number };
 }
@@ -146,6 +148,7 @@ export class Simulation {
     const { node, rules, losesDisks } = this.setup;
     const powers = allPowers(rules, (this.writes % 9) + 1);
     const moves = movesIn(world, { ...powers, ...(losesDisks && diskPowers(node)) });
+    if (this.setup.isSimple) return withLoneCuts(world, moves);
     return this.setup.cutsLinks ? withLinkMoves(world, moves) : moves;
   }
 
@@ -195,7 +198,9 @@ export class Simulation {
     this.nextWriteAt = cluster.now + writeEveryMs;
     // A client cannot know which of two leaders is the old one.
     const node = run.random.pick(leaders);
-    return this.count({ type: 'request', node, command: `x=${(++this.writes % 9) + 1}` });
+    this.writes++;
+    const value = this.setup.isSimple ? this.writes : (this.writes % 9) + 1;
+    return this.count({ type: 'request', node, command: `x=${value}` });
   }
 
   /** The run after that step, or as near as it gets. An earlier step is replayed from the start, in a new run. */

@@ -157,6 +157,15 @@ visit(
   },
 );
 
+visit('the first page shows each chapter by a picture', 'index.html', async (t, _, page) => {
+  const pictures = await page.locator('.cards img').all();
+  t.equal(pictures.length, chapters.length);
+  for (const picture of pictures) {
+    await picture.scrollIntoViewIfNeeded();
+    t.ok(await picture.evaluate((image) => image.decode().then(() => image.naturalWidth > 0)));
+  }
+});
+
 visit(
   'the cluster of the first page stands still for a reader who wants less motion',
   'index.html',
