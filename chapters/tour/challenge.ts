@@ -19,8 +19,20 @@ function told(play: Play, says: string): string {
   return `You did it! ${lost.client} heard “done,” and now ${lost.command} is gone. That is why Raft waits for a majority.`;
 }
 
+/** A leader overwrites nothing until it has a write of its own for that place, which a reader can't guess. */
+function sayMissingWrite({ world, leaders: [newest] }: Play): string | undefined {
+  if (!newest) return undefined;
+  const place = commandsOf(world, newest).length;
+  const longer = three.find((id) => commandsOf(world, id).length > place);
+  return (
+    longer &&
+    `${newest} needs a new write to put in the place of ${longer}’s ${commandsOf(world, longer)[place]}.`
+  );
+}
+
 function writes(play: Play, node: NodeId): string {
   const [client, command] = [play.writes % 2 === 0 ? 'Ann' : 'Ben', `x=${play.writes + 1}`];
+  play.say(`${client} sends ${command} to ${node}.`);
   write(play, client, node, command);
   const holders = holdersOf(play.world, command);
   if (holders.length === 0) return `${node} is not a leader, so it turned ${client} away.`;
@@ -40,11 +52,12 @@ function cuts(play: Play, node: NodeId): string {
 }
 
 function timesOut(play: Play, node: NodeId): string {
+  play.say(`${node} times out, and asks for votes.`);
   elect(play, node);
   if (play.leaders.includes(node))
     return told(
       play,
-      `${node} won the election, and leads term ${play.world.states[node]?.currentTerm}.`,
+      `${node} won the election, and leads term ${play.world.states[node]?.currentTerm}. ${sayMissingWrite(play) ?? ''}`.trim(),
     );
   return aloneIn(play) === node
     ? `${node} has only its own vote, and needs two.`
@@ -54,11 +67,15 @@ function timesOut(play: Play, node: NodeId): string {
 function heals(play: Play): string {
   const before = play.leaders;
   play.act({ type: 'heal' });
+  play.say('The network heals.');
   play.settle();
   const deposed = before.filter((id) => !play.leaders.includes(id));
   const news = deposed.map((id) => ` ${id} heard of a higher term, and gave up its crown.`);
-  const rest = play.leaders.length > 0 ? 'Nothing is overwritten yet.' : 'Now nobody leads.';
-  return told(play, `The network is whole again.${news.join('')} ${rest}`);
+  const rest =
+    play.leaders.length > 0
+      ? (sayMissingWrite(play) ?? 'No write is lost yet.')
+      : 'Now nobody leads.';
+  return told(play, `The network is whole.${news.join('')} ${rest}`);
 }
 
 function choices(play: Play): Choice[] {

@@ -137,6 +137,7 @@ export const majority: Stop = {
         choices: () =>
           howMany('Votes needed:', (play, votes) => {
             play.node = needingVotes(votes);
+            play.say('The timers run down.');
             play.timeOut('A');
             play.timeOut('C');
             play.say('A and C vote for themselves, and ask the others.');

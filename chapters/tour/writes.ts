@@ -3,7 +3,7 @@
 import { gistOf } from '../../lib/narrator/messages.ts';
 import type { Message, RaftNode } from '../../lib/node/contract.ts';
 import { list } from '../../lib/trace/words.ts';
-import { elect, five, howMany, timeOut, write, writeTo } from './choices.ts';
+import { elect, five, timeOut, write, writeTo } from './choices.ts';
 import type { Play, Setup } from './play.ts';
 import { holdersOf, lostWriteIn } from './play.ts';
 import { obeyingOlderTerms, needingCopies, raft, votingForAnyLog, votingIf } from './rules.ts';
@@ -18,44 +18,79 @@ const isDone = (play: Play, command: string) => play.statusOf(command) === 'done
 const slowness = (message: Message) =>
   message.from === 'A' && gistOf(message) === 'x=1' ? 1.3 * five.indexOf(message.to) - 0.3 : 1;
 
+const ledByA: Setup = { node: raft, nodes: five, slowness, before: (play) => elect(play, 'A') };
+
+/** Ann writes, and these servers die as soon as she has heard “done.” */
+function writeAndCrash(play: Play, copies: number, victims: readonly string[]): void {
+  play.node = needingCopies(copies);
+  play.write('Ann', 'A', 'x=1');
+  play.say('A adds Ann’s write to its log, and sends out copies.');
+  play.deliver(() => isDone(play, 'x=1'));
+  play.say(`Ann hears “done.” Her write is on ${list(holdersOf(play.world, 'x=1'))}.`);
+  for (const node of victims) play.crash(node);
+  play.say(`${list(victims)} die.`);
+  play.deliver();
+}
+
+const crashing = (...victims: string[]): Choice => ({
+  verb: 'After “done,” crash',
+  what: list(victims),
+  play(play) {
+    writeAndCrash(play, 2, victims);
+    return isLost(play)
+      ? 'Ann heard “done” when her write was only on A and B. Then both died, and no copy is left.'
+      : `Ann’s write lives on, on ${list(holdersOf(play.world, 'x=1'))}. Who had it when she heard “done”?`;
+  },
+});
+
+const waitingFor = (what: string, copies: number): Choice => ({
+  verb: 'Wait for',
+  what,
+  play(play) {
+    writeAndCrash(play, copies, ['A', 'B']);
+    play.say('C times out, and asks for votes.');
+    elect(play, 'C');
+    play.say('C is elected, and Ben writes.');
+    write(play, 'Ben', 'C', 'x=2');
+    return isDone(play, 'x=2')
+      ? 'A and B died, but C still had Ann’s write. And three servers were left to store Ben’s.'
+      : `Ann’s write survived. But only three servers are left, so Ben waits forever for ${copies} copies.`;
+  },
+});
+
 export const commit: Stop = {
   name: 'commit',
   title: 'When is it done?',
-  setup: { node: raft, nodes: five, slowness, before: (play) => elect(play, 'A') },
+  setup: ledByA,
   steps: [
     {
-      says: 'When may the leader tell Ann that her write is done? Right after that, two servers will die for good, and Ben will write.',
-      planned: { Ann: 'x=1', Ben: 'x=2' },
+      says: 'A is in a hurry: it tells Ann “done” as soon as one other server has a copy. B is the quickest to get one.',
+      planned: { Ann: 'x=1' },
       shows,
       task: {
-        goal: 'Set the rule so that Ann’s write survives, and Ben’s gets done.',
-        choices: () =>
-          howMany('Copies before “done”:', (play, copies) => {
-            play.node = needingCopies(copies);
-            play.write('Ann', 'A', 'x=1');
-            play.say('A adds Ann’s write to its log, and sends out copies.');
-            play.deliver(() => isDone(play, 'x=1'));
-            const holders = list(holdersOf(play.world, 'x=1'));
-            play.say(`Ann hears “done.” Her write is on ${holders}.`);
-            play.crash('A');
-            play.crash('B');
-            play.say('A and B die.');
-            play.deliver();
-            if (isLost(play))
-              return `Ann heard “done” when her write was only on ${holders}. Then A and B died, and no copy is left.`;
-            elect(play, 'C');
-            play.say('C is elected, and Ben writes.');
-            write(play, 'Ben', 'C', 'x=2');
-            return isDone(play, 'x=2')
-              ? 'A and B died, but C still had Ann’s write. And three servers were left to store Ben’s.'
-              : `Ann’s write survived. But only three servers are left, so Ben waits forever for ${copies} copies.`;
-          }),
-        isMet: (play) => !isLost(play) && isDone(play, 'x=2'),
-        solution: () => 'Copies before “done”: 3',
+        goal: 'Make her write vanish.',
+        choices: () => [crashing('B', 'C'), crashing('A', 'C'), crashing('A', 'B')],
+        isMet: isLost,
+        solution: () => 'After “done,” crash A and B',
       },
     },
     {
-      says: 'A majority again. Once a leader gets its new write onto a majority, the write is **committed**: Raft will never undo it. In the logs, it is filled in.',
+      says: 'Rewind. Now a leader waits for more copies before it says “done.” A and B will die for good again, and then Ben will write.',
+      planned: { Ann: 'x=1', Ben: 'x=2' },
+      setup: ledByA,
+      task: {
+        goal: 'Keep Ann’s write, and get Ben’s done.',
+        choices: () => [
+          waitingFor('all five', 5),
+          waitingFor('all but one', 4),
+          waitingFor('a majority', 3),
+        ],
+        isMet: (play) => !isLost(play) && isDone(play, 'x=2'),
+        solution: () => 'Wait for a majority',
+      },
+    },
+    {
+      says: 'Once a leader gets its new write onto a majority, the write is **committed**: Raft will never undo it. In the logs, it is filled in.',
       shows: { verdicts: true },
     },
   ],
@@ -72,6 +107,7 @@ const split: Setup = {
 };
 
 function benWrites(play: Play, node: string): string {
+  play.say(`Ben sends x=2 to ${node}.`);
   write(play, 'Ben', node, 'x=2');
   if (isDone(play, 'x=2'))
     return 'C reaches three of five, so Ben’s write is committed. A still wears a crown, but it can’t commit anything.';
@@ -94,6 +130,7 @@ export const cutOffLeader: Stop = {
         choices: () => [
           ...writeTo(['A', 'C'], benWrites),
           ...timeOut(['C'], (play, node) => {
+            play.say('C gets no heartbeats. It times out, and asks for votes.');
             elect(play, node);
             return 'C won a new election with three votes. A has heard nothing of it, so there are two crowns.';
           }),
@@ -103,7 +140,7 @@ export const cutOffLeader: Stop = {
       },
     },
     {
-      says: 'Both A and C believe that they lead.',
+      says: 'Two leaders again, but no red alarm: they won different elections, and neither can commit without a majority. Only one side has that.',
       planned: { Ben: 'x=2' },
       task: {
         goal: 'Get Ben’s write committed.',
@@ -155,8 +192,11 @@ export const heal: Stop = {
       },
     },
     {
-      says: 'How did A know? Elections are numbered, and the number is called the **term**. Every message carries it, and the higher term wins.',
+      says: 'How did A know? By the **term**, the number of an election: A won term 1, and C term 2. Every message carries a term, and the higher one wins.',
       shows: { terms: true },
+    },
+    {
+      says: 'A write in a log has a term, too, and its color: A took x=1 in term 1, and C took x=2 in term 2.',
     },
   ],
 };
@@ -176,8 +216,8 @@ const behind: Setup = {
 /** They time out one after the other, until one wins. Then Ben writes. */
 function campaign(play: Play, ...candidates: string[]): void {
   for (const node of candidates) {
+    play.say(`${node} times out, and asks for votes.`);
     play.timeOut(node);
-    play.say(`${node} asks for votes.`);
     play.settle();
     if (play.leaders.length === 0) continue;
     play.say(`${node} wins, and Ben writes x=2.`);
@@ -244,7 +284,7 @@ export const restriction: Stop = {
       },
     },
     {
-      says: 'So Raft’s voters refuse a log that is **behind** their own: its last write has a lower term, or the same term in a shorter log.',
+      says: 'So Raft’s voters refuse a log that is **behind** their own: its last write is from a lower term, or from the same term in a shorter log.',
     },
     {
       says: 'A committed write is on a majority, and a winner needs a majority. The two always share a server, and it refuses anybody who lacks the write.',

@@ -26,7 +26,7 @@ const largeFont = { size: 13, isBold: true };
 /** Without an entry, it stands for several. */
 export function drawEntry(entry: Entry | undefined, box: Box, look: EntryLook): Shapes {
   const { committed = false, isUnsafe, isDeleted, hasTerm = true } = look;
-  const paint = entry ? termColor(entry.term) : color('muted');
+  const paint = entry ? termColor(hasTerm ? entry.term : undefined) : color('muted');
   const isFilled = committed && !isDeleted;
   const fill = isFilled ? color('paper') : paint;
   const command = entry ? shortCommand(entry.command) : '…';

@@ -122,7 +122,9 @@ function drawCount(
 ): Shapes {
   const { state, counted, of, index = 0 } = tally;
   const paint = termColor(
-    of === 'copies' ? (logOf(state).termAt(index) ?? state.currentTerm) : state.currentTerm,
+    of === 'copies' && state.currentTerm !== undefined
+      ? (logOf(state).termAt(index) ?? state.currentTerm)
+      : state.currentTerm,
   );
   const ink = isEnough ? color('good') : color(isAsking ? 'muted' : 'slow');
   const shiftPx = isEnough ? 7 : 0;

@@ -5,6 +5,7 @@ import { chapters } from '../../chapters/chapters.ts';
 import { commandsOf, lostWriteIn } from '../../chapters/tour/play.ts';
 import { labelOf, Visit } from '../../chapters/tour/stop.ts';
 import { stops } from '../../chapters/tour/stops.ts';
+import { termColor } from '../../lib/picture/colors.ts';
 import { pictureOf } from '../../lib/picture/picture.ts';
 import { sceneOf } from '../../apps/website/browser/tour/scene.ts';
 
@@ -50,11 +51,14 @@ const expected = {
   'election 1': ['failed: B', 'failed: A', 'failed: B', 'won: AB', 'won: AB', 'won: BC'],
   'majority 0': ['failed: AC', 'failed: AC', 'won: C', 'failed: -', 'failed: -'],
   'commit 0': [
-    'failed: - | 1 - - - - | Ann lost',
-    'failed: - | 1 1 - - - | Ann lost',
+    'failed: A | 1 1 - 1 1 | Ann done',
+    'failed: - | 1 1 - - - | Ann done',
+    'won: - | 1 1 - - - | Ann lost',
+  ],
+  'commit 1': [
+    'failed: C | 1 1 12 12 12 | Ann done, Ben waiting',
+    'failed: C | 1 1 12 12 12 | Ann done, Ben waiting',
     'won: C | 1 1 12 12 12 | Ann done, Ben done',
-    'failed: C | 1 1 12 12 12 | Ann done, Ben waiting',
-    'failed: C | 1 1 12 12 12 | Ann done, Ben waiting',
   ],
   'cut-off 0': [
     'failed: A | 12 12 - - - | Ann waiting, Ben waiting',
@@ -160,6 +164,37 @@ test('the challenge takes five moves, and no three moves make it hard to win', (
   t.end();
 });
 
+test('the challenge says that a new leader needs a write, until it has one', (t) => {
+  const way = ['Cut off A', 'Write to A', 'Time out B'];
+  const needs = /B needs a new write to put in the place of A’s x=1/;
+  t.match(challengeAfter(way).outcome, needs);
+  t.match(challengeAfter([...way, 'Heal the network']).outcome, needs);
+  t.equal(challengeAfter([...way, 'Heal the network', 'Write to B']).state, 'won');
+  t.doesNotMatch(challengeAfter(['Cut off A', 'Time out B']).outcome, /needs/);
+  t.end();
+});
+
+test('while a choice plays out, there is always a caption', (t) => {
+  const starts = [
+    ...tasks.map(
+      ({ name, place }) =>
+        () =>
+          visitAt(name, place),
+    ),
+    () => challengeAfter(['Cut off A']),
+  ];
+  const blank = starts.flatMap((start) =>
+    labelsIn(start()).filter((label) => {
+      const visit = start();
+      visit.play.takeFrames();
+      visit.choose(label);
+      return visit.play.takeFrames().some(({ says }) => says === '');
+    }),
+  );
+  t.deepEqual(blank, []);
+  t.end();
+});
+
 test('the challenge has only moves that earlier stops have had', (t) => {
   const taught = tasks.flatMap(({ name, place }) => labelsIn(visitAt(name, place)));
   const untaught = visitAt('challenge').choices.filter(
@@ -217,6 +252,22 @@ test('a stop names at most two words, and no caption or picture has one before t
     );
   }
   t.deepEqual(named, words);
+  t.end();
+});
+
+test('until terms have their name, nothing has the color of a later one', (t) => {
+  for (const [name, place] of [
+    ['cut-off', 1],
+    ['heal', 0],
+  ]) {
+    const visit = visitAt(name, place);
+    visit.showMe();
+    const pictures = visit.play
+      .takeFrames()
+      .map(({ moment }) => pictureOf({ ...sceneOf(visit, moment), wayOf: () => 0.5 }, 900).shape);
+    t.ok(stringsIn(pictures).includes(termColor(1)), name);
+    t.notOk(stringsIn(pictures).includes(termColor(2)), name);
+  }
   t.end();
 });
 
