@@ -15,7 +15,7 @@ const covers = new Map<string, readonly [picture: string, leftPx: number, widthP
   ['02-terms', ['newer-term-wins.step-14', 78, 420]],
   ['03-voting', ['one-vote-a-term.step-4', 73, 430]],
   ['04-replication', ['one-entry.step-3', 440, 310]],
-  ['05-conflict-backoff', ['conflict-repaired.logs-4', -10, 370]],
+  ['05-conflict-backoff', ['conflict-repaired.step-4', 380, 360]],
   ['06-partitions', ['leader-steps-down.step-6', -4, 530]],
   ['07-prevote', ['returns-in-peace.step-22', 68, 440]],
   ['08-persistence', ['vote-remembered.step-11', 38, 500]],
