@@ -13,6 +13,7 @@ import { Caption } from './figure/caption.tsx';
 import { Controls } from './figure/controls.tsx';
 import { Invitation, isSwitchedOff } from './figure/invitation.tsx';
 import { usePlayer } from './figure/player.ts';
+import { useRoom } from './figure/room.ts';
 import { useWatch } from './figure/watch.ts';
 import { useClicker, usePresentation } from './lecture/presentation.ts';
 import { Tools } from './lecture/tools.tsx';
@@ -50,6 +51,7 @@ export function Live({ original, shared, warning, isBorrowed, marker, protocol, 
   const [wantsDetails, setDetails] = useState(shared !== undefined && lacksOthers(shared.live));
   const hasDetails = wantsDetails && !isFullSize;
   const box = useRef<HTMLElement>(null);
+  useRoom(box);
   const { live, played, step, choices, go, change, pause } = player;
   const { chapter, scenario } = live;
   const { setting, moments, points } = played;
@@ -85,15 +87,11 @@ export function Live({ original, shared, warning, isBorrowed, marker, protocol, 
 
   const calls = steps.filter(({ act }) => /request|change|transfer/.test(act.type));
   const isPointedAt = player.asking === 'asked' && isAboutNodes(choices, moment.world.nodes);
-  // In an embed, this would scroll the page around it.
-  const showAll = () => isFullSize || box.current?.scrollIntoView({ block: 'nearest' });
   return (
     <article
       class={`live figure ${hasDetails ? 'detailed' : ''} ${isFullSize ? 'full-size' : ''}`}
       ref={box}
       aria-label={scenario.title}
-      // After the click has changed the figure's height.
-      onClick={() => requestAnimationFrame(showAll)}
       onDragOver={(event) => event.preventDefault()}
       onDrop={(event) => {
         event.preventDefault();

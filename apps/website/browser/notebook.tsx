@@ -42,7 +42,8 @@ async function startGames(): Promise<void> {
   if (!challenge) return;
   const isFirst = chapter === chapters[0] && challenge === all[0];
   const following = next ? { name: next, title: nextTitle } : undefined;
-  render(<Game {...{ chapter, challenge, isFirst }} next={following} />, box);
+  const whole = { ...chapter, challenges: all };
+  render(<Game {...{ challenge, isFirst }} chapter={whole} next={following} />, box);
 }
 
 /** A lesson contains what is known to break without its rules. True if the address leads to one of those runs. */

@@ -35,7 +35,11 @@ export function Question({ note, asks, choices, nodes, answer }: Props) {
   );
 }
 
-const verdicts = { right: '✓ Right.', wrong: '✗ Not quite.', revealed: 'The answer:' };
+export const verdicts = {
+  right: '✓ Right:',
+  wrong: '✗ Not quite. The answer:',
+  revealed: 'The answer:',
+};
 
 export type Answered = keyof typeof verdicts;
 

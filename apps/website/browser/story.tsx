@@ -30,22 +30,25 @@ export function Sentence({ moment, record, point }: Told) {
 interface Props extends Told {
   /** What has come of the question about this step, if the reader was asked. */
   readonly answered?: Answered | undefined;
+  readonly rightChoice?: string | undefined;
   readonly outcome: string | undefined;
   /** The properties that this step violates for the first time. */
   readonly violations: readonly Violation[];
   readonly go: (step: number) => void;
 }
 
-export function Story({ answered, outcome, violations, go, ...told }: Props) {
+export function Story({ answered, rightChoice, outcome, violations, go, ...told }: Props) {
   const { question } = told.record ?? {};
+  // A trace from a file has no choices.
+  const choice = `${rightChoice ? `${rightChoice}.` : question?.answer} `;
   return (
     <>
       <p>
-        {answered && question ? (
-          <Feedback answered={answered} answer={question.answer} />
-        ) : (
-          <Sentence {...told} />
+        {/* A turning point explains the answer itself, so it needs only the right choice before it. */}
+        {answered && question && (
+          <Feedback answered={answered} answer={told.point ? choice : question.answer} />
         )}
+        {(!answered || !question || told.point) && <Sentence {...told} />}
       </p>
       {/* A turning point says all that in its own words. */}
       {violations.slice(0, told.point ? 0 : 1).map((violation) => (

@@ -80,7 +80,7 @@ function repairUpToE(run: Run): void {
 function takeCommand(run: Run): void {
   run.ask(
     'Now L takes its first command. C and D still have extra entries. What happens to them?',
-    'The new entry conflicts with the first extra one, so C and D delete them all.',
+    'The new entry conflicts with the first extra one, so C and D will delete them all when it arrives.',
     ['They are deleted', 'They move after the new one', 'L copies them to its log'],
   );
   run.request('L', 'h=11');

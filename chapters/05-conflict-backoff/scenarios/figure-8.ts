@@ -79,7 +79,7 @@ export const figure8: Scenario = {
     );
     run.ask(
       'E starts an election. Its last entry is from term 3. Those of B and C are from term 2. Do they vote for E?',
-      "They vote for E. Term 3 is newer, so E's log is more up to date.",
+      "They will vote for E. Term 3 is newer, so E's log is more up to date.",
       yes,
     );
     electE(run);

@@ -54,7 +54,7 @@ export const replyTooEarly: Scenario = {
     );
     run.ask(
       'C has never heard of x=1 either, and asks B for its vote. What happens to x=1?',
-      'It is lost. C becomes leader without it, although a client was told that it is done.',
+      'It will be lost. C will become leader without it, although a client was told that it is done.',
       ['It is lost', 'B gets it back from A first', "It blocks C's election"],
     );
     run.timeout('C');

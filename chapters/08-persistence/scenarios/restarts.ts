@@ -138,7 +138,7 @@ export const executedTwice: Scenario = {
     run.prologue(() => run.drop('AppendEntries', 'B', 'A'));
     run.ask(
       'B cannot tell that this is the same command. What is x when it is committed?',
-      'x becomes "aa", although the client wanted only one "a".',
+      'x will be "aa", although the client wanted only one "a".',
       ['"aa"', '"a"'],
     );
     run.settle();

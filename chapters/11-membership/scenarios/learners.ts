@@ -42,7 +42,7 @@ export const doesNotCountYet: Scenario = {
     run.deliver('AppendEntries', 'A', 'D');
     run.ask(
       "Now A and D store x=4, at index 5. Which is the last entry that is committed after D's reply?",
-      'It is still entry 4. Two of A, B, and C must store x=4, and D is not a voter yet. But D has caught up, so A appends the new configuration.',
+      'It is still entry 4. D was no voter when its reply came, so its copy did not count. Now A has made it one, but two of four are no majority either.',
       ['4', '5', '3'],
       fieldOf('A', 'commitIndex'),
     );

@@ -1,6 +1,6 @@
 // What a figure says below its picture: the question that is open, or what has just happened.
 
-import { Question } from '../question.tsx';
+import { Question, verdicts } from '../question.tsx';
 import { Story } from '../story.tsx';
 import type { Player } from './player.ts';
 
@@ -17,7 +17,10 @@ export function Caption({ player, correction, answer }: Props) {
   const { question, note } = steps[step] ?? {};
   const moment = played.moments[step];
   const [longest] = played.points
-    .map(({ title, says }) => `${title}. ${says}`)
+    .map(({ step: at, title, says }) => {
+      const [right] = played.choices.get(at) ?? [];
+      return `${right ? `${verdicts.wrong} ${right}. ` : ''}${title}. ${says}`;
+    })
     .sort((one, other) => other.length - one.length);
   const outcome = player.isAtEnd ? live.scenario.outcome.says : undefined;
   const violations = [...played.violations.values()].filter(({ later }) => later.step === step);
@@ -39,6 +42,7 @@ export function Caption({ player, correction, answer }: Props) {
             point={givesWay ? undefined : point}
             record={steps[step - 1]}
             answered={asking}
+            rightChoice={played.choices.get(step)?.[0]}
           />
         )}
       </div>

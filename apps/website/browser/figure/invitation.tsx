@@ -51,14 +51,15 @@ export function Invitation({ player, original, marker: { invitation, rule } }: P
   return (
     <div class="invitation">
       {rule && (
-        <button
-          type="button"
-          role="switch"
-          aria-checked={!isOff}
-          onClick={() => flip(isOff ? original.live : rule)}
-        >
-          <span class="track" aria-hidden="true" /> {rule.label}
-        </button>
+        <label>
+          <input
+            type="checkbox"
+            role="switch"
+            checked={!isOff}
+            onChange={() => flip(isOff ? original.live : rule)}
+          />
+          <span>{rule.label}</span>
+        </label>
       )}
       <p data-longest={all.sort((one, other) => other.length - one.length)[0]}>
         <span class={isEnding ? (isOff ? 'wrong' : 'right') : ''} aria-live={rule && 'polite'}>

@@ -10,18 +10,7 @@ import { traceText } from '../../../../lib/trace/format.ts';
 import { placeIn } from '../../../../apps/website/browser/address.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
 import { root } from '../../../../lib/root.ts';
-import {
-  at,
-  click,
-  nodesIn,
-  openWhatBreaks,
-  outOfSight,
-  screens,
-  press,
-  roleOf,
-  share,
-  visit,
-} from './in-browser.ts';
+import { at, click, nodesIn, openWhatBreaks, press, roleOf, share, visit } from './in-browser.ts';
 
 const lesson = 'chapters/03-voting/index.html';
 
@@ -38,11 +27,11 @@ visit(
     await live.getByRole('group', { name: 'Your answer' }).waitFor();
     await live.getByRole('button', { name: 'Play' }).waitFor();
     await press(story, 'None of them');
-    t.match(await story.innerText(), /Not quite\. A keeps C's vote\./);
+    t.match(await story.innerText(), /Not quite\. The answer: A\. C votes for A and refuses B\./);
     await press(live, 'One step back');
     await press(live, 'One step forward');
     await live.locator('.node[data-target="A"]').click();
-    t.match(await story.innerText(), /Right\. A keeps C's vote\./, 'a click on a node answers');
+    t.match(await story.innerText(), /Right: A\. C votes for A/, 'a click on a node answers');
   },
 );
 
@@ -57,32 +46,6 @@ visit('a reader is asked even before the first step', askedAtOnce, async (t, liv
   await live.locator('.choices button').first().click();
   t.match(await live.locator('header').innerText(), /step 1 of/);
 });
-
-visit(
-  'in every figure, the cluster, its sentence, and the control just used are in sight together',
-  lesson,
-  async (t, _, page, { address }) => {
-    for (const { name } of chapters) {
-      await page.goto(`${address}chapters/${name}/index.html`);
-      await page.waitForFunction(
-        `![...document.images].some(({ src }) => /traces\\/[\\w-]+\\/[\\w-]+(\\.step-\\d+)?\\.svg/.test(src))`,
-      );
-      t.ok(await page.locator('.live.figure').count(), `${name} has figures`);
-      const hidden = [];
-      for (const screen of screens) {
-        await page.setViewportSize(screen);
-        for (const live of await page.locator('.live.figure').all()) {
-          const control = live.getByRole('button', { name: 'One step forward' });
-          await control.click();
-          hidden.push(
-            ...(await outOfSight(live.locator('.cluster'), live.locator('.story'), control)),
-          );
-        }
-      }
-      t.deepEqual(hidden, [], name);
-    }
-  },
-);
 
 visit(
   'what breaks without a rule opens as a run in the lesson',

@@ -117,7 +117,7 @@ export async function click(live: Locator, move: string): Promise<void> {
 }
 
 export const screens = [
-  { width: 1280, height: 800 },
+  { width: 1366, height: 768 },
   { width: 390, height: 844 },
 ];
 

@@ -38,8 +38,10 @@ visit(
   async (t, live, page, { address }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     for (const { name, solution } of chapters.flatMap(({ challenges = [] }) => challenges)) {
+      await page.setViewportSize(screens[1]);
       await page.goto(address + challengePage(name));
-      const hidden = [];
+      const hidden = await outOfSight(live.locator('footer'), live.locator('.target.node').first());
+      t.match(await live.locator('header').innerText(), /challenge [1-9]\d* of [1-9]/);
       for (const [place, screen] of screens.entries()) {
         await page.setViewportSize(screen);
         await click(live, solution[place]);

@@ -1,0 +1,41 @@
+// Keeps a figure whole on the screen: its picture takes only the room that the other parts leave, and it scrolls into view when it is used.
+
+import type { RefObject } from 'preact';
+import { useLayoutEffect } from 'preact/hooks';
+
+/** Sets `--around-stage`. It only grows, or the picture would change its size with every caption. */
+export function useRoom(box: RefObject<HTMLElement | null>): void {
+  useLayoutEffect(() => {
+    const { current: figure } = box;
+    if (!figure) return undefined;
+    const parts = [...figure.querySelectorAll(':scope > :is(header, .caption, footer)')];
+    let [widthPx, mostPx, frame] = [0, 0, 0];
+    let isUsed = false;
+    // In an embed, this would scroll the page around it.
+    const showAll = () =>
+      figure.matches('.full-size') || figure.scrollIntoView({ block: 'nearest' });
+    const use = () => {
+      isUsed = true;
+      // After the click has changed the figure's height.
+      requestAnimationFrame(showAll);
+    };
+    const measure = () => {
+      const aroundPx = parts.reduce((sum, part) => sum + part.clientHeight, 0);
+      mostPx = figure.clientWidth === widthPx ? Math.max(mostPx, aroundPx) : aroundPx;
+      widthPx = figure.clientWidth;
+      figure.style.setProperty('--around-stage', `${mostPx}px`);
+      // A question may come long after the click. A reader who has scrolled on is left alone.
+      const { top, bottom } = figure.getBoundingClientRect();
+      if (isUsed && top < innerHeight / 2 && bottom > innerHeight / 2) showAll();
+    };
+    // An observer may not resize what another one observes in the same frame.
+    const observer = new ResizeObserver(() => (frame = requestAnimationFrame(measure)));
+    for (const part of [figure, ...parts]) observer.observe(part);
+    figure.addEventListener('click', use);
+    measure();
+    return () => {
+      observer.disconnect();
+      cancelAnimationFrame(frame);
+    };
+  }, []);
+}

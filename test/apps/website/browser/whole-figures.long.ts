@@ -1,0 +1,74 @@
+// Goes through every figure of every lesson on a laptop and on a phone, as a reader does.
+
+import type { Locator } from 'playwright-core';
+import { chapters } from '../../../../chapters/chapters.ts';
+import { outOfSight, screens, visit } from './in-browser.ts';
+
+/** Runs in the browser. Presses Next to the end, once for each place of an answer, and flips the switch. Says what is wrong on the way. */
+async function faultsIn(figure: HTMLElement) {
+  const one = (selector: string) => figure.querySelector<HTMLElement>(selector);
+  const all = (selector: string) => [...figure.querySelectorAll<HTMLElement>(selector)];
+  const faults = new Set<string>();
+  const verdicts = new Set<string>();
+  const fail = (what: string) => faults.add(`${one('header .name').innerText}: ${what}`);
+  const press = async (control: HTMLElement) => {
+    control.click();
+    // The figure measures itself, and then the picture fits itself in.
+    for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
+    const { top, bottom } = figure.getBoundingClientRect();
+    if (top < 50 || bottom > innerHeight + 1) fail(`it reaches from ${top} to ${bottom}`);
+  };
+  const answer = async (choice: HTMLElement) => {
+    await press(choice);
+    const { innerText } = one('.story');
+    verdicts.add(innerText[0]);
+    const title = one('.slider [aria-current]')?.ariaLabel.replace(/^.*?: /, '') ?? '';
+    if (!innerText.includes(title)) fail('the answer hides the turning point');
+  };
+  while (one('.main').innerText !== 'Again') {
+    const { length } = all('.choices button');
+    if (length === 0) await press(one('.main'));
+    verdicts.clear();
+    for (let place = 0; place < length; place++) {
+      if (place > 0)
+        for (const way of ['back', 'forward']) await press(one(`[aria-label="One step ${way}"]`));
+      await answer(all('.choices button')[place]);
+    }
+    if (length > 0 && verdicts.size !== 2) fail('it is not answered both ways');
+  }
+  for (const words of one('[role=switch]') ? ['Without the rule: ', 'With the rule: '] : []) {
+    await press(one('[role=switch]'));
+    if (!one('.invitation span[aria-live]').innerText.startsWith(words)) fail(`no “${words}”`);
+  }
+  if (innerWidth < 500 && all('.slider button').some(({ offsetWidth }) => offsetWidth < 24))
+    fail('a turning point is too small for a finger');
+  return [...faults];
+}
+
+/** The test's compiler names functions with a helper that the page lacks. */
+const inPage = (figure: Locator) =>
+  figure
+    .page()
+    .evaluate('globalThis.__name = (named) => named')
+    .then(() => figure.evaluate(faultsIn));
+
+for (const { name } of chapters) {
+  const lesson = `chapters/${name}/index.html`;
+  visit(
+    `every figure of ${name} is seen whole, and the first one shows a control at once`,
+    lesson,
+    async (t, first, page, { address }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      for (const screen of screens) {
+        await page.setViewportSize(screen);
+        await page.goto('about:blank');
+        await page.goto(address + lesson);
+        await page.locator('main img[src*=".step-"]').first().waitFor({ state: 'detached' });
+        const faults = await outOfSight(first.locator('.main'));
+        for (const figure of await page.locator('.live.figure').all())
+          faults.push(...(await inPage(figure)));
+        t.deepEqual(faults, [], `at ${screen.width}×${screen.height}`);
+      }
+    },
+  );
+}
