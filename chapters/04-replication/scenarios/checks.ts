@@ -15,7 +15,7 @@ const leftOver = [...shared, { term: 1, command: 'x=9' }];
 
 export const entryBefore: Scenario = {
   name: 'entry-before',
-  title: 'The consistency check',
+  title: 'Does the new entry fit?',
   about: 'All three logs are equally long, but one ends with an entry from an old leader.',
   story: {
     stake:
@@ -35,7 +35,7 @@ export const entryBefore: Scenario = {
     run.request('A', 'y=1');
     run.turningPoint(
       'A sends y=1, and names the entry before it',
-      'Each message says where y=1 belongs: after the entry at index 3, which is from term 2. B and C both have three entries, but B got its x=9 back in term 1.',
+      'Each message says where y=1 belongs: after the entry at index 3, which is from term 2. B and C both have three entries, but B has one from an old leader.',
     );
     run.deliver('AppendEntries', 'A', 'C');
     run.turningPoint(

@@ -61,7 +61,7 @@ export const noOwnEntryFirst: Scenario = {
     split(run);
     run.turningPoint(
       "B leads, and doesn't know of A's change",
-      'The voters were A, B, C, and D. In term 1, A added E, but only E got that entry. Then B, C, and D elected B, and now the network splits. By the rules as first published, B may change the voters right away.',
+      'A had added E to the four voters, but only E got that entry. Then B was elected, and now the network splits. By the rules as first published, B may make a change right away.',
     );
     run.ask(
       'Only A and E store the configuration that adds E. B does not know about it, and is asked to remove A. By how many nodes will the configurations of A and B differ?',
