@@ -15,7 +15,7 @@ interface Fit extends Size {
 const roomyPx = { withLogs: 800, without: 620 };
 const narrowestPx = 340;
 /** If the room is lower than even this needs, the page gives way. Where there is no page, only tiny windows cut a picture off. */
-const leastZooms = { inPage: 0.66, alone: 0.25 };
+const leastZooms = { inPage: 0.6, alone: 0.25 };
 
 function fitOf(scenes: readonly Scene[], room: Size, leastZoom: number): Fit {
   const roomy = scenes.some(({ topics }) => topics.logs) ? roomyPx.withLogs : roomyPx.without;
