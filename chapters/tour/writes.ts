@@ -196,7 +196,7 @@ export const heal: Stop = {
       shows: { terms: true },
     },
     {
-      says: 'A write in a log has a term, too, and its color: A took x=1 in term 1, and C took x=2 in term 2.',
+      says: 'Each write in a log is marked with a term, too: A took x=1 in term 1, and C took x=2 in term 2.',
     },
   ],
 };
