@@ -19,6 +19,9 @@ const mostPoints = { all: 5, withNetwork: 2 };
 /** More sentences would not be read. */
 const mostPassed = 6;
 
+/** Of the point at the last step, if nothing of note happens there. */
+export const endTitle = 'The run ends';
+
 /** In their order. The first sets up the story. */
 export function turningPointsOf(trace: Trace, moments: readonly Moment[]): TurningPoint[] {
   const { turningPoints = [] } = trace.header;
@@ -67,7 +70,7 @@ export function foundPointsOf(trace: Trace, plain: readonly Moment[]): TurningPo
     .sort((one, other) => one.step - other.step);
   const end = moments[steps.length];
   if (end && end.step > (later.at(-1)?.step ?? start))
-    later.push({ step: end.step, title: 'The run ends', says: sayEnding(end.world, !header.log) });
+    later.push({ step: end.step, title: endTitle, says: sayEnding(end.world, !header.log) });
   return [
     {
       step: start,

@@ -115,7 +115,9 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
   const { lines = [], clients = [] } = topics.clients
     ? drawClients(moment, nodes, boxFrom(left, top, room.width, clientsPx), room)
     : {};
-  const counts = boxFrom(left, bottomOf(room) - talliesPx, room.width, talliesPx);
+  const strip = boxFrom(left, bottomOf(room) - talliesPx, room.width, talliesPx);
+  const counts = drawTallies(scene, topics.majorities ? tallies : [], nodes, strip);
+  const belowClients = boxFrom(left, topOf(sky), room.width, bottomOf(room) - topOf(sky));
   const shapes = [
     group({}, outlines.shapes, links.shapes, lines, !wayOf && parcels.map(drawWay), clash?.shapes),
     group(
@@ -124,8 +126,11 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
     ),
     group({}, parcels.map(drawParcel)),
     // A message that moves explains itself.
-    group({}, !wayOf && drawSignKey(parcels, taken, sky)),
-    group({}, clients, topics.majorities && drawTallies(scene, tallies, nodes, counts)),
+    group(
+      {},
+      !wayOf && drawSignKey(parcels, [...taken, ...outlines.edges, ...counts.boxes], belowClients),
+    ),
+    group({}, clients, counts.shapes),
   ];
   return { shapes, nodes, parcels, damage };
 }

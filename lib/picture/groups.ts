@@ -60,6 +60,26 @@ export function votersIn(world: World, among = world.nodes): Configuration {
   return state ? groupsOf(state) : [world.nodes];
 }
 
+/** The groups of voters, with their names. Two leaders may each count by a list of their own, and then neither list is the true one. */
+function namedVotersIn(world: World): [nodes: readonly NodeId[], label: string][] {
+  const [old = [], next] = votersIn(world);
+  if (next)
+    return [
+      [old, 'old voters'],
+      [next, 'new voters'],
+    ];
+  const leaders = Object.values(world.states).filter(
+    ({ id, role }) => role === 'leader' && !world.down.has(id),
+  );
+  const own = leaders.find((each) => isSame(groupsOf(each), [old]));
+  const rival = leaders.find((each) => !isSame(groupsOf(each), [old]));
+  if (!own || !rival) return [[old, 'voters']];
+  return [
+    [old, `${own.id}’s voters`],
+    [groupsOf(rival).flat(), `${rival.id}’s voters`],
+  ];
+}
+
 export function groupingOf({ moment: { world }, topics, sites, isAsking }: Scene): Grouping {
   const { nodes } = world;
   const islands = islandsOf(world);
@@ -70,17 +90,17 @@ export function groupingOf({ moment: { world }, topics, sites, isAsking }: Scene
   const zonesOf = (...some: readonly (readonly NodeId[])[]) =>
     some.filter((each) => each.length > 0);
   if (topics.members) {
-    const [old = [], next] = votersIn(world);
+    const named = namedVotersIn(world);
+    const [old = [], next] = named.map(([group]) => group);
     const those = (isOld: boolean, isNew: boolean) =>
       nodes.filter((id) => old.includes(id) === isOld && (next ?? []).includes(id) === isNew);
     const others = those(false, false);
     const voters = zonesOf(those(true, false), those(true, true), those(false, true));
-    const outlines: Outline[] = next
-      ? [
-          { nodes: old, label: 'old voters', look: 'old' },
-          { nodes: next, label: 'new voters', look: 'new' },
-        ]
-      : [{ nodes: old, label: 'voters', look: 'old' }];
+    const outlines = named.map(([group, label], place): Outline => ({
+      nodes: group,
+      label,
+      look: place === 0 ? 'old' : 'new',
+    }));
     return {
       // In the order of the names, so that nodes keep their places through a change.
       zones: others[0] === nodes[0] ? zonesOf(others, ...voters) : zonesOf(...voters, others),
@@ -122,11 +142,12 @@ const linePx = 15;
 export const labelPxOf = ({ outlines }: Grouping): number =>
   outlines.length === 0 ? 0 : 20 + (outlines.some(({ voters }) => voters) ? linePx : 0);
 
-/** `areas` are those of the zones. The `boxes` of the result are what the labels cover. */
+/** `areas` are those of the zones. The `boxes` of the result are what the labels cover, and its `edges` what the lines do. */
 export function drawGrouping(grouping: Grouping, areas: readonly Box[]) {
   const { zones, outlines, isSplit } = grouping;
   const labelPx = labelPxOf(grouping);
   const boxes: Box[] = [];
+  const edges: Box[] = [];
   const isJoint = outlines.some(({ look }) => look === 'new');
   const drawn = outlines.map(({ nodes, label, voters, look }) => {
     const own = areas.filter((_, place) => zones[place]?.some((id) => nodes.includes(id)));
@@ -140,6 +161,10 @@ export function drawGrouping(grouping: Grouping, areas: readonly Box[]) {
       topOf(inner) - above,
       inner.width + 2 * beside,
       inner.height + above + below,
+    );
+    edges.push(
+      ...[leftOf(box), rightOf(box)].map((x) => ({ ...box, x, width: 2 })),
+      ...[topOf(box), bottomOf(box)].map((y) => ({ ...box, y, height: 2 })),
     );
     const { paint, dashes, opacity } = looks[look];
     const font = { size: 12.5, isBold: true, fill: paint };
@@ -185,7 +210,8 @@ export function drawGrouping(grouping: Grouping, areas: readonly Box[]) {
       return path(through(...bends), { class: 'crack', ...stroke(color('bad'), 2.5) });
     }),
   ];
-  return { shapes, boxes };
+  edges.push(...cracks.map((ends) => around(ends.map((at) => ({ ...at, width: 10, height: 10 })))));
+  return { shapes, boxes, edges };
 }
 
 /** It goes around the node's crown and its words, too. */

@@ -166,7 +166,7 @@ export function drawWay(parcel: PlacedParcel): Shapes {
   return [path(curved(route), stroke(paint, 1.3)), arrowhead(route.to, degreesOn(route, 1), paint)];
 }
 
-/** Says what the signs without words are, in the free corner or at the free edge that comes first. */
+/** Says what the signs without words are, in the lowest place where it covers nothing. */
 export function drawSignKey(
   parcels: readonly PlacedParcel[],
   taken: readonly Box[],
@@ -182,12 +182,15 @@ export function drawSignKey(
     fates.includes('lost') && { says: 'lost message', sign: cross(origin, 4) },
   ].filter((each) => each !== false);
   if (signs.length === 0) return [];
-  const width = Math.max(...signs.map(({ says }) => widthOf(says, quiet))) + 27;
-  const height = signs.length * 15 + 5;
-  const boxes = [...taken, ...parcels.map(({ box }) => box)];
-  const place = [0, 1, 0.1, 0.9, 0.2, 0.8, 0.35, 0.65, 0.5]
+  const width = Math.max(...signs.map(({ says }) => widthOf(says, quiet))) + 21;
+  const height = signs.length * 15;
+  const lines = parcels.flatMap(({ route }) =>
+    Array.from({ length: 21 }, (_, bit) => ({ ...pointOn(route, bit / 20), width: 8, height: 8 })),
+  );
+  const boxes = [...taken, ...lines, ...parcels.map(({ box }) => box)];
+  const place = Array.from({ length: 41 }, (_, up) => 1 - up / 40)
     .flatMap((down) =>
-      [0, 1, 0.5].map((across) =>
+      [0, 1, 0.03, 0.97, 0.5].map((across) =>
         boxFrom(
           leftOf(room) + across * (room.width - width),
           topOf(room) + down * (room.height - height),
@@ -198,19 +201,15 @@ export function drawSignKey(
     )
     .find((box) => boxes.every((other) => !overlaps(box, other)));
   if (!place) return [];
-  return [
-    // Lines may pass beneath it.
-    rect(place, 5, { fill: color('paper'), ...stroke(color('line'), 1) }),
-    signs.map(({ says, sign }, row) =>
-      part(
-        'key',
-        says,
-        { x: leftOf(place) + 10, y: topOf(place) + 10 + row * 15 },
-        sign,
-        text(says, { x: 11, y: 0 }, quiet),
-      ),
+  return signs.map(({ says, sign }, row) =>
+    part(
+      'key',
+      says,
+      { x: leftOf(place) + 8, y: topOf(place) + 8 + row * 15 },
+      sign,
+      text(says, { x: 11, y: 0 }, quiet),
     ),
-  ];
+  );
 }
 
 /** A request is outlined, and a reply is filled. */

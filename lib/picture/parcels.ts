@@ -43,7 +43,8 @@ function labelOf(message: Message, { states }: World, copies: number): string {
     isOdd && term > theirs && message.type === 'InstallSnapshotReply'
       ? 'rejected'
       : gistOf(message);
-  return `${gist}${copies > 1 ? ` ×${copies}` : ''}${isOdd ? `, term ${term}` : ''}`;
+  const times = copies === 2 ? 'twice' : `${copies} times`;
+  return `${gist}${copies > 1 ? `, ${times}` : ''}${isOdd ? `, term ${term}` : ''}`;
 }
 
 /** Why a vote was refused, as far as the states still show it. */

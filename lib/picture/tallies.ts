@@ -64,7 +64,9 @@ function countsOf(tally: Tally, isAsking = false): Count[] {
       : of === 'copies' && isCommitted
         ? ', committed'
         : ', a majority';
-    const verdict = `${count} of ${voters.length}${isAsking ? '' : count >= needed ? enough : `, needs ${needed}`}`;
+    // No number of copies is enough to commit an entry from an old term.
+    const tooFew = isOld ? '' : `, needs ${needed}`;
+    const verdict = `${count} of ${voters.length}${isAsking ? '' : count >= needed ? enough : tooFew}`;
     const what = sayWhat(tally);
     const title = age
       ? `${of === 'copies' ? 'copies' : what.split(' for ')[0]} on ${age} voters`.replace(
@@ -90,7 +92,7 @@ export function drawTallies(
   tallies: readonly Tally[],
   nodes: readonly PlacedNode[],
   strip: Box,
-): Shape[] {
+): { shapes: Shape[]; boxes: Box[] } {
   const counts: Count[] = [];
   for (const more of tallies.map((tally) => countsOf(tally, scene.isAsking))) {
     if (counts.length === 0 || sum([...counts, ...more].map(widthOfCount)) <= strip.width)
@@ -106,7 +108,7 @@ export function drawTallies(
     width: widthOfCount(count),
   }));
   const centers = inRow(wishes, leftOf(strip), rightOf(strip));
-  return counts.map((count, place) =>
+  const shapes = counts.map((count, place) =>
     part(
       'tally',
       `${count.tally.state.id} ${count.age ?? ''}`,
@@ -114,6 +116,8 @@ export function drawTallies(
       drawCount(count, scene),
     ),
   );
+  const boxes = wishes.map(({ width }, place) => ({ ...strip, x: centers[place] ?? 0, width }));
+  return { shapes, boxes };
 }
 
 function drawCount(

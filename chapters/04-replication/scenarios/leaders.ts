@@ -157,7 +157,7 @@ export const lostAfterCommit: Scenario = {
     run.crash('A');
     run.turningPoint(
       'A crashes after it has committed x=1',
-      'A and B have the entry, so a client was told that x is set. C has never seen it. Now the cluster needs a new leader.',
+      "A client was told that x is set. B has the entry, but doesn't know yet that it is committed, and C has never seen it.",
     );
     run.note('C times out first, and asks B for its vote.');
     run.timeout('C');
@@ -232,7 +232,7 @@ export const olderLog: Scenario = {
     run.timeout('A');
     run.turningPoint(
       'The node with the longest log asks for votes',
-      'A has two entries from term 1 that reached nobody else. B, C, and D have just one, y=1, which was committed in term 2.',
+      'A has two entries from term 1 that reached nobody else. B, C, and D have just one, y=1, which was committed in term 2. No node knows that now.',
     );
     run.askWhich(
       'A asks for votes with two entries from term 1. Which other node would vote for it?',

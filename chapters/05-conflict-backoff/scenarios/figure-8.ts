@@ -55,7 +55,7 @@ export const figure8: Scenario = {
     run.timeout('A', 'heartbeat');
     run.turningPoint(
       'Two old entries compete for index 2',
-      'A and B have x=2, from term 2. E has x=3, from term 3, which reached nobody else. Neither is committed, and now A leads again, in term 4.',
+      "A and B have x=2, from term 2. E has x=3, from term 3, which reached nobody else. Neither is committed. B and C have elected A for term 4: it didn't need E's vote.",
     );
     run.prologue(() => {
       run.note('The messages to D and E are lost.');

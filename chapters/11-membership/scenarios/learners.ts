@@ -29,7 +29,7 @@ export const doesNotCountYet: Scenario = {
     run.change('A', 'A', 'B', 'C', 'D');
     run.turningPoint(
       'D is to join, but its log is empty',
-      'An administrator asks A to add D. Meanwhile, a client waits for x=4, which is slow to reach B and C.',
+      'An administrator asks A to add D, which starts as a learner, without a vote. Meanwhile, a client waits for x=4, which is slow to reach B and C.',
     );
     run.roundTrip('AppendEntries', 'A', 'D');
     run.mainPoint(

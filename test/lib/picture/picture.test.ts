@@ -8,6 +8,9 @@ import { svgOf } from '../../../lib/picture/file.ts';
 import { pictureOf } from '../../../lib/picture/picture.ts';
 import { sceneAt, settingOf } from '../../../lib/picture/recorded.ts';
 import { nodeOf, recordRun } from '../../../lib/scenario/scenario.ts';
+import { asRecorded, play } from '../../../apps/website/browser/live-run.ts';
+import { endingOf } from '../../../apps/website/browser/moves.ts';
+import { figureMarker } from '../../../apps/website/markdown/figure-marker.ts';
 import { Simulation } from '../../../apps/website/browser/playground/simulation.ts';
 import { chapterNamed, runsOf } from '../../support.ts';
 
@@ -73,6 +76,25 @@ test('each side of a partition names its voters, if the sides count by different
   const joint = drawn('11-membership', 'joint-consensus', 14);
   t.equal(joint[joint.indexOf('no majority') + 1], 'of ABC', 'only the group that is lacking');
   t.notOk(drawn('11-membership', 'changed-at-once', 2).includes('of ABC'));
+  t.end();
+});
+
+test('two leaders that count by different lists each have their own group of voters', (t) => {
+  const chapter = chapterNamed('11-membership');
+  const scenario = chapter.scenarios.find(({ name }) => name === 'joint-consensus');
+  const { without } = figureMarker(
+    'joint-consensus | switch: Joint | without: change-one / one node is added or removed | ending: Two lead.',
+  ).rule;
+  const { live, step } = endingOf({ ...asRecorded(chapter, scenario), without });
+  const { setting, moments } = play(live);
+  const words = wordsIn(svgOf(sceneAt(setting, moments, [], step), 'own'));
+  has(t, words, 'A’s voters', 'B’s voters');
+  t.notOk(words.includes('no vote'));
+  t.end();
+});
+
+test('a tally promises no number of copies that would commit an entry from an old term', (t) => {
+  has(t, drawn('04-replication', 'never-catches-up', 1), '1 of 3');
   t.end();
 });
 

@@ -1,5 +1,6 @@
 // What a figure says below its picture: the question that is open, or what has just happened.
 
+import { endTitle } from '../../../../lib/narrator/turning-points.ts';
 import { Question, verdicts } from '../question.tsx';
 import { Story } from '../story.tsx';
 import type { Player } from './player.ts';
@@ -26,7 +27,9 @@ export function Caption({ player, correction, answer }: Props) {
   const violations = [...played.violations.values()].filter(({ later }) => later.step === step);
   // A turning point that nobody has written knows neither what the grader has found nor how the run ends.
   const isFound = step > 0 && !header.turningPoints?.some((each) => each.step === step);
-  const givesWay = isFound && (live.verdict || (outcome && violations.length === 0));
+  // A run that the reader has taken over doesn't end.
+  const goesOn = live.moves.length > 0 && point?.title === endTitle;
+  const givesWay = isFound && (live.verdict || goesOn || (outcome && violations.length === 0));
   if (!moment) return null;
   return (
     <div class="caption" data-longest={longest}>

@@ -16,7 +16,14 @@ export function Controls({ player, children }: Props) {
   const { points, trace } = played;
   // A disabled button would lose the keyboard's focus, so these stay on and do nothing.
   const sign = (label: string, text: string, press: () => void, isOff = false) => (
-    <button type="button" aria-label={label} title={label} aria-disabled={isOff} onClick={press}>
+    <button
+      type="button"
+      class="by-one"
+      aria-label={label}
+      title={label}
+      aria-disabled={isOff}
+      onClick={press}
+    >
       {text}
     </button>
   );
@@ -28,7 +35,8 @@ export function Controls({ player, children }: Props) {
         last={trace.steps.length}
         marks={points.map(({ step: at, title }, place) => ({
           step: at,
-          sign: String(place + 1),
+          // The header counts steps, so a second numbering would seem to contradict it.
+          sign: String(at),
           // A title could give away an answer.
           label: `Turning point ${place + 1}${at <= step ? `: ${title}` : ''}`,
         }))}
@@ -37,11 +45,11 @@ export function Controls({ player, children }: Props) {
         <button type="button" class="main" onClick={isAtEnd ? player.again : player.next}>
           {isAtEnd ? 'Again' : asking === 'asked' ? 'Reveal' : 'Next'}
         </button>
-        {sign('One step back', '◀', () => go(step - 1), step === 0)}
+        {sign('One step back', '−1', () => go(step - 1), step === 0)}
         <button type="button" class="play" onClick={isPlaying ? player.pause : player.resume}>
           {isPlaying ? 'Pause' : 'Play'}
         </button>
-        {sign('One step forward', '▶', player.forward)}
+        {sign('One step forward', '+1', player.forward)}
         {isPlaying && <Speed speed={player.speed} setSpeed={player.setSpeed} />}
         {!player.isRecorded && (
           <button type="button" onClick={player.undo}>

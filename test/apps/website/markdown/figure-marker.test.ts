@@ -43,7 +43,7 @@ test('a run ends differently when the switch of its figure is off', (t) => {
 
 test('a move that a figure invites is possible at the step at which it opens', (t) => {
   for (const { run, live, invitation = '' } of figures) {
-    const [, node, label] = /Click ([A-Z])\b[^“.]*“(.+?)[,.]?”/.exec(invitation) ?? [];
+    const [, node, label] = /[Cc]lick ([A-Z])\b[^“.]*“(.+?)[,.]?”/.exec(invitation) ?? [];
     if (!node) continue;
     const { moments, points } = play(live);
     const powers = { ...allPowers(live.chapter.node.rules), ...diskPowers(live.chapter.node) };
