@@ -3,6 +3,7 @@
 import { messagesIn } from '../checks/effects.ts';
 import { sameContent } from '../node/canonical.ts';
 import type { Effect, Message, NodeEvent, NodeState, StepResult } from '../node/contract.ts';
+import { publicPart } from '../node/contract.ts';
 import type { RuleNode } from '../rules/node.ts';
 import type { RuleExplanation } from '../rules/step.ts';
 import { compareEffects } from '../scenario/effects.ts';
@@ -171,7 +172,9 @@ export class Comparison {
     if (event.type === 'RequestVote') {
       this.answersCandidates ||= theirs.effects.length > 0;
       // A node that hears from a leader may ignore candidates (thesis §4.2.3).
-      const isIgnored = theirs.effects.length === 0 && sameContent(theirs.before, theirs.state);
+      const isIgnored =
+        theirs.effects.length === 0 &&
+        sameContent(publicPart(theirs.before), publicPart(theirs.state));
       if (isIgnored && this.answersCandidates) return { fields: [], missing: [], extra: [] };
     }
     this.catchesUp ||= 'success' in event && event.success === true && repeatsEntries(theirs);

@@ -2,6 +2,7 @@
 
 import { differences, sameContent } from '../node/canonical.ts';
 import type { Effect, NodeEvent, NodeState, RaftNode, StepResult } from '../node/contract.ts';
+import { publicPart } from '../node/contract.ts';
 import type { ByRule } from '../rules/by-rule.ts';
 import { listenersTo } from '../rules/step.ts';
 import { compareEffects } from '../scenario/effects.ts';
@@ -87,7 +88,7 @@ export class RuleMixer {
     if (error !== undefined) return 'theirs throws';
     try {
       const ours = this.reference.step(before, event);
-      const fields = differences(ours.state, state).map(({ field }) => field);
+      const fields = differences(publicPart(ours.state), state).map(({ field }) => field);
       if (fields.length === 0 && sameContent(ours.effects, effects)) return undefined;
       const kinds = [ours.effects, effects].map((each) => [...new Set(each.map(kindOf))]);
       return JSON.stringify([event.type, before.role, fields, kinds]);
@@ -139,7 +140,7 @@ function differenceOf(
   const names =
     theirs.state === ours.state
       ? []
-      : differences(ours.state, theirs.state).map(({ field }) => field);
+      : differences(publicPart(ours.state), theirs.state).map(({ field }) => field);
   const [missing, extra] = compareEffects(ours.effects, theirs.effects);
   const isOrder = JSON.stringify(writesIn(ours)) !== JSON.stringify(writesIn(theirs));
   if (

@@ -2,6 +2,7 @@
 
 import { canonical, sameContent } from '../node/canonical.ts';
 import type { NodeId, NodeState, Saved, Snapshot } from '../node/contract.ts';
+import { publicPart } from '../node/contract.ts';
 import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
@@ -177,7 +178,9 @@ export const oldSnapshotsChangeNothing = everyStep({
       const { machine, lastIncludedIndex: end } = snapshot;
       const isNew = before.snapshot !== snapshot && state.lastApplied === end;
       if (isNew && Object.keys(machine).length > 0) {
-        const fields = Object.entries(state).filter(([, value]) => sameContent(value, machine));
+        const fields = Object.entries(publicPart(state)).filter(([, value]) =>
+          sameContent(value, machine),
+        );
         names = fields.map(([name]) => name);
       }
       const { lastApplied = 0 } = before;

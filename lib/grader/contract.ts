@@ -5,6 +5,7 @@ import { closest, distance } from 'fastest-levenshtein';
 import { contractFields, ofLeaders } from '../blame/fields.ts';
 import { GapError } from '../exercise/todo.ts';
 import type { Effect, Message, NodeId, NodeState, RaftNode } from '../node/contract.ts';
+import { publicPart } from '../node/contract.ts';
 import { ContractError, LimitError } from '../sandbox/errors.ts';
 import type { Chapter } from '../scenario/scenario.ts';
 import { FirstIndex } from './first-index.ts';
@@ -131,7 +132,7 @@ export class ContractKeeper implements RaftNode {
     if (!isRecord(state)) this.fail(`a state must be an object, not ${say(state)}`);
     for (const field of contractFields) {
       if (field in state || !(field in this.expected) || ofLeaders.includes(field)) continue;
-      const others = Object.keys(state).filter((name) => !(name in this.expected));
+      const others = Object.keys(publicPart(state)).filter((name) => !(name in this.expected));
       const similar = similarTo(field, others);
       if (similar !== undefined) this.fail(`rename the field ${similar} of the state to ${field}`);
       if (neededFields.includes(field)) this.fail(`the state needs the field ${field}`);

@@ -7,6 +7,7 @@ import { requestIn } from '../checks/linearizability/operation.ts';
 import { field, isPreVote, termOf } from '../checks/steps.ts';
 import { sameContent } from '../node/canonical.ts';
 import type { Effect, NodeEvent, NodeState, StepResult, Write } from '../node/contract.ts';
+import { publicPart } from '../node/contract.ts';
 import { isRead } from '../node/key-value.ts';
 import { logOf } from '../node/log.ts';
 import type { Abilities } from '../trials/trial.ts';
@@ -109,7 +110,7 @@ export class Lacking {
     if (configuration) this.present.add('state.configuration');
     else if (event.type === 'ChangeConfiguration' && state.role === 'leader') {
       const isRefused = effects.some(({ type }) => type === 'answer');
-      if (!isRefused && !sameContent(before, state))
+      if (!isRefused && !sameContent(publicPart(before), publicPart(state)))
         this.note('state.configuration', false, ofState);
     }
     if (logOf(state).lastConfigurationIndex > 0) this.present.add('entry.configuration');

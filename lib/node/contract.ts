@@ -59,6 +59,14 @@ export interface NodeState {
   hearsLeader?: boolean;
   /** The members of the cluster, if they can change (chapter 11). */
   configuration?: Configuration;
+  /** What only the node reads, such as the events that rebuild a library's object. Traces keep it, but nothing shows or judges it. */
+  $private?: unknown;
+}
+
+/** A state without what is private. */
+export function publicPart(state: NodeState): NodeState {
+  const { $private: _private, ...rest } = state;
+  return rest;
 }
 
 /** The state of a state machine, which replaces the entries that led to it (§7). */

@@ -166,11 +166,13 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 
 /** How two answers differ in more than the order of their effects. */
 function differenceOf(one: NodeAnswer, other: NodeAnswer): string | undefined {
-  const [field] = differences(one.state, other.state);
+  const fields = differences(one.state, other.state);
+  const field = fields.find((each) => each.field !== '$private');
   if (field) {
     const [first, second] = [field.expected, field.actual].map((value) => sayValue(value));
     return `${field.field} was ${first} in one answer and ${second} in the other`;
   }
   const [effect] = compareEffects(one.effects ?? [], other.effects ?? []).flat();
-  return effect && `only one of them ${sayEffect(effect)}`;
+  if (effect) return `only one of them ${sayEffect(effect)}`;
+  return fields.length > 0 ? 'their answers differed in $private' : undefined;
 }

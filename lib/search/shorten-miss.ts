@@ -99,7 +99,7 @@ const kindOf = ({ act, event, before, after, effects = [] }: Step): string =>
     event?.type ?? act.type,
     before?.role,
     after?.role,
-    Object.keys(changedFields(before ?? {}, after ?? {})),
+    Object.keys(changedFields(before ?? {}, after ?? {})).filter((field) => field !== '$private'),
     [
       ...new Set(
         effects.map((effect) => (effect.type === 'send' ? effect.message.type : effect.type)),

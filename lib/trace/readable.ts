@@ -1,4 +1,5 @@
-// A trace has states, messages, and writes as the node gave them. This puts them into the forms that the stepper and the pictures read.
+// A trace has states, messages, and writes as the node gave them. This puts them into the forms that the stepper and the pictures read,
+// and leaves out what is private.
 
 import { noOp } from '../node/key-value.ts';
 import type { EffectRecord, Trace, TraceStep } from './trace.ts';
@@ -101,6 +102,7 @@ const stateForms = {
   log,
   snapshot,
   configuration,
+  $private: () => undefined,
 };
 
 const messageForms = {

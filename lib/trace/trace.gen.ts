@@ -172,6 +172,12 @@ export interface NodeRecord {
   id: NodeName;
   peers: NodeName[] | OwnForm;
   role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
+  /**
+   * What only the node reads. It is kept, but never shown or judged.
+   */
+  $private?: {
+    [k: string]: unknown;
+  };
   currentTerm?: number | OwnForm;
   votedFor?: NodeName | null | OwnForm;
   log?: EntryRecord[] | CompactedLogRecord | OwnForm;
