@@ -96,7 +96,7 @@ test("Safety: Election Safety", async (t) => {
   t.equal(broken('Election Safety'), undefined);
 });
 
-// A candidate leads only when a majority of the voters has sent it a vote in its term. During joint consensus, that is a majority of each group. (§5.2, §6, Fig. 2 Candidates 2)
+// A candidate leads only when a quorum has sent it a vote in its term. During joint consensus, that is a majority of each group. (§5.2, §6, Fig. 2 Candidates 2)
 // Its code is in lib/checks/vote-properties.ts.
 test("Safety: A leader has a majority", async (t) => {
   t.equal(broken('A leader has a majority'), undefined);

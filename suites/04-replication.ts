@@ -108,7 +108,7 @@ test("Safety: Election Safety", async (t) => {
   t.equal(broken('Election Safety'), undefined);
 });
 
-// A candidate leads only when a majority of the voters has sent it a vote in its term. During joint consensus, that is a majority of each group. (§5.2, §6, Fig. 2 Candidates 2)
+// A candidate leads only when a quorum has sent it a vote in its term. During joint consensus, that is a majority of each group. (§5.2, §6, Fig. 2 Candidates 2)
 // Its code is in lib/checks/vote-properties.ts.
 test("Safety: A leader has a majority", async (t) => {
   t.equal(broken('A leader has a majority'), undefined);
@@ -228,7 +228,7 @@ test("Safety: A reply counts only in the term of its request", async (t) => {
   t.equal(broken('A reply counts only in the term of its request'), undefined);
 });
 
-// A leader commits an entry only when every majority contains a node that has stored it. (§5.3, Fig. 2 Leaders 4)
+// A leader commits an entry only when every quorum contains a node that has stored it. (§5.3, Fig. 2 Leaders 4)
 // Its code is in lib/checks/leader-properties.ts.
 test("Safety: A committed entry is stored", async (t) => {
   t.equal(broken('A committed entry is stored'), undefined);

@@ -42,7 +42,7 @@ test("Safety: An accepted value is on disk", async (t) => {
   t.equal(broken('An accepted value is on disk'), undefined);
 });
 
-// A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are on disk. (§5, Fig. 2 Persistent state)
+// A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk. (§5, Fig. 2 Persistent state)
 // Its code is in lib/checks/persistence-properties.ts.
 test("Safety: Nothing is promised before it is written", async (t) => {
   t.equal(broken('Nothing is promised before it is written'), undefined);
@@ -54,7 +54,7 @@ test("Safety: A node restarts from its disk", async (t) => {
   t.equal(broken('A node restarts from its disk'), undefined);
 });
 
-// A node writes its term before it refuses a request, or asks for votes. (Fig. 2 Persistent state, thesis §3.8)
+// A node persists its term before it refuses a request, or asks for votes. (Fig. 2 Persistent state, thesis §3.8)
 // Its code is in lib/checks/persistence-properties.ts.
 test("Paper: A term is written before it is sent", async (t) => {
   t.equal(broken('A term is written before it is sent'), undefined);

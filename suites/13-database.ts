@@ -198,7 +198,7 @@ test("Safety: Election Safety", async (t) => {
   t.equal(broken('Election Safety'), undefined);
 });
 
-// A candidate leads only when a majority of the voters has sent it a vote in its term. During joint consensus, that is a majority of each group. (§5.2, §6, Fig. 2 Candidates 2)
+// A candidate leads only when a quorum has sent it a vote in its term. During joint consensus, that is a majority of each group. (§5.2, §6, Fig. 2 Candidates 2)
 // Its code is in lib/checks/vote-properties.ts.
 test("Safety: A leader has a majority", async (t) => {
   t.equal(broken('A leader has a majority'), undefined);
@@ -318,7 +318,7 @@ test("Safety: A reply counts only in the term of its request", async (t) => {
   t.equal(broken('A reply counts only in the term of its request'), undefined);
 });
 
-// A leader commits an entry only when every majority contains a node that has stored it. (§5.3, Fig. 2 Leaders 4)
+// A leader commits an entry only when every quorum contains a node that has stored it. (§5.3, Fig. 2 Leaders 4)
 // Its code is in lib/checks/leader-properties.ts.
 test("Safety: A committed entry is stored", async (t) => {
   t.equal(broken('A committed entry is stored'), undefined);
@@ -468,7 +468,7 @@ test("Paper: A pre-vote says what a vote would be", async (t) => {
   t.equal(broken('A pre-vote says what a vote would be'), undefined);
 });
 
-// A node starts an election only after a majority has said yes to its pre-vote in this term. (thesis §9.6)
+// A node starts an election only after a quorum has granted it a pre-vote in this term. (thesis §9.6)
 // Its code is in lib/checks/pre-vote-properties.ts.
 test("Paper: An election needs pre-votes from a majority", async (t) => {
   t.equal(broken('An election needs pre-votes from a majority'), undefined);
@@ -480,7 +480,7 @@ test("Paper: A node in an older term is told the newer one", async (t) => {
   t.equal(broken('A node in an older term is told the newer one'), undefined);
 });
 
-// A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are on disk. (§5, Fig. 2 Persistent state)
+// A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk. (§5, Fig. 2 Persistent state)
 // Its code is in lib/checks/persistence-properties.ts.
 test("Safety: Nothing is promised before it is written", async (t) => {
   t.equal(broken('Nothing is promised before it is written'), undefined);
@@ -492,7 +492,7 @@ test("Safety: A node restarts from its disk", async (t) => {
   t.equal(broken('A node restarts from its disk'), undefined);
 });
 
-// A node writes its term before it refuses a request, or asks for votes. (Fig. 2 Persistent state, thesis §3.8)
+// A node persists its term before it refuses a request, or asks for votes. (Fig. 2 Persistent state, thesis §3.8)
 // Its code is in lib/checks/persistence-properties.ts.
 test("Paper: A term is written before it is sent", async (t) => {
   t.equal(broken('A term is written before it is sent'), undefined);
@@ -504,7 +504,7 @@ test("Paper: A node restarts as a follower", async (t) => {
   t.equal(broken('A node restarts as a follower'), undefined);
 });
 
-// A candidate writes its vote for itself before it asks for votes. (Fig. 2 Persistent state, Candidates 1)
+// A candidate persists its vote for itself before it asks for votes. (Fig. 2 Persistent state, Candidates 1)
 // Its code is in lib/checks/persistence-properties.ts.
 test("Paper: A candidate writes its own vote", async (t) => {
   t.equal(broken('A candidate writes its own vote'), undefined);
@@ -558,7 +558,7 @@ test("Safety: A read sees what was committed before it", async (t) => {
   t.equal(broken('A read sees what was committed before it'), undefined);
 });
 
-// A leader answers a read without the log or a lease only when a majority of the voters has replied to something that it sent after the read arrived. During joint consensus, that is a majority of each group. Only a leader has a lease. (§8, thesis §6.4)
+// A leader answers a read without the log or a lease only when a quorum has replied to something that it sent after the read arrived. During joint consensus, that is a majority of each group. Only a leader has a lease. (§8, thesis §6.4)
 // Its code is in lib/checks/read-properties.ts.
 test("Safety: A majority confirms a read", async (t) => {
   t.equal(broken('A majority confirms a read'), undefined);

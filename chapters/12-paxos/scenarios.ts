@@ -40,7 +40,7 @@ const cleanRound: Scenario = {
     run.deliver('PrepareReply', 'B', 'A');
     run.mainPoint(
       'With two promises, A proposes x=1',
-      'A and B are a majority, and neither had accepted a value before. So A is free to propose its own. It accepts x=1 itself, and asks the others to do the same.',
+      'A and B are a quorum, and neither had accepted a value before. So A is free to propose its own. It accepts x=1 itself, and asks the others to do the same.',
     );
     run.note('The third promise comes too late to matter.');
     run.deliver('PrepareReply', 'C', 'A');
@@ -55,7 +55,7 @@ const cleanRound: Scenario = {
     run.deliver('AcceptReply', 'B', 'A');
     run.turningPoint(
       'A learns that x=1 is chosen',
-      "x=1 was chosen the moment that B accepted it, because A and B are a majority. A finds out from B's reply, and tells the others. That took two round trips.",
+      "x=1 was chosen the moment that B accepted it, because A and B are a quorum. A finds out from B's reply, and tells the others. That took two round trips.",
     );
     run.deliver('AcceptReply', 'C', 'A');
     run.deliver('Chosen', 'A', 'B');
@@ -82,7 +82,7 @@ const valueAdopted: Scenario = {
     stake:
       'In Paxos, a value is chosen for good the moment that a majority accepts it in one term, even if no node knows that yet. Here, the node that proposed it crashes right then, and another one comes along with a different value. It has to find out about the first value before it does any harm.',
     teaches:
-      "A proposer needs promises from a majority, and that majority includes a node that has accepted any value chosen before. So a proposer that takes over what it hears of can't undo a choice (Paxos Made Simple §2.2). Raft uses the same overlap the other way around: instead of telling a new leader what it has missed, voters refuse a candidate whose log is behind (§5.4.1).",
+      "A proposer needs promises from a quorum, and that quorum includes a node that has accepted any value chosen before. So a proposer that takes over what it hears of can't undo a choice (Paxos Made Simple §2.2). Raft uses the same overlap the other way around: instead of telling a new leader what it has missed, voters refuse a candidate whose log is behind (§5.4.1).",
   },
   nodes,
   shows: { timers: false },
@@ -125,7 +125,7 @@ const valueAdopted: Scenario = {
     run.deliver('PrepareReply', 'B', 'C');
     run.mainPoint(
       'C proposes x=1, not its own value',
-      "C can't tell whether a majority has accepted x=1. If one has, x=1 is chosen and must never change. So the only safe proposal is x=1 again.",
+      "C can't tell whether a quorum has accepted x=1. If one has, x=1 is chosen and must never change. So the only safe proposal is x=1 again.",
     );
     run.note('B accepts x=1 again, this time in term 3.');
     run.roundTrip('Accept', 'C', 'B');
@@ -188,7 +188,7 @@ const highestTerm: Scenario = {
     run.deliver('AcceptReply', 'B', 'C');
     run.turningPoint(
       'B and C choose x=2',
-      'Neither had accepted anything, so C was free to propose its own value. After their promises, x=1 could no longer get a majority in term 1.',
+      'Neither had accepted anything, so C was free to propose its own value. After their promises, x=1 could no longer get a quorum in term 1.',
     );
     run.note('The others do not hear of it.');
     run.prologue(() => run.dropAll());

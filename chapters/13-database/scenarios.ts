@@ -54,7 +54,7 @@ const sentTogether: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       'One reply commits both',
-      'A and B are a majority, so A answers both clients. Three writes took only two messages to B. C will get its batch once it has replied.',
+      'A and B are a quorum, so A answers both clients. Three writes took only two messages to B. C will get its batch once it has replied.',
     );
   },
   outcome: {
@@ -72,7 +72,7 @@ const sentBeforeWritten: Scenario = {
     stake:
       "If a leader writes an entry to its disk before it sends it, every client waits for two disk writes in a row: the leader's, and then a follower's. This leader does both at the same time. So it can crash and forget an entry that its followers already have, and this run shows why that does no harm.",
     teaches:
-      "An entry is committed, and so permanent, only once a majority has it on disk, and the leader doesn't have to be the first of them. It just must not count its own copy before that is written (thesis §10.2.1). Nor can it put another entry in the place of the forgotten one under the same term, because after a restart, it can only lead a newer term.",
+      "An entry is committed, and so permanent, only once it is durable on a quorum, and the leader doesn't have to be the first of them. It just must not count its own copy before that is durable (thesis §10.2.1). Nor can it put another entry in the place of the forgotten one under the same term, because after a restart, it can only lead a newer term.",
   },
   ...ledByA,
   script(run) {
@@ -93,7 +93,7 @@ const sentBeforeWritten: Scenario = {
     run.restart('A');
     run.turningPoint(
       "The followers have x=1, but A doesn't",
-      'A restarts without the entry that it sent. That is safe: a leader counts its own copy only once it is on disk, and no client was told that x=1 is committed.',
+      'A restarts without the entry that it sent. That is safe: a leader counts its own copy only once it is durable, and no client was told that x=1 is committed.',
     );
     run.prologue(() => {
       run.note('B is elected. It has x=1 in its log.', { B: { role: 'leader' } });
@@ -128,7 +128,7 @@ const readTogether: Scenario = {
   about: 'Ann reads x, and while A checks that it still leads, Ben and Cleo read x, too.',
   story: {
     stake:
-      'A leader may have been replaced without knowing it, and would then answer reads with old data. So before it answers, it sends a round of heartbeats, and waits for a majority to confirm that it still leads. A round for every read would be expensive, so here, reads share one.',
+      'A leader may have been replaced without knowing it, and would then answer reads with stale data. So before it answers, it sends a round of heartbeats, and waits for a majority to confirm that it still leads. A round for every read would be expensive, so here, reads share one.',
     teaches:
       "A round shows that no newer leader had been elected when it began. That holds for every read that had arrived by then, however many there are, but not for one that came later (thesis §6.4). So under load, a read waits for up to two rounds, and the traffic between the nodes doesn't grow with the number of readers.",
   },
@@ -140,7 +140,7 @@ const readTogether: Scenario = {
     run.request('A', read('Ann'));
     run.turningPoint(
       'A checks that it still leads before it answers',
-      "Ann reads x. Another node might have been elected without A's knowledge, so A first sends a round of heartbeats, and waits for a majority to reply.",
+      "Ann reads x. Another node might have been elected without A's knowledge, so A first sends a round of heartbeats, and waits for a quorum to reply.",
     );
     run.ask(
       "Ben's read arrives while Ann's round is under way. Which round lets A answer him?",
@@ -158,7 +158,7 @@ const readTogether: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       'A answers Ann, and starts one round for two',
-      "B's reply makes a majority for Ann's round. The next round starts after both Ben and Cleo have asked, so it can serve them both.",
+      "B's reply makes a quorum for Ann's round. The next round starts after both Ben and Cleo have asked, so it can serve them both.",
     );
     run.deliver('AppendEntries', 'A', 'B');
     run.note('A answers Ben and Cleo.');
@@ -214,7 +214,7 @@ const replyToOlderRound: Scenario = {
     run.roundTrip('AppendEntries', 'A', 'B');
     run.turningPoint(
       'All three writes are committed',
-      'B has every entry, and A and B are a majority. The heartbeat cost one extra message, and after it A was back to one at a time.',
+      'B has every entry, and A and B are a quorum. The heartbeat cost one extra message, and after it A was back to one at a time.',
     );
   },
   outcome: { says: 'B has all entries.', nodes: { A: { commitIndex: 4 } } },

@@ -139,7 +139,7 @@ function commitWatch(
 export const commitNeedsMajority = everyStep({
   name: 'A committed entry is stored',
   paper: '§5.3, Fig. 2 Leaders 4',
-  says: 'A leader commits an entry only when every majority contains a node that has stored it.',
+  says: 'A leader commits an entry only when every quorum contains a node that has stored it.',
   watch: () =>
     commitWatch((leader, log, storedBy, isWide) => {
       const { commitIndex = 0 } = leader;

@@ -14,7 +14,7 @@ import { field, isPreVote, termOf } from './steps.ts';
 export const writtenBeforeSaid = everyStep({
   name: 'Nothing is promised before it is written',
   paper: '§5, Fig. 2 Persistent state',
-  says: 'A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are on disk.',
+  says: 'A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk.',
   breaks: writtenBeforeSent((message, memory, saved) =>
     promisesNothing(message, memory) ? undefined : missing(message, memory, saved),
   ),
@@ -23,14 +23,14 @@ export const writtenBeforeSaid = everyStep({
 export const termIsWrittenFirst = everyStep({
   name: 'A term is written before it is sent',
   paper: 'Fig. 2 Persistent state, thesis §3.8',
-  says: 'A node writes its term before it refuses a request, or asks for votes.',
+  says: 'A node persists its term before it refuses a request, or asks for votes.',
   breaks: writtenBeforeSent((message, _, saved) => missingTerm(message, saved)),
 });
 
 export const ownVoteIsWrittenFirst = everyStep({
   name: 'A candidate writes its own vote',
   paper: 'Fig. 2 Persistent state, Candidates 1',
-  says: 'A candidate writes its vote for itself before it asks for votes.',
+  says: 'A candidate persists its vote for itself before it asks for votes.',
   breaks: writtenBeforeSent((message, memory, saved) =>
     message.type !== 'RequestVote' || missingTerm(message, saved)
       ? undefined

@@ -118,7 +118,7 @@ const tellsTerm = (from: NodeState, to: NodeState, effects: NodeStep['effects'])
 export const electionsNeedPreVotes = everyStep({
   name: 'An election needs pre-votes from a majority',
   paper: 'thesis §9.6',
-  says: 'A node starts an election only after a majority has said yes to its pre-vote in this term.',
+  says: 'A node starts an election only after a quorum has granted it a pre-vote in this term.',
   needsHistory: true,
   watch() {
     /** For each node that is asking for pre-votes: who has said yes. */

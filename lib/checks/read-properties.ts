@@ -11,7 +11,7 @@ import { groupsOf, isEnough, tooFew } from './quorums.ts';
 export const readsAreConfirmed = everyStep({
   name: 'A majority confirms a read',
   paper: '§8, thesis §6.4',
-  says: 'A leader answers a read without the log or a lease only when a majority of the voters has replied to something that it sent after the read arrived. During joint consensus, that is a majority of each group. Only a leader has a lease.',
+  says: 'A leader answers a read without the log or a lease only when a quorum has replied to something that it sent after the read arrived. During joint consensus, that is a majority of each group. Only a leader has a lease.',
   watch() {
     /** For each message: when it was sent, and the latest message that its sender had got from its receiver by then. */
     const sent = new WeakMap<object, readonly [step: number, heard: number]>();

@@ -25,7 +25,7 @@ export function phrasesIn(step: Happened, before: NodeState, after: NodeState): 
       : [],
   );
   const waits: VerbPhrase[] = hasGrown('waitingReads', before, after)
-    ? [['wait', 'for a majority to confirm that it still leads']]
+    ? [['wait', 'for a quorum to confirm that it still leads']]
     : [];
   // A refusal of a request already says no.
   const isRefused = event && !isMessage(event) && refusalIn(step, after);
@@ -78,7 +78,7 @@ export function sayOutcome(step: Happened, before?: NodeState, after?: NodeState
   if (did.length === 0 && !refusal && !heard && act.type === 'deliver' && isReset)
     did.push(['reset', 'its election timer']);
   const isAlone = before.role !== after.role && fired.some(({ rule }) => rule === 'step-down');
-  const because = isAlone ? ', because it has not heard from a majority' : '';
+  const because = isAlone ? ', because it has not heard from a quorum' : '';
   const done = did.length > 0 && `${sayPhrases(did)}${because}.`;
   const refused = refusal && `${sayPhrases([refusal.phrase])}${refusal.why && `: ${refusal.why}`}.`;
   const own = (act.type === 'deliver' ? [done, refused] : [refused, done]).filter(Boolean);

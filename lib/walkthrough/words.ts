@@ -6,8 +6,12 @@ const words: readonly (readonly [occurs: RegExp, says: string])[] = [
     /heartbeat/i,
     'A leader keeps sending **heartbeats**, and a node that misses them for too long **times out**.',
   ],
+  [/\bquorums?\b/, 'A **quorum** is enough nodes to decide something: a majority.'],
+  [/\bRPC/, 'An **RPC** is a request to another node, together with its reply.'],
   [/AppendEntries/, '**AppendEntries** is the message that carries a heartbeat or entries.'],
   [/commit/i, 'An entry of the log is **committed** once Raft promises never to undo it.'],
+  [/truncat(?!e-)/i, 'To **truncate** a log is to delete its entries from some index on.'],
+  [/durable/, 'What is **durable** is on disk, and survives a crash.'],
   [/state machine/, 'The **state machine** is the data that committed entries change.'],
   [/no-op/, 'A **no-op** is the empty entry with which a leader begins its term.'],
   [

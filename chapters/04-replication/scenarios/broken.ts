@@ -15,7 +15,7 @@ export const neverCatchesUp: Scenario = {
     stake:
       'A follower refuses entries that would leave a gap in its log. A real Raft leader then goes back and sends what is missing, but this one lacks that rule. So one missed entry makes a healthy follower useless, and one crash then keeps the cluster from committing any new entry, that is, from making it final.',
     teaches:
-      "B is right to refuse: that check is what lets a leader conclude from a yes that the two logs match up to there (§5.3). The fault is A's, which learns nothing from a no. A new leader's nextIndex is only a guess, and each rejection has to lower it. Chapter 5 adds that rule.",
+      "B is right to refuse: that check is what lets a leader conclude from an acknowledgment that the two logs match up to there (§5.3). The fault is A's, which learns nothing from a rejection. A new leader's nextIndex is only a guess, and each rejection has to lower it. Chapter 5 adds that rule.",
   },
   ...startAfter(replication, ['A', 'B', 'C'], (run) => elect(run, 'A', 'C'), {
     A: { currentTerm: 1, log: [x1] },
@@ -45,13 +45,13 @@ export const neverCatchesUp: Scenario = {
     );
     run.note('B rejects it again.');
     run.roundTrip('AppendEntries', 'A', 'B');
-    run.note('A and B are still a majority, but B accepts nothing.');
+    run.note('A and B are still a quorum, but B accepts nothing.');
     run.crash('C');
     run.request('A', 'y=2');
     run.deliver('AppendEntries', 'A', 'B');
     run.mainPoint(
       'C crashes, and nothing can be committed',
-      'A and B are still a majority. But B rejects y=2, too, because it lacks the entry before it. The client waits in vain.',
+      'A and B are still a quorum. But B rejects y=2, too, because it lacks the entry before it. The client waits in vain.',
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
   },
@@ -86,7 +86,7 @@ export const conflict: Scenario = {
     run.roundTrip('AppendEntries', 'A', 'C');
     run.turningPoint(
       'A commits y=1 with C',
-      "A and C are a majority. So index 2 belongs to y=1 for good, and B's x=2 can never be committed.",
+      "A and C are a quorum. So index 2 belongs to y=1 for good, and B's x=2 can never be committed.",
     );
     run.note(
       'At index 2, A has an entry from term 2, and B has one from term 1. B rejects the message.',

@@ -82,7 +82,7 @@ export const countingCopies: Scenario = {
     stake:
       'An entry is committed, or final, once the leader that created it has stored it on a majority. But messages get lost, so each follower may have a different part of the log. The leader has to work out how much of it is safe, and the followers have to find out, too.',
     teaches:
-      'A follower that confirms an index has everything before it, so the leader needs only one number for each node. Sorted from the highest down, the third of five is the last index that a majority has (§5.3, Figure 2). The leader never waits for the slowest nodes. Followers count nothing: they learn what is committed from its next message.',
+      'A follower that acknowledges an index has everything before it, so the leader needs only one number for each node. Sorted from the highest down, the third of five is the last index that a quorum has (§5.3, Figure 2). The leader never waits for the slowest nodes. Followers count nothing: they learn what is committed from its next message.',
   },
   ...startAfter(replication, ['A', 'B', 'C', 'D', 'E'], (run) => {
     electAndSettle(run, 'A', 'B', 'C');
@@ -117,7 +117,7 @@ export const countingCopies: Scenario = {
     run.deliver('AppendEntriesReply', 'C', 'A');
     run.mainPoint(
       'A commits x=1 and x=2, but not x=3',
-      'As far as A knows, the five nodes have 3, 3, 2, 0, and 0 entries. So a majority has the first two. A applies those, and x is 2.',
+      'As far as A knows, the five nodes have 3, 3, 2, 0, and 0 entries. So a quorum has the first two. A applies those, and x is 2.',
     );
     run.roundTrip('AppendEntries', 'A', 'D');
     run.turningPoint(

@@ -14,7 +14,7 @@ export const oneEntry: Scenario = {
     stake:
       'A client that is told "done" expects its write to last, even if the leader crashes a moment later. So the leader first copies the command to other nodes. Only when it is committed, which means that it can no longer be lost, does a node apply it to its data.',
     teaches:
-      "Storing an entry and applying it are separate steps, because a stored entry may still be lost, and an applied one can't be taken back. A leader commits an entry of its own term as soon as a majority has stored it (§5.3). That takes one round trip, and the slowest follower doesn't delay it. The followers find out with the leader's next message.",
+      "Storing an entry and applying it are separate steps, because a stored entry may still be lost, and an applied one can't be taken back. A leader commits an entry of its own term as soon as a quorum has stored it (§5.3). That takes one round trip, and the slowest follower doesn't delay it. The followers find out with the leader's next message.",
   },
   challenge: 'first-command',
   ...ledByA,
@@ -39,7 +39,7 @@ export const oneEntry: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       'A commits x=1 and answers the client',
-      "Two of three nodes have stored A's new entry. That is a majority, so every future leader will have it, too. A applies the command without waiting for C.",
+      "Two of three nodes have stored A's new entry. That is a quorum, so every future leader will have it, too. A applies the command without waiting for C.",
     );
     run.roundTrip('AppendEntries', 'A', 'C');
     run.note("B and C have stored the entry, but they don't know yet that it is committed.");
@@ -71,7 +71,7 @@ export const overtaken: Scenario = {
     stake:
       "A network can reorder and duplicate messages, so a follower may get an old one after a newer one. By then, the leader may have counted on that follower's copy to commit an entry, that is, to make it final. The old message must not undo that.",
     teaches:
-      'A message from the leader says which entries belong at which places in the log, not where the log ends. A follower skips those that it already has, so getting a message twice does no harm (§5.5). Likewise, it only ever raises its mark of how much is committed (Figure 2). That is why Raft needs no network that keeps messages in order.',
+      'A message from the leader says which entries belong at which places in the log, not where the log ends. A follower skips those that it already has, so the RPC is idempotent: getting it twice does no harm (§5.5). Likewise, its commitIndex never decreases (Figure 2). That is why Raft needs no network that keeps messages in order.',
   },
   challenge: 'late-eraser',
   nodes: ['A', 'B', 'C'],
@@ -92,7 +92,7 @@ export const overtaken: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       'The newer message arrives first',
-      'It has both entries, so B stores them in the right order, and A commits them. Two old messages with only x=1 are still on their way.',
+      'It has both entries, so B stores them in the right order, and A commits them. Two stale messages with only x=1 are still on their way.',
     );
     run.ask(
       'Now the first message arrives, with only x=1. What does B do with y=2?',
@@ -101,7 +101,7 @@ export const overtaken: Scenario = {
     );
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
-      "An old message doesn't shorten B's log",
+      "A stale message doesn't shorten B's log",
       "B already has x=1, and the message says nothing about y=2, so B keeps that. It has to: A counted on B's copy when it committed y=2.",
     );
     run.note(
@@ -165,7 +165,7 @@ export const pastNine: Scenario = {
     stake:
       "A leader commits an entry, which makes it final, once a majority has stored it. To find the last such entry, it sorts the positions that the nodes have reached in the log. JavaScript sorts numbers as text unless told otherwise, a mistake that can't show until a log has ten entries. This run shows where it would strike; these nodes sort correctly.",
     teaches:
-      'A follower that confirms an index has everything before it, too (§5.3). So one number per node is enough, and with an odd number of nodes, the middle one is the highest index that a majority has reached (Figure 2). Sort them as numbers, and test with logs of more than nine entries.',
+      'A follower that acknowledges an index has everything before it, too (§5.3). So one number per node is enough, and with an odd number of nodes, the middle one is the highest index that a quorum has reached (Figure 2). Sort them as numbers, and test with logs of more than nine entries.',
   },
   repeats: 'one-entry',
   nodes: ['A', 'B', 'C'],
@@ -203,14 +203,14 @@ export const pastNine: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.ask(
       'B acknowledges 10. Which is the last entry that is committed after this step?',
-      'Entry 10 is committed, too. A and B store it, and that is a majority.',
+      'Entry 10 is committed, too. A and B store it, and that is a quorum.',
       ['10', '9', '8'],
       fieldOf('A', 'commitIndex'),
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       'A commits entry 10',
-      'B has confirmed the tenth entry, too. Now the indexes are 10, 10, and 0, so a majority has all ten.',
+      'B has confirmed the tenth entry, too. Now the indexes are 10, 10, and 0, so a quorum has all ten.',
     );
     run.settle();
     run.turningPoint(

@@ -99,7 +99,7 @@ export const lostBeforeCommit: Scenario = {
     run.request('A', 'x=1');
     run.turningPoint(
       'Only the leader has x=1',
-      "A has appended a client's command to its log, and sent it to B and C. It won't answer the client until a majority has the entry.",
+      "A has appended a client's command to its log, and sent it to B and C. It won't answer the client until a quorum has the entry.",
     );
     run.drop('AppendEntries', 'A', 'B');
     run.drop('AppendEntries', 'A', 'C');
@@ -144,7 +144,7 @@ export const lostAfterCommit: Scenario = {
     stake:
       'Two of three nodes have stored x=1, so the leader has committed it: it has declared the entry final, and told the client "done". Then the leader crashes, and the first node to run for its job is the one without the entry. If that node won, the client\'s write would be lost.',
     teaches:
-      "Raft never has to bring a new leader up to date, because it elects only nodes that have every committed entry (§5.4.1). The majority that stored an entry and the majority that votes always have a node in common, and that node refuses a candidate whose log is behind its own. B didn't even have to know that x=1 was committed.",
+      "Raft never has to bring a new leader up to date, because it elects only nodes that have every committed entry (§5.4.1). The quorum that stored an entry and the quorum that votes always have a node in common, and that node refuses a candidate whose log is behind its own. B didn't even have to know that x=1 was committed.",
   },
   challenge: 'ignorant-leader',
   ...startAfter(replication, ['A', 'B', 'C'], (run) => {
@@ -255,12 +255,12 @@ export const olderLog: Scenario = {
     run.deliver('RequestVote', 'A', 'D');
     run.turningPoint(
       'A cannot win',
-      'D has refused, too, and B would do the same. Every majority includes a node with y=1, so that entry is safe from A.',
+      'D has refused, too, and B would do the same. Every quorum includes a node with y=1, so that entry is safe from A.',
     );
     run.deliver('RequestVoteReply', 'D', 'A');
   },
   outcome: {
-    says: 'A cannot win: every majority includes a node that stores y=1 and does not vote for A.',
+    says: 'A cannot win: every quorum includes a node that stores y=1 and does not vote for A.',
     nodes: {
       A: { role: 'candidate', votesGranted: ['A', 'E'] },
       C: { votedFor: null },

@@ -87,7 +87,7 @@ function takeCommand(run: Run): void {
   run.settle();
   run.turningPoint(
     'All seven logs are the same',
-    "L's first new entry conflicted with the extra entries of C and D, so they deleted those. L's own log has only grown: a leader never changes its entries.",
+    "L's first new entry conflicted with the extra entries of C and D, so they truncated their logs. L's own log has only grown: a leader never changes its entries.",
   );
 }
 
@@ -126,7 +126,7 @@ export const figure7: Scenario = {
     run.deliver('AppendEntries', 'L', 'F');
     run.mainPoint(
       'F deletes eight entries',
-      "A second rejection made L skip term 2 as well, back to index 4. Before that, the logs match. So F deletes the rest of its log, and starts to copy L's.",
+      "A second rejection made L skip term 2 as well, back to index 4. Before that, the logs match. So F truncates its log there, and starts to copy L's.",
     );
     run.settle('L', 'F');
     takeCommand(run);
@@ -163,7 +163,7 @@ export const figure7OneByOne: Scenario = {
     run.deliver('AppendEntries', 'L', 'F');
     run.turningPoint(
       'After seven rejections, F accepts',
-      "L has reached index 4, so F deletes its entries from there on and starts to copy L's. Skipping a whole term at a time would have taken two rejections.",
+      "L has reached index 4, so F truncates its log from there on and starts to copy L's. Skipping a whole term at a time would have taken two rejections.",
     );
     run.settle('L', 'F');
     takeCommand(run);

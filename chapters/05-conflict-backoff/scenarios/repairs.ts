@@ -143,9 +143,9 @@ export const onlyConflicts: Scenario = {
   about: 'A copy of an old message arrives late. By then, B has stored and acknowledged more.',
   story: {
     stake:
-      "A follower has to delete entries that conflict with the leader's. The easy way to code that is to cut off the log where a message begins, and append what the message contains. With one late message, that would erase an entry that is committed, one that the cluster has promised to keep.",
+      "A follower has to delete entries that conflict with the leader's. The easy way to code that is to truncate the log where a message begins, and append what the message contains. With one late message, that would erase an entry that is committed, one that the cluster has promised to keep.",
     teaches:
-      "A follower deletes entries only from the first real conflict on: same index, different term (Figure 2, §5.3). A message that ends early may just be old, and says nothing about what comes after it. The leader counts on every entry that a follower has confirmed, so the follower can't give one up because of a delay.",
+      "A follower truncates its log only at a real conflict: same index, different term (Figure 2, §5.3). A message that ends early may just be stale, and says nothing about what comes after it. The leader counts on every entry that a follower has acknowledged, so the follower can't give one up because of a delay.",
   },
   challenge: 'late-eraser',
   ...ledByA({ A: [entry(1, 'x=1')], B: [], C: [entry(1, 'x=1')] }),
@@ -228,7 +228,7 @@ export const lateRefusal: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A', 3);
     run.turningPoint(
       'A goes back to index 1',
-      'The first rejection made A try from index 2, and B rejected that, too. Now A sends its whole log. Two old rejections are still on their way.',
+      'The first rejection made A try from index 2, and B rejected that, too. Now A sends its whole log. Two stale rejections are still on their way.',
     );
     run.ask(
       'Now the second rejection arrives. It is about index 3. What does A do with nextIndex?',
@@ -237,7 +237,7 @@ export const lateRefusal: Scenario = {
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
-      "An old rejection doesn't move nextIndex",
+      "A stale rejection doesn't move nextIndex",
       'This one is about index 3, and A has already gone back further. A leader goes back only for a rejection of its latest attempt.',
     );
     run.note('Before index 1, there is nothing that could differ. B replaces its entries.');

@@ -102,7 +102,7 @@ export const figure8Committed: Scenario = {
     stake:
       'To commit an entry is to declare it final, and for an entry from an earlier term, a majority of copies is not enough. So how does a leader ever commit one? In case (e) of Figure 8 in the Raft paper, the leader gets an entry of its own term onto a majority, and that protects both.',
     teaches:
-      "Once a majority has an entry from the leader's own term, a rival with only older entries can't collect enough votes. And a log that has that entry has everything before it, so the older entries are committed, too (§5.4.2). A new leader doesn't wait for a client to supply such an entry: it starts its term with a no-op (§8).",
+      "Once a quorum has an entry from the leader's own term, a rival with only older entries can't collect enough votes. And a log that has that entry has everything before it, so the older entries are committed, too (§5.4.2). A new leader doesn't wait for a client to supply such an entry: it starts its term with a no-op (§8).",
   },
   ...partC,
   script(run) {
@@ -142,7 +142,7 @@ export const figure8Committed: Scenario = {
     for (const voter of ['B', 'C', 'D']) run.deliver('RequestVoteReply', voter, 'E');
     run.turningPoint(
       'E cannot win, so x=2 is safe',
-      'Only D has voted for E. Every majority includes a node with the entry from term 4, so only a node that has x=2 can be elected.',
+      'Only D has voted for E. Every quorum includes a node with the entry from term 4, so only a node that has x=2 can be elected.',
     );
   },
   outcome: {

@@ -15,7 +15,7 @@ export const leaderStepsDown: Scenario = {
     stake:
       'It takes a majority to commit a command, that is, to make it final, so a leader that is cut off is of no use. If it went on accepting commands, its clients would wait for as long as the network is split. Nobody can tell it what has happened, so it has to notice the silence itself.',
     teaches:
-      "Followers watch for a silent leader, and with CheckQuorum, the leader watches for silent followers (thesis §6.2). Safety doesn't depend on it, because a leader without a majority can't commit anything new anyway. What it gains is that clients are sent away, instead of waiting at a node that cannot help them.",
+      "Followers watch for a silent leader, and with CheckQuorum, the leader watches for silent followers (thesis §6.2). Safety doesn't depend on it, because a leader without a quorum can't commit anything new anyway. What it gains is that clients are sent away, instead of waiting at a node that cannot help them.",
   },
   // A has just checked who replies. So it steps down before the others time out.
   ...ledByA(undefined, (run) => run.timeout('A')),
@@ -28,13 +28,13 @@ export const leaderStepsDown: Scenario = {
     run.beatUntilTimeout('A', 'A');
     run.ask(
       'After each election timeout, A checks who has replied since the last check. This time, nobody has. What does A do?',
-      'It steps down. It does not know whether there is another leader, but it has no majority.',
+      'It steps down. It does not know whether there is another leader, but it has no quorum.',
       ['It steps down', 'It keeps leading', 'It starts term 2'],
     );
     run.timeout('A');
     run.turningPoint(
       'A steps down',
-      "Nobody has replied for a whole election timeout. A leader that doesn't hear from a majority can't commit anything, so it gives up. This is called CheckQuorum.",
+      "Nobody has replied for a whole election timeout. A leader that doesn't hear from a quorum can't commit anything, so it gives up. This is called CheckQuorum.",
     );
     run.note(
       'A tells the next client that it knows no leader, so the client can try another node.',
@@ -61,7 +61,7 @@ export const exactMajority: Scenario = {
     stake:
       'A leader steps down if it stops hearing from a majority, a rule called CheckQuorum. With two of five nodes down, only half of its followers reply. If it miscounted by one, it would give up in a cluster that still works.',
     teaches:
-      'A leader is part of its own majority, whether it counts votes, copies of an entry, or replies (§5.2, §5.3, thesis §6.2). CheckQuorum must ask for no more nodes than a commit does. Otherwise, five nodes would no longer tolerate two failures.',
+      'A leader is part of its own quorum, whether it counts votes, copies of an entry, or replies (§5.2, §5.3, thesis §6.2). CheckQuorum must ask for no more nodes than a commit does. Otherwise, five nodes would no longer tolerate two failures.',
   },
   repeats: 'leader-steps-down',
   ...ledByA(undefined, (run) => run.timeout('A')),
@@ -76,14 +76,14 @@ export const exactMajority: Scenario = {
     run.beatUntilTimeout('A', 'A', 'B', 'C');
     run.askWhich(
       'An election timeout has passed. Only two of four followers have replied to A. Who leads after this step?',
-      'A still leads. Together with B and C, it makes three of five, and that is a majority.',
+      'A still leads. Together with B and C, it makes three of five, and that is a quorum.',
       'A',
       leaderOfTerm(1),
     );
     run.timeout('A');
     run.turningPoint(
       'A stays leader',
-      'B and C have replied, and A counts itself, too. That makes three of five, just enough for a majority.',
+      'B and C have replied, and A counts itself, too. That makes three of five, just enough for a quorum.',
     );
     run.note('A can still commit, too.');
     run.request('A', 'x=1');
@@ -159,7 +159,7 @@ export const oneWay: Scenario = {
     run.timeout('A');
     run.turningPoint(
       'A steps down',
-      "A leader gives up if no majority has replied for a whole election timeout. This is called CheckQuorum. A's heartbeats stop, so the others can time out.",
+      "A leader gives up if no quorum has replied for a whole election timeout. This is called CheckQuorum. A's heartbeats stop, so the others can time out.",
     );
     run.note('B no longer hears from A, so it starts an election.');
     run.timeout('B');

@@ -27,7 +27,7 @@ function twoClients(run: Run): void {
   run.prologue(() => run.settle());
   run.ask(
     'A leads term 1, and B follows it. E leads term 2, and C and D follow it. Which leader can commit?',
-    'Only E can commit. A majority is three of all five nodes, and A reaches only one other node.',
+    'Only E can commit. A quorum is three of all five nodes, and A reaches only one other node.',
     ['E', 'A', 'Both', 'Neither'],
   );
   run.request('A', 'x=old');
@@ -41,7 +41,7 @@ function twoClients(run: Run): void {
   run.settle();
   run.mainPoint(
     'E commits x=new',
-    "E reaches three of five nodes, so its client gets an answer. At most one side of a split can have a majority, so the two leaders can't both commit.",
+    "E reaches three of five nodes, so its client gets an answer. At most one side of a split can have a quorum, so the two leaders can't both commit.",
   );
 }
 
@@ -144,7 +144,7 @@ export const returns: Scenario = {
     stake:
       "A follower that is cut off keeps starting elections, each in a new term. It can't win them, so that looks harmless. But when it comes back, its term is the newest in the cluster, and that alone unseats a leader that was doing fine.",
     teaches:
-      "A newer term shows only that some node has timed out, not that the leader has failed. Yet a leader can't ignore it, because that is also how it learns that it was replaced (§5.1). So the cure is to keep the term from rising. With PreVote, in chapter 7, a node starts a new term only if a majority would vote for it (thesis §9.6).",
+      "A newer term shows only that some node has timed out, not that the leader has failed. Yet a leader can't ignore it, because that is also how it learns that it was replaced (§5.1). So the cure is to keep the term from rising. With PreVote, in chapter 7, a node starts a new term only if a quorum would vote for it (thesis §9.6).",
   },
   ...ledByA(['A', 'B', 'C']),
   shows: { logs: false },
@@ -153,7 +153,7 @@ export const returns: Scenario = {
     run.partition(['A', 'B'], ['C']);
     run.turningPoint(
       'The network cuts off C',
-      'A leads term 1, and with B, it still has a majority. But C no longer gets its heartbeats.',
+      'A leads term 1, and with B, it still has a quorum. But C no longer gets its heartbeats.',
     );
     run.beatUntilTimeout('C', 'A', 'B');
     run.note('C starts an election in term 2. Nobody gets its requests.');

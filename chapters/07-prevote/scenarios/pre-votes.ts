@@ -14,7 +14,7 @@ export const cleanPreVote: Scenario = {
     stake:
       'Starting an election is disruptive: it takes a new term, and any leader that sees that term has to step down. So these nodes first hold a pre-vote, a poll that asks "would you vote for me?" and binds nobody. Here, the cluster really needs a leader, and the poll must not stand in the way.',
     teaches:
-      "A pre-vote changes nobody's term or vote, so asking does no harm, even if the answer is no. It costs one more round trip per election. In return, a node that no majority would vote for never starts a new term. PreVote is an optional extension from the dissertation (thesis §9.6).",
+      "A pre-vote changes nobody's term or vote, so asking does no harm, even if the answer is no. It costs one more round trip per election. In return, a node that no quorum would vote for never starts a new term. PreVote is an optional extension from the dissertation (thesis §9.6).",
   },
   nodes: ['A', 'B', 'C'],
   script(run) {
@@ -40,7 +40,7 @@ export const cleanPreVote: Scenario = {
     run.deliver('PreVoteReply', 'B', 'A');
     run.turningPoint(
       'A starts the real election',
-      "With its own yes and B's, A knows that a majority would vote for it. Only now does it start term 1 and ask for votes.",
+      "With its own yes and B's, A knows that a quorum would vote for it. Only now does it start term 1 and ask for votes.",
     );
     run.deliver('RequestVote', 'A', 'B');
     run.deliver('RequestVoteReply', 'B', 'A');
@@ -48,7 +48,7 @@ export const cleanPreVote: Scenario = {
     run.prologue(() => run.settle());
     run.turningPoint(
       'A leads term 1',
-      "B's real vote gave A a majority. Since then, C has voted for A, too, and both follow it.",
+      "B's real vote gave A a quorum. Since then, C has voted for A, too, and both follow it.",
     );
   },
   outcome: {
@@ -101,7 +101,7 @@ export const outvoted: Scenario = {
     stake:
       'Before an election, these nodes hold a pre-vote, a poll of who would vote for them. Neither the poll nor the election has to be unanimous. Here, a node wins both although another has a better log, and an entry is lost as a result.',
     teaches:
-      "A leader's log has to be at least as up to date as those of a majority, not the best in the cluster (§5.4.1). That protects every entry that is committed, or final, because such an entry is on a majority, and one of those nodes would have had to vote for C. A pre-vote asks for the same majority (thesis §9.6). If it took everybody, one crashed node would block all elections.",
+      "A leader's log has to be at least as up to date as those of a quorum, not the best in the cluster (§5.4.1). That protects every entry that is committed, or final, because such an entry is on a quorum, and one of those nodes would have had to vote for C. A pre-vote asks for the same quorum (thesis §9.6). If it took everybody, one crashed node would block all elections.",
   },
   repeats: 'clean-pre-vote',
   nodes: ['A', 'B', 'C', 'D', 'E'],

@@ -13,7 +13,7 @@ export const returnsInPeace: Scenario = {
     stake:
       'In basic Raft, a node that is cut off starts one term after another, and unseats a healthy leader when it comes back. These nodes first hold a pre-vote: they ask whether a majority would vote for them, and start a new term only then. This time, the leader stays.',
     teaches:
-      "PreVote protects a leader in two ways (thesis §9.6). A node that is cut off can't reach a majority, so its term doesn't rise. And when it is back, nodes that have recently heard from a leader tell it no. Comparing logs would not have been enough, because C's was as good as anybody's.",
+      "PreVote protects a leader in two ways (thesis §9.6). A node that is cut off can't reach a quorum, so its term doesn't rise. And when it is back, nodes that have recently heard from a leader tell it no. Comparing logs would not have been enough, because C's was as good as anybody's.",
   },
   challenge: 'comeback',
   ...ledByA(['A', 'B', 'C']),
@@ -151,7 +151,7 @@ export const stalled: Scenario = {
     run.deliver('PreVote', 'C', 'B');
     run.mainPoint(
       'The cluster is stuck',
-      "A can't commit, and its heartbeats keep B from starting an election or backing anybody else. B and C are a working majority, but they will never elect a leader.",
+      "A can't commit, and its heartbeats keep B from starting an election or backing anybody else. B and C are a working quorum, but they will never elect a leader.",
     );
     run.deliver('PreVoteReply', 'B', 'C');
   },
@@ -172,7 +172,7 @@ export const unstalled: Scenario = {
     stake:
       "A leader can send to one follower but hears nobody, so it can't commit any command (make it final). That follower still stands by it, and says no when the third node asks for support in a pre-vote, the poll before an election. This time, the nodes also have CheckQuorum: a leader steps down if no majority replies.",
     teaches:
-      'The two rules complement each other. PreVote keeps followers from unseating a leader that works (thesis §9.6), and CheckQuorum removes one that no longer hears from a majority (thesis §6.2). Together, they turn this failure into a pause of a few election timeouts.',
+      'The two rules complement each other. PreVote keeps followers from unseating a leader that works (thesis §9.6), and CheckQuorum removes one that no longer hears from a quorum (thesis §6.2). Together, they turn this failure into a pause of a few election timeouts.',
   },
   repeats: 'stalled',
   ...ledByA(['A', 'B', 'C'], 'C'),
@@ -187,7 +187,7 @@ export const unstalled: Scenario = {
     run.timeout('B', 'contact');
     run.turningPoint(
       'A steps down',
-      'A leader gives up if no majority has replied for a whole election timeout. This is called CheckQuorum. Its heartbeats have stopped, so B no longer hears from a leader.',
+      'A leader gives up if no quorum has replied for a whole election timeout. This is called CheckQuorum. Its heartbeats have stopped, so B no longer hears from a leader.',
     );
     run.note('B asks C.');
     run.timeout('B');

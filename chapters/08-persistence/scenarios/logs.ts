@@ -26,7 +26,7 @@ export const replyTooEarly: Scenario = {
     stake:
       'A leader commits a write, that is, declares it permanent, once a majority has acknowledged it. Waiting for a disk is slow, so these followers take a shortcut that Raft forbids: they acknowledge an entry first, and write it afterward. Two crashes later, a write is gone that the client was told is done.',
     teaches:
-      'An acknowledgment is a promise to still have the entry at the next election. Every majority of voters includes a node that made this promise, and that node refuses a candidate without the entry (§5.4.1). B promised something that was only in its memory. In Raft, an entry is on disk before it counts toward a majority (Fig. 2, thesis §3.8).',
+      'An acknowledgment is a promise to still have the entry at the next election. Every quorum includes a node that made this promise, and that node refuses a candidate without the entry (§5.4.1). B promised something that was only in its memory. In Raft, an entry is durable before it counts toward a quorum (Fig. 2, thesis §3.8).',
   },
   challenge: 'forgotten-write',
   ...ledByA(['A', 'B', 'C'], 'C'),
@@ -35,7 +35,7 @@ export const replyTooEarly: Scenario = {
     crashesWhileStoring(run, 'B acknowledges x=1, and crashes before it has written it to disk.');
     run.turningPoint(
       'B acknowledges x=1 before it writes it',
-      'Raft requires the write to come first, but the nodes in this run reply first. B crashes in between, so its reply is on its way, and x=1 is not on its disk. The copy for C was lost.',
+      'Raft requires the write to come first, but the nodes in this run reply first. B crashes in between, so its reply is on its way, and its x=1 is not durable. The copy for C was lost.',
     );
     run.note(
       'A believes that two of three nodes store x=1, so it commits it and tells the client.',
@@ -43,14 +43,14 @@ export const replyTooEarly: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       "A commits x=1 on B's word",
-      'A counts itself and B, which is a majority, and tells the client that the write is done. In fact, x=1 is on only one disk.',
+      'A counts itself and B, which is a quorum, and tells the client that the write is done. In fact, x=1 is on only one disk.',
     );
     run.crash('A');
     run.note("x=1 is not on B's disk.");
     run.restart('B');
     run.turningPoint(
       'A crashes, and B restarts without x=1',
-      'B knows only what is on its disk, so it has no idea that it ever acknowledged x=1. B and C are a majority, and they have no leader.',
+      'B knows only what is on its disk, so it has no idea that it ever acknowledged x=1. B and C are a quorum, and they have no leader.',
     );
     run.ask(
       'C has never heard of x=1 either, and asks B for its vote. What happens to x=1?',
@@ -98,7 +98,7 @@ export const replyAfterWrite: Scenario = {
     run.restart('B');
     run.turningPoint(
       'A crashes, and B restarts',
-      'The client never got an answer, so nobody has promised it anything. B and C are a majority, and they need a new leader.',
+      'The client never got an answer, so nobody has promised it anything. B and C are a quorum, and they need a new leader.',
     );
     run.timeout('C');
     run.drop('PreVote', 'C', 'A');
@@ -139,7 +139,7 @@ export const betweenTwoWrites: Scenario = {
     stake:
       "If a follower has entries that conflict with the leader's, it deletes them and stores the leader's instead. On disk, that can take two writes, and a crash does not wait for both. Here, C is left with neither the old entries nor the new one.",
     teaches:
-      "Whichever write is the last before a crash, the disk must hold a log that the node could safely have had. That is why C deletes first, in the order of Figure 2: what remains is the beginning of the leader's log, and the leader sends the rest again (§5.3, §5.5). Had C overwritten its first entry and then crashed, two old entries would follow the new one, in a log that no leader ever had.",
+      "Whichever write is the last before a crash, the disk must hold a log that the node could safely have had. That is why C truncates first, in the order of Figure 2: what remains is the beginning of the leader's log, and the leader sends the rest again (§5.3, §5.5). Had C overwritten its first entry and then crashed, two old entries would follow the new one, in a log that no leader ever had.",
   },
   ...startAfter(
     persistence,
@@ -167,9 +167,9 @@ export const betweenTwoWrites: Scenario = {
     run.timeout('A', 'heartbeat');
     run.turningPoint(
       "C's log conflicts with the leader's",
-      'A leads term 2 and sends its first entry, an empty one called a no-op. C has three entries of term 1 in its place. To match A, it needs two writes to disk: one to delete them, and one to add the new entry.',
+      'A leads term 2 and sends its first entry, an empty one called a no-op. C has three entries of term 1 in its place. To match A, it needs two writes to disk: one to truncate its log, and one to append.',
     );
-    run.note("C deletes its entries on disk, and crashes before it has written A's entry.");
+    run.note("C truncates its log on disk, and crashes before it has written A's entry.");
     run.crashAfter(3);
     run.deliver('AppendEntries', 'A', 'C');
     run.mainPoint(
@@ -218,7 +218,7 @@ export const commitInBetween: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.ask(
       'B restarts with x=1 in its log. What is its commitIndex?',
-      'commitIndex is 0. It is not on disk, so B has to hear it from the leader again.',
+      'commitIndex is 0. It is volatile, so B has to hear it from the leader again.',
       ['0', '1', '2'],
       fieldOf('B', 'commitIndex'),
     );

@@ -16,7 +16,7 @@ export const wholeCluster: Scenario = {
     stake:
       'The power fails, and all nodes crash at once. Each loses its state machine, the data that it built by applying its log, and forgets which entries are committed, that is, permanent. The logs on their disks are enough to get both back.',
     teaches:
-      'An entry stays committed even if no node remembers that it is. Elections depend only on what is on disk, so the next leader still has that entry (§5.4), and commits it again together with one of its own term. That is why a node needs to save only its term, its vote, and its log: everything else can be worked out again (thesis §3.8).',
+      'An entry stays committed even if no node remembers that it is. Elections depend only on durable state, so the next leader still has that entry (§5.4), and commits it again together with one of its own term. That is why a node needs to persist only its term, its vote, and its log: everything else can be worked out again (thesis §3.8).',
   },
   ...startAfter(
     persistence,
@@ -35,7 +35,7 @@ export const wholeCluster: Scenario = {
     for (const node of nodes) run.crash(node);
     run.turningPoint(
       'The power fails on all three nodes',
-      'The leader, A, had committed x=1 and y=2. Now everything in memory is gone. Each node has only its term, its vote, and its log, which are on disk.',
+      'The leader, A, had committed x=1 and y=2. Now everything in memory is gone. Each node has only its term, its vote, and its log, which are durable.',
     );
     for (const node of ['A', 'B']) run.restart(node);
     run.note('All nodes find their logs on disk, but their state machines are empty.');
@@ -53,7 +53,7 @@ export const wholeCluster: Scenario = {
     run.deliverAll();
     run.turningPoint(
       'A and B would not vote for C',
-      'C tries first, and asks for pre-votes to see whether it could win. But it lacks y=2. A committed entry is on a majority of the disks, and those nodes refuse a candidate without it.',
+      'C tries first, and asks for pre-votes to see whether it could win. But it lacks y=2. A committed entry is durable on a quorum, and those nodes refuse a candidate without it.',
     );
     run.settle();
     run.note('B is elected. It commits its first entry, and everything before it.', {

@@ -34,7 +34,7 @@ export const voteRemembered: Scenario = {
     run.deliver('AppendEntries', 'A', 'C');
     run.turningPoint(
       'Only A leads term 1',
-      "Without B's vote, C has no majority. It hears from A and follows it.",
+      "Without B's vote, C has no quorum. It hears from A and follows it.",
     );
   },
   outcome: {
@@ -91,7 +91,7 @@ export const termWithoutVote: Scenario = {
     run.deliver('AppendEntries', 'C', 'A');
     run.turningPoint(
       'Only C leads term 1',
-      "With B's vote, C has a majority. A hears from the winner and follows it. The crash changed who won, but nobody got to vote twice.",
+      "With B's vote, C has a quorum. A hears from the winner and follows it. The crash changed who won, but nobody got to vote twice.",
     );
   },
   outcome: {
@@ -112,7 +112,7 @@ export const ownVote: Scenario = {
     stake:
       'A node writes its vote to disk before it replies to a candidate. But a candidate votes for itself without any message, so does that vote have to be on disk, too? Here, A crashes right after it has voted for itself, and a rival asks for its vote after the restart.',
     teaches:
-      'A candidate counts its own vote toward its majority (§5.2). If a restart could erase that vote, a node could win a term, crash, and then help a rival win the same term. So it goes to disk like any other vote (thesis §3.8), even if the candidate never gets to ask anybody.',
+      'A candidate counts its own vote toward its quorum (§5.2). If a restart could erase that vote, a node could win a term, crash, and then help a rival win the same term. So it must be durable like any other vote (thesis §3.8), even if the candidate never gets to ask anybody.',
   },
   repeats: 'vote-remembered',
   nodes: ['A', 'B', 'C'],
@@ -170,7 +170,7 @@ export const leaderRestarts: Scenario = {
     stake:
       'A leader crashes, and is back so quickly that nobody has missed it. Then the reply arrives that it needed to commit a write, that is, to declare it permanent. Can it pick up where it left off?',
     teaches:
-      'Only the term, the vote, and the log are on disk (Fig. 2), and every node starts as a follower, whatever it was before (§5.2). That costs an election, but no data. A new leader finds out again what each follower stores, and commits the entries of earlier terms together with one of its own (§5.4.2).',
+      'Only the term, the vote, and the log are durable (Fig. 2), and every node starts as a follower, whatever it was before (§5.2). That costs an election, but no data. A new leader finds out again what each follower stores, and commits the entries of earlier terms together with one of its own (§5.4.2).',
   },
   repeats: 'whole-cluster',
   nodes: ['A', 'B', 'C'],
@@ -199,7 +199,7 @@ export const leaderRestarts: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       'A is back, but ignores the reply',
-      'A finds its term, its vote, and its log on disk. Its role was only in memory, so it restarts as a follower. Only a leader counts replies, so A does not commit x=1.',
+      'A finds its term, its vote, and its log on disk. Its role was volatile, so it restarts as a follower. Only a leader counts replies, so A does not commit x=1.',
     );
     run.note('A is elected again, for term 2. It commits its new entry, and x=1 with it.', {
       A: { currentTerm: 2, machine: { x: '1' } },

@@ -34,7 +34,7 @@ export const fullReplay: Scenario = {
     run.crash('B');
     run.turningPoint(
       'B crashes with seven entries in its log',
-      "Ann has set x six times, and each write has overwritten the one before. B's log is safe on its disk, but its state machine was only in memory.",
+      "Ann has set x six times, and each write has overwritten the one before. B's log is durable, but its state machine was only in memory.",
     );
     run.ask(
       'B restarts with seven entries in its log. How many of them does it have to execute again?',

@@ -61,7 +61,7 @@ export const readByLease: Scenario = {
     stake:
       'A leader normally checks with a majority before each read, in case it has been replaced. A lease saves that round trip: it is a short time in which the leader knows that nobody else can be elected, so it may answer at once. Here, the leader is cut off while it holds one, and has to stop answering in time.',
     teaches:
-      'A lease uses time in place of messages (thesis §6.4.1). The leader counts from when it sent the heartbeat, and the followers from when they received it, so the lease ends before their promise does. And no candidate can win without a vote from the majority that the lease rests on. Unlike the rest of Raft, this is safe only if all clocks run at nearly the same speed.',
+      'A lease uses time in place of messages (thesis §6.4.1). The leader counts from when it sent the heartbeat, and the followers from when they received it, so the lease ends before their promise does. And no candidate can win without a vote from the quorum that the lease rests on. Unlike the rest of Raft, this is safe only if all clocks run at nearly the same speed.',
   },
   nodes: ['A', 'B', 'C'],
   shows: { logs: false, majorities: false },
@@ -71,7 +71,7 @@ export const readByLease: Scenario = {
     run.deliver('AppendEntries', 'A', 'C');
     run.turningPoint(
       'A heartbeat earns A a lease',
-      'A follower that hears from its leader helps elect nobody else for 150 ms. B has replied, and A and B are a majority, so no other node can win for now. A counts on that for 100 ms: its lease.',
+      'A follower that hears from its leader helps elect nobody else for 150 ms. B has replied, and A and B are a quorum, so no other node can win for now. A counts on that for 100 ms: its lease.',
     );
     run.ask(
       'Ann asks for x and allows a read by lease. Which nodes does A ask first?',
@@ -110,7 +110,7 @@ export const readByLease: Scenario = {
     run.request('A', { ...readByAnn, sequence: 4 });
     run.turningPoint(
       'Without a lease, A makes Ann wait',
-      'Now A needs a majority to confirm that it still leads, and it cannot reach one. Its lease ended before B could be elected, so Ann never gets the old value.',
+      'Now A needs a quorum to confirm that it still leads, and it cannot reach one. Its lease ended before B could be elected, so Ann never gets a stale value.',
     );
   },
   outcome: {
@@ -148,7 +148,7 @@ export const slowAnswer: Scenario = {
     run.note("The network works again, and B's reply to the old heartbeat arrives.");
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.ask(
-      'A has just heard from B, and A and B are a majority. Does A have a lease?',
+      'A has just heard from B, and A and B are a quorum. Does A have a lease?',
       'A has no lease. A lease counts from when A sent that heartbeat. That was more than 150 ms ago, and B has become leader since.',
       no,
     );
@@ -227,7 +227,7 @@ export const slowClock: Scenario = {
     stake:
       "A lease lets a leader answer reads without asking anybody, for a short time in which nobody else can be elected. But each node measures that time on its own clock. Here, every node follows the rules, the leader's clock is far too slow, and Ann reads a value that was already overwritten.",
     teaches:
-      'Without leases, a bad clock can stall Raft, but never make it give a wrong answer (§5.6). A lease gives that up: it assumes a limit on how far clocks drift apart, and a paused process or virtual machine can break that limit, too. No later chapter fixes this. The thesis recommends leases only where it is too slow to check with a majority for each read (§6.4.1).',
+      'Without leases, a bad clock can stall Raft, but never make it give a wrong answer (§5.6). A lease gives that up: it assumes a limit on how far clocks drift apart, and a paused process or virtual machine can break that limit, too. No later chapter fixes this. The thesis recommends leases only where it is too slow to check with a quorum for each read (§6.4.1).',
   },
   challenge: 'stopped-clock',
   ...startAfter(clients, ['A', 'B', 'C'], (run) => lead(run, 'A', 'B')),
@@ -255,7 +255,7 @@ export const slowClock: Scenario = {
     setByBen(run);
     run.turningPoint(
       'Ben sets x to 2',
-      'B and C are a majority, so B commits the write and tells Ben that it is done. A hears nothing of it. Ann is about to ask A for x.',
+      'B and C are a quorum, so B commits the write and tells Ben that it is done. A hears nothing of it. Ann is about to ask A for x.',
     );
     run.ask(
       "By A's clock, the round that B replied to started less than 100 ms ago. Ann asks A for x. What does it answer?",
@@ -264,7 +264,7 @@ export const slowClock: Scenario = {
     );
     run.request('A', readByAnn);
     run.mainPoint(
-      'Ann reads the old value from A',
+      'Ann gets a stale read from A',
       "By A's clock, the lease is still valid, so A answers without asking anybody. Ann gets 1 after Ben's write has finished.",
     );
   },

@@ -55,7 +55,7 @@ export const restartedVoter: Scenario = {
     'A follower restarts and no longer knows that it heard from a leader. Then another node asks it for a pre-vote.',
   story: {
     stake:
-      'With a lease, a leader answers reads without asking anybody, because its followers have promised to help elect nobody else for a short time. But that promise is not on disk. Here, the one follower that the lease depends on restarts, just as another node tries to get elected.',
+      'With a lease, a leader answers reads without asking anybody, because its followers have promised to help elect nobody else for a short time. But that promise is not durable. Here, the one follower that the lease depends on restarts, just as another node tries to get elected.',
     teaches:
       "A lease is only as good as the followers' promises, so those have to outlast a crash. That takes no write to disk: a promise lasts for a fixed time, and a node that waits that long after a restart has kept any that it made. The thesis describes leases (§6.4.1), but not what a restart does to them, so this wait is our addition.",
   },
@@ -97,7 +97,7 @@ export const restartedVoter: Scenario = {
     run.request('A', readByAnn);
     run.turningPoint(
       "A's lease holds, and Ann reads 1",
-      'Without B, C has no majority, so A is still the only leader. Had B said yes, C could have been elected and changed x while A was still answering reads.',
+      'Without B, C has no quorum, so A is still the only leader. Had B said yes, C could have been elected and changed x while A was still answering reads.',
     );
   },
   outcome: {

@@ -52,7 +52,7 @@ export const staleRead: Scenario = {
     stake:
       'A read changes nothing, so why not let the leader answer it straight from its state machine, its own copy of the data? These nodes do that, without the check that Raft requires. Ann gets a value that another client has already overwritten.',
     teaches:
-      'Raft promises linearizability: among other things, a read sees every write that finished before the read began. But a leader can be replaced without noticing. A write would expose that, because it needs a majority, and this read asked nobody. So in Raft, a leader exchanges heartbeats with a majority before it answers a read (§8, thesis §6.4).',
+      'Raft promises linearizability: among other things, a read sees every write that finished before the read began. But a leader can be replaced without noticing. A write would expose that, because it needs a quorum, and this read asked nobody. So in Raft, a leader exchanges heartbeats with a quorum before it answers a read (§8, thesis §6.4).',
   },
   challenge: 'stale-read',
   nodes: ['A', 'B', 'C'],
@@ -67,7 +67,7 @@ export const staleRead: Scenario = {
     replaceLeader(run);
     run.turningPoint(
       'B is elected, and Ben sets x to 2',
-      'B and C are a majority, so they can elect a leader and commit without A. Ben is told that his write is done. A has heard none of this.',
+      'B and C are a quorum, so they can elect a leader and commit without A. Ben is told that his write is done. A has heard none of this.',
     );
     run.ask(
       'A still thinks that it leads. Ann asks it for x. What does A answer?',
@@ -76,7 +76,7 @@ export const staleRead: Scenario = {
     );
     run.request('A', readByAnn);
     run.mainPoint(
-      'Ann reads the old value from A',
+      'Ann gets a stale read from A',
       "A answers from its own state machine, so Ann gets 1 after Ben's write has finished. That is a stale read.",
     );
   },
@@ -94,9 +94,9 @@ export const readWaits: Scenario = {
     'A leader is cut off, and another one is elected. Before the old one answers a read, it checks whether it still leads.',
   story: {
     stake:
-      'A leader that is cut off may have been replaced, and its data may be out of date. So before it answers a read, it sends a numbered round of heartbeats, and waits for a majority to reply. Here, that check keeps Ann from reading an old value, even when a delayed reply seems to complete the majority.',
+      'A leader that is cut off may have been replaced, and its data may be stale. So before it answers a read, it sends a numbered round of heartbeats, and waits for a majority to reply. Here, that check keeps Ann from reading a stale value, even when a delayed reply seems to complete the majority.',
     teaches:
-      'The majority that elected the new leader shares a node with any majority that the old one could ask, and that node replies with the newer term. So a replaced leader cannot pass the check, as long as it counts only replies to heartbeats that it sent after the read arrived (§8, thesis §6.4). The price is that a leader without a majority cannot answer reads, either.',
+      'The quorum that elected the new leader shares a node with any quorum that the old one could ask, and that node replies with the newer term. So a replaced leader cannot pass the check, as long as it counts only replies to heartbeats that it sent after the read arrived (§8, thesis §6.4). The price is that a leader without a quorum cannot answer reads, either.',
   },
   repeats: 'read-by-index',
   nodes: ['A', 'B', 'C'],
@@ -112,17 +112,17 @@ export const readWaits: Scenario = {
     run.request('A', readByAnn);
     run.mainPoint(
       'Ann asks A for x, and has to wait',
-      "Before a leader answers a read, it sends a round of heartbeats, so that a majority can confirm that it still leads. A's heartbeats do not get through.",
+      "Before a leader answers a read, it sends a round of heartbeats, so that a quorum can confirm that it still leads. A's heartbeats do not get through.",
     );
     run.heal();
     run.ask(
-      "B's slow reply arrives. A and B are a majority. What does A tell Ann?",
+      "B's slow reply arrives. A and B are a quorum. What does A tell Ann?",
       'A tells her nothing yet, because the reply is for an older round. B sent it before Ann asked, and before B was elected.',
       ['Nothing yet', 'That x is 1', 'That x is 2'],
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
-      "B's old reply confirms nothing",
+      "B's late reply confirms nothing",
       'The network heals, and the slow reply arrives. It carries the number of an earlier round, so it says nothing about who led when Ann asked. She keeps waiting.',
     );
     run.timeout('A', 'heartbeat');
@@ -136,7 +136,7 @@ export const readWaits: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       'A steps down and turns Ann away',
-      "B has rejected A's next heartbeat, and its reply carries term 2. Now A knows that its value of x may be out of date, so Ann has to ask another node.",
+      "B has rejected A's next heartbeat, and its reply carries term 2. Now A knows that its value of x may be stale, so Ann has to ask another node.",
     );
     run.note('B starts a round, too.');
     run.request('B', readByAnn);
@@ -145,7 +145,7 @@ export const readWaits: Scenario = {
     run.deliver('AppendEntriesReply', 'C', 'B');
     run.turningPoint(
       'Ann reads 2 from the new leader',
-      'B runs the same check, and C confirms that B still leads. Ann had to wait and ask twice, but she never saw the old value.',
+      'B runs the same check, and C confirms that B still leads. Ann had to wait and ask twice, but she never saw a stale value.',
     );
   },
   outcome: {
@@ -165,7 +165,7 @@ export const readByIndex: Scenario = {
     stake:
       'Putting a read in the log is safe, but it makes a majority write to disk just to look up a value. A leader can skip the log if it makes sure that it has not been replaced. It does that with a round of heartbeats, the messages that it regularly sends to all followers, and not every reply will do.',
     teaches:
-      'This method is known as ReadIndex (thesis §6.4). The leader notes how far its log is committed, hears from a majority that it still leads, and answers once it has applied the log that far. Had a newer leader been elected before the read arrived, that majority would include one of its voters, which would have replied with the newer term. The argument needs no clocks, only heartbeats that were sent after the read arrived.',
+      'This method is known as ReadIndex (thesis §6.4). The leader notes how far its log is committed, hears from a quorum that it still leads, and answers once it has applied the log that far. Had a newer leader been elected before the read arrived, that quorum would include one of its voters, which would have replied with the newer term. The argument needs no clocks, only heartbeats that were sent after the read arrived.',
   },
   nodes: ['A', 'B', 'C'],
   script(run) {
@@ -201,7 +201,7 @@ export const readByIndex: Scenario = {
     run.note('The reply to the heartbeat does not count either.');
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.ask(
-      'Now the reply to the new round arrives. A and B are a majority. What does A know now?',
+      'Now the reply to the new round arrives. A and B are a quorum. What does A know now?',
       'It was still the leader when Ann asked, so it knew every committed entry. It answers that x is 1.',
       [
         'It still led when Ann asked',
@@ -212,7 +212,7 @@ export const readByIndex: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       'B confirms, and A answers',
-      "B has replied to the new round, and A and B are a majority. So no newer leader existed when Ann asked, and A's value is current. The read took one round trip, and no entry in the log.",
+      "B has replied to the new round, and A and B are a quorum. So no newer leader existed when Ann asked, and A's value is current. The read took one round trip, and no entry in the log.",
     );
     run.deliver('AppendEntries', 'A', 'C');
     run.note("C's reply to the new round arrives, but no read is waiting for it.");

@@ -141,7 +141,7 @@ export const twiceInTheLog: Scenario = {
     run.deliver('AppendEntries', 'B', 'C');
     run.ask(
       "B commits and applies two entries that both contain Ann's command 1. What is x?",
-      'x is "a". The second time, the state machine recognizes the number and changes nothing.',
+      'x is "a". The second time, the state machine recognizes the duplicate and skips it.',
       ['"a"', '"aa"'],
     );
     run.deliver('AppendEntriesReply', 'C', 'B');

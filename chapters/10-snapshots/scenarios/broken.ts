@@ -21,7 +21,7 @@ export const nobodyTakesOver: Scenario = {
     stake:
       "A cluster of three survives the loss of one machine, but then that machine has to be replaced before the next one fails. These nodes lack Raft's way of changing who the members are. So the cluster stops for good, with a healthy spare standing by.",
     teaches:
-      'A majority is counted among the members, not among the machines that happen to be running. A cannot just decide to count D: for all it knows, B and C are alive and have elected a leader of their own. The members have to agree on a change through the log (§6), so D should have replaced C while A and B were still a majority. Chapter 11 adds that.',
+      'A quorum is counted among the members, not among the machines that happen to be running. A cannot just decide to count D: for all it knows, B and C are alive and have elected a leader of their own. The members have to agree on a change through the log (§6), so D should have replaced C while A and B were still a quorum. Chapter 11 adds that.',
   },
   ...startAfter(snapshots, Object.keys(members), (run) => lead(run, 'A', 'B'), members),
   shows: { logs: false, members: true },
@@ -41,11 +41,11 @@ export const nobodyTakesOver: Scenario = {
       run.drop('AppendEntries', 'A', 'C');
       run.settle();
     });
-    run.note("A and B are a majority, so they carry on. Then B's machine fails, too.");
+    run.note("A and B are a quorum, so they carry on. Then B's machine fails, too.");
     run.destroy('B');
     run.turningPoint(
       "B's machine fails, too",
-      'A and B were still a majority, so they could commit x=1 without C. Now only A and D are running, and a client is about to send another write.',
+      'A and B were still a quorum, so they could commit x=1 without C. Now only A and D are running, and a client is about to send another write.',
     );
     run.request('A', 'x=2');
     run.drop('AppendEntries', 'A', 'B');
@@ -66,13 +66,13 @@ export const nobodyTakesOver: Scenario = {
       run.beatUntilTimeout('A', 'A');
       run.dropAll();
     });
-    run.note('A has not heard from a majority, so it steps down. From now on, there is no leader.');
+    run.note('A has not heard from a quorum, so it steps down. From now on, there is no leader.');
     run.timeout('A');
     run.note('D is no leader either, and it cannot become one without votes.');
     run.request('D', 'x=2');
     run.turningPoint(
       'Two machines are up, and nobody leads',
-      'A has not heard from a majority, so it has stepped down. Neither A nor D can ever win an election. A client that tries D is turned away.',
+      'A has not heard from a quorum, so it has stepped down. Neither A nor D can ever win an election. A client that tries D is turned away.',
     );
   },
   outcome: {

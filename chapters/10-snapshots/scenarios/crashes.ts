@@ -95,7 +95,7 @@ export const logGoneFirst: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       'B discards its entries and crashes',
-      'B was about to replace four entries with a snapshot of its state machine. Raft requires the snapshot to be on disk first, but the nodes in this run do it the other way around.',
+      'B was about to replace four entries with a snapshot of its state machine. Raft requires the snapshot to be durable first, but the nodes in this run do it the other way around.',
     );
     run.ask(
       'B restarts. Its log starts after index 4, and it has no snapshot. What is x?',
@@ -188,7 +188,7 @@ export const crashWhileInstalling: Scenario = {
     stake:
       "A follower that is far behind replaces its log with a snapshot of the leader's data. A crash must not leave it with half of each, or leave the leader believing in a snapshot that was never saved. Here, C crashes just before the write to disk, and then again just after it.",
     teaches:
-      'The snapshot must be on disk before the old log goes (Fig. 13), and before the follower says that it has it. Then a crash leaves either the old state or the new one. The leader does not need to know which: it retries until it gets a reply, and a repeated request does no harm (§5.5).',
+      'The snapshot must be durable before the old log goes (Fig. 13), and before the follower says that it has it. Then a crash leaves either the old state or the new one. The leader does not need to know which: it retries until it gets a reply, and the RPC is idempotent (§5.5).',
   },
   repeats: 'log-gone-first',
   nodes: ['A', 'B', 'C'],

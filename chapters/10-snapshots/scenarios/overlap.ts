@@ -48,11 +48,11 @@ export const suffixStays: Scenario = {
       'C installs the snapshot and keeps entry 5',
       "C's log has the snapshot's last entry, with the same index and term, so it discards only what the snapshot covers. It has acknowledged x=4, and A may count on that.",
     );
-    run.note('The slow acknowledgment arrives. A and C are a majority, so A commits entry 5.');
+    run.note('The slow acknowledgment arrives. A and C are a quorum, so A commits entry 5.');
     run.deliver('AppendEntriesReply', 'C', 'A');
     run.turningPoint(
       "A commits x=4 with C's copy",
-      'The slow reply arrives, and A and C are a majority. Had C thrown away its whole log, this committed entry would be on A alone.',
+      'The slow reply arrives, and A and C are a quorum. Had C thrown away its whole log, this committed entry would be on A alone.',
     );
     run.ask(
       'The reply to the snapshot says that C stores everything up to index 4. What does A do with it?',

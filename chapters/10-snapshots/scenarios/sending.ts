@@ -159,7 +159,7 @@ export const roundForAll: Scenario = {
     run.drop('InstallSnapshot', 'A', 'B');
     run.deliver('AppendEntries', 'A', 'C');
     run.settle();
-    run.note('A and C are a majority, so they carry on.');
+    run.note('A and C are a quorum, so they carry on.');
     run.request('A', 'x=4');
     run.drop('InstallSnapshot', 'A', 'B');
     run.settle();

@@ -135,7 +135,7 @@ export const jointConsensus: Scenario = {
     run.deliver('RequestVoteReply', 'C', 'B');
     run.turningPoint(
       'B is elected by the old voters',
-      'B and C never saw the change, so their two votes are a majority. B lacks the joint configuration, but that is safe, because it was never committed. Meanwhile, the network has healed.',
+      'B and C never saw the change, so their two votes are a quorum. B lacks the joint configuration, but that is safe, because it was never committed. Meanwhile, the network has healed.',
     );
     run.ask(
       "A's log ends with the joint configuration. The leader B does not have that entry. What does A do?",
@@ -307,7 +307,7 @@ export const newLeaderWaits: Scenario = {
     run.prologue(() => run.settle('B', 'C', 'D', 'E'));
     run.turningPoint(
       "C finishes A's change",
-      'The other nodes that are up have stored the new configuration, so it is committed. From now on, any three of the five are a majority.',
+      'The other nodes that are up have stored the new configuration, so it is committed. From now on, any three of the five are a quorum.',
     );
   },
   outcome: {

@@ -52,14 +52,14 @@ export const stillNeeded: Scenario = {
     );
     run.timeout('A');
     run.note(
-      "In A's configuration, B's vote alone is a majority. So A leads, although it is not a voter.",
+      "In A's configuration, B's vote alone is a quorum. So A leads, although it is not a voter.",
       { A: { role: 'leader' } },
     );
     run.roundTrip('PreVote', 'A', 'B');
     run.roundTrip('RequestVote', 'A', 'B');
     run.mainPoint(
       'A is elected, although it is not a voter',
-      "Only A can win, so it must be allowed to run until it knows that its removal is committed. It doesn't count its own vote. In its configuration, B's vote alone is a majority.",
+      "Only A can win, so it must be allowed to run until it knows that its removal is committed. It doesn't count its own vote. In its configuration, B's vote alone is a quorum.",
     );
     run.note('B lacks the entry before this one, so it rejects the message.');
     run.roundTrip('AppendEntries', 'A', 'B');
@@ -110,14 +110,14 @@ export const leadsFromOutside: Scenario = {
     run.change('A', 'B', 'C');
     run.deliver('AppendEntries', 'A', 'B');
     run.askWhich(
-      'A and B store x=1. Before the change, that was a majority. Which other node must store it before it is committed?',
+      'A and B store x=1. Before the change, that was a quorum. Which other node must store it before it is committed?',
       'C must store it, too. Only B and C count now, and a majority of two is both.',
       'C',
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       "A still leads, but its copy doesn't count",
-      'A has appended a configuration with only B and C, and uses it at once. A and B have x=1, which would have been a majority before. Now it takes both B and C.',
+      'A has appended a configuration with only B and C, and uses it at once. A and B have x=1, which would have been a quorum before. Now it takes both B and C.',
     );
     run.deliver('AppendEntries', 'A', 'C');
     run.note('Now C stores x=1, too, so it is committed. A still leads, so it tells the client.');

@@ -42,14 +42,14 @@ export const doesNotCountYet: Scenario = {
     run.deliver('AppendEntries', 'A', 'D');
     run.ask(
       "Now A and D store x=4, at index 5. Which is the last entry that is committed after D's reply?",
-      'It is still entry 4. D was no voter when its reply came, so its copy did not count. Now A has made it one, but two of four are no majority either.',
+      'It is still entry 4. D was no voter when its reply came, so its copy did not count. Now A has made it one, but two of four are no quorum either.',
       ['4', '5', '3'],
       fieldOf('A', 'commitIndex'),
     );
     run.deliver('AppendEntriesReply', 'D', 'A');
     run.turningPoint(
       'D has caught up, but x=4 is not committed',
-      'While D was catching up, its copy of x=4 did not count. Now that it has the whole log, A appends a configuration, a new list of voters, that includes D. But two of four are no majority either.',
+      'While D was catching up, its copy of x=4 did not count. Now that it has the whole log, A appends a configuration, a new list of voters, that includes D. But two of four are no quorum either.',
     );
     run.note('D stores the new configuration. Now an entry must be on three of four nodes.');
     run.roundTrip('AppendEntries', 'A', 'D');

@@ -35,7 +35,7 @@ export const machineReplaced: Scenario = {
     run.deliver('AppendEntries', 'A', 'D');
     run.mainPoint(
       'D gets the log before it gets a vote',
-      'The administrator has asked A to add D. With an empty log, D could hold up every commit that needs it. So A first sends it the log, and counts it toward no majority.',
+      'The administrator has asked A to add D. With an empty log, D could hold up every commit that needs it. So A first sends it the log, and counts it toward no quorum.',
     );
     run.ask(
       'D now stores everything that was in the log. What does A do next?',
@@ -56,11 +56,11 @@ export const machineReplaced: Scenario = {
     run.roundTrip('AppendEntries', 'A', 'B');
     run.turningPoint(
       'A second change removes C',
-      'A changes only one voter at a time. That way, every majority of the old voters overlaps with every majority of the new ones. Now two of A, B, and D are enough.',
+      'A changes only one voter at a time. That way, every quorum of the old voters overlaps with every quorum of the new ones. Now two of A, B, and D are enough.',
     );
     run.note('D stores it, too.');
     run.prologue(() => run.settle('A', 'B', 'D'));
-    run.note('The voters are A, B, and D, so two of them are a majority. Then B breaks as well.');
+    run.note('The voters are A, B, and D, so two of them are a quorum. Then B breaks as well.');
     run.destroy('B');
     run.request('A', 'x=2');
     run.prologue(() => run.drop('AppendEntries', 'A', 'B'));
@@ -69,7 +69,7 @@ export const machineReplaced: Scenario = {
     run.deliver('AppendEntriesReply', 'D', 'A');
     run.turningPoint(
       'B breaks, too, and the cluster goes on',
-      "Two of the three original machines are gone. But A and D are a majority of today's voters, so A commits a client's write, x=2. To save space, it then replaces its entries with a snapshot of their result.",
+      "Two of the three original machines are gone. But A and D are a quorum of today's voters, so A commits a client's write, x=2. To save space, it then replaces its entries with a snapshot of their result.",
     );
   },
   outcome: {
@@ -110,7 +110,7 @@ export const beginsAlone: Scenario = {
     run.request('A', 'x=1');
     run.turningPoint(
       'A elects itself, and commits alone',
-      "B timed out first, but it is not a voter, so it did nothing. A is the only voter. Its own vote is a majority, and so is its own copy of a client's write, x=1.",
+      "B timed out first, but it is not a voter, so it did nothing. A is the only voter. Its own vote is a quorum, and so is its own copy of a client's write, x=1.",
     );
     run.note('B is joining. Until it becomes a voter, A still commits alone.');
     run.change('A', 'A', 'B');
@@ -138,7 +138,7 @@ export const beginsAlone: Scenario = {
       catchUp(run);
       run.turningPoint(
         'C joins in the same way',
-        'C has received the log, so A appends a list of voters with all three nodes. From now on, any two of them are a majority.',
+        'C has received the log, so A appends a list of voters with all three nodes. From now on, any two of them are a quorum.',
       );
       run.settle();
       run.timeout('A', 'heartbeat');
@@ -167,7 +167,7 @@ export const unawareVoter: Scenario = {
     stake:
       'Each node reads the list of voters from its own log, so during a change, nodes disagree about who belongs to the cluster. It seems sensible for a node to stay out of elections until it has been added. In this run, that would leave the cluster without a leader forever.',
     teaches:
-      'A node answers requests without consulting its own list of voters, because that list may be out of date (thesis §4.1). That is safe, since the candidate or leader counts only the replies of those who are voters in its list. For the same reason, a new node accepts entries from a leader that it has never heard of.',
+      'A node answers requests without consulting its own list of voters, because that list may be stale (thesis §4.1). That is safe, since the candidate or leader counts only the replies of those who are voters in its list. For the same reason, a new node accepts entries from a leader that it has never heard of.',
   },
   ...ledByA(['A'], ['B'], (run) => {
     run.change('A', 'A', 'B');
@@ -291,7 +291,7 @@ export const oneAfterTheOther: Scenario = {
     run.change('A', 'A');
     run.mainPoint(
       'A refuses a second change',
-      'Removing B as well would make A a majority by itself. B and C know of neither change, and could elect another leader. So the first change must be committed first.',
+      'Removing B as well would make A a quorum by itself. B and C know of neither change, and could elect another leader. So the first change must be committed first.',
     );
     run.note('B stores the first change, so it is committed.', { A: { commitIndex: 2 } });
     run.roundTrip('AppendEntries', 'A', 'B');

@@ -75,7 +75,7 @@ export const noOwnEntryFirst: Scenario = {
     run.roundTrip('AppendEntries', 'B', 'C');
     run.turningPoint(
       'B removes A, and commits that with C',
-      'B now counts by B, C, and D, so two copies are enough. A still counts by all five. Each leader changed only one voter, but their lists differ by two, and each side is a majority of its own.',
+      'B now counts by B, C, and D, so two copies are enough. A still counts by all five. Each leader changed only one voter, but their lists differ by two, and each side is a quorum of its own.',
     );
     run.beatUntilTimeout('A', 'B', 'C');
     run.note('A starts an election. It needs three of the five nodes in its configuration.');
@@ -88,7 +88,7 @@ export const noOwnEntryFirst: Scenario = {
     run.deliver('RequestVoteReply', 'E', 'A');
     run.mainPoint(
       "A is elected without B's committed entries",
-      'A had added E, and B has removed A. So A, D, and E are a majority for A, while B and C are one for B. A wins term 3 without asking any node that has what B committed.',
+      'A had added E, and B has removed A. So A, D, and E are a quorum for A, while B and C are one for B. A wins term 3 without asking any node that has what B committed.',
     );
   },
   outcome: {
@@ -133,7 +133,7 @@ export const ownEntryFirst: Scenario = {
     run.deliver('AppendEntriesReply', 'C', 'B');
     run.turningPoint(
       "B can't commit its first entry",
-      'B still counts A, B, C, and D, and reaches only C. Two of four are not a majority, so B commits nothing, and the voters stay as they are.',
+      'B still counts A, B, C, and D, and reaches only C. Two of four are not a quorum, so B commits nothing, and the voters stay as they are.',
     );
     run.beatUntilTimeout('A', 'B', 'C');
     run.note('A starts an election. It needs three of the five nodes in its configuration.');

@@ -115,7 +115,7 @@ export const notHandedOver: Scenario = {
     run.request('A', { command: 'x?', client: 'Ann', sequence: 1, read: 'lease' });
     run.turningPoint(
       "A can't answer a read from its lease",
-      'Ann reads x. Right after a majority has replied, a leader has a lease: nobody else can be elected yet, so it may answer alone. But A has told B to start an election, so it first checks that it still leads.',
+      'Ann reads x. Right after a quorum has replied, a leader has a lease: nobody else can be elected yet, so it may answer alone. But A has told B to start an election, so it first checks that it still leads.',
     );
     run.deliver('AppendEntries', 'A', 'C');
     run.note('C has replied to the new round, so A still leads. It answers Ann.');

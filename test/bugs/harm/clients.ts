@@ -107,7 +107,7 @@ export const clients: readonly Harm[] = [
   {
     property: machineFollowsLog,
     ...fromZoo('executed-each-time'),
-    mistake: 'A node checks for a repeated command when it arrives, but not when it is applied.',
+    mistake: 'A node deduplicates a command when it arrives, but not when it is applied.',
     nodes: three,
     script(run) {
       asksTwice(run);
@@ -119,7 +119,7 @@ export const clients: readonly Harm[] = [
       readX(run, 'A', 'B', 'Ann reads x and gets aa, although she meant to append one a.');
     },
     repair: {
-      does: 'Check for a repeat when you apply an entry, because a command can be in the log twice. For each client, keep the number of its last executed command and the result. If an entry has that number again, answer with that result, and execute nothing. Do not execute an older number either.',
+      does: 'Deduplicate when you apply an entry, because a command can be in the log twice. For each client, keep the number of its last executed command and the result. If an entry has that number again, answer with that result, and execute nothing. Do not execute an older number either.',
       here: 'A executes the first copy and skips the second, so Ann reads “a”.',
       paper: 'Raft paper, §8; dissertation, §6.3',
       rules: ['apply-committed'],
@@ -152,7 +152,7 @@ export const clients: readonly Harm[] = [
       );
     },
     repair: {
-      does: 'Make the sessions part of the state machine. Every node updates them and skips repeats as it applies entries, whatever its role. Only answering the client is left to the leader.',
+      does: 'Make the sessions part of the state machine. Every node updates them and skips duplicates as it applies entries, whatever its role. Only answering the client is left to the leader.',
       here: 'B skips the second copy, as A did, so Ann reads “a”.',
       paper: 'Raft paper, §2 and §8; dissertation, §6.3',
       rules: ['apply-committed'],
@@ -197,13 +197,13 @@ export const clients: readonly Harm[] = [
       run.note('A is cut off before it can answer Ann.');
       leadApart(run, 'B', 'C');
       run.note(
-        'Ann sends her command again. B has executed it, which gave a, and rightly does not execute it again. But it has not kept that result, so it tells her that there is none.',
+        'Ann sends her command again. B recognizes the duplicate and skips it. But it did not cache the result, a, so it tells her that there is none.',
       );
 
       run.request('B', appendByAnn);
     },
     repair: {
-      does: "When you execute a command, save its result in the client's session, with its number. Do that on every node, since a retry may go to a new leader. Answer a repeat with the saved result.",
+      does: "When you execute a command, cache its result in the client's session, with its number. Do that on every node, since a retry may go to a new leader. Answer a duplicate with the cached result.",
       here: "B finds the result “a” in Ann's session, and answers with that.",
       paper: 'Raft paper, §8; dissertation, §6.3',
       rules: ['apply-committed', 'answer-again'],
@@ -229,8 +229,8 @@ export const clients: readonly Harm[] = [
     mistake: 'A leader answers a read without checking that it still leads.',
     ...fromLesson(chapter, 'stale-read'),
     repair: {
-      does: 'Before you answer a read, send a new round of heartbeats, and wait until a majority, you included, has replied in your term. That shows that no later leader had been elected when the read arrived.',
-      here: "A's heartbeats reach nobody, so A keeps Ann waiting, and does not give her the old value.",
+      does: 'Before you answer a read, send a new round of heartbeats, and wait until a quorum, you included, has replied in your term. That shows that no later leader had been elected when the read arrived.',
+      here: "A's heartbeats reach nobody, so A keeps Ann waiting, and does not give her a stale value.",
       paper: 'Raft paper, §8; dissertation, §6.4, step 3',
       rules: ['read-by-index', 'answer-reads'],
       alsoCheck:

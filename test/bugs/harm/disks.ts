@@ -71,12 +71,12 @@ export const disks: readonly Harm[] = [
     mistake: 'A follower acknowledges entries before it writes them to disk.',
     ...fromLesson(chapter, 'reply-too-early'),
     repair: {
-      does: 'Write new entries first, and acknowledge them only when the write is on disk. A reply is a promise that has to outlast a crash.',
+      does: 'Write new entries first, and acknowledge them only when the write is durable. A reply is a promise that has to outlast a crash.',
       here: 'B crashes after the write and before the reply. A gets no acknowledgment, so it does not tell the client that x=1 is done.',
       paper: 'Raft paper, Figure 2, “Persistent state”',
       rules: ['append-entries', 'acknowledge'],
       alsoCheck:
-        'currentTerm and votedFor: they must be on disk before you grant a vote or ask for one',
+        'currentTerm and votedFor: they must be durable before you grant a vote or ask for one',
     },
   },
   {
@@ -132,7 +132,7 @@ export const disks: readonly Harm[] = [
   },
   {
     property: committedIsOnDisk,
-    mistake: 'A leader counts its own copy of an entry before that copy is safely on its disk.',
+    mistake: 'A leader counts its own copy of an entry before that copy is durable.',
     ...inChapter(chapter, replacing(chapter8.persistence, appendWithoutWaiting)),
     nodes: three,
     script(run) {
@@ -149,7 +149,7 @@ export const disks: readonly Harm[] = [
       elect(run, 'A', 'C');
     },
     repair: {
-      does: "Count a copy toward a majority only when it is on disk, the leader's own included. The simplest way is to finish your write before you send the entry.",
+      does: "Count a copy toward a quorum only when it is durable, the leader's own included. The simplest way is to finish your write before you send the entry.",
       here: "x=1 is on A's disk before A commits it, so A still has it after the restart.",
       paper:
         'Raft paper, Figure 2, “Persistent state”; dissertation, §10.2.1, on writing and sending in parallel',
@@ -161,7 +161,7 @@ export const disks: readonly Harm[] = [
   {
     property: entriesStayOnDisk,
     mistake:
-      'A follower cuts the log on its disk after prevLogIndex, and then writes all entries of the message, even those that it had.',
+      'A follower truncates the log on its disk after prevLogIndex, and then writes all entries of the message, even those that it had.',
     ...inChapter(chapter, replacing(chapter8.persistence, cutAndWriteAgain)),
     nodes: three,
     script(run) {
@@ -185,7 +185,7 @@ export const disks: readonly Harm[] = [
       elect(run, 'B', 'C');
     },
     repair: {
-      does: 'Leave the entries that you already have on disk. Cut the log only at a real conflict (same index, different term), and append only what is missing. A crash can come between any two writes.',
+      does: 'Leave the entries that you already have on disk. Truncate the log only at a real conflict (same index, different term), and append only what is missing. A crash can come between any two writes.',
       here: 'B only adds x=2, so x=1 is still on its disk after the crash.',
       paper: 'Raft paper, §5.3; Figure 2, steps 3 and 4 of AppendEntries, and “Persistent state”',
       rules: ['append-entries', 'truncate-conflict'],
@@ -246,11 +246,11 @@ export const disks: readonly Harm[] = [
       deliverLatest(run, 'AppendEntries', 'B', 'A');
     },
     repair: {
-      does: 'At a conflict, first delete the conflicting entry and all that follow it from disk, and then write the new entries. Or do both in one atomic write. Then a crash leaves a short log at worst, never a mixed one.',
+      does: 'At a conflict, first truncate the log on disk, from the conflicting entry on, and then write the new entries. Or do both in one atomic write. Then a crash leaves a short log at worst, never a mixed one.',
       here: "A deletes x=1, x=2, and x=3 before it writes B's entries, so x=3 cannot outlive the crash.",
       paper: 'Raft paper, §5.3; Figure 2, steps 3 and 4 of AppendEntries, in that order',
       rules: ['truncate-conflict', 'append-entries'],
-      alsoCheck: 'that you cut the log on disk whenever you cut it in memory',
+      alsoCheck: 'that you truncate the log on disk whenever you truncate it in memory',
     },
   },
 ];

@@ -75,7 +75,7 @@ export const elections: readonly Harm[] = [
     nodes: four,
     script(run) {
       connect(run, 'A', 'B');
-      run.note("A has its own vote and B's. Two of four are no majority, but A takes the lead.", {
+      run.note("A has its own vote and B's. Two of four are no quorum, but A takes the lead.", {
         A: { role: 'leader' },
       });
       run.timeout('A');
@@ -156,7 +156,7 @@ export const elections: readonly Harm[] = [
       run.note('B accepts x=1 and tells A so, but keeps it only in memory.', {
         B: { accepted: { term: 1, command: 'x=1' } },
       });
-      run.note('A and B are a majority, so x=1 is chosen.', { A: { chosen: 'x=1' } });
+      run.note('A and B are a quorum, so x=1 is chosen.', { A: { chosen: 'x=1' } });
       proposeToB(run, 'A', 'x=1');
       run.crash('B');
       run.note('B has forgotten x=1, so it cannot tell the next candidate about it.');

@@ -84,7 +84,7 @@ function overwritesC(run: Run, note: string): void {
 }
 
 const deleteOnlyConflicts =
-  'Delete entries only from the first one that conflicts with the message: same index, different term. If none conflicts, append what is missing and keep the rest, because the message may be an old one.';
+  'Truncate the log only at the first entry that conflicts with the message: same index, different term. If none conflicts, append what is missing and keep the rest, because the message may be stale.';
 
 const commitUpToTheMessage =
   'When you accept an AppendEntries whose leaderCommit is greater than your commitIndex, advance to the smaller of leaderCommit and the index of the last new entry, which is prevLogIndex plus the number of entries in the message. Never lower commitIndex.';

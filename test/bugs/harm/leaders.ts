@@ -99,7 +99,7 @@ export const leaders: readonly Harm[] = [
       commitsWithD(run);
     },
     repair: {
-      does: 'Use a reply to AppendEntries only if you still lead the term in which you sent the request. An older reply is about a log that you may no longer have.',
+      does: 'Use a reply to AppendEntries only if you still lead the term in which you sent the request. A stale reply is about a log that you may no longer have.',
       here: "A does not count B's reply from term 1. It counts only itself and D, so it commits nothing.",
       paper: 'Raft paper, §5.1, on stale terms. Figure 2 does not spell this out for replies',
       rules: ['count-acknowledgment'],
@@ -114,7 +114,7 @@ export const leaders: readonly Harm[] = [
     nodes: five,
     script(run) {
       run.note(
-        'B acknowledges x=1, so A commits it and tells the client. But two of five nodes are no majority.',
+        'B acknowledges x=1, so A commits it and tells the client. But two of five nodes are no quorum.',
         { A: { commitIndex: 2 } },
       );
       storedByMinority(run);
@@ -146,7 +146,7 @@ export const leaders: readonly Harm[] = [
       exchange(run, 'AppendEntries', 'A', 'B');
       run.note('A message holds three entries, so B gets those of term 1 without the new no-op.');
       run.note(
-        'Now two of three nodes have x=1 and x=2, and A commits them, although no entry of its own term is on a majority.',
+        'Now two of three nodes have x=1 and x=2, and A commits them, although no entry of its own term is on a quorum.',
         { A: { commitIndex: 3 } },
       );
       exchange(run, 'AppendEntries', 'A', 'B');
@@ -158,7 +158,7 @@ export const leaders: readonly Harm[] = [
     },
     repair: {
       does: 'Count copies only for an entry whose term is currentTerm. Once that entry is committed, so are all entries before it.',
-      here: 'A waits for its no-op of term 3 to reach a majority, which never happens. C still wins, but x=1 and x=2 were never committed.',
+      here: 'A waits for its no-op of term 3 to reach a quorum, which never happens. C still wins, but x=1 and x=2 were never committed.',
       paper: 'Raft paper, §5.4.2 and Figure 8; Figure 2, the last rule for “Leaders”',
       rules: ['advance-commit-index'],
       alsoCheck:

@@ -83,7 +83,7 @@ export const leases: readonly Harm[] = [
       );
     },
     repair: {
-      does: 'Give up your lease before you send TimeoutNow, and use none for the rest of your term, since that message can arrive at any time. Confirm each read with a majority instead.',
+      does: 'Give up your lease before you send TimeoutNow, and use none for the rest of your term, since that message can arrive at any time. Confirm each read with a quorum instead.',
       here: "A sends a round of heartbeats for Ann's read, and does not answer from its old state.",
       paper: "Ongaro's dissertation, §3.10 and §6.4.1",
       rules: ['send-timeout-now', 'read-by-lease'],

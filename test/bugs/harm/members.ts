@@ -92,7 +92,7 @@ export const members: readonly Harm[] = [
   {
     property: everyGroupCommits,
     ...fromZoo('strangers-count'),
-    mistake: 'A leader counts a new node toward a majority while that node is still catching up.',
+    mistake: 'A leader counts a new node toward a quorum while that node is still catching up.',
     nodes: four,
     start: foundedBy(three, four),
     script(run) {
@@ -103,7 +103,7 @@ export const members: readonly Harm[] = [
         'A appends x=1, and is asked to add D. The voters are still A, B, and C, because D has to catch up first.',
       );
       run.note(
-        'D acknowledges x=1, and A commits it, although of those three only A has it. D has now caught up, so in the same step A makes it the fourth voter. Two of four are no majority either.',
+        'D acknowledges x=1, and A commits it, although of those three only A has it. D has now caught up, so in the same step A makes it the fourth voter. Two of four are no quorum either.',
         {
           A: { commitIndex: 2 },
         },
@@ -112,7 +112,7 @@ export const members: readonly Harm[] = [
       run.change('A', ...four);
       exchange(run, 'AppendEntries', 'A', 'D');
       exchange(run, 'AppendEntries', 'A', 'D');
-      run.note('B and C are a majority of the voters that they know, and neither stores x=1.');
+      run.note('B and C are a quorum of the voters that they know, and neither stores x=1.');
       elect(run, 'B', 'C');
     },
     repair: {

@@ -43,7 +43,7 @@ export const snapshots: readonly Harm[] = [
       'A node discards entries on its disk before it writes the snapshot that replaces them.',
     ...fromLesson(chapter, 'log-gone-first'),
     repair: {
-      does: 'Write the snapshot to disk first, and only then discard the entries up to its last index. Or do both in one atomic write.',
+      does: 'Make the snapshot durable first, and only then discard the entries up to its last index. Or do both in one atomic write.',
       here: "B's disk holds the entries or their snapshot whenever it crashes, so B gets back to x=2 and y=3.",
       paper: 'Raft paper, §7 and Figure 12; dissertation, §5.1',
       rules: ['compact-log'],
@@ -107,7 +107,7 @@ export const snapshots: readonly Harm[] = [
         'As far as A knows, C lacks entries that are discarded, so A sends it the snapshot.',
       );
       run.timeout('A', 'heartbeat');
-      run.note('A and C are a majority, so x=4 is committed.');
+      run.note('A and C are a quorum, so x=4 is committed.');
       run.deliver('AppendEntriesReply', 'C', 'A');
       run.note(
         'The snapshot arrives. It only stands for entries up to 4, but C discards x=4 at index 5, too. Now only A has it.',

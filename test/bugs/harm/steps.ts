@@ -105,6 +105,6 @@ export function storedByMinority(run: Run): void {
   elect(run, 'A', 'B', 'C');
   connect(run, 'A', 'B');
   replicate(run, 'A', 'x=1', 'B');
-  run.note('C, D, and E are a majority, and none of them stores x=1.');
+  run.note('C, D, and E are a quorum, and none of them stores x=1.');
   elect(run, 'C', 'D', 'E');
 }
