@@ -4,6 +4,7 @@ import { chapters, gradedChapters } from '../../../chapters/chapters.ts';
 import type { FinalRule } from './final-rule.ts';
 import { finalRule } from './final-rule.ts';
 import { challengesPage } from './challenges.ts';
+import { etcdFiles } from './etcd-page.ts';
 import { challengesFile, indexFile, protocolFile, whatBreaksFile } from './links.ts';
 import { topicFile, traceFile } from '../../../lib/scenario/files.ts';
 import { runFiles } from './page.ts';
@@ -59,6 +60,7 @@ export function walkthroughFiles(): Files {
     ...aboutRuns,
     ...lessonsOf(chapters, traces, declarationOf),
     ...mythFiles(),
+    ...etcdFiles(chapters),
     [challengesFile, challengesPage(chapters)],
   ]);
   for (const file of staleFiles(all)) all.set(file, undefined);
@@ -73,5 +75,6 @@ const chaptersUpTo = (chapter: Chapter): readonly Chapter[] =>
 /** Files in traces/ that are no longer generated. Searches write the runs of myths. */
 const staleFiles = (files: Files): string[] =>
   within('traces').filter(
-    (file) => /^traces\/(\d\d-.*\.(md|svg|jsonl)|myths\/.*\.svg)$/.test(file) && !files.has(file),
+    (file) =>
+      /^traces\/(\d\d-.*\.(md|svg|jsonl)|(myths|etcd)\/.*\.svg)$/.test(file) && !files.has(file),
   );

@@ -1,0 +1,54 @@
+// Writes the walkthrough of etcd's Raft from the run that tools/record-etcd.ts has recorded.
+
+import { join } from 'node:path';
+import { stateMachineSafety } from '../../../lib/checks/log-properties.ts';
+import { root } from '../../../lib/root.ts';
+import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { readTrace } from '../../../lib/trace/files.ts';
+import { blocks } from '../../../lib/trace/words.ts';
+import { walkthroughOf } from '../../../lib/walkthrough/walkthrough.ts';
+import { generatedNote } from './links.ts';
+import type { PageFiles } from './page.ts';
+import { withPictures } from './page.ts';
+
+const run = 'traces/etcd/uncapped-heartbeat';
+export const etcdTraceFile = `${run}.trace.jsonl`;
+
+export function etcdFiles(chapters: readonly Chapter[]): PageFiles {
+  const trace = readTrace(join(root, etcdTraceFile));
+  const { title, scenario, violation } = trace.header;
+  const chapter = chapters.find(({ name }) => name === trace.header.chapter);
+  if (!chapter || !violation) throw new Error(`${etcdTraceFile} needs a chapter and a violation`);
+  const told = walkthroughOf(trace, {
+    node: chapter.node,
+    name: scenario,
+    broken: { violation, says: stateMachineSafety.says, isGuarantee: true },
+  });
+  const lines = blocks(
+    [generatedNote],
+    [`# ${title}`],
+    ["*[Read etcd's Raft](../../docs/etcd.md) · [The adapter](../../starters/etcd/README.md)*"],
+    [
+      'A leader’s heartbeat tells a follower how much of the log is committed. In the paper, the follower first checks that its log matches the leader’s. ' +
+        'etcd’s heartbeat has no such check. Instead, the leader caps the commit index at its matchIndex for that follower: the last index up to which it knows that their logs match.',
+    ],
+    [
+      'The nodes in this run are the Raft library of etcd 3.4.23, unmodified. **The bug is ours, not etcd’s:** our adapter undoes the cap in each heartbeat that it sends.',
+    ],
+    told.story,
+    ['## What went wrong'],
+    [
+      'A commit index says how far the *leader’s* log is committed. It holds for a follower’s log only as far as the two are known to match, so one of the two nodes has to check.',
+    ],
+    told.violation,
+    [
+      'Without our bug, the same steps are harmless. `sendHeartbeat` in etcd’s `raft.go` sends the smaller of `Match` and the commit index, which is 0 here. A becomes B’s follower, and commits nothing yet.',
+    ],
+    ['<!-- terminal -->'],
+    ['To step through this run yourself, which needs no Go:'],
+    ['```sh', `npx raft-notebook run ${etcdTraceFile}`, '```'],
+    ['<!-- /terminal -->'],
+    told.appendix,
+  );
+  return withPictures(`${run}.md`, lines, told);
+}
