@@ -40,10 +40,13 @@ export function topicsIn(moment: Moment, hasDisks: boolean): Topics {
       exchanges.length > 0 && states.every((state) => fieldOf(state, 'chosen') === undefined),
     majorities: countsVotes(world) || states.some((state) => fieldOf(state, 'promises')),
     logs: hasCommand,
+    // A state machine outside of the node can't be seen, and would be drawn as empty.
     stores:
-      exchanges.some(
+      states.some((state) => fieldOf(state, 'machine') !== undefined) &&
+      (exchanges.some(
         ({ command }) => keyOf(command) !== undefined && /\?$|\+=| if /.test(command),
-      ) || contradiction?.marks.every(({ entry }) => entry && keyOf(entry.command)) === true,
+      ) ||
+        contradiction?.marks.every(({ entry }) => entry && keyOf(entry.command)) === true),
     disks:
       Object.keys(diskFaults).length > 0 ||
       (hasDisks &&

@@ -250,3 +250,8 @@ longTest('run --out writes a page, or says why it cannot, and then writes nothin
   t.ok(headingsIn(readFileSync(page, 'utf8')).some((each) => each.includes('Election Safety')));
   t.end();
 });
+
+test('a picture draws no state machine for nodes that keep it outside of their state', (t) => {
+  t.doesNotMatch(textOf('traces/etcd/uncapped-heartbeat.step-14.svg'), />empty</);
+  t.end();
+});
