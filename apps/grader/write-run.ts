@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { diagramOf } from '../../lib/diagram/diagram.ts';
 import type { TestResult } from '../../lib/report/report.ts';
 import { writeWhole } from '../../lib/trace/files.ts';
-import { formatTrace } from '../../lib/trace/format.ts';
+import { formatTrace, traceText } from '../../lib/trace/format.ts';
+import { readable } from '../../lib/trace/readable.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
 
@@ -45,9 +46,11 @@ export function writeRun(
   const at = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
   // A path that begins with a dash would be taken for a flag.
   const path = join(folder, name).replace(/^-/, './-');
+  // Most of a long trace may be `$private`, which a page does not need.
+  const inPage = text.length <= maxCharactersInPage ? text : traceText(readable(trace));
   return {
     command: `${typed('run')} ${quoted(path)}${at}`,
-    ...(text.length <= maxCharactersInPage && { ...pictureOf(trace, step), trace: text }),
+    ...(inPage.length <= maxCharactersInPage && { ...pictureOf(trace, step), trace: inPage }),
   };
 }
 

@@ -10,6 +10,7 @@ import type {
   Saved,
   StepResult,
 } from '../node/contract.ts';
+import { publicPart } from '../node/contract.ts';
 import type { PlainLog } from '../node/log.ts';
 import { Log } from '../node/log.ts';
 import type { ByRule } from '../rules/by-rule.ts';
@@ -20,6 +21,8 @@ import type { Want } from './inside.ts';
 const limits = {
   answerCharacters: 300_000,
   answerCharactersInAll: 300_000_000,
+  /** A history is in every answer, so the sum grows with the square of a run's length. */
+  privateCharactersInAll: 1_500_000_000,
   answerLevels: 40,
   charactersRemembered: 20_000_000,
 };
@@ -65,6 +68,8 @@ export abstract class JsonNode implements RaftNode {
   brokenAt: Place | undefined;
   /** The first thing that it has used and must not, such as `Date`. */
   refused: string | undefined;
+  /** How much of all its answers was `$private`. */
+  protected privateCharacters = 0;
   private characters = 0;
   private asks = 0;
   /** Each log of the node in the form in which it wrote it. */
@@ -146,7 +151,21 @@ export abstract class JsonNode implements RaftNode {
       throw new LimitError(
         `its state and effects are nested too deeply: ${moreThan(limits.answerLevels, 'levels')}`,
       );
+    this.countPrivate(value, text.length);
     return value;
+  }
+
+  /** Moves the characters of `$private` in an answer to an account of their own. */
+  private countPrivate(answer: unknown, characters: number): void {
+    if (!hasPrivate(answer)) return;
+    const own = characters - JSON.stringify({ ...answer, state: publicPart(answer.state) }).length;
+    this.characters -= own;
+    this.privateCharacters += own;
+    if (this.privateCharacters > limits.privateCharactersInAll)
+      throw new LimitError(
+        `its $private is too large: ${moreThan(limits.privateCharactersInAll, 'characters')} of JSON in all answers together`,
+        { isFinal: true },
+      );
   }
 
   /** What inside.ts is asked. */
@@ -251,6 +270,9 @@ function isSameJson(one: unknown, other: unknown): boolean {
 }
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+const hasPrivate = (answer: unknown): answer is Pick<NodeOutput, 'state'> =>
+  isObject(answer) && 'state' in answer && isObject(answer.state) && '$private' in answer.state;
 
 /** Anything else stays as it is, so that the grader can say what is wrong with it. */
 function isLog(log: unknown): log is PlainLog {

@@ -38,6 +38,9 @@ export interface Program extends Launch {
 /** A busy machine may need seconds for an answer. */
 const usualLimits = { secondsPerAnswer: 10, secondsInAll: 120 };
 
+/** A node with `$private` gets this many times as long in all, because it reads, writes, and often replays its history. */
+const forReplays = 5;
+
 export class ProcessNode extends JsonNode {
   /** Whether it was stopped at a limit of time. */
   wasTooSlow = false;
@@ -93,7 +96,8 @@ export class ProcessNode extends JsonNode {
   private answerOf(name: string, request: string): NodeAnswer {
     const process = this.processes.get(name) ?? this.next();
     this.processes.set(name, process);
-    const { secondsPerAnswer, secondsInAll } = this.limits;
+    const { secondsPerAnswer } = this.limits;
+    const secondsInAll = this.limits.secondsInAll * (this.privateCharacters > 0 ? forReplays : 1);
     if (this.waitedMs > 1000 * secondsInAll)
       throw new TooSlow(`its answers take more than ${secondsInAll} s together`);
     const start = performance.now();

@@ -1,0 +1,22 @@
+// A node that replays its history stays within the limits of a whole grading.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { graded } from '../apps/cli/solutions.ts';
+import { emptyFolder } from '../apps/database/folders.ts';
+import { wrappedPython, wrappedTypeScript } from './wrapped.ts';
+
+test('a wrapped class in Python gets full marks for Figure 2', async (t) => {
+  const { folder, command } = wrappedPython();
+  const flags = ['--exec', command, '--features', 'figure-2', '--runs', emptyFolder(t)];
+  const { text } = await graded(folder, ...flags);
+  t.match(text, /120 of 120 points/);
+});
+
+test('a wrapped class in TypeScript gets full marks for Figure 2 in the sandbox', async (t) => {
+  const file = join(emptyFolder(t), 'raft.ts');
+  writeFileSync(file, wrappedTypeScript());
+  const { text } = await graded(file, '--features', 'figure-2', '--runs', emptyFolder(t));
+  t.match(text, /120 of 120 points/);
+});
