@@ -1,13 +1,15 @@
 // etcd's Raft gets full credit through the adapter in starters/etcd, and the recorded run of its deliberate bug is true.
 
-import { execSync, spawnSync } from 'node:child_process';
+import { execSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { etcdTraceFile } from '../apps/website/markdown/etcd-page.ts';
 import { root } from '../lib/root.ts';
+import { ProcessNode } from '../lib/sandbox/process-node.ts';
 import { traceText } from '../lib/trace/format.ts';
 import { recordHeartbeat } from '../tools/record-etcd.ts';
+import { graded } from '../tools/zoo.ts';
 import { builtOnce } from './tiers.ts';
 
 const textOf = (file: string) => readFileSync(join(root, file), 'utf8');
@@ -27,21 +29,28 @@ async function adapter(): Promise<string> {
   return join(folder, 'node');
 }
 
-function grade(command: string): string {
-  const flags = ['--exec', command, '--features', 'figure-2', '--seed', '1'];
-  const runs = ['--runs', join(process.env.TESTS_SHARE, 'etcd-runs')];
-  const args = [join(root, 'bin/raft-notebook.js'), 'grade', cwd, ...flags, ...runs];
-  return spawnSync(process.execPath, args, { encoding: 'utf8' }).stdout;
+/** Without the usual limits on time, so that a busy machine gives the same result. */
+function grade(command: string) {
+  const node = new ProcessNode(
+    { command, folder: cwd },
+    { secondsPerAnswer: 600, secondsInAll: 3600 },
+  );
+  try {
+    return graded({ chapter: 'figure-2', node });
+  } finally {
+    node.stop();
+  }
 }
 
 test('etcd gets the full credit that the README promises', { skip }, async (t) => {
-  const [score] = /^120 of 120 points: .*/m.exec(readme);
-  const result = grade(await adapter());
-  t.ok(result.includes(score), result);
+  const { points, maxPoints, failed } = grade(await adapter());
+  t.deepEqual(failed, []);
+  t.ok(readme.includes(`${points} of ${maxPoints} points`));
 });
 
 test('the grader finds that uncapped heartbeats are unsafe', { skip }, async (t) => {
-  t.match(grade(`${await adapter()} -uncapped-heartbeats`), /It breaks "State Machine Safety"/);
+  const { verdict } = grade(`${await adapter()} -uncapped-heartbeats`);
+  t.equal(verdict.unsafe?.violation?.property, 'State Machine Safety');
 });
 
 test('the recorded run is what etcd does with uncapped heartbeats', { skip }, async (t) => {

@@ -10,17 +10,11 @@ import (
 	"io"
 	"log"
 	"os"
-	"reflect"
+	"strings"
 )
 
 var uncappedHeartbeats = flag.Bool("uncapped-heartbeats", false,
 	"a deliberate bug: heartbeats carry the leader's commit index, even if the follower is behind")
-
-// History is everything that has happened to a node since it last started.
-type History struct {
-	Start  Start   `json:"start"`
-	Events []Event `json:"events"`
-}
 
 // Start is an init request. Saved is empty unless the node has crashed.
 type Start struct {
@@ -38,7 +32,8 @@ type Request struct {
 	Init *Start
 	Step struct {
 		State struct {
-			History History `json:"$private"`
+			// All that has happened since the node started: a line of JSON for its Start, and one for each Event.
+			History string `json:"$private"`
 		}
 		Event Event
 	}
@@ -58,12 +53,12 @@ func main() {
 		}
 		must(err)
 		if request.Init != nil {
-			node = replay(History{Start: *request.Init})
+			node = newNode(*request.Init)
 			must(output.Encode(object{"state": node.state()}))
 			continue
 		}
 		// Most requests continue from the last answer, and need no replay.
-		if history := request.Step.State.History; node == nil || !reflect.DeepEqual(history, node.history) {
+		if history := request.Step.State.History; node == nil || history != node.history {
 			node = replay(history)
 		}
 		effects := node.step(request.Step.Event)
@@ -71,12 +66,23 @@ func main() {
 	}
 }
 
-func replay(history History) *Node {
-	node := newNode(history.Start)
-	for _, event := range history.Events {
-		node.step(event)
+func replay(history string) *Node {
+	lines := strings.Split(history, "\n")
+	var start Start
+	must(json.Unmarshal([]byte(lines[0]), &start))
+	node := newNode(start)
+	for _, line := range lines[1:] {
+		var event Event
+		must(json.Unmarshal([]byte(line), &event))
+		node.step(event) // these effects have already happened
 	}
 	return node
+}
+
+func toJSON(value any) string {
+	text, err := json.Marshal(value)
+	must(err)
+	return string(text)
 }
 
 func must(err error) {

@@ -74,7 +74,7 @@ func (n *Node) toEtcdMessage(e Event) pb.Message {
 	default:
 		log.Panicf("the adapter can't handle %s", e.Type)
 	}
-	m.From, m.To, m.Term = n.id(e.From), n.id(n.history.Start.ID), e.Term
+	m.From, m.To, m.Term = n.id(e.From), n.id(n.start.ID), e.Term
 	return m
 }
 

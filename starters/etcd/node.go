@@ -14,7 +14,8 @@ import (
 )
 
 type Node struct {
-	history     History
+	start       Start
+	history     string
 	names       []string // of all nodes, sorted; etcd's IDs count them from 1
 	raw         *raft.RawNode
 	disk        Disk
@@ -34,7 +35,7 @@ func (d Disk) InitialState() (pb.HardState, pb.ConfState, error) {
 }
 
 func newNode(start Start) *Node {
-	n := &Node{history: History{Start: start}, proposed: map[uint64]uint64{}}
+	n := &Node{start: start, history: toJSON(start), proposed: map[uint64]uint64{}}
 	n.names = append([]string{start.ID}, start.Peers...)
 	sort.Strings(n.names)
 	n.disk.MemoryStorage = raft.NewMemoryStorage()
@@ -65,7 +66,7 @@ func newNode(start Start) *Node {
 }
 
 func (n *Node) step(event Event) []object {
-	n.history.Events = append(n.history.Events, event)
+	n.history += "\n" + toJSON(event)
 	effects := []object{}
 	wasLeader := n.isLeader()
 	n.raw.TickQuiesced() // only adds 1 to electionElapsed, so that we can see a reset
@@ -171,8 +172,8 @@ func (n *Node) state() object {
 		}
 	}
 	return object{
-		"id":          n.history.Start.ID,
-		"peers":       n.history.Start.Peers,
+		"id":          n.start.ID,
+		"peers":       n.start.Peers,
 		"role":        roles[status.RaftState],
 		"currentTerm": status.Term,
 		"votedFor":    n.name(status.Vote),
