@@ -5,7 +5,7 @@ import { chapters } from '../../../chapters/chapters.ts';
 import { allPowers, diskPowers, movesIn } from '../../../lib/cluster/moves.ts';
 import { sceneAt } from '../../../lib/picture/recorded.ts';
 import { chapterNumber } from '../../../lib/scenario/files.ts';
-import type { FigureMarker } from '../markdown/figure-marker.ts';
+import type { FigureMarker } from './figure/marker.ts';
 import type { Place } from './address.ts';
 import { addressOf, correctionIn, hasAddress } from './address.ts';
 import { Details } from './details.tsx';

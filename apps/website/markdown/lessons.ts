@@ -14,7 +14,7 @@ import {
 } from './lesson.ts';
 import { contradictionLines } from './contradiction.ts';
 import { experimentPicture } from './experiment.ts';
-import { figureMarker } from './figure-marker.ts';
+import { figureMarker } from '../browser/figure/marker.ts';
 import { experimentFile } from './links.ts';
 import { exerciseLines } from './exercise.ts';
 import { lessonFile } from '../../../lib/scenario/files.ts';

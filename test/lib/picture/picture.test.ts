@@ -10,7 +10,7 @@ import { sceneAt, settingOf } from '../../../lib/picture/recorded.ts';
 import { nodeOf, recordRun } from '../../../lib/scenario/scenario.ts';
 import { asRecorded, play } from '../../../apps/website/browser/live-run.ts';
 import { endingOf } from '../../../apps/website/browser/moves.ts';
-import { figureMarker } from '../../../apps/website/markdown/figure-marker.ts';
+import { figureMarker } from '../../../apps/website/browser/figure/marker.ts';
 import { Simulation } from '../../../apps/website/browser/playground/simulation.ts';
 import { chapterNamed, runsOf } from '../../support.ts';
 

@@ -1,7 +1,7 @@
 // What a figure of a lesson invites a reader to do: to make a move, or to switch its rule off and compare the endings.
 
 import { sameContent } from '../../../../lib/node/canonical.ts';
-import type { FigureMarker, RuleSwitch } from '../../markdown/figure-marker.ts';
+import type { FigureMarker, RuleSwitch } from './marker.ts';
 import type { LiveRun } from '../live-run.ts';
 import { endingOf } from '../moves.ts';
 import type { Place } from '../address.ts';

@@ -3,7 +3,7 @@
 import { render } from 'preact';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { allScenarios } from '../../../../lib/scenario/scenario.ts';
-import { figureMarker } from '../../markdown/figure-marker.ts';
+import { figureMarker } from './marker.ts';
 import { linkedIn } from '../address.ts';
 import { isEmbedded } from '../lecture/embed.ts';
 import { asRecorded, play } from '../live-run.ts';

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
 import { endingOf } from '../../../../apps/website/browser/moves.ts';
-import { figureMarker } from '../../../../apps/website/markdown/figure-marker.ts';
+import { figureMarker } from '../../../../apps/website/browser/figure/marker.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { allPowers, diskPowers, movesIn } from '../../../../lib/cluster/moves.ts';
 import { sayEnding } from '../../../../lib/narrator/summary.ts';

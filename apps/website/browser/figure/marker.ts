@@ -1,6 +1,6 @@
 // Reads what the marker `picture` says about a figure: its run, what to try in it, and its switch for a rule.
 
-import type { Part } from '../../../lib/rules/node.ts';
+import type { Part } from '../../../../lib/rules/node.ts';
 
 export interface RuleSwitch {
   /** The rule in a few plain words. */
