@@ -15,6 +15,7 @@ import type { Section } from '../../lib/terminal/section.ts';
 import { summaryOf } from '../etcd-logs/summary.ts';
 import { logChapter, traceOf } from '../etcd-logs/trace.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
+import { mustBeReplaceable } from '../../lib/terminal/output.ts';
 import { openTrace } from '../../lib/stepper/open.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
 import { addressOf, commandFor } from './lesson-links.ts';
@@ -121,6 +122,7 @@ export const command = subcommand(
       throw new UsageError('--steps needs the keyboard, so it cannot read a pipe. Name a file.');
     if (page !== undefined && !existsSync(dirname(page)))
       throw new UsageError(`--page can't write ${page}: there is no folder ${dirname(page)}.`);
+    if (page !== undefined) mustBeReplaceable(page, 'page', files);
     // To tell the story of a long log takes as long as to check it.
     const result = await checkLogs(files, steps === true || page !== undefined);
     const { title, summary, trace, placeOf } = result;

@@ -17,7 +17,8 @@ import { classroomOutput } from '../../lib/report/classroom.ts';
 import type { FormatName } from '../../lib/report/formats.ts';
 import { formats } from '../../lib/report/formats.ts';
 import { writeText } from '../../lib/report/text.ts';
-import { writeWhole } from '../../lib/trace/files.ts';
+import { isStream, writeWhole } from '../../lib/trace/files.ts';
+import { mustBeReplaceable } from '../../lib/terminal/output.ts';
 import type { Report } from '../../lib/report/report.ts';
 import { counts, forStudent } from '../../lib/report/report.ts';
 import type { Assignment } from '../../lib/scenario/assignment.ts';
@@ -85,6 +86,7 @@ async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<
     if (runs !== undefined) throw new UsageError('--runs cannot be used with --all.');
     const course = await courseFor(flags, asked.chapters.length > 0 ? asked.chapters : chapters);
     const folder = out ?? inProject('graded');
+    mustBeReplaceable(folder, 'result', [path]);
     const all = await classAt(path, folder);
     const isContinued = flags.continue ?? false;
     return gradeAll(all, {
@@ -99,6 +101,7 @@ async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<
     }).finally(all.close);
   }
   const runsFolder = runs ?? usualRuns(flags);
+  mustLoseNothing(out, runsFolder, path);
   const scratch = join(runsFolder, '.unpacked');
   const finding = commands ? programAt(path, asked, commands, scratch) : submissionAt(path, asked);
   const submission = await finding.catch((error: unknown) => {
@@ -135,6 +138,7 @@ async function gradeCapstone(
 ): Promise<Outcome> {
   const { out, runs = join(usualRuns(flags), capstone), skipTypes = false } = flags;
   const [work, stages] = [{ ...flags, path, offersDebugger: isReadHere(flags) }, asked.chapters];
+  mustLoseNothing(out, runs, path);
   const course = await courseFor(flags, stages);
   if (out !== undefined) mustBeWritable(out);
   mustBeWritable(join(runs, 'index.html'));
@@ -159,7 +163,7 @@ async function courseFor(flags: Flags, counting: readonly Assignment[]) {
 const isReadHere = ({ out, format }: Flags) => out === undefined && format === 'text';
 
 const usualRuns = ({ out }: Flags) =>
-  join(out === undefined ? inProject('graded') : dirname(out), 'runs');
+  join(out === undefined || isStream(out) ? inProject('graded') : dirname(out), 'runs');
 
 /** Writes the files of a result. `say` puts it into words for a terminal. */
 function delivered(
@@ -178,9 +182,15 @@ function delivered(
   return { text, ok: report.tests.length > 0 && report.tests.every(counts) };
 }
 
+function mustLoseNothing(out: string | undefined, runsFolder: string, input: string): void {
+  if (out !== undefined) mustBeReplaceable(out, 'result', [input]);
+  mustBeReplaceable(join(runsFolder, 'index.html'), 'result');
+}
+
 /** Nothing is written before the grading is over, because a result without points would look like a zero. */
 function mustBeWritable(file: string): void {
   mkdirSync(dirname(file), { recursive: true });
+  if (isStream(file)) return;
   accessSync(dirname(file), constants.W_OK);
   if (statSync(file, { throwIfNoEntry: false })?.isDirectory())
     throw new UsageError(`${file} is a folder. Without --all, --out names a file.`);

@@ -13,6 +13,7 @@ import { sayProgress, sayResult, sayRun } from '../../lib/search/exhaustive/repo
 import { searchRandomly } from '../../lib/search/random.ts';
 import type { FailingRun } from '../../lib/search/shorten.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
+import { mustBeReplaceable } from '../../lib/terminal/output.ts';
 import { subcommand, named, UsageError } from '../../lib/terminal/flags.ts';
 import { writeTrace } from '../../lib/trace/files.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
@@ -87,6 +88,7 @@ export const command = subcommand(
     if (out !== undefined && parts.length > 1) {
       throw new UsageError('--out cannot be used with more than one --without.');
     }
+    if (out !== undefined) mustBeReplaceable(out, 'trace');
     const only =
       property === undefined
         ? undefined

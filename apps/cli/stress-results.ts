@@ -23,6 +23,7 @@ import type { LessonOf } from '../stress/report/summary.ts';
 import { summaryOf, verdictOf } from '../stress/report/summary.ts';
 import { readJson } from '../../lib/terminal/json-file.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
+import { mustBeReplaceable } from '../../lib/terminal/output.ts';
 import { addressOf, commandFor } from './lesson-links.ts';
 import { printSummary, sourceOf } from './log-files.ts';
 
@@ -100,6 +101,7 @@ export async function lookCloser(
     const source = await sourceOf(recording, basename(recording));
     const moment = await momentIn(source, judge, lessonOf, namesIn(names ?? judge.header.names));
     const page = join(madeFolder(), 'moment.html');
+    mustBeReplaceable(page, 'page');
     writeFileSync(page, momentPage(moment, [{ heading, lines: commands }]));
     return page;
   };

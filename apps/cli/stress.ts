@@ -1,9 +1,10 @@
 // `raft-notebook stress`: runs a Raft that was not written for us under faults, and judges its messages. Or judges a recording again.
 
 import { existsSync, statSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, join } from 'node:path';
 import { UnusableLog } from '../../lib/lines.ts';
 import { subcommand, UsageError, wholeNumber } from '../../lib/terminal/flags.ts';
+import { mustBeReplaceable } from '../../lib/terminal/output.ts';
 import { readJson } from '../../lib/terminal/json-file.ts';
 import { pageCommand } from '../../lib/terminal/typed.ts';
 import { allFaults } from '../stress/faults.ts';
@@ -90,6 +91,7 @@ async function act(path: string | undefined, flags: Flags): Promise<void> {
     throw new UsageError(`There is no file or folder ${path}.`);
   const names = flags.names === undefined ? undefined : readJson(flags.names);
   namesIn(names, flags.names);
+  if (flags.out !== undefined) mustBeReplaceable(join(flags.out, 'moment.html'), 'page');
   const isRecording = path !== undefined && !statSync(path).isDirectory();
   await (isRecording ? judgeAgain(path, flags, names) : run(path, flags, names));
 }
@@ -121,6 +123,9 @@ async function run(folder: string | undefined, flags: Flags, names: unknown): Pr
   const lab = folder === undefined ? undefined : findLab(folder);
   if (lab?.service !== undefined) checkFlagsOfService(flags, lab.raft);
   const runsTests = flags.tests !== undefined || lab?.service !== undefined;
+  // Prints can be any text, so only their recording shows that they are ours.
+  if (runsTests && flags.out !== undefined && !existsSync(join(flags.out, 'recording.jsonl.gz')))
+    mustBeReplaceable(join(flags.out, 'prints.txt'), 'result');
   if (lab) console.log(`${sayChoice(lab)}\n`);
   const interruption = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) {

@@ -5,6 +5,8 @@ export interface Time {
   readonly ms: number;
   /** As the log has it, so that a reader can search for it. */
   readonly text: string;
+  /** How far its zone is ahead of UTC, if the log says so. */
+  readonly offsetMs: number | undefined;
   readonly hasYear: boolean;
   readonly isWholeSeconds: boolean;
 }
@@ -15,7 +17,7 @@ const forms = new RegExp(
   [
     String.raw`(?:(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)[T ]`,
     String.raw`\b(?<name>${months.join('|')}) +(?<nameDay>\d\d?) `,
-    String.raw`\b[IWEF](?<klogMonth>\d\d)(?<klogDay>\d\d) )(?<clock>\d\d:\d\d:\d\d)(?:[.,](?<part>\d+))?(?: ?(?<zone>[+-]\d\d:?\d\d)\b)?`,
+    String.raw`\b[IWEF](?<klogMonth>\d\d)(?<klogDay>\d\d) )(?<clock>\d\d:\d\d:\d\d)(?:[.,](?<part>\d+))?(?: ?(?<zone>Z|[+-]\d\d:?\d\d)\b)?`,
     String.raw`(?:"ts": ?|^)(?<seconds>\d{10}(?:\.\d+)?|\d\.\d+e\+09)\b`,
     String.raw`"__REALTIME_TIMESTAMP" ?: ?"(?<micros>\d+)"`,
   ].join('|'),
@@ -31,7 +33,7 @@ export function timeIn(line: string): Time | undefined {
     const date = new Date(Math.round(ms));
     if (Number.isNaN(date.getTime())) return undefined;
     const text = date.toISOString().replace('T', ' ').slice(0, -1);
-    return { ms, text, hasYear: true, isWholeSeconds: false };
+    return { ms, text, offsetMs: 0, hasYear: true, isWholeSeconds: false };
   }
   const month =
     name === undefined ? Number(found.month ?? found.klogMonth) - 1 : months.indexOf(name);
@@ -43,12 +45,23 @@ export function timeIn(line: string): Time | undefined {
   return {
     ms: local + Number(`0.${part ?? 0}`) * 1000 - offsetOf(zone),
     text: `${date} ${clock}${part === undefined ? '' : `.${part.slice(0, 3)}`}`,
+    offsetMs: zone === undefined ? undefined : offsetOf(zone),
     hasYear: year !== undefined,
     isWholeSeconds: part === undefined,
   };
 }
 
-function offsetOf(zone = '+0000'): number {
+/** The same time with its text in UTC, unless its zone is unknown. */
+export function inUtc(time: Time): Time {
+  if (time.offsetMs === undefined) return time;
+  const date = new Date(Math.floor(time.ms / 1000) * 1000);
+  const [day, clock = ''] = date.toISOString().split(/[T.]/);
+  const shown = time.hasYear ? day : `${months[date.getUTCMonth()]} ${date.getUTCDate()}`;
+  return { ...time, text: `${shown} ${clock}${/\.\d+$/.exec(time.text)?.[0] ?? ''} UTC` };
+}
+
+function offsetOf(zone = 'Z'): number {
+  if (zone === 'Z') return 0;
   const minutes = Number(zone.slice(1, 3)) * 60 + Number(zone.slice(-2));
   return (zone.startsWith('-') ? -minutes : minutes) * 60_000;
 }

@@ -8,6 +8,7 @@ import type { FormatName } from '../../lib/report/formats.ts';
 import { formats } from '../../lib/report/formats.ts';
 import { readJson } from '../../lib/terminal/json-file.ts';
 import { writeWhole } from '../../lib/trace/files.ts';
+import { mustBeReplaceable } from '../../lib/terminal/output.ts';
 import { gradeHandedIn } from './capstone.ts';
 import { NotRun } from './confined.ts';
 import type { Course } from './course.ts';
@@ -20,7 +21,7 @@ import type { Asked } from './submissions.ts';
 import { emptySubmission, submissionIn } from './submissions.ts';
 import type { Row } from './summary.ts';
 import { csvOf, failedRow, rowOf, tableOf, ungradedRow } from './summary.ts';
-import { removeUploads, writeUploads } from './uploads.ts';
+import { uploadsIn, writeUploads } from './uploads.ts';
 import type { Workers } from './workers.ts';
 
 /** What a command line leads to. */
@@ -63,8 +64,16 @@ export async function gradeAll({ handedIn, leftOut }: Class, batch: Batch): Prom
   const isSame = ({ name, originals }: Row) =>
     originals ? originals.join('/') === originalsOf.get(name) : originalsOf.has(name);
   const done = new Map<string, Row>();
+  const known = new Set(earlier.map(({ name }) => name));
+  for (const { name } of handedIn.filter((each) => !known.has(each.name)))
+    for (const { extension } of [formats[batch.format], formats.html])
+      mustBeReplaceable(join(out, `${name}.${extension}`), 'result');
+  // In a folder that has had a grading, these are ours, even if a spreadsheet has saved them since.
+  if (!existsSync(rowsFile))
+    for (const file of [join(out, 'summary.csv'), ...uploadsIn(out)])
+      mustBeReplaceable(file, 'summary');
   rmSync(join(out, 'summary.csv'), { force: true });
-  removeUploads(out);
+  for (const file of uploadsIn(out)) rmSync(file, { force: true });
   for (const row of earlier) {
     if (isContinued && isSame(row) && row.points !== null) done.set(row.name, row);
     else removeResults(out, row.name);

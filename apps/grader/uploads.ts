@@ -1,6 +1,6 @@
 // Writes what takes a grading back to Canvas or Moodle: a file for the gradebook, and a zip file with each student's page.
 
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { oneLine } from '../../lib/report/clean.ts';
 import { writeWhole } from '../../lib/trace/files.ts';
@@ -79,9 +79,7 @@ const platforms = [canvas, moodle];
 const filesOf = (out: string, { name }: Platform) =>
   [join(out, `${name}.csv`), join(out, `${name}-feedback.zip`)] as const;
 
-export function removeUploads(out: string): void {
-  for (const file of platforms.flatMap((each) => filesOf(out, each))) rmSync(file, { force: true });
-}
+export const uploadsIn = (out: string): string[] => platforms.flatMap((each) => filesOf(out, each));
 
 /** The pages must be in `out`.  Returns what to tell the instructor. */
 export async function writeUploads(lines: readonly Line[], out: string): Promise<string> {

@@ -1,6 +1,6 @@
 // Writes what a node was asked in each step of a failing run, and words the command that takes one of these steps in a debugger.
 
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { extname, join, relative } from 'node:path';
 import type { NodeEvent, NodeId, NodeState, RaftNode, Saved } from '../../lib/node/contract.ts';
 import type { TestResult } from '../../lib/report/report.ts';
@@ -80,9 +80,9 @@ export function writeSteps(
   const steps = join(folder, chapter, 'steps');
   const fileOf = (number: number) => join(steps, `${number}.json`);
   const { name, text, command } = debuggers[extname(program)] ?? inspector;
-  // An earlier run may have had more steps.
-  rmSync(steps, { recursive: true, force: true });
   mkdirSync(steps, { recursive: true });
+  // An earlier run may have had more steps. Other files may be the user's.
+  for (const file of readdirSync(steps)) if (/^\d+\.json$/.test(file)) rmSync(join(steps, file));
   for (const [number, request] of requests) writeFileSync(fileOf(number), `${request}\n`);
   writeFileSync(join(steps, name), text());
   const typed = command(asWord(join(steps, name)), asWord(program), asWord(fileOf(step)));

@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import { quoted, typed } from '../terminal/typed.ts';
+import { mustBeReplaceable } from '../terminal/output.ts';
 import { record, allScenarios, nodeOf } from '../scenario/scenario.ts';
 import type { Chapter, Scenario } from '../scenario/scenario.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -102,6 +103,8 @@ function expectPage(file: string, flags: StepperFlags): void {
   if (other) throw new UsageError(`--out writes a whole run to a file; leave out --${other}.`);
   if (!/\.md$/i.test(file))
     throw new UsageError(`--out needs a file whose name ends in .md, not ${quoted(file)}.`);
+  mustBeReplaceable(file, 'story', [flags.trace]);
+  mustBeReplaceable(file.replace(/md$/i, 'svg'), 'picture');
 }
 
 async function writeOutTo(

@@ -1,7 +1,7 @@
 // Reads and writes trace files, and writes any file whole or not at all.
 
 import { randomUUID } from 'node:crypto';
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { savedText } from '../saved-text.ts';
 import { formatTrace, parseTrace } from './format.ts';
@@ -23,8 +23,16 @@ export function readTrace(file: string): Trace {
 export const writeTrace = (trace: Trace, file: string): void =>
   writeWhole(file, formatTrace(trace, file));
 
+/** True for a device or a pipe, and for `/dev/stdout` and the like even if they lead to a file. */
+export function isStream(file: string): boolean {
+  if (/^\/(dev\/(std(out|err)|fd\/\d+)|proc\/\w+\/fd\/\d+)$/.test(file)) return true;
+  const found = statSync(file, { throwIfNoEntry: false });
+  return found !== undefined && !found.isFile() && !found.isDirectory();
+}
+
 /** Replaces a file by this text at one instant, so that nobody ever reads half of it. Throws when it cannot, and then the file is what it was. */
 export function writeWhole(file: string, text: string | Uint8Array): void {
+  if (isStream(file)) return writeFileSync(file, text, { flag: 'a' });
   const beside = join(dirname(file), `.${basename(file)}.${randomUUID()}`);
   try {
     // `wx`: never through a file or a link that someone else put there.

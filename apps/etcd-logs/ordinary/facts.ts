@@ -4,7 +4,7 @@ import type { Source } from '../../../lib/lines.ts';
 import { UnusableLog } from '../../../lib/lines.ts';
 import { firstWhere } from '../search.ts';
 import type { Time } from '../times.ts';
-import { between, timeIn } from '../times.ts';
+import { between, inUtc, timeIn } from '../times.ts';
 import type { Phrase } from './phrases.ts';
 import { asWritten, phraseIn } from './phrases.ts';
 import { temporaryRuns } from './temporary.ts';
@@ -43,6 +43,7 @@ interface Stream {
 
 export async function factsIn(sources: readonly Source[]): Promise<Logs> {
   const streams = new Map<string, Stream>();
+  const places: { time: Time | undefined }[] = [];
   for (const [index, source] of sources.entries()) {
     let line = 0;
     for await (const some of source.lines()) {
@@ -55,12 +56,16 @@ export async function factsIn(sources: readonly Source[]): Promise<Logs> {
         const stream = streams.get(key) ?? { lines: [], warnings: [] };
         streams.set(key, stream);
         const place = { file: source.name, line, time: timeIn(text) };
+        places.push(place);
         // Spreading two objects into a third would be the slowest part of reading a line.
         if (phrase) stream.lines.push(Object.assign(place, phrase));
         if (warned) stream.warnings.push(Object.assign(place, warned));
       }
     }
   }
+  // Times from different zones can't be read side by side.
+  if (new Set(places.flatMap(({ time }) => time?.offsetMs ?? [])).size > 1)
+    for (const place of places) place.time &&= inUtc(place.time);
   // Rotated files can be named in any order.
   const inOrder = [...streams.values()]
     .map(withoutTemporary)

@@ -76,7 +76,7 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
     'README.md --all',
     '--all expects a folder or a zip file of submissions; README.md is neither.',
   ],
-  [grade, 'chapters --all --out README.md', "file already exists, mkdir 'README.md'"],
+  [grade, 'chapters --all --out README.md', 'README.md exists, and is not a result'],
   [grade, 'chapters/01-roles --out docs', 'Without --all, --out names a file.'],
   [grade, 'chapters/01-roles --runs README.md/x', "not a directory, mkdir 'README.md/x'"],
   [hint, '3 grant-vot', "There is no gap 'grant-vot'. Did you mean grant-vote?"],

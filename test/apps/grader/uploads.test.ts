@@ -11,7 +11,10 @@ import { holding } from './handed-in.ts';
 
 const solution = solutionText(chapterNamed('01-roles'));
 
-async function grading(files, out = holding({ 'moodle.csv': 'of an earlier grading' })) {
+async function grading(
+  files,
+  out = holding({ '.rows.json': '[]', 'moodle.csv': 'of an earlier grading' }),
+) {
   const { text, isIncomplete } = await graded(
     holding(files),
     '--all',

@@ -1,0 +1,59 @@
+// Decides whether a command may replace a file, so that a slip in a flag such as `--out` destroys nobody's work.
+
+import { readFileSync, statSync } from 'node:fs';
+import { isStream } from '../trace/files.ts';
+import { UsageError } from './flags.ts';
+import { quoted } from './typed.ts';
+
+/** Earlier releases put no mark into what they wrote, so each kind of file is known by how it begins or ends. */
+const kinds = {
+  result: [
+    /\n[\d.]+ of [\d.]+ points: \d+ passed, \d+ failed, \d+ never ran\.\s+(Graded with --seed \d+\.\s+)?$/,
+    /^.*\n\nIt was not graded:\n/,
+    /^<!doctype html>\n(<(html|meta) .*\n)+<title>.*([\d.]+ of [\d.]+ points|not graded).*\n<style>/,
+    /^TAP version \d/,
+    /^(<\?xml .*?>\s*)?<testsuites?\b/,
+    // An autograder may first write a result of its own, in case the grading never ends.
+    /^\s*\{\s*(\}\s*$|"(score|output|status)"\s*:|"version"\s*:\s*\d,\s*"status"|"tests"\s*:\s*\[\s*[{\]])/,
+  ],
+  summary: [/^\uFEFF?submission,points,out of,/],
+  trace: [/^\{"format":"raft-notebook-trace"/],
+  story: [/^# [^]*<summary>The state of the nodes at the end<\/summary>[^]*<\/details>\s*$/],
+  picture: [/^<svg [^>]*aria-labelledby="title desc"/],
+  page: [
+    /^<!doctype html>\n<html lang="en">\n<head>\n(<meta .*\n){2}<title>.*\n<style>\n:root \{ color-scheme: light dark; \}\nbody \{ max-width: \d+rem; margin/,
+  ],
+} as const;
+
+/** Throws UsageError unless the file is new, empty, a stream, or an earlier one of its kind. None of the `inputs` is ever replaced. */
+export function mustBeReplaceable(
+  file: string,
+  kind: keyof typeof kinds,
+  inputs: readonly (string | undefined)[] = [],
+): void {
+  const found = statOf(file);
+  if (!found || isStream(file)) return;
+  const isInput = inputs
+    .map((input) => statOf(input ?? ''))
+    .some((input) => input?.ino === found.ino && input.dev === found.dev);
+  if (isInput)
+    throw new UsageError(`${quoted(file)} is an input of this command. Write somewhere else.`);
+  if (!found.isFile()) return;
+  const text = found.size > maxBytes ? undefined : readFileSync(file, 'utf8');
+  if (text?.trim() === '' || kinds[kind].some((start) => start.test(text ?? ''))) return;
+  throw new UsageError(
+    `${quoted(file)} exists, and is not a ${kind} that this command wrote. Write somewhere else, or delete it first.`,
+  );
+}
+
+/** No string can be much longer. */
+const maxBytes = 500_000_000;
+
+/** If a path leads nowhere, the attempt to write there says why. */
+function statOf(path: string) {
+  try {
+    return statSync(path, { bigint: true });
+  } catch {
+    return undefined;
+  }
+}
