@@ -26,7 +26,7 @@ import {
 import { messagesOf } from './messages.ts';
 import { rowsOf } from './rows.ts';
 import { selectionOf } from './selection.ts';
-import { style } from './style.ts';
+import { colors, style } from './style.ts';
 import { element, picture, textElement } from './svg.ts';
 
 /** What a diagram shows, and where. */
@@ -68,6 +68,7 @@ export function diagramOf(recorded: Trace, facts: readonly FactRecord[] = []): s
     width: layout.width,
     height: height + key.height,
     style: `${style}\n${darkStyle(drawn)}`,
+    colors,
   };
   return picture(about, [drawn]);
 }

@@ -4,7 +4,7 @@ import type { Operation } from '../checks/linearizability/operation.ts';
 import type { Part } from '../checks/linearizability/part.ts';
 import { sayResult } from '../trace/words.ts';
 import { drawKey } from './key.ts';
-import { style } from './style.ts';
+import { colors, style } from './style.ts';
 import { element, picture, textElement } from './svg.ts';
 
 /** Narrow enough for a phone. */
@@ -40,6 +40,7 @@ export function historyPicture({ key, part, context, unexplained, reason }: Part
     width,
     height: top + signs.height,
     style: style + barStyle,
+    colors,
   };
   return picture(about, [
     ...operations.flatMap((each, row) => {

@@ -2,8 +2,17 @@
 
 /** Plain text as the content or an attribute of an HTML or XML element, on one line. */
 export function markup(text: string): string {
-  return text.replace(/\s+|[&<>"]/g, (found) => entities[found] ?? ' ');
+  return printable(text).replace(/[&<>"]/g, (found) => entities[found] ?? found);
 }
+
+/** The text on one line, with an escape such as `\u0007` for each character that XML forbids or nobody would see. */
+export const printable = (text: string): string =>
+  text
+    .replace(/\s+/g, ' ')
+    .replace(
+      /[\p{Cc}\p{Cs}\ufffe\uffff]/gu,
+      (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    );
 
 const entities: Readonly<Record<string, string>> = {
   '&': '&amp;',

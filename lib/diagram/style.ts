@@ -1,36 +1,21 @@
 // Defines the look of a diagram in light and dark mode. Shapes and words carry the meaning; color only helps.
 
-const light = {
-  panel: '#ffffff',
-  edge: '#d0d7de',
-  text: '#1f2328',
-  muted: '#59636e',
-  faint: '#eaeef2',
-  band: '#f6f1e4',
-  wall: '#8a6d1f',
-  lost: '#c02222',
-};
+import type { Colors } from './svg.ts';
 
-const dark: typeof light = {
-  panel: '#0f141b',
-  edge: '#3d444d',
-  text: '#f0f3f6',
-  muted: '#a3adb8',
-  faint: '#1d242d',
-  band: '#26210f',
-  wall: '#d6b656',
-  lost: '#ff8a80',
+export const colors: Colors = {
+  panel: ['#ffffff', '#0f141b'],
+  edge: ['#d0d7de', '#3d444d'],
+  text: ['#1f2328', '#f0f3f6'],
+  muted: ['#59636e', '#a3adb8'],
+  faint: ['#eaeef2', '#1d242d'],
+  band: ['#f6f1e4', '#26210f'],
+  wall: ['#8a6d1f', '#d6b656'],
+  lost: ['#c02222', '#ff8a80'],
 };
-
-const variables = (colors: typeof light) =>
-  Object.entries(colors)
-    .map(([name, value]) => `--${name}:${value}`)
-    .join(';');
 
 /** What has the color of a term gets it as an attribute, so no rule here may set that. */
 export const style = `
-svg{${variables(light)};font:12px Helvetica,Arial,'Liberation Sans',sans-serif}
-@media (prefers-color-scheme:dark){svg{${variables(dark)}}}
+svg{font:12px Helvetica,Arial,'Liberation Sans',sans-serif}
 text:not([fill]){fill:var(--text)}
 text.time{fill:var(--muted);font-size:11px}
 text.on-mark{fill:var(--panel);font-weight:bold}

@@ -25,18 +25,31 @@ export function element(name: string, attributes: Attributes, ...children: strin
 export const textElement = (name: string, attributes: Attributes, text: string) =>
   element(name, attributes, markup(text));
 
+/** Each color by its name, for light and for dark mode. */
+export type Colors = Readonly<Record<string, readonly [light: string, dark: string]>>;
+
+/** Writes out each `var(--name)`, because librsvg, for one, paints it black. Browsers also get those rules in the dark colors. */
+function withColors(style: string, colors: Colors): string {
+  const inMode = (rules: string, mode: 0 | 1) =>
+    rules.replace(/var\(--(\w+)\)/g, (found, name: string) => colors[name]?.[mode] ?? found);
+  const colored = style.split('\n').filter((rule) => rule.includes('var('));
+  return `${inMode(style, 0)}\n@media (prefers-color-scheme:dark){${inMode(colored.join(''), 1)}}`;
+}
+
 interface Picture {
   readonly title: string;
   /** What the picture shows, for readers who cannot see it. */
   readonly says: string;
   readonly width: number;
   readonly height: number;
+  /** One rule a line. */
   readonly style: string;
+  readonly colors: Colors;
 }
 
 /** A whole file: a panel with these elements on it. */
 export function picture(
-  { title, says, width, height, style }: Picture,
+  { title, says, width, height, style, colors }: Picture,
   parts: readonly string[],
 ): string {
   const about = {
@@ -53,7 +66,7 @@ export function picture(
     about,
     textElement('title', { id: 'title' }, title),
     textElement('desc', { id: 'desc' }, says),
-    element('style', {}, style),
+    element('style', {}, withColors(style, colors)),
     element('rect', { class: 'panel', ...panel }),
     ...parts,
   );

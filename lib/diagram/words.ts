@@ -1,9 +1,12 @@
 // Estimates how much room a text needs in a diagram, and breaks it into lines.
 
+import { printable } from './markup.ts';
+
 export const fontSize = 12;
 
-/** About how wide a text is, on the generous side, since fonts differ. */
-export const widthOf = (text: string, size = fontSize) => [...text].length * size * 0.52;
+/** About how wide a text is, on the generous side, since fonts differ. An emoji or a Chinese character counts twice. */
+export const widthOf = (text: string, size = fontSize) =>
+  printable(text).replace(/[\u2e80-\u{10ffff}]/gu, 'mm').length * size * 0.52;
 
 /** A client's command may be of any length. */
 export const shortened = (text: string, most: number): string =>

@@ -20,7 +20,7 @@ export function sayNode(world: World, node: NodeId): string {
     ...(votedFor ? [`voted for ${votedFor}`] : []),
     ...(configuration ? [`voters ${sayValue(configuration)}`] : []),
     ...(machine && Object.keys(machine).length > 0
-      ? [`holds ${sayValue(machine).slice(0, 40)}`]
+      ? [`holds ${[...sayValue(machine)].slice(0, 40).join('')}`]
       : []),
   ].join(', ');
 }

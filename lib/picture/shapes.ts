@@ -1,5 +1,6 @@
 // The elements of a picture as plain data, which becomes either the text of an SVG file or elements in a page.
 
+import { printable } from '../diagram/markup.ts';
 import { color } from './colors.ts';
 import type { Box, Curve, Point } from './geometry.ts';
 import { leftOf, sum, topOf } from './geometry.ts';
@@ -105,7 +106,7 @@ function emsOf(letter: string): number {
 
 /** A pure function can't measure text, so this is an estimate. */
 export const widthOf = (says: string, { size, isBold }: Font): number =>
-  Math.ceil(sum([...says].map(emsOf)) * size * (isBold ? 1.06 : 1));
+  Math.ceil(sum([...printable(says)].map(emsOf)) * size * (isBold ? 1.06 : 1));
 
 /** The text, or as much of it as fits. */
 export function fitted(says: string, font: Font, roomPx: number): string {

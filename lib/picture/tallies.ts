@@ -37,7 +37,7 @@ function sayWhat({ state, of, index = 0 }: Tally): string {
     ? `entry ${index}`
     : entry.configuration
       ? 'the change'
-      : shortCommand(entry.command).slice(0, 12);
+      : [...shortCommand(entry.command)].slice(0, 12).join('');
   return {
     votes: `votes for ${id}`,
     'pre-votes': `pre-votes for ${id}`,

@@ -45,7 +45,8 @@ export function finalState(trace: Trace, node: RaftNode): readonly string[] {
   );
   const say = (value: unknown) => (value === undefined ? '–' : markdown(sayValue(value, true)));
   const rows = fields.map((field) => [
-    code(field),
+    // A bar ends a cell even in code type.
+    field.includes('|') ? markdown(field) : code(field),
     ...columns.map(([node = '']) => say(left.get(node)?.[field])),
   ]);
   return table(['', ...heads], rows);

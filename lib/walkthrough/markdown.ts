@@ -1,18 +1,17 @@
 // Puts plain text into Markdown so that it reads as it was written.
 
-import { markup } from '../diagram/markup.ts';
+import { markup, printable } from '../diagram/markup.ts';
 
 /** Plain text as Markdown on one line: nothing in it is taken for markup. */
 export function markdown(text: string): string {
-  return text
-    .replace(/\s+/g, ' ')
+  return printable(text)
     .replace(/[\\`*_[\]<>|~$&]/g, '\\$&')
     .replace(/^([-+#=])/, '\\$1')
     .replace(/^(\d+)([.)])/, '$1\\$2');
 }
 
 /** A name in code type. */
-export const code = (name: string) => `\`${name.replaceAll('`', "'")}\``;
+export const code = (name: string) => `\`${printable(name).replaceAll('`', "'")}\``;
 
 /** What a rule listens to: the name of an event, or words such as "any message". */
 export const event = (on: string) => (on.startsWith('any ') ? on : code(on));

@@ -120,13 +120,15 @@ export function correctionIn({ live, revision = latestRevision }: Place): string
 /** True for an address of a run that was cut off or changed on its way, so that a part of it cannot be read. */
 export function isDamaged(address: string, chapter: Chapter): boolean {
   const fields = new URLSearchParams(address);
-  if (!fields.has('run')) return false;
+  if (!fields.has('run')) return Boolean(fields.get('step'));
   const isUnreadable = (name: string) => fields.has(name) && listIn(fields.get(name)).length === 0;
+  const isNoCount = (name: string) => fields.has(name) && countIn(fields.get(name)) === undefined;
   const names = ['run', 'step', 'from', 'up-to', 'moves', 'without', 'rules'];
   return (
     !scenarioNamed(chapter, fields.get('run')) ||
     [...fields].some(([name, value]) => !names.includes(name) || value === '') ||
-    ['moves', 'without'].some(isUnreadable)
+    ['moves', 'without'].some(isUnreadable) ||
+    ['step', 'up-to', 'rules'].some(isNoCount)
   );
 }
 

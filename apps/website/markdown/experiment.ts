@@ -4,6 +4,7 @@ import { chartHeight, chartStyle, drawChart } from '../../../chapters/experiment
 import { downtimes } from '../../../chapters/experiment/downtime.ts';
 import { growingRandomness } from '../../../chapters/experiment/paper.ts';
 import { sayPaper, sayRange, sayResult } from '../../../chapters/experiment/result.ts';
+import type { Colors } from '../../../lib/diagram/svg.ts';
 import { element, picture, textElement } from '../../../lib/diagram/svg.ts';
 import { experimentFile, pathBetween } from './links.ts';
 import { markdown } from '../../../lib/walkthrough/markdown.ts';
@@ -11,9 +12,18 @@ import { markdown } from '../../../lib/walkthrough/markdown.ts';
 const [width, margin, headHeight] = [680, 24, 88];
 const rowHeight = headHeight + chartHeight - 12;
 
+const colors: Colors = {
+  page: ['#ffffff', '#0f141b'],
+  text: ['#1f2328', '#e6ebf1'],
+  muted: ['#59636e', '#a3adb8'],
+  line: ['#d0d7de', '#38414b'],
+  link: ['#0a55b5', '#79b8ff'],
+  accent: ['#8a6d1f', '#d6b656'],
+  bad: ['#c02222', '#ff8a80'],
+};
+
 const style = `
-svg{--page:#ffffff;--text:#1f2328;--muted:#59636e;--line:#d0d7de;--link:#0a55b5;--accent:#8a6d1f;--bad:#c02222;font:13px Helvetica,Arial,'Liberation Sans',sans-serif}
-@media (prefers-color-scheme:dark){svg{--page:#0f141b;--text:#e6ebf1;--muted:#a3adb8;--line:#38414b;--link:#79b8ff;--accent:#d6b656;--bad:#ff8a80}}
+svg{font:13px Helvetica,Arial,'Liberation Sans',sans-serif}
 text{fill:var(--text)}
 .panel{fill:var(--page);stroke:var(--line)}
 .heading{font-size:16px;font-weight:bold}
@@ -44,7 +54,7 @@ export function experimentPicture(lesson: string) {
   const says = rows.map(({ heading, sentences }) => `${heading}. ${sentences.join(' ')}`).join(' ');
   const height = rows.length * rowHeight + 12;
   return {
-    svg: picture({ title, says, width, height, style }, parts),
+    svg: picture({ title, says, width, height, style, colors }, parts),
     line: `![${markdown(`${title}. ${says}`)}](${pathBetween(lesson, experimentFile)})`,
   };
 }

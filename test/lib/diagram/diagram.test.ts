@@ -1,11 +1,14 @@
 // A diagram shows the messages that matter in their true order, and can be read.
 
 import test from 'tape';
+import { within } from '../../../apps/website/markdown/files.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { diagramOf, partsOf } from '../../../lib/diagram/diagram.ts';
 import { overlap } from '../../../lib/diagram/geometry.ts';
+import { widthOf } from '../../../lib/diagram/words.ts';
 import { gistOf } from '../../../lib/narrator/messages.ts';
+import { textOf } from '../../../lib/root.ts';
 import { recordRun } from '../../../lib/scenario/scenario.ts';
 import { prologueOf } from '../../../lib/trace/trace.ts';
 import { chapterNamed, shownRuns } from '../../support.ts';
@@ -80,6 +83,34 @@ test('a run without steps has a diagram, and a command stays text of a size that
   });
   t.match(diagramOf(trace), /x=&lt;b&gt;long/);
   t.doesNotMatch(diagramOf(trace), /<b>|(long){12}/);
+  t.end();
+});
+
+test('a character that XML forbids is shown as text', (t) => {
+  const { trace } = runOf((run) => {
+    run.timeout('A');
+    run.settle();
+    for (const odd of ['\u0001', '\ud83d', '\uffff', '😀']) run.request('A', `x=${odd}`);
+    run.settle();
+  });
+  t.equal(widthOf('\u0001😀'), widthOf('\\u0001mm'), 'it gets the room that it needs');
+  const svg = diagramOf(trace);
+  t.doesNotMatch(svg, /(?!\n)[\p{Cc}\p{Cs}\uffff]/u);
+  for (const shown of ['\\u0001', '\\ud83d', '\\uffff', '😀'])
+    t.ok(svg.includes(`x=${shown}`), shown);
+  t.end();
+});
+
+test('no picture needs CSS variables, which librsvg paints black, and each has dark colors', (t) => {
+  const svg = diagramOf(runOf(() => {}).trace);
+  t.match(svg, /^\.panel\{fill:#ffffff;[^]*scheme:dark\)\{.*\.panel\{fill:#0f141b;/m);
+  const files = within('traces').filter((file) => file.endsWith('.svg'));
+  const isFaulty = (text: string) => text.includes('var(--') || !text.includes('scheme:dark');
+  t.ok(files.length > 0 && !isFaulty(svg));
+  t.same(
+    files.filter((file) => isFaulty(textOf(file))),
+    [],
+  );
   t.end();
 });
 

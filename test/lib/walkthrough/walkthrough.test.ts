@@ -11,6 +11,7 @@ import { chapters } from '../../../chapters/chapters.ts';
 import { momentsOf, withViolation } from '../../../lib/moment/moment.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
+import { finalState } from '../../../lib/walkthrough/final-state.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -253,5 +254,16 @@ longTest('run --out writes a page, or says why it cannot, and then writes nothin
 
 test('a picture draws no state machine for nodes that keep it outside of their state', (t) => {
   t.doesNotMatch(textOf('traces/etcd/uncapped-heartbeat.step-14.svg'), />empty</);
+  t.end();
+});
+
+test('a bar or a line break in the name of a field stays in its cell of the table', (t) => {
+  const { name, node, scenarios } = chapters[0];
+  const trace = readTrace(join(root, 'traces', name, `${scenarios[0].name}.trace.jsonl`));
+  const last = trace.steps.findLast(({ changed }) => changed);
+  const odd = { ...last, changed: { ...last.changed, 'yes|no': 7, 'two\nlines': 7 } };
+  const steps = trace.steps.map((step) => (step === last ? odd : step));
+  const names = finalState({ ...trace, steps }, node).map((row) => row.split(/(?<!\\)\|/)[1]);
+  t.same(names.slice(-2), [' yes\\|no ', ' `two lines` ']);
   t.end();
 });

@@ -17,6 +17,18 @@ export interface Shared {
   readonly pause?: (() => void) | undefined;
 }
 
+/** So that a picture is sharp when it fills a slide. */
+const pngScale = 3;
+
+async function pngOf(svg: string): Promise<Blob> {
+  const image = new Image();
+  image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
+  await image.decode();
+  const canvas = new OffscreenCanvas(image.width * pngScale, image.height * pngScale);
+  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  return canvas.convertToBlob();
+}
+
 export function Share(props: Shared & { readonly canEmbed: boolean }) {
   const { title, scene, name, hash, canEmbed } = props;
   const [isOpen, setOpen] = useState(false);
@@ -98,6 +110,15 @@ export function Share(props: Shared & { readonly canEmbed: boolean }) {
             }}
           >
             Download this picture (SVG)
+          </button>
+          <button
+            type="button"
+            onClick={() => {
+              void pngOf(svgOf(scene, title)).then((png) => download(`${name}.png`, png, png.type));
+              close();
+            }}
+          >
+            Download for slides (PNG)
           </button>
           {refused && (
             <label>

@@ -171,7 +171,7 @@ visit(
     await press(live, 'Share');
     t.deepEqual(
       await live.locator('.ways button').allInnerTexts(),
-      ['Download this picture (SVG)'],
+      ['Download this picture (SVG)', 'Download for slides (PNG)'],
       'a link would lead to another run',
     );
     const args = ['--import', 'tsx', 'chapters/03-voting/run.ts', '--trace', file];

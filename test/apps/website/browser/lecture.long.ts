@@ -222,13 +222,13 @@ visit(
   },
 );
 
-async function downloaded(page: Page) {
-  const [file] = await Promise.all([page.waitForEvent('download'), share(page, 'Download')]);
-  return { name: file.suggestedFilename(), text: readFileSync(await file.path(), 'utf8') };
+async function downloaded(page: Page, what = 'Download this', encoding: BufferEncoding = 'utf8') {
+  const [file] = await Promise.all([page.waitForEvent('download'), share(page, what)]);
+  return { name: file.suggestedFilename(), text: readFileSync(await file.path(), encoding) };
 }
 
 visit(
-  'the moment that is shown can be downloaded as SVG',
+  'the moment that is shown can be downloaded as SVG and as PNG',
   `${address}#step-${points[1]}`,
   async (t, live, page, notebook) => {
     const scene = sceneAt(played.setting, played.moments, played.points, points[1]);
@@ -236,6 +236,13 @@ visit(
       name: `${scenario.name}.step-${points[1]}.svg`,
       text: svgOf(scene, scenario.title),
     });
+    const png = await downloaded(page, 'Download for slides', 'base64');
+    t.equal(png.name, `${scenario.name}.step-${points[1]}.png`);
+    const bytes = Buffer.from(png.text, 'base64');
+    t.equal(bytes.toString('latin1', 1, 4), 'PNG');
+    const [, width] = / width="(\d+)"/.exec(svgOf(scene, scenario.title));
+    t.equal(bytes.readUInt32BE(16), 3 * Number(width));
+    t.ok(bytes.length > 30_000, 'it is not blank');
     await press(live, 'Share');
     t.deepEqual(await barriersIn(page, "'.live'"), []);
     for (const other of [challengePage(challenge.name), 'playground.html']) {

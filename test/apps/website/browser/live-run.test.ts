@@ -11,7 +11,12 @@ import { viewOf } from '../../../../lib/stepper/keys.ts';
 import { momentOfStep, sceneOf } from '../../../../lib/stepper/scene.ts';
 import { screenOf } from '../../../../lib/stepper/screen.ts';
 import { plainText } from '../../../../lib/terminal/text.ts';
-import { addressOf, placeIn } from '../../../../apps/website/browser/address.ts';
+import {
+  addressOf,
+  damagedLink,
+  linkedIn,
+  placeIn,
+} from '../../../../apps/website/browser/address.ts';
 import { knownFindings } from '../../../../apps/website/markdown/known-findings.ts';
 import { brokenRun, hasRun } from '../../../../apps/website/browser/broken-run.ts';
 import { freshCluster } from '../../../../apps/website/browser/fresh.ts';
@@ -78,6 +83,16 @@ test('the address of a moment leads back to the same run', (t) => {
   const found = placeIn(addressOf(place), chapter);
   t.deepEqual(found, place);
   t.deepEqual(found && play(found.live).trace, play(place.live).trace);
+  t.end();
+});
+
+test('a link says that it is damaged if one of its numbers is none, or its step has no run', (t) => {
+  const run = 'run=one-vote-a-term';
+  for (const rest of ['step=abc', 'step=-1', 'step=1&up-to=x', 'step=1&rules=x'])
+    t.deepEqual(linkedIn(`${run}&${rest}`, chapter), { warning: damagedLink }, rest);
+  t.deepEqual(linkedIn('step=abc', chapter), { warning: damagedLink });
+  t.equal(linkedIn(`${run}&step=3`, chapter).shared?.step, 3);
+  t.deepEqual(linkedIn('step-down', chapter), {}, 'an anchor is no link to a run');
   t.end();
 });
 
