@@ -3,6 +3,9 @@
 
 require('./node-version.js');
 
+const { existsSync } = require('node:fs');
+const { join } = require('node:path');
+
 // Node.js would exit with 1, which means that a test has failed.
 process.on('uncaughtException', (error) => {
   const isMissing = error instanceof Error && error.code === 'MODULE_NOT_FOUND';
@@ -13,4 +16,10 @@ process.on('uncaughtException', (error) => {
 });
 
 require('./refresh.js');
+if (!existsSync(join(__dirname, '../dist'))) {
+  console.error(
+    'raft-notebook was installed without being built, as happens when npm has ignore-scripts=true. Remove node_modules, and repeat the install with --ignore-scripts=false.',
+  );
+  process.exit(3);
+}
 require('../dist/apps/cli/main.js');

@@ -10,3 +10,21 @@ export function encodingOf([first, second]: Uint8Array): string {
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
   return 'utf-8';
 }
+
+/**
+ * Code that was pasted with its Markdown fence, and perhaps words around that: only the code, on the same lines. Any other text
+ * stays as it is. Undefined if there are several blocks, because it is unclear which is meant.
+ */
+export function unfenced(text: string): string | undefined {
+  const lines = text.split('\n');
+  const fences = lines.flatMap((line, index) => (/^`{3,} ?\w*\s*$/.test(line) ? [index] : []));
+  const [start, end = lines.length] = fences;
+  if (start === undefined) return text;
+  const before = lines.slice(0, start).join('\n');
+  // Whoever selects by hand may miss the opening fence.
+  if (lines.slice(start + 1).every((line) => line.trim() === '')) return before;
+  // A program can have a fence in a comment or a docstring.
+  if (/\/\*|"{3}|'{3}/.test(before)) return text;
+  if (fences.length > 2) return undefined;
+  return `${'\n'.repeat(start + 1)}${lines.slice(start + 1, end).join('\n')}\n`;
+}

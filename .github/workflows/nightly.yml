@@ -21,6 +21,4 @@ jobs:
         with:
           go-version: stable
           cache: false
-      # .ci/run would install it, but is not root here.
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends golang-etcd-server-dev
       - run: .ci/run --nightly

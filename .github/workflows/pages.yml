@@ -1,17 +1,25 @@
-# Publishes the website. It fails until Settings > Pages > Source is set to "GitHub Actions".
+# Publishes the website after the tests have passed. It fails until Settings > Pages > Source is set to "GitHub Actions".
 name: pages
 on:
-  push:
+  workflow_run:
+    workflows: [test]
+    types: [completed]
     branches: [main]
 permissions:
   contents: read
   pages: write
   id-token: write
-concurrency:
-  group: pages
-  cancel-in-progress: true
 jobs:
   publish:
+    # The event also comes after a failure, and for a pull request from a fork's main. What is checked out is the newest commit of
+    # the default branch, so that must be the one that was tested.
+    if: >-
+      github.event.workflow_run.conclusion == 'success' &&
+      github.event.workflow_run.event == 'push' &&
+      github.event.workflow_run.head_sha == github.sha
+    concurrency:
+      group: pages
+      cancel-in-progress: true
     runs-on: ubuntu-latest
     environment:
       name: github-pages

@@ -1,13 +1,16 @@
 // `raft-notebook hint 3 grant-vote`: helps with a gap of a chapter's exercise, a little more each time.
 
+import { existsSync, readFileSync } from 'node:fs';
 import { Argument } from 'commander';
-import { gapsOf, rulesWrittenIn } from '../../lib/exercise/gaps.ts';
+import { gapsOf, listsRules, rulesWrittenIn } from '../../lib/exercise/gaps.ts';
+import { savedText } from '../../lib/saved-text.ts';
 import { chapterNumber, exerciseFile } from '../../lib/scenario/files.ts';
 import type { Chapter } from '../../lib/scenario/scenario.ts';
 import { typed } from '../../lib/terminal/typed.ts';
 import { subcommand, named } from '../../lib/terminal/flags.ts';
 import { beside, wrap } from '../../lib/terminal/text.ts';
 import { aboutChapter, gradedChapterFrom } from './choose-chapter.ts';
+import { inProject } from './project.ts';
 
 const levels = ['1', '2', '3'];
 
@@ -16,12 +19,19 @@ export const command = subcommand('hint', "Helps with the gaps of a chapter's ex
   .argument('[rule]', 'the rule to write; without it, all gaps are listed')
   .addArgument(new Argument('[level]', 'a higher level says more').choices(levels).default('1'))
   .action((chapter: Chapter, rule: string | undefined, level: string) => {
-    process.stdout.write(rule === undefined ? listOf(chapter) : hintOf(chapter, rule, level));
+    process.stdout.write(
+      rule === undefined
+        ? listOf(chapter, inProject(exerciseFile(chapter)))
+        : hintOf(chapter, rule, level),
+    );
   });
 
-/** The gaps of a chapter's exercise. */
-export function listOf(chapter: Chapter): string {
-  const rules = gapsOf(chapter).map(({ rule }) => rule);
+/** The gaps of the student's file, which may be from an earlier release, or else those of today's exercise. */
+export function listOf(chapter: Chapter, file = ''): string {
+  const written = existsSync(file) ? savedText(readFileSync(file)) : '';
+  const rules = gapsOf(chapter, listsRules(written) ? written : undefined).map(({ rule }) => rule);
+  const inSteps = chapter.steps?.flatMap((step) => step.rules);
+  const firstOther = inSteps && rules.find(({ name }) => !inSteps.includes(name));
   const width = Math.max(...rules.map(({ name }) => name.length)) + 2;
   const headingOf = (rule: string) =>
     (chapter.steps ?? []).flatMap(({ goal, rules: [first] }, place) =>
@@ -31,7 +41,7 @@ export function listOf(chapter: Chapter): string {
     `Chapter ${chapterNumber(chapter.name)}, ${chapter.title}: the gaps in ${exerciseFile(chapter)}`,
     '',
     ...rules.flatMap(({ name, says }) => [
-      ...headingOf(name),
+      ...(name === firstOther?.name ? ['Also in your file:'] : headingOf(name)),
       ...beside(`  ${name.padEnd(width)}`, says, 80),
     ]),
     '',

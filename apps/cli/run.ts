@@ -45,7 +45,7 @@ export const command = withStepperFlags(
 /** The file that is meant, if it is not a chapter. */
 function traceAt(what: string): string | undefined {
   if (statSync(what, { throwIfNoEntry: false })?.isFile()) return what;
-  if (/\.jsonl?$/.test(what)) throw new UsageError(`There is no file ${what}.`);
+  if (/\.jsonl?(\.gz)?$/i.test(what)) throw new UsageError(`There is no file ${what}.`);
   const name = `${what}.trace.jsonl`;
   const folders = ['myths', 'harm'].map((folder) => join(root, 'traces', folder));
   const folder = folders.find((each) => existsSync(each) && readdirSync(each).includes(name));

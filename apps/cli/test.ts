@@ -53,7 +53,7 @@ export const command = subcommand(
   .option('--exec <command>', 'test a program in any language, which this starts in the folder')
   .option('--build <command>', 'compile the program first')
   .action(async (suite: string, path: string | undefined, flags: Flags) => {
-    const isFile = /\.[cm]?[jt]s$/.test(suite);
+    const isFile = /\.[cm]?[jt]s$/i.test(suite);
     const file = isFile ? suite : join(root, 'suites', `${gradedChapterFrom(suite).name}.ts`);
     if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
     const named =

@@ -7,6 +7,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { savedText, unfenced } from '../../lib/saved-text.ts';
 import type { Program } from '../../lib/sandbox/process-node.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
 import { go, python, pythonNames, versionIn } from './installed.ts';
@@ -150,7 +151,10 @@ async function sourcesOf(found: Found): Promise<Map<string, Buffer>> {
     if ((bytes += file.bytes) > maxSourceBytes)
       throw new Refused(`It is past a limit: its sources have more than ${maxSourceBytes} bytes.`);
     const content = await file.read();
-    sources.set(path, content);
+    const text = savedText(content);
+    const code = unfenced(text) ?? text;
+    // Other files keep their bytes, because Python lets a file declare its encoding.
+    sources.set(path, code === text ? content : Buffer.from(code));
     texts += content.toString();
   };
   const visit = async (folder: Folder | undefined, path: string): Promise<void> => {

@@ -7,7 +7,8 @@ import { dirname, join, relative, resolve } from 'node:path';
 import type { Plugin } from 'esbuild';
 import { build } from 'esbuild';
 import { root, runningFile, textOf } from '../root.ts';
-import { savedText } from '../saved-text.ts';
+import { savedText, unfenced } from '../saved-text.ts';
+import { ProgramError } from './errors.ts';
 import { asProgramError } from './program.ts';
 import { inPackage } from './submitted.ts';
 
@@ -65,10 +66,13 @@ function exportedSource(path: string): string | undefined {
 const sharing: Plugin = {
   name: 'sharing',
   setup(builder) {
-    builder.onLoad({ filter: /\.[cm]?[jt]s$/ }, ({ path }) => ({
-      contents: savedText(readFileSync(path)),
-      loader: 'default',
-    }));
+    builder.onLoad({ filter: /\.[cmCM]?[jtJT][sS]$/ }, ({ path }) => {
+      const contents = unfenced(savedText(readFileSync(path)));
+      if (contents === undefined)
+        throw new ProgramError('it has several blocks of Markdown; save only the code');
+      // esbuild knows the endings only in lowercase.
+      return { contents, loader: /\.[cm]?[jt]s$/.test(path) ? 'default' : 'ts' };
+    });
     builder.onResolve({ filter: /.*/ }, ({ path, resolveDir, kind }) => {
       if (kind === 'entry-point') return undefined;
       const named = exportedSource(path) ?? inPackage(path);

@@ -3,18 +3,23 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { isGzipped } from '../lines.ts';
 import { savedText } from '../saved-text.ts';
 import { formatTrace, parseTrace } from './format.ts';
 import type { Trace } from './trace.ts';
 import { TraceError } from './trace.ts';
 
-/** Reads a trace file. Throws TraceError, with the line, when it is no trace. */
+/** Reads a trace file, gzipped or not. Throws TraceError, with the line, when it is no trace. */
 export function readTrace(file: string): Trace {
   let text: string;
+  let found = 'none that can be read';
   try {
-    text = savedText(readFileSync(file));
+    const bytes = readFileSync(file);
+    if (isGzipped(bytes)) found = 'a gzip file that is damaged or too large';
+    text = savedText(isGzipped(bytes) ? gunzipSync(bytes, { maxOutputLength: 2 ** 29 }) : bytes);
   } catch {
-    throw new TraceError(file, undefined, 'expected a trace file, found none that can be read');
+    throw new TraceError(file, undefined, `expected a trace file, found ${found}`);
   }
   return parseTrace(text, file);
 }

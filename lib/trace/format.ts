@@ -10,15 +10,23 @@ const traceVersion = 1;
 
 /** Parses the text of a trace; `file` is named in errors. Throws TraceError. */
 export function parseTrace(text: string, file: string): Trace {
-  // Editors add a BOM, and blank lines at the end.
-  const lines = text.replace(/^\uFEFF/, '').split('\n');
-  while (lines.at(-1)?.trim() === '') lines.pop();
-  const values = lines.map((line, index) => parseLine(line, file, index + 1));
+  // Editors add a BOM, and blank lines.
+  const values = text
+    .replace(/^\uFEFF/, '')
+    .split('\n')
+    .flatMap((each, index) =>
+      each.trim() === '' ? [] : [{ line: index + 1, value: parseLine(each, file, index + 1) }],
+    );
   const [first, ...rest] = values;
-  const header = readHeader(first, file);
-  const steps = rest.map((value, index) => readLine(value, validateStep, file, index + 2));
+  if (!first) throw new TraceError(file, 1, 'expected a header, found an empty file');
+  const header = readHeader(first.value, file, first.line);
+  const steps = rest.map(({ value, line }) => readLine(value, validateStep, file, line));
   const trace = { header, steps };
-  checkRun(trace, file);
+  checkRun(
+    trace,
+    file,
+    values.map(({ line }) => line),
+  );
   return trace;
 }
 
@@ -33,19 +41,19 @@ export function formatTrace(trace: Trace, file: string): string {
 export const traceText = ({ header, steps }: Trace): string =>
   [header, ...steps].map((line) => JSON.stringify(line) + '\n').join('');
 
-/** Throws TraceError at the first line that cannot follow from those before it. */
-function checkRun(trace: Trace, file: string): void {
+/** Throws TraceError at the first line that cannot follow from those before it. `lines` has the line of the header and of each step. */
+function checkRun(trace: Trace, file: string, lines: readonly number[]): void {
   const { header, steps } = trace;
-  const expect = (line: number, holds: boolean, expected: string) => {
+  const expect = (line: number | undefined, holds: boolean, expected: string) => {
     if (!holds) throw new TraceError(file, line, `expected ${expected}`);
   };
   const nodes = header.nodes.join(', ');
   for (const node of header.nodes) {
-    expect(1, Object.hasOwn(header.initial, node), `an initial state for ${node}`);
+    expect(lines[0], Object.hasOwn(header.initial, node), `an initial state for ${node}`);
   }
   const inFlight = inFlightOf(trace);
   steps.forEach(({ step, node, act, message }, index) => {
-    const line = index + 2;
+    const line = lines[index + 1];
     expect(line, step === index + 1, `step ${index + 1}, found step ${step}`);
     const isKnown = node === undefined || header.nodes.includes(node);
     expect(line, isKnown, `one of the nodes ${nodes}, found ${node}`);
@@ -58,7 +66,7 @@ function checkRun(trace: Trace, file: string): void {
   });
   const count = steps.length;
   const expected = `${header.steps} steps as the header says, found ${count}`;
-  expect(count + 2, count === header.steps, expected);
+  expect((lines.at(-1) ?? 0) + 1, count === header.steps, expected);
   try {
     disksOf(readable(trace));
   } catch (error) {
@@ -74,14 +82,13 @@ function parseLine(line: string, file: string, number: number): unknown {
   }
 }
 
-function readHeader(value: unknown, file: string): TraceHeader {
-  if (value === undefined) throw new TraceError(file, 1, 'expected a header, found an empty file');
+function readHeader(value: unknown, file: string, line: number): TraceHeader {
   const version = versionOf(value);
   if (typeof version === 'number' && version > traceVersion) {
     const say = `expected version ${traceVersion} or older, found version ${version}`;
-    throw new TraceError(file, 1, `${say}: a newer Raft notebook wrote this trace`);
+    throw new TraceError(file, line, `${say}: a newer Raft notebook wrote this trace`);
   }
-  return readLine(value, validateHeader, file, 1);
+  return readLine(value, validateHeader, file, line);
 }
 
 function versionOf(value: unknown): unknown {
@@ -115,6 +122,6 @@ function describeError(error: ErrorObject): string {
 }
 
 function excerpt(line: string): string {
-  if (line === '') return 'an empty line';
+  if (/(?![\t\r])\p{Cc}/u.test(line)) return 'something that is not text';
   return line.length > 40 ? `${line.slice(0, 40)}… (${line.length} characters)` : line;
 }

@@ -3,6 +3,7 @@
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { oneLine } from '../../../lib/report/clean.ts';
 import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { inSideFolder } from '../../../lib/side-folders.ts';
 import { list } from '../../../lib/trace/words.ts';
 import type { Found } from './contents.ts';
 import { isSource, originalStemOf, readSource, stemOf } from './sources.ts';
@@ -19,15 +20,20 @@ export const namedBy = (path: readonly string[]): Chapter | undefined =>
 export const isCalledExercise = ({ file }: Found): boolean => /exercise(?!s)/i.test(file.name);
 
 /** The files whose paths say that they are the exercise of this chapter. */
-export const exercisesOf = (chapter: Chapter, files: readonly Found[]): Found[] =>
-  files.filter(
+function exercisesOf(chapter: Chapter, files: readonly Found[]): Found[] {
+  // In a copy of our repository, these are tests and compiled files.
+  const isAside = inSideFolder(
+    files.map(({ path }) => path),
+    /^(dist|suites|test)$/,
+  );
+  return files.filter(
     (found) =>
       isSource(found.file.name) &&
       namedBy(found.path)?.name === chapter.name &&
       (isCalledExercise(found) || originalStemOf(found.file.name) === chapter.name) &&
-      // In a copy of our repository, these are tests and compiled files.
-      !found.path.slice(0, -1).some((folder) => ['dist', 'suites', 'test'].includes(folder)),
+      !isAside(found.path),
   );
+}
 
 export interface Choice {
   readonly found: Found;

@@ -2,6 +2,7 @@
 
 import { oneLine } from '../../../lib/report/clean.ts';
 import { textOf } from '../../../lib/root.ts';
+import { inSideFolder } from '../../../lib/side-folders.ts';
 import { list } from '../../../lib/trace/words.ts';
 import { isCalledExercise, looksLikeNode, maxCandidates, namedBy } from './choose.ts';
 import type { Found } from './contents.ts';
@@ -50,11 +51,15 @@ function candidatesIn(all: readonly Found[]): Found[] {
   // A copy of our repository has many whole Rafts.
   const isCheckout = all.some(({ path }) => path.join('/').endsWith('chapters/chapters.ts'));
   const paths = new Set(all.map(({ path }) => path.join('/')));
+  const isAside = inSideFolder(
+    all.map(({ path }) => path),
+    /^(dist|suites|tests?)$/,
+  );
   return all.filter((found) => {
     const folders = found.path.slice(0, -1);
     const isCompiled = /\.js$/.test(found.file.name) && paths.has(asTypeScript(found.path));
     if (!languageOf(found.file.name) || isCompiled) return false;
-    if (folders.some((name) => /^(dist|suites|tests?|vendor|site-packages)$/.test(name)))
+    if (isAside(found.path) || folders.some((name) => /^(vendor|site-packages)$/.test(name)))
       return false;
     if (isCalledRaft(found)) return !isCheckout || folders.at(-1) === 'capstone';
     return !isCheckout && !isCalledExercise(found) && !namedBy(found.path);

@@ -1,6 +1,6 @@
 // Recognizes source files by their names, however they were renamed on the way, and reads them.
 
-import { savedText } from '../../../lib/saved-text.ts';
+import { savedText, unfenced } from '../../../lib/saved-text.ts';
 import type { OwnFile } from '../../../lib/sandbox/submitted.ts';
 import { sourceEnding } from '../../../lib/sandbox/submitted.ts';
 import type { File } from './items.ts';
@@ -34,9 +34,12 @@ export async function readSource(file: File, name: string): Promise<OwnFile> {
   try {
     const text = savedText(await file.read());
     if (text.length > maxCharacters) return tooLong;
-    return /^(\{\\rtf|%PDF|PK\p{Cc})/u.test(text)
-      ? unusable(`${file.name} is a document or an archive; save the code as plain text`)
-      : { name, text };
+    if (/^(\{\\rtf|%PDF|PK\p{Cc})/u.test(text))
+      return unusable(`${file.name} is a document or an archive; save the code as plain text`);
+    const code = unfenced(text);
+    return code === undefined
+      ? unusable(`${file.name} has several blocks of Markdown; save only the code`)
+      : { name, text: code };
   } catch (error) {
     if (error instanceof Refused) return unusable(error.message.replace(/\.$/, ''));
     throw error;

@@ -81,8 +81,8 @@ export function Live({ original, shared, warning, isBorrowed, marker, protocol, 
     if (!file || isFullSize) return;
     pause();
     if (box.current && (await openRecording(file, box.current, script))) return;
-    const { runIn } = await import('./opened.ts');
-    change({ live: runIn(await file.text(), file.name, chapters), step: 0 });
+    const { runInFile } = await import('./opened.ts');
+    change({ live: await runInFile(file, chapters), step: 0 });
   };
 
   const calls = steps.filter(({ act }) => /request|change|transfer/.test(act.type));

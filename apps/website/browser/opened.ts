@@ -5,9 +5,21 @@ import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
 import { nodeOf } from '../../../lib/scenario/scenario.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import { readable } from '../../../lib/trace/readable.ts';
+import { sourceOf } from './file-source.ts';
 import type { LiveRun } from './live-run.ts';
 import { asRecorded } from './live-run.ts';
 import { RecordedNode } from './recorded.ts';
+
+/** The run in a reader's file, gzipped or not. Throws if it is no trace. */
+export async function runInFile(file: File, chapters: readonly Chapter[]): Promise<LiveRun> {
+  const batches = [];
+  try {
+    for await (const lines of (await sourceOf(file)).lines()) batches.push(lines);
+  } catch (error) {
+    throw new Error(`${file.name} is damaged, or too large for a trace.`, { cause: error });
+  }
+  return runIn(batches.flat().join('\n'), file.name, chapters);
+}
 
 /** The run of a trace, with the acts that it records. Throws TraceError if the text is no trace. */
 export function runIn(text: string, name: string, chapters: readonly Chapter[]): LiveRun {

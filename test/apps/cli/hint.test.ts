@@ -2,6 +2,8 @@
 
 import test from 'tape';
 import { hintOf, listOf } from '../../../apps/cli/hint.ts';
+import { todosIn } from '../../../lib/exercise/gaps.ts';
+import { textOf } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
 
 const voting = chapterNamed('03-voting');
@@ -35,5 +37,12 @@ test('each level gives its hint and says how to get the next', (t) => {
 test('a refined rule says what it says in this chapter', (t) => {
   const text = hintOf(chapterNamed('04-replication'), 'grant-vote', '1');
   t.ok(plain(text).includes('whose log is at least as up to date as mine'));
+  t.end();
+});
+
+test('the list has every gap of an exercise from an earlier release', (t) => {
+  const file = 'test/released/6ed37a5d/blank-10.ts.txt';
+  const list = listOf(chapterNamed('10-snapshots'), file);
+  for (const rule of todosIn(textOf(file)).keys()) t.ok(list.includes(`\n  ${rule} `), rule);
   t.end();
 });

@@ -210,3 +210,34 @@ test('what cannot be graded is refused with its cause', async (t) => {
     /damaged/,
   );
 });
+
+test('a top folder may be called test or dist, but one beside the work is skipped', async (t) => {
+  for (const top of ['test', 'dist']) {
+    const zip = await zipped({
+      'notes.txt': 'Hello',
+      [`${top}/chapters/03-voting/exercise.ts`]: solution,
+      [`${top}/capstone/raft.ts`]: solution,
+      [`${top}/suites/02-terms.ts`]: solution,
+    });
+    const path = join(holding({ 'ada.zip': zip }), 'ada.zip');
+    t.deepEqual([...(await submissionAt(path, { chapters: [] })).exercises.keys()], [voting]);
+    const whole = { chapters: [{ ...voting, standsIn: voting }], isCapstone: true };
+    t.equal(textIn(await submissionAt(path, whole), whole.chapters[0]), solution);
+  }
+});
+
+test('code in a Markdown fence is graded, with its lines where they were', async (t) => {
+  const fenced = `\`\`\`ts\n${solution}\`\`\`\n`;
+  const inComment = `/*\n\`\`\`sh\nnpm test\n\`\`\`\n*/\n${solution}`;
+  for (const [text, code] of [
+    [fenced, `\n${solution}`],
+    [`Here is my \`exercise.ts\`:\n\n${fenced}\nThanks!`, `\n\n\n${solution}`],
+    [`${solution}\n\`\`\``, solution],
+    [inComment, inComment],
+  ])
+    t.equal(textIn(await inClass({ 'ada.ts': text }), voting), code);
+  t.match(
+    await outcomeOf(await inClass({ 'ada.ts': fenced + fenced })),
+    /several blocks of Markdown/,
+  );
+});

@@ -20,3 +20,9 @@ test('each kind of public import path gives a trusted file the class that we use
     t.equal((await loadTrusted(file)).theirs, ours, path);
   }
 });
+
+test('a trusted file may have its ending in capitals, and a Markdown fence', async (t) => {
+  const file = join(scratchFolder(t), 'course.TS');
+  writeFileSync(file, '```ts\nexport const one: number = 1;\n```\n');
+  t.equal((await loadTrusted(file)).one, 1);
+});

@@ -3,11 +3,13 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import test from 'tape';
 import { TraceError } from '../../../lib/trace/trace.ts';
 import { readTrace, writeTrace } from '../../../lib/trace/files.ts';
 import { formatTrace, parseTrace } from '../../../lib/trace/format.ts';
 import { downOf, inFlightOf, statesOf } from '../../../lib/trace/trace.ts';
+import { scratchFolder } from '../../apps/stress/command.ts';
 
 const file = 'traces/03-voting/old-leader.trace.jsonl';
 const text = readFileSync(file, 'utf8');
@@ -81,5 +83,16 @@ test('the states, the crashed nodes and the messages in flight follow from the s
   t.equal(states.at(-1)?.C?.currentTerm, 2);
   t.equal(states[1]?.B, states[0]?.B, 'a state that did not change is the same object');
   t.equal(flying[1]?.length, 2, 'two heartbeats are on their way after the first step');
+  t.end();
+});
+
+test('a trace may be gzipped and have blank lines, which count in a message', (t) => {
+  const [saved, spaced] = [join(scratchFolder(t), 'run.jsonl.gz'), `\n${lines.join('\n \n')}`];
+  writeFileSync(saved, gzipSync(spaced));
+  t.deepEqual(readTrace(saved), readTrace(file));
+  t.match(errorOf(spaced.replace(/^\{"step":3,/m, '{"step":4,')), /^run\.jsonl:8: expected step 3/);
+  writeFileSync(saved, gzipSync(spaced).subarray(0, 100));
+  t.throws(() => readTrace(saved), /found a gzip file that is damaged/);
+  t.match(errorOf('PK\x03\x04'), /found something that is not text$/);
   t.end();
 });

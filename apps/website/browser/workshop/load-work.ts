@@ -13,7 +13,7 @@ export async function workIn(file: File, open: string): Promise<Work> {
   const neither = new Unloadable(`${name} is neither a zip file nor an exercise.`);
   if (!/\.(ts|js|txt)$/i.test(name)) throw neither;
   const text = await codeIn(name, size, () => file.arrayBuffer());
-  const [, number] = /^\/\/ Chapter (\d+), /.exec(text) ?? [];
+  const [, number] = /^\s*\/\/ Chapter (\d+), /.exec(text) ?? [];
   const [, protocol = ''] = /\bnodeFromRules<(\w+)>/.exec(text) ?? [];
   const exercise =
     chapters.find((each) => chapterNumber(each.name) === Number(number))?.name ??

@@ -1,8 +1,9 @@
 // Packs a student's work into a zip file, and unpacks it. The library is large, so this file is loaded only when it is needed.
 
 import { BlobReader, BlobWriter, TextReader, ZipReader, ZipWriter } from '@zip.js/zip.js';
+import { inSideFolder } from '../../../../lib/side-folders.ts';
 import type { Work } from './work.ts';
-import { codeIn, exerciseAt, exerciseNames, pathOf, titleOf, Unloadable } from './work.ts';
+import { codeIn, exerciseAt, exerciseNames, partsOf, pathOf, titleOf, Unloadable } from './work.ts';
 
 const inThisThread = { useWebWorkers: false };
 
@@ -24,6 +25,7 @@ export async function unzipped(zip: File): Promise<Work> {
     checkCrc32: true,
     filenameValidation: 'tolerant',
   });
+  const entries = [];
   let files = 0;
   try {
     for await (const entry of reader.getEntriesGenerator()) {
@@ -31,12 +33,20 @@ export async function unzipped(zip: File): Promise<Work> {
         throw new Unloadable(
           `${zip.name} has more than 30,000 files. Zip only the folder with the exercises.`,
         );
+      if (!partsOf(entry.filename).some((part) => /^(__macosx|node_modules)$/.test(part)))
+        entries.push(entry);
+    }
+    const isAside = inSideFolder(
+      entries.map(({ filename }) => partsOf(filename)),
+      /^(dist|suites|test|starters)$/,
+    );
+    for (const entry of entries) {
       const { filename: path, uncompressedSize } = entry;
       // Whoever zips the content of a chapter's folder gets a file that has the name of that folder.
       const exercise =
         exerciseAt(path) ??
         (/^exercise/i.test(path) ? exerciseAt(`${zip.name}/${path}`) : undefined);
-      if (entry.directory || exercise === undefined) continue;
+      if (entry.directory || exercise === undefined || isAside(partsOf(path))) continue;
       if (entry.encrypted)
         throw new Unloadable(`${zip.name} is protected by a password. Zip the folder without one.`);
       const text = await codeIn(path, uncompressedSize, () => entry.arrayBuffer());

@@ -1,7 +1,7 @@
 // A student's work as files: where `grade` looks for each exercise, and which exercise a file is.
 
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
-import { savedText } from '../../../../lib/saved-text.ts';
+import { savedText, unfenced } from '../../../../lib/saved-text.ts';
 import { chapterNumber, exerciseFile } from '../../../../lib/scenario/files.ts';
 
 /** Texts by the name of a chapter, or `capstone`. */
@@ -26,13 +26,13 @@ export const pathOf = (name: string): string =>
 /** A file cannot be loaded. The message is for the student. */
 export class Unloadable extends Error {}
 
+export const partsOf = (path: string): string[] => path.toLowerCase().split(/[\\/]/);
+
 /** The exercise that a path names. A copy, such as `exercise (1).ts`, counts, and so does an extra `.txt`. */
 export function exerciseAt(path: string): string | undefined {
-  const parts = path.toLowerCase().split(/[\\/]/);
+  const parts = partsOf(path);
   const [, stem] = /^([^.]+)(\.ts)+(\.txt)?$/.exec(parts.at(-1) ?? '') ?? [];
-  const isNoWork = (part: string) =>
-    /^(__macosx|node_modules|dist|suites|test|starters)$/.test(part);
-  if (stem === undefined || parts.some(isNoWork)) return undefined;
+  if (stem === undefined) return undefined;
   if (/^raft\b(?!-[a-z])/.test(stem)) return capstone;
   const name = parts
     .map((part) => chapters.find((each) => part.includes(each.name))?.name)
@@ -52,6 +52,11 @@ export async function codeIn(name: string, bytes: number, read: () => Promise<Ar
   if (text.length > maxCharacters) throw tooLong;
   if (/^(\{\\rtf|%PDF)|\0/.test(text))
     throw new Unloadable(`${name} is not plain text. Save the code as plain text, and try again.`);
+  const code = unfenced(text);
+  if (code === undefined)
+    throw new Unloadable(
+      `${name} has several blocks of Markdown. Save only the code, and try again.`,
+    );
   // A student's own project imports from the package, which is two folders up from here.
-  return text.replace(/(?<=\bfrom ['"])raft-notebook\//g, '../../');
+  return code.replace(/(?<=\bfrom ['"])raft-notebook\//g, '../../');
 }

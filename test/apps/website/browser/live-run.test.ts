@@ -1,5 +1,6 @@
 // A live run is replayed from what the reader did to it.
 
+import { gzipSync } from 'node:zlib';
 import test from 'tape';
 import { chapter } from '../../../../chapters/03-voting/chapter.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
@@ -23,7 +24,7 @@ import { freshCluster } from '../../../../apps/website/browser/fresh.ts';
 import type { LiveRun } from '../../../../apps/website/browser/live-run.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
 import { withMove } from '../../../../apps/website/browser/moves.ts';
-import { runIn } from '../../../../apps/website/browser/opened.ts';
+import { runIn, runInFile } from '../../../../apps/website/browser/opened.ts';
 import { longTest } from '../../../tiers.ts';
 
 const scenario = scenarioOf(chapter, 'one-vote-a-term');
@@ -164,4 +165,12 @@ longTest('each run that shows what breaks without a part ends in what its page s
     t.deepEqual(wrong, [], each.name);
   }
   t.end();
+});
+
+test('a saved run opens also if it is gzipped', async (t) => {
+  const { trace } = play(asRecorded(chapter, chapter.scenarios[0]));
+  const bytes = gzipSync(traceText(trace));
+  const opened = (part) => runInFile(new File([part], 'run.gz'), chapters);
+  t.deepEqual(play(await opened(bytes)).trace.steps, trace.steps);
+  t.match(await opened(bytes.subarray(0, 100)).catch(String), /run\.gz is damaged/);
 });

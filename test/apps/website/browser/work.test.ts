@@ -89,3 +89,17 @@ test('a file that cannot be loaded gets one message with the cause', async (t) =
   ])
     t.equal(await loaded(content, name), `${name} is neither a zip file nor an exercise.`);
 });
+
+test('work loads from a top folder called test or dist, and from a Markdown fence', async (t) => {
+  for (const top of ['test', 'dist']) {
+    const zip = await zipOf({
+      [`${top}/${voting}`]: code,
+      [`${top}/suites/02-terms.ts`]: 'ours',
+      [`__MACOSX/${top}/chapters/03-voting/._exercise.ts`]: '\0',
+    });
+    t.deepEqual(await loaded(zip), { '03-voting': code });
+  }
+  t.deepEqual(await loaded(`\`\`\`ts\n${code}\`\`\``, '03-voting.ts'), {
+    '03-voting': `\n${code}`,
+  });
+});

@@ -1,0 +1,57 @@
+// An install that cannot work says why, and the website waits for the tests.
+
+import { spawnSync } from 'node:child_process';
+import { chmodSync, cpSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { parse } from 'yaml';
+import { root, textOf } from '../lib/root.ts';
+import { holding } from './apps/grader/handed-in.ts';
+
+test('a package that was not built names ignore-scripts', (t) => {
+  const bin = join(holding({}), 'bin');
+  cpSync(join(root, 'bin'), bin, { recursive: true });
+  const { status, stderr } = spawnSync(process.execPath, [join(bin, 'raft-notebook.js')]);
+  t.equal(status, 3);
+  t.match(String(stderr), /without being built.* --ignore-scripts=false/);
+  t.end();
+});
+
+/** What `.ci/run` prints where a font is missing. Every tool that it calls is a stand-in. */
+function ciAs(userId: number, sudo: string): string {
+  const tools = {
+    id: `echo ${userId}`,
+    sudo,
+    uname: 'echo Linux',
+    dirname: 'echo .',
+    go: 'echo go1.22',
+    npm: '[ "$1" = ci ] || echo "1 passed, 0 failed"',
+    'apt-get': 'echo apt-get "$1"',
+    ...Object.fromEntries(['fc-match', 'chromium', 'python3', 'ps'].map((name) => [name, ''])),
+  };
+  const PATH = holding(
+    Object.fromEntries(Object.entries(tools).map(([name, does]) => [name, `#!/bin/sh\n${does}\n`])),
+  );
+  for (const name of readdirSync(PATH)) chmodSync(join(PATH, name), 0o755);
+  return String(spawnSync('/bin/bash', [join(root, '.ci/run')], { env: { PATH } }).stdout);
+}
+
+test('.ci/run uses sudo only without root, and otherwise says what to install', (t) => {
+  t.equal(ciAs(0, 'exit 1'), 'apt-get update\napt-get install\n1 passed, 0 failed\n');
+  t.match(ciAs(1000, 'echo sudo "$@"'), /^sudo apt-get install .*\n1 passed, 0 failed\n$/m);
+  t.match(
+    ciAs(1000, 'exit 1'),
+    /to run: apt-get install .* fonts-liberation.*\n0 passed, 1 failed\n$/,
+  );
+  t.end();
+});
+
+test('the website is published only after the tests of that commit have passed', (t) => {
+  const [pages, tests] = ['pages', 'test'].map((name) =>
+    parse(textOf(`.github/workflows/${name}.yml`)),
+  );
+  t.deepEqual(Object.keys(pages.on), ['workflow_run']);
+  t.deepEqual(pages.on.workflow_run.workflows, [tests.name]);
+  t.match(pages.jobs.publish.if, /conclusion == 'success' &&.*head_sha == github\.sha$/);
+  t.end();
+});
