@@ -1,6 +1,7 @@
 // The text of a trace. The schema validates each line, and a few checks make sure that the lines fit together.
 
 import type { ErrorObject, ValidateFunction } from 'ajv/dist/2020.js';
+import { unfenced } from '../saved-text.ts';
 import { readable } from './readable.ts';
 import { disksOf, inFlightOf, TraceError } from './trace.ts';
 import type { Trace, TraceHeader } from './trace.ts';
@@ -11,8 +12,8 @@ const traceVersion = 1;
 /** Parses the text of a trace; `file` is named in errors. Throws TraceError. */
 export function parseTrace(text: string, file: string): Trace {
   // Editors add a BOM, and blank lines.
-  const values = text
-    .replace(/^\uFEFF/, '')
+  const plain = text.replace(/^\uFEFF/, '');
+  const values = (unfenced(plain) ?? plain)
     .split('\n')
     .flatMap((each, index) =>
       each.trim() === '' ? [] : [{ line: index + 1, value: parseLine(each, file, index + 1) }],

@@ -90,6 +90,7 @@ test('a trace may be gzipped and have blank lines, which count in a message', (t
   const [saved, spaced] = [join(scratchFolder(t), 'run.jsonl.gz'), `\n${lines.join('\n \n')}`];
   writeFileSync(saved, gzipSync(spaced));
   t.deepEqual(readTrace(saved), readTrace(file));
+  t.equal(errorOf(`\`\`\`jsonl\n${text}\`\`\``), 'no error');
   t.match(errorOf(spaced.replace(/^\{"step":3,/m, '{"step":4,')), /^run\.jsonl:8: expected step 3/);
   writeFileSync(saved, gzipSync(spaced).subarray(0, 100));
   t.throws(() => readTrace(saved), /found a gzip file that is damaged/);
