@@ -94,6 +94,7 @@ export class Applies {
         rule: checks.snapshotIsIntact,
         says: `The snapshot in ${node}'s persister is not one that a service has passed to Snapshot.`,
         exhibits: [exhibitOf(report, 'its service cannot read the snapshot')],
+        ...(!isStrict && { assumes: formatAssumption }),
       };
     const hasSnapshot = takenAt > 0;
     this.services.set(node, {
@@ -170,7 +171,11 @@ function adviceFor({ index, last, isRestarted }: Service): string {
 }
 
 const replayAssumption =
-  "The service keeps nothing but snapshots, and gets the rest of its state back through applyCh, as in the course's key-value lab. If yours replays Raft's log by itself after a restart, this is no bug. Then leave restart out of --faults to check the rest.";
+  "The service keeps nothing but snapshots, and gets the rest of its state back through applyCh, as in the course's key-value lab. If yours replays Raft's log by itself after a restart, this is no bug. To check the rest, run without restarts: leave restart out of --faults, or choose other tests with --tests.";
+
+/** Since 2022, the tester reads the saved snapshot, too. */
+const formatAssumption =
+  'The service reads its snapshot straight from the persister. If your Raft saves it in a format of its own and unpacks it for the service, this is no bug. To check the rest, leave restart out of --faults.';
 
 function outOfOrder(service: Service, report: Placed<'apply'>): Proof {
   const [{ node }, { last }, next] = [report, service, service.index + 1];

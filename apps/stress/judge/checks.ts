@@ -147,6 +147,10 @@ export const checks = {
   ),
 } as const;
 
+/** No run of a limited length proves that something never happens. */
+export const stuckAssumption =
+  'What has repeated for this long will not end by itself. Check whether your code gets out of it later. Even then, the follower stays behind in the meantime.';
+
 /** A message, and what it proves. */
 export type Exhibit = readonly [message: Sent, shows: string];
 
@@ -169,6 +173,6 @@ export interface Proof {
   /** One that teaches the remedy. */
   readonly lesson?: Lesson;
   readonly isAboutSnapshot?: true;
-  /** What the rule takes for granted, if a working program may do without it. */
+  /** What the finding takes for granted, if a working program may do without it, and what to do next. Then it is not called broken. */
   readonly assumes?: string;
 }

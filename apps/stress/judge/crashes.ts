@@ -1,7 +1,7 @@
 // The ways in which a lab can fail that are no rule of Raft: it panics, it deadlocks, or it spins.
 
 import type { Check, Proof } from './checks.ts';
-import type { Crash, Ending } from './recording.ts';
+import type { Crash, Ending, Header } from './recording.ts';
 
 /** They need no message to be understood, and neither the paper nor a lesson is about them. */
 const crash = (name: string, wrong: string): Check => ({ name, wrong, paper: '', needs: [] });
@@ -9,12 +9,29 @@ const crash = (name: string, wrong: string): Check => ({ name, wrong, paper: '',
 export const crashes: Readonly<Record<Crash, Check>> = {
   panic: crash('No panic', 'The lab crashed'),
   deadlock: crash('No deadlock', 'A server hangs'),
-  spin: crash('No endless loop', 'The lab keeps running without waiting'),
+  spin: crash('No endless loop', "Virtual time can't run code that never waits"),
 };
 
 export const isCrash = (rule: Check): boolean => Object.values(crashes).includes(rule);
 
-export function proofOfCrash({ reason, says = '' }: Ending): Proof | undefined {
-  const rule = Object.entries(crashes).find(([name]) => name === reason)?.[1];
-  return rule && { rule, says, exhibits: [] };
+/** Go itself has found this deadlock. We tell all others by how long they last. */
+export const allWait = 'Every goroutine waits, and no timer is set that could wake one.';
+export const stackOverflow = 'fatal error: stack overflow';
+
+/** There is none unless one of our own limits has ended the run. */
+function assumptionOf({ reason, says }: Ending, { test }: Header): string | undefined {
+  const onRealClock = test === undefined ? 'run stress with --real-time' : 'run go test';
+  if (reason === 'spin')
+    return `The lab sleeps or blocks now and then, because the virtual clock needs that to move. A loop that polls can be correct on a real clock. Put a short time.Sleep into it, or ${onRealClock}.`;
+  if (reason === 'deadlock' && says !== allWait)
+    return `A wait this long never ends. Follow the lines above to see whether anything can end it. If so, shorten the wait, or ${onRealClock}.`;
+  if (says === stackOverflow)
+    return `No goroutine needs a stack of more than 16 MB, the limit in virtual time. If this recursion does end, ${onRealClock}.`;
+  return undefined;
+}
+
+export function proofOfCrash(ending: Ending, header: Header): Proof | undefined {
+  const rule = Object.entries(crashes).find(([name]) => name === ending.reason)?.[1];
+  const assumes = assumptionOf(ending, header);
+  return rule && { rule, says: ending.says ?? '', exhibits: [], ...(assumes && { assumes }) };
 }

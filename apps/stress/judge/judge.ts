@@ -136,7 +136,9 @@ export class Judge {
       case 'end':
         return (
           this.slowness.end(event, ms) ??
-          (event.reason === 'no-service' ? this.progress.judge(ms) : proofOfCrash(event))
+          (event.reason === 'no-service'
+            ? this.progress.judge(ms)
+            : proofOfCrash(event, this.header))
         );
       case 'assign':
         this.backstory.report(event, line);
@@ -254,13 +256,14 @@ export class Judge {
     return undefined;
   }
 
-  /** A wrong answer proves that the program is wrong. Then a mere suspicion may tell better why. */
+  /** A wrong answer proves that the program is wrong. Then a mere suspicion may tell better why, but the heading says what is proven. */
   private withCause(wrong: Proof, ms: number): Proof {
     const cause = [...this.nodes]
       .flatMap((node) => this.followers.suspicionOf(node) ?? [])
       .find(({ exhibits }) => exhibits.some(([sent]) => sent.ms > ms - maxCauseAgeMs));
     if (!cause) return wrong;
     const exhibits = [...cause.exhibits, ...wrong.exhibits];
-    return { ...cause, says: `${cause.says} Later, ${wrong.says}`, exhibits };
+    const says = `${cause.says} Later, ${wrong.says}`;
+    return { ...cause, wrong: wrong.rule.wrong, says, exhibits };
   }
 }

@@ -56,7 +56,7 @@ export class Progress {
     if (body.type === 'error') this.lastError = [sent, body];
   }
 
-  /** Unlike the others, this is no proof: a cluster might serve again if we waited longer. */
+  /** This is no proof: a cluster might serve again if we waited longer. */
   judge(ms: number): Proof | undefined {
     if (this.calmMs === undefined || this.servesAgain) return undefined;
     const elections = [...this.elections.terms].filter((term) => term > this.calmTerm).length;
@@ -85,6 +85,8 @@ export class Progress {
       rule: checks.progress,
       says: `No write succeeded in the ${Math.round((ms - this.calmMs) / 1000)} s after the last fault${why}.`,
       exhibits: exhibits.filter((each) => each !== undefined),
+      assumes:
+        'A cluster that has not served by now never will. If yours has a timeout or a pause that is this long, shorten it, and run again.',
     };
   }
 }

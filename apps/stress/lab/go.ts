@@ -33,6 +33,7 @@ export async function compile(
   // Given a file, not a package, Go doesn't ask Git about the folders above.
   const built = await go(into, 'build', ...flags, '-o', program, 'main.go');
   if (!built.ok) {
+    refuseMissingModules(built.output, into);
     const advice =
       wanted > installed
         ? `\nIts go.mod asks for Go 1.${wanted}, but this is Go 1.${installed}.`
@@ -43,6 +44,26 @@ export async function compile(
   }
   if (wanted >= 22 && installed < 22) await refuseSharedLoopVariables(into, installed);
   return program;
+}
+
+/** Go has no exit code for a failed download, only these words. */
+const failedDownload =
+  /GOPROXY=off|cannot find module providing|unrecognized import path|: (Get "|reading (https?|file):|git ls-remote)/;
+
+function refuseMissingModules(output: string, into: string): void {
+  const failures = output
+    .split('\n')
+    .filter((line) => failedDownload.test(line))
+    .join('\n');
+  // The compiler's errors come under such a line, and may quote anything.
+  if (failures === '' || /^# /m.test(output)) return;
+  const named = [...failures.matchAll(/ (?:package|module) (\S+): | ([^\s:]+)@v\d/g)];
+  // With GOPROXY=off, the error may have no name.
+  const matches = named.length > 0 ? named : [...output.matchAll(/^go: downloading (\S+)/gm)];
+  const modules = [...new Set(matches.map(([, name, versioned]) => name ?? versioned))];
+  throw new UsageError(
+    `Go could not download ${modules.join(', ') || 'a module'}, which the lab needs:\n${firstLines(failures, into)}\nCheck the network, \`go env GOPROXY\`, and the spelling of the import. After \`go mod download\` has worked once in your lab, no network is needed.`,
+  );
 }
 
 /**

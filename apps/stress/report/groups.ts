@@ -2,6 +2,7 @@
 
 import type { Line, Section } from '../../../lib/terminal/section.ts';
 import { isCrash } from '../judge/crashes.ts';
+import type { Proof } from '../judge/checks.ts';
 import type { Judge } from '../judge/judge.ts';
 import { messageRules } from './coverage.ts';
 
@@ -24,6 +25,10 @@ export function silenceLines({ header: { group, nodes } }: Judge): Line[] {
 export const inGroup = ({ header, groups }: Judge): string =>
   groups.length > 1 ? ` in ${header.group}` : '';
 
+/** Only a proof is called broken. `where` is from `inGroup`. */
+export const headingOf = ({ rule, wrong = rule.wrong, assumes }: Proof, where = ''): string =>
+  `${assumes === undefined ? 'Broken' : 'Check this'}${where}: ${wrong}`;
+
 const brokenIn = ({ finding }: Judge) => (finding && !isCrash(finding.rule) ? finding : undefined);
 
 function sayGroup(judge: Judge): string {
@@ -42,10 +47,11 @@ export function groupSections(shown: Judge): Section[] {
   const lines = listed.map((each): Line => [each.header.group ?? '', sayGroup(each)]);
   const rest = groups.filter((each) => !listed.includes(each));
   const broken = rest.filter(brokenIn).length;
+  const is = rest.some((each) => brokenIn(each)?.assumes) ? 'may be' : 'is';
   if (rest.length > 0)
     lines.push([
       `${rest.length} more`,
-      broken ? `a rule is broken in ${broken}` : 'no broken rule',
+      broken ? `a rule ${is} broken in ${broken}` : 'no broken rule',
     ]);
   lines.push(['', `The sections below and the diagram show only ${header.group}.`]);
   return [{ heading: 'Raft groups', lines }];

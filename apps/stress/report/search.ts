@@ -55,7 +55,7 @@ function partlySections(tally: Tally): Section[] {
   const which = undecided === 1 ? 'that run' : 'the first of them';
   return [
     {
-      heading: `No broken rule was found in ${plural(runs, 'run')}, but ${undecided.toLocaleString('en-US')} could not be judged to the end`,
+      heading: `${undecided.toLocaleString('en-US')} of ${plural(runs, 'run')} could not be judged to the end, and no broken rule was found`,
       lines: [
         ['', `Below is ${which}, with seed ${firstUndecided.seed}.`],
         ...interruptionLines(tally),

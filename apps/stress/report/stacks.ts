@@ -3,6 +3,7 @@
 import type { Line, Section } from '../../../lib/terminal/section.ts';
 import type { Accusation, Judge } from '../judge/judge.ts';
 import { isCrash } from '../judge/crashes.ts';
+import { headingOf } from './groups.ts';
 import { serverOf } from './servers.ts';
 
 function stackLines({ header, ending, groups }: Judge): Line[] {
@@ -15,10 +16,15 @@ function stackLines({ header, ending, groups }: Judge): Line[] {
   });
 }
 
-export const crashSection = (judge: Judge, { rule, says }: Accusation, time: string): Section => ({
-  heading: `Broken: ${rule.wrong}`,
+export const crashSection = (judge: Judge, finding: Accusation, time: string): Section => ({
+  heading: headingOf(finding),
   isBad: true,
-  lines: [['', says], ['time', `${time} of virtual time`], ...stackLines(judge)],
+  lines: [
+    ['', finding.says],
+    ['time', `${time} of virtual time`],
+    ...stackLines(judge),
+    ...(finding.assumes === undefined ? [] : [['assumes', finding.assumes] as const]),
+  ],
 });
 
 /** For a run whose result is no crash, but that has ended with stacks. */

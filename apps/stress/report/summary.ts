@@ -11,7 +11,7 @@ import type { Topic } from './lessons.ts';
 import { slownessSections } from './slowness.ts';
 import { messageRules, sayCoverage } from './coverage.ts';
 import { saySuspect, suspectsOf } from './names-draft.ts';
-import { groupSections, inGroup, silenceLines } from './groups.ts';
+import { groupSections, headingOf, inGroup, silenceLines } from './groups.ts';
 import { sayLesson } from './lessons.ts';
 import { serverLines } from './servers.ts';
 import { crashSection, stackSections } from './stacks.ts';
@@ -84,7 +84,11 @@ export function summaryOf(judge: Judge, lessonOf: LessonOf): Section[] {
     runSection(judge),
     ...messageSections(judge),
   ];
-  if (!electionsOnly.isShown) return [...testerSections(judge), result, ...rest];
+  if (!electionsOnly.isShown) {
+    const tester = testerSections(judge);
+    const isPassed = ending?.reason === 'done' && !ending.failure;
+    return finding && isPassed ? [result, ...tester, ...rest] : [...tester, result, ...rest];
+  }
   return [
     ...(finding || ending?.reason !== 'done' ? [result] : []),
     electionsOnlySection(judge),
@@ -106,7 +110,7 @@ function findingSection(judge: Judge, finding: Accusation, lessonOf: LessonOf): 
   const topic = remedy === undefined ? usual : finding.lesson;
   const restart = `${promiser} was restarted in between, at ${saySeconds(restartMs ?? 0)}. Check that it writes its term, its vote, and its log before it replies, and reads them back (Fig. 2 Persistent state).`;
   return {
-    heading: `Broken${inGroup(judge)}: ${finding.wrong ?? rule.wrong}`,
+    heading: headingOf(finding, inGroup(judge)),
     isBad: true,
     lines: [
       ['rule', rule.name],

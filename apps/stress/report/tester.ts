@@ -4,7 +4,7 @@ import type { Section } from '../../../lib/terminal/section.ts';
 import type { Judge } from '../judge/judge.ts';
 
 const beside =
-  'The rule below was broken in the same run. That does not show that it made the test fail.';
+  'The finding below is from the same run. That does not show that it made the test fail.';
 
 const unchecked =
   'Porcupine ran out of time, which the tester counts as a pass. Linearizability was not shown.';
@@ -26,7 +26,7 @@ export function testerSections({ header: { test }, ending, finding }: Judge): Se
   if (test === undefined || ending?.reason !== 'done') return [];
   const { failure } = ending;
   if (!failure) {
-    const heading = `${test} passed${finding ? ', but a rule is broken' : ''}`;
+    const heading = `${test} passed${finding ? ' in spite of this' : ''}`;
     return [{ heading, lines: ending.isHistoryUnchecked ? [['history', unchecked]] : [] }];
   }
   const lines: Section['lines'] = [

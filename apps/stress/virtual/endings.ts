@@ -1,5 +1,6 @@
 // Says why a lab's program has ended, from the stacks that it has printed. Only what happens in the student's own code is held against them.
 
+import { allWait, stackOverflow } from '../judge/crashes.ts';
 import type { Ending } from '../judge/recording.ts';
 import { crowdedStacks, isOurs, isRunning, runsStudentsCode } from './stacks.ts';
 import { stackOf, waitingStacks } from './stacks.ts';
@@ -30,7 +31,7 @@ function hasFailedInOurCode({ frames }: Goroutine): boolean {
 
 /** A stack can overflow in any call, also in one of ours. The recursion is to blame. */
 const isRecursion = ({ message }: Traceback, first: Goroutine) =>
-  message === 'fatal error: stack overflow' &&
+  message === stackOverflow &&
   first.frames.slice(0, 40).filter((each) => each.name.startsWith('lab/') && !isOurs(each)).length >
     10;
 
@@ -38,8 +39,8 @@ const isRecursion = ({ message }: Traceback, first: Goroutine) =>
 export function endingOfCrash(traceback: Traceback): Ending {
   const { message = 'Go gave no reason.', goroutines, isWhole } = traceback;
   if (message.startsWith(allAsleep) && goroutines.some(runsStudentsCode)) {
-    const says = 'Every goroutine waits, and no timer is set that could wake one.';
-    return { type: 'end', reason: 'deadlock', says, stacks: waitingStacks(goroutines, isWhole) };
+    const stacks = waitingStacks(goroutines, isWhole);
+    return { type: 'end', reason: 'deadlock', says: allWait, stacks };
   }
   const [first] = goroutines;
   if (
@@ -92,7 +93,9 @@ export function endingOfAlarm({ cause, sinceMs }: Alarm, traceback: Traceback | 
       : `grew to more than ${megabytes} MB`;
   if (hasMoved || !(running || others.length > manyGoroutines))
     return {
-      ...trouble(`The run was stopped because it ${used} and reported almost nothing.`),
+      ...trouble(
+        `The run was stopped because it ${used} and reported almost nothing. If a loop polls, put a short time.Sleep into it. Or use a real clock: --real-time, or go test for the course's tests.`,
+      ),
       stacks,
     };
   return {

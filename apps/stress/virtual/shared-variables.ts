@@ -56,7 +56,7 @@ export function sharingSection(variables: readonly string[]): Section {
     lines: [
       [
         'variables',
-        `They share package variables, and a restart doesn't reset them. ${variables.length > 0 ? `Yours are ${listed}.` : 'Your servers have none.'}`,
+        `They share package variables, and a restart doesn't reset them. ${variables.length > 0 ? `Yours are ${listed}. If one holds the state of a server, a correct lab can fail here: move it into the struct, or confirm the failure with go test.` : 'Your servers have none.'}`,
       ],
       [
         'labgob',

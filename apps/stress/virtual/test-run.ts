@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { isCrash } from '../judge/crashes.ts';
 import { recordingFormat, recordingVersion } from '../judge/recording.ts';
 import { messageRules } from '../report/coverage.ts';
-import { inGroup } from '../report/groups.ts';
+import { headingOf, inGroup } from '../report/groups.ts';
 import type { Task } from './pool.ts';
 import type { Outcome, Run } from './run-once.ts';
 import { outcomeOf, runOnce } from './run-once.ts';
@@ -27,6 +27,9 @@ export interface TestOutcome extends Outcome {
   readonly rules: number;
   /** A crash is no rule of Raft. */
   readonly breaksRule: boolean;
+  /** That of the finding, and whether this rests on an assumption. */
+  readonly heading: string | undefined;
+  readonly isAssumed: boolean;
   readonly hasAdvice: boolean;
   /** ` in gid 100`, if the run has several groups. */
   readonly where: string;
@@ -77,6 +80,8 @@ export const task: Task<TestJob, TestOutcome> = {
       ...outcomeOf(run),
       rules: messageRules.filter((rule) => vocabulary.lacks(rule).length === 0).length,
       breaksRule: finding !== undefined && !isCrash(finding.rule),
+      heading: finding && headingOf(finding),
+      isAssumed: finding?.assumes !== undefined,
       where: inGroup(run.judge),
       hasAdvice: !finding && slowness.advice(false).length > 0,
     };

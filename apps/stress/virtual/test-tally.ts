@@ -17,15 +17,25 @@ interface Group {
   runs: number;
 }
 
-const isUndecided = ({ ending }: TestOutcome) => ending?.reason === 'trouble';
+/** A loop that virtual time can't run may well pass the test. */
+const isUndecided = ({ ending }: TestOutcome) =>
+  ending?.reason === 'trouble' || ending?.reason === 'spin';
 const isPassed = ({ ending }: TestOutcome) => ending?.reason === 'done' && !ending.failure;
 /** A panic fails a test, too. */
 const isFailed = (outcome: TestOutcome) => !isPassed(outcome) && !isUndecided(outcome);
-const isAccused = ({ breaksRule }: TestOutcome) => breaksRule;
+const isAccused = ({ breaksRule, isAssumed }: TestOutcome) => breaksRule && !isAssumed;
+const isSuspected = ({ breaksRule, isAssumed }: TestOutcome) => breaksRule && isAssumed;
+const hasFinding = ({ heading }: TestOutcome) => heading !== undefined;
 const isUnchecked = ({ ending }: TestOutcome) => ending?.isHistoryUnchecked === true;
 
 /** Each of these tells more than all after it. */
-const signsOfInterest = [isFailed, isAccused, isUndecided, (each: TestOutcome) => each.hasAdvice];
+const signsOfInterest = [
+  isFailed,
+  isAccused,
+  hasFinding,
+  isUndecided,
+  (each: TestOutcome) => each.hasAdvice,
+];
 const interestIn = (outcome: TestOutcome) =>
   signsOfInterest.reduce((sum, has) => 2 * sum + Number(has(outcome)), 0);
 
@@ -65,6 +75,7 @@ export class TestTally {
       gistOf(outcome),
       placeOf(outcome),
       outcome.rule,
+      outcome.isAssumed,
       isUnchecked(outcome),
     ].join('\n');
     const known = this.byKind.get(kind);
@@ -90,7 +101,7 @@ export class TestTally {
 
   get verdict(): RunResult {
     const { groups } = this;
-    if (runsIn(groups, isFailed) + runsIn(groups, isAccused) > 0) return 'broken';
+    if (runsIn(groups, isFailed) + runsIn(groups, hasFinding) > 0) return 'broken';
     return runsIn(groups, isUndecided) > 0 ? 'undecided' : 'holds';
   }
 
@@ -108,14 +119,20 @@ export class TestTally {
     const byTest = tests.map(
       (test) => [test, groups.filter(({ job }) => job.test === test)] as const,
     );
+    const counts = `The course's tests: ${this.counts}`;
+    // If no test has failed, what is wrong is the judge's finding.
+    const finding = runsIn(groups, isFailed) === 0 ? groups[0]?.outcome.heading : undefined;
     const overview: Section = {
-      heading: `The course's tests: ${this.counts}`,
+      heading: finding ?? counts,
       ...(this.verdict !== 'holds' && { isBad: true }),
-      lines: byTest.map(([test, own]) => [test, sayCounts(own)]),
+      lines: [
+        ...(finding ? [['', `${counts}.`] as const] : []),
+        ...byTest.map(([test, own]): Line => [test, sayCounts(own)]),
+      ],
     };
     const details = byTest.flatMap(([test, own]) => {
       const lines = own
-        .filter(({ outcome }) => !isPassed(outcome) || isAccused(outcome))
+        .filter(({ outcome }) => !isPassed(outcome) || outcome.breaksRule)
         .flatMap((group) => linesOf(group, repeat(group.job)));
       return lines.length === 0 ? [] : { heading: test, lines };
     });
@@ -136,21 +153,31 @@ export class TestTally {
   }
 }
 
+/** What is wrong comes first. */
 function sayCounts(groups: readonly Group[]): string {
-  const [runs, failed, accused, undecided, unchecked] = [
-    undefined,
-    isFailed,
-    isAccused,
-    isUndecided,
-    isUnchecked,
-  ].map((has) => runsIn(groups, has));
+  const [runs, passed, unchecked] = [
+    runsIn(groups),
+    runsIn(groups, isPassed),
+    runsIn(groups, isUnchecked),
+  ];
   if (!runs) return 'not run';
+  const wrongs = (
+    [
+      [isFailed, '# failed'],
+      [isAccused, 'a rule is broken in #'],
+      [isSuspected, 'a rule may be broken in #'],
+      [isUndecided, '# could not be finished'],
+    ] as const
+  )
+    .filter(([has]) => runsIn(groups, has) > 0)
+    .map(([has, words], at) =>
+      words.replace('#', `${runsIn(groups, has)}${at === 0 ? ` of ${plural(runs, 'run')}` : ''}`),
+    );
+  const passes =
+    wrongs.length > 0 ? `the tester passed ${passed}` : `${plural(runs, 'run')} passed`;
   return [
-    failed || undecided
-      ? `${failed} of ${plural(runs, 'run')} failed`
-      : `${plural(runs, 'run')} passed`,
-    ...(undecided ? [`${undecided} could not be finished`] : []),
-    ...(accused ? [`a rule is broken in ${accused}`] : []),
+    ...wrongs,
+    ...(passed && !runsIn(groups, isFailed) ? [passes] : []),
     ...(unchecked ? [`Porcupine ran out of time in ${unchecked}`] : []),
   ].join('; ');
 }
@@ -162,7 +189,7 @@ function linesOf({ outcome, runs }: Group, command: string): Line[] {
   const shown = place === '' ? cut : `${cut} (${place})`;
   const where = outcome.where && ` (with this seed,${outcome.where})`;
   return [
-    [plural(runs, 'run'), isAccused(outcome) ? `${shown}\njudge: ${outcome.wrong}${where}` : shown],
+    [plural(runs, 'run'), outcome.breaksRule ? `${shown}\njudge: ${outcome.wrong}${where}` : shown],
     ['', command],
   ];
 }

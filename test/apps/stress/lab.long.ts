@@ -3,6 +3,8 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import * as fs from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -313,6 +315,23 @@ test("compile errors name the student's file and line", withGo, async (t) => {
     await refusal(t, folderWith(t, without(lab, /labgob/))),
     /raft\.go imports "6\.5840\/labgob"/,
   );
+});
+
+test('a module that cannot be downloaded is named, and so is the network', withGo, async (t) => {
+  const proxy = createServer(({ socket }) => socket.destroy()).listen(0, '127.0.0.1');
+  t.teardown(() => proxy.close());
+  await once(proxy, 'listening');
+  for (const name of ['GOPROXY', 'GOSUMDB']) setEnvironment(t, name, 'off');
+  setEnvironment(t, 'GONOPROXY', 'none');
+  const util = 'package raft\n\nimport _ "example.com/absent"\n';
+  for (const address of ['off', `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`])
+    for (const required of ['', 'require example.com/absent v1.0.0\n']) {
+      process.env.GOPROXY = address;
+      const files = { 'src/raft/util.go': util, 'src/go.mod': lab['src/go.mod'] + required };
+      const says = await refusal(t, folderWith(t, { ...lab, ...files }));
+      t.match(says, /^Go could not download example\.com\/absent, [^]*network/);
+      t.doesNotMatch(says, /does not compile/);
+    }
 });
 
 test("the student's settings for Go don't get in the way", withGo, async (t) => {

@@ -10,6 +10,7 @@ import { sourceOf } from '../../../apps/cli/log-files.ts';
 import { judgeRecording } from '../../../apps/stress/judge/groups.ts';
 import { headerOf } from '../../../apps/stress/judge/recording.ts';
 import { checks } from '../../../apps/stress/judge/checks.ts';
+import { summaryOf } from '../../../apps/stress/report/summary.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { describedBy, labOnly, runStress, scratchFolder } from './command.ts';
 import { longTest } from '../../tiers.ts';
@@ -32,6 +33,18 @@ test('in the recording of each bug, the first rule named describes it', async (t
     Object.keys({ ...describedBy, ...labOnly }).length + 1,
     'and one with odd names',
   );
+});
+
+test('only a proof is called broken, and any other finding says what it assumes', async (t) => {
+  for (const bug of Object.keys({ ...describedBy, ...labOnly })) {
+    const [{ heading, lines }] = summaryOf(await judged(fileOf(bug)), () => '');
+    const isAssumed = ['keepapplied', 'stops-campaigning'].includes(bug);
+    t.deepEqual(
+      [heading.split(':')[0], lines.some(([label]) => label === 'assumes')],
+      [isAssumed ? 'Check this' : 'Broken', isAssumed],
+      bug,
+    );
+  }
 });
 
 test("etcd's library is not accused when it tells a stale leader the newer term", async (t) => {

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { Proof } from '../checks.ts';
-import { checks } from '../checks.ts';
+import { checks, stuckAssumption } from '../checks.ts';
 import type { Sent } from '../message.ts';
 import type { Advice } from './advice.ts';
 import { CatchUps } from './catch-ups.ts';
@@ -52,7 +52,8 @@ export class Slowness {
     this.commands.deliver(sent, request);
     const circle = this.circles.deliver(sent, request, line, ms);
     const stuck = this.stuck.deliver(sent, request, line, ms);
-    return circle ? { rule: checks.catchesUp, ...circle } : stuck;
+    const found = circle ? { rule: checks.catchesUp, ...circle } : stuck;
+    return found && { ...found, assumes: stuckAssumption };
   }
 
   report(report: Report & { readonly ms: number }, line: number): void {
@@ -66,7 +67,7 @@ export class Slowness {
     const { isLasting, ...circle } = found;
     if (reason === 'no-service' && isLasting) {
       const says = `${circle.says} No write has succeeded since the last fault.`;
-      return { rule: checks.catchesUp, ...circle, says };
+      return { rule: checks.catchesUp, ...circle, says, assumes: stuckAssumption };
     }
     const says = `${circle.says} This was still going on when the run ended.`;
     this.lastCircle = { topic: 'circle', ...circle, says };

@@ -203,3 +203,9 @@ test('a moment shows the applies of the proof and no others, with commands as te
   );
   t.notOk(momentPage(moment).includes('<img'));
 });
+
+test('a saved snapshot in another format is a proof only if the tester reads it', (t) => {
+  t.equal(new Lab(true).boot('n1', null).judge.finding?.assumes, undefined);
+  t.match(new Lab(false).boot('n1', null).judge.finding?.assumes ?? '', /format of its own/);
+  t.end();
+});

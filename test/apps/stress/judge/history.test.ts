@@ -112,5 +112,6 @@ test('after a wrong answer, a heartbeat that was accepted without its previous e
   tell(run, ask(run, 'c1', read), { value: 1 });
   t.equal(run.broken, 'A follower checks the previous entry');
   t.match(run.judge.finding?.says ?? '', /^n3 accepted a heartbeat .*\. Later, c1 asked to read/);
+  t.match(run.judge.finding?.wrong ?? '', /^No order of the clients' operations/, 'the heading');
   t.end();
 });

@@ -77,6 +77,25 @@ test('the judge names a broken rule in a run that the tester passes', withNewGo,
   const flags = '--tests 3C --runs 3 --seed 1';
   const { says, code } = await stress(t, labWithTester(t), flags, { BUG: 'asyncapply' });
   t.ok(says.includes(`tester: passed judge: ${checks.appliesInOrder.wrong}`));
+  const heading = `Broken: ${checks.appliesInOrder.wrong}`;
+  t.ok(says.includes(`(in virtual time) ${heading}`), 'the headline');
+  t.match(says, /TestRestarts3C a rule is broken in \d of 3 runs;.* the tester passed 3/);
+  t.match(says, new RegExp(`seed \\d ${heading} .* TestRestarts3C passed`));
+  t.equal(code, 1);
+});
+
+test('a loop that polls fails no test, and go test is offered', withNewGo, async (t) => {
+  const lab = labWithTester(t);
+  const file = join(lab, 'src/raft/raft.go');
+  const polls = 'ticker() { for at := time.Now(); time.Since(at) < time.Millisecond; {}';
+  writeFileSync(file, readFileSync(file, 'utf8').replace('ticker() {', polls));
+  const { says, code } = await stress(t, lab, '--tests 3C --runs 2 --seed 1');
+  t.match(
+    says,
+    /\(in virtual time\) Check this: Virtual time can't run .* 2 of 2 runs could not be/,
+  );
+  t.match(says, /raft\.go:\d+ in \(\*Raft\)\.ticker .* run go test/);
+  t.doesNotMatch(says, /Broken|runs failed|--real-time/);
   t.equal(code, 1);
 });
 

@@ -50,6 +50,7 @@ async function run(bug: string, recording?: string) {
 const planted = readFileSync(join(lab.raft, 'crashes.go'), 'utf8').split('\n');
 const marked = (comment: string) =>
   `crashes.go:${planted.findIndex((line) => line.endsWith(`// ${comment}`)) + 1}`;
+const resultOf = (judge) => summaryOf(judge, lessonOf)[0];
 const placesOf = (stack) => stack.frames.map(({ file, line }) => `${basename(file)}:${line}`);
 
 test("a crash is a result, with Go's words and only the student's lines", withNewGo, async (t) => {
@@ -63,6 +64,8 @@ test("a crash is a result, with Go's words and only the student's lines", withNe
     const [stack] = judge.ending.stacks;
     t.deepEqual([verdictOf(judge), judge.ending.reason], ['broken', 'panic'], bug);
     t.match(judge.finding.says, says);
+    // Go's own limit for a stack is higher than ours.
+    t.match(resultOf(judge).heading, bug === 'recursion' ? /^Check this: / : /^Broken: /);
     t.ok(placesOf(stack).includes(marked(bug)));
     t.ok(stack.frames.every(({ file }) => file.startsWith(lab.raft)));
     t.deepEqual(
@@ -104,15 +107,20 @@ test('a deadlock on applyCh shows who has the lock, and who waits for it', withN
 });
 
 test('a goroutine that waits for its own lock is told so', withNewGo, async (t) => {
-  const { ending } = await run('locks-twice');
+  const judge = await run('locks-twice');
+  const { ending } = judge;
+  t.equal(resultOf(judge).heading, 'Check this: A server hangs');
   const holder = ending.stacks.find(({ says }) => says.endsWith('waits to take it again'));
   t.deepEqual([ending.reason, placesOf(holder)[0]], ['deadlock', marked('locks-twice')]);
 });
 
 test('a loop that never waits is stopped, and its line is named', withNewGo, async (t) => {
   for (const bug of ['spin', 'floods-prints', 'floods-calls']) {
-    const { ending } = await run(bug);
+    const judge = await run(bug);
+    const [{ ending }, { heading, lines }] = [judge, resultOf(judge)];
     t.equal(ending.reason, 'spin', bug);
+    t.match(heading, /^Check this: Virtual time can't run /);
+    t.match(lines.join(), /crashes\.go:\d+[^]*--real-time/);
     const [line, mark] = [ending.stacks[0].frames[0].line, Number(marked(bug).split(':')[1])];
     // The signal may come at either end of the loop.
     t.ok(Math.abs(line - mark) <= 1, `line ${line}`);

@@ -133,7 +133,7 @@ test('a wrong term at the edge of a snapshot leads to that snapshot', withNewGo,
   );
 });
 
-test('a log that is not applied again is accused with an assumption', withNewGo, async (t) => {
+test('a log that is not applied again is reported with an assumption', withNewGo, async (t) => {
   includes(t, await proofOf(t, 'keepapplied', 'After a restart'), "replays Raft's log by itself");
   t.doesNotMatch(await proofOf(t, 'asyncapply', 'Send each entry once'), /assumes/);
 });

@@ -152,7 +152,7 @@ test('a run that is stopped for its memory hides nothing, and the lab is not bla
   judge.see({ ms: 0, ...trouble.ending, says: 'It needed too much.' }, 2);
   t.match(
     JSON.stringify(searchSummary(tally, judge, String)),
-    /^\[{"heading":"No broken rule was found in 30 runs, but 1 could not.*seed 11.*needed too much/,
+    /^\[{"heading":"1 of 30 runs could not be judged to the end, and no broken rule.*seed 11.*needed too much/,
   );
   const twice = JSON.stringify(unrepeatedSections(tried(plan, stopped), tried(plan)));
   t.match(twice, /near their limits/);
