@@ -19,7 +19,8 @@ export function Controls({ player, children }: Props) {
     <button
       type="button"
       class="by-one"
-      aria-label={label}
+      // Somebody who uses voice control says what the button shows.
+      aria-label={`${label}, ${text}`}
       title={label}
       aria-disabled={isOff}
       onClick={press}
@@ -33,12 +34,12 @@ export function Controls({ player, children }: Props) {
         {...{ step, go }}
         first={Math.min(step, points[0]?.step ?? 0)}
         last={trace.steps.length}
-        marks={points.map(({ step: at, title }, place) => ({
+        marks={points.map(({ step: at, title }) => ({
           step: at,
           // The header counts steps, so a second numbering would seem to contradict it.
           sign: String(at),
           // A title could give away an answer.
-          label: `Turning point ${place + 1}${at <= step ? `: ${title}` : ''}`,
+          label: `Turning point at step ${at}${at <= step ? `: ${title}` : ''}`,
         }))}
       />
       <div class="controls">

@@ -84,7 +84,7 @@ visit(
 visit('each mark leads to its turning point, and gives nothing away', address, async (t, live) => {
   const marks = await live.locator('.slider button').all();
   t.equal(marks.length, points.length);
-  t.equal(await marks.at(-1).getAttribute('aria-label'), `Turning point ${points.length}`);
+  t.equal(await marks.at(-1).getAttribute('aria-label'), `Turning point at step ${points.at(-1)}`);
   for (const [place, mark] of marks.entries()) {
     await mark.click();
     t.deepEqual(

@@ -31,7 +31,7 @@ async function faultsIn(figure: HTMLElement) {
     verdicts.clear();
     for (let place = 0; place < length; place++) {
       if (place > 0)
-        for (const way of ['back', 'forward']) await press(one(`[aria-label="One step ${way}"]`));
+        for (const way of ['back', 'forward']) await press(one(`[title="One step ${way}"]`));
       await answer(all('.choices button')[place]);
     }
     if (length > 0 && verdicts.size !== 2) fail('it is not answered both ways');
