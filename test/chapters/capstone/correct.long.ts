@@ -1,14 +1,68 @@
 // Two correct capstones that once lost points for something that they never do.
 
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { extname, join } from 'node:path';
+import { join } from 'node:path';
+import { inspect } from 'node:util';
+import { buildSync } from 'esbuild';
 import test from 'tape';
-import { root } from '../../../lib/root.ts';
+import { root, textOf } from '../../../lib/root.ts';
+import type { Design } from '../../plain/family/design.ts';
+import { designOf } from '../../plain/family/design.ts';
 
-for (const file of ['correct.py', 'correct-but-stopped.ts']) {
-  test(`${file} passes every milestone`, (t) => {
+/** It retries after any rejection, and hints on every reply. It was told that it repeats itself forever. */
+const retriesBlindly: Design = {
+  ...designOf(0),
+  noOp: 'applied',
+  replyNames: 'lastIndex',
+  backoff: 'commitIndex',
+  alwaysHints: true,
+  rejections: 'blind',
+  retry: 'always',
+  staysAboveMatchIndex: true,
+  keepsNextIndex: false,
+  pipelines: false,
+  entriesPerMessage: Infinity,
+  catchUp: 'nextHeartbeat',
+  heartbeat: 'entries',
+  sendsAtOnce: false,
+  announcesCommit: false,
+  staleRequests: 'dropped',
+  rewritesVote: false,
+  asksAgain: false,
+  concedes: false,
+  votesForLeader: true,
+  guardsLeader: false,
+  idleTimer: 'ignored',
+  clearsProgress: true,
+  tracksItself: false,
+  findsMajority: 'byScanning',
+  commitsAt: 'reply',
+  appliesPerStep: 1,
+  writes: 'everything',
+  sendsBeforeWriting: true,
+  countsEvents: false,
+};
+
+/** A member of the family as one file. Its types are gone. */
+const fileOf = (design: Design) =>
+  buildSync({
+    stdin: {
+      contents: `import { nodeWith } from './node.ts'; export default nodeWith(${inspect(design)});`,
+      resolveDir: join(root, 'test/plain/family'),
+    },
+    banner: { js: '// @ts-nocheck' },
+    bundle: true,
+    format: 'esm',
+    write: false,
+  }).outputFiles[0].text;
+
+for (const [file, text] of [
+  ['raft.py', textOf('test/cases/capstone/correct.py')],
+  ['raft.ts', fileOf(retriesBlindly)],
+]) {
+  test(`a correct ${file} passes every milestone`, (t) => {
     const cwd = mkdtempSync(join(tmpdir(), 'raft-capstone-'));
     t.teardown(() => rmSync(cwd, { recursive: true, force: true }));
     // After an npm script, the command would work in the checkout.
@@ -20,10 +74,10 @@ for (const file of ['correct.py', 'correct-but-stopped.ts']) {
     const typed = (...args: string[]) =>
       spawnSync(process.execPath, [join(root, 'bin/raft-notebook.js'), ...args], options);
     typed('init', '.');
-    cpSync(join(root, 'test/cases/capstone', file), join(cwd, `capstone/raft${extname(file)}`));
+    writeFileSync(join(cwd, 'capstone', file), text);
     const { status, stdout } = typed('grade', 'capstone', '--seed', '1');
     t.equal(status, 0);
-    t.ok(stdout.includes(`capstone/raft${extname(file)} passes every milestone`), stdout);
+    t.ok(stdout.includes(`capstone/${file} passes every milestone`), stdout);
     t.end();
   });
 }

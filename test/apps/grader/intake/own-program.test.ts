@@ -9,9 +9,9 @@ import { submissionAt } from '../../../../apps/grader/submissions.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { holding, zipped } from '../handed-in.ts';
 
-const [ts, py, go] = ['correct-but-stopped.ts', 'correct.py', 'correct.go'].map((name) =>
-  textOf(`test/cases/capstone/${name}`),
-);
+const ts = textOf('test/plain/figure-2.ts');
+const py = textOf('test/cases/capstone/correct.py');
+const go = textOf('test/cases/capstone/correct.go');
 const blanks = Object.fromEntries(blankFiles().map(([name, text]) => [`capstone/${name}`, text]));
 const project = {
   ...blanks,
