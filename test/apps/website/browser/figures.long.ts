@@ -121,7 +121,7 @@ visit('without a condition, the right property turns red', lesson, async (t, liv
   await at(live, 12);
   const broken = await live.locator('.properties .broken').allTextContents();
   t.deepEqual(broken, ['✗ Election Safety', '✗ One vote per term']);
-  await live.getByRole('button', { name: 'step 8' }).click();
+  await live.getByRole('button', { name: 'step 8', exact: true }).click();
   t.match((await live.locator('header').textContent()) ?? '', /step 8 of/);
 });
 
