@@ -14,7 +14,20 @@ import { editsOf, withValue } from './small-edits.ts';
 import { outputOfValue, usualOutputs } from './usual-outputs.ts';
 import type { WrongStep } from './wrong-step.ts';
 
-export function onlyRuleFor(
+export function onlyRuleFor(...given: Parameters<typeof closestRuleFor>): string | undefined {
+  const [, , comparison, { step, what }] = given;
+  const blamed = closestRuleFor(...given);
+  // A rule for any message comes first. If the node ends with neither that rule's value nor the old one, later code may have set it.
+  const isSetEarly = comparison
+    .explain(step)
+    .some(
+      ({ rule, changed }) => rule.name === blamed && rule.on === 'any message' && what in changed,
+    );
+  const [old, own] = [step.theirs.before, step.theirs.state].map((state) => pick(state, [what]));
+  return isSetEarly && step.fields.includes(what) && !sameContent(old, own) ? undefined : blamed;
+}
+
+function closestRuleFor(
   chapter: Chapter,
   reference: RuleNode,
   comparison: Comparison,
@@ -26,12 +39,6 @@ export function onlyRuleFor(
   const writers = namesOf(
     explanations.filter((each) => outputsOfRule(each).includes(outputOfField(what))),
   );
-  // A rule for any message comes first. If the node ends with neither that rule's value nor the old one, later code may have set it.
-  const isSetEarly = explanations.some(
-    ({ rule, changed }) => rule.on === 'any message' && what in changed,
-  );
-  const [old, own] = [step.theirs.before, step.theirs.state].map((state) => pick(state, [what]));
-  if (isSetEarly && step.fields.includes(what) && !sameContent(old, own)) return undefined;
   const { rules, isComplete } = bestEdits(chapter, reference, comparison, wrong, seen);
   // What the edit leaves unexplained may come from the other writer.
   if (rules.length > 0 && !isComplete && writers.length > 1) return undefined;
