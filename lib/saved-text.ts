@@ -1,5 +1,13 @@
 // The text of a file as people really save it: in UTF-8 or UTF-16, with or without a BOM, and with any line endings.
 
+/** Of one source file. The longest solution has 15,000. At twice this limit, code can be nested so deeply that the bundler crashes. */
+export const maxSourceCharacters = 100_000;
+
+/** A larger file has too many characters in UTF-16, at two bytes each and a BOM, so it is refused unread. */
+export const maxSourceBytes = 2 * maxSourceCharacters + 2;
+
+export const sourceLimit = `a file may have ${maxSourceCharacters.toLocaleString('en-US')} characters and about ${Math.round(maxSourceBytes / 1000)} kB`;
+
 /** The text, without a BOM, and with `\n` at the end of each line. */
 export const savedText = (bytes: Uint8Array): string =>
   new TextDecoder(encodingOf(bytes)).decode(bytes).replace(/\r\n?/g, '\n');

@@ -30,7 +30,7 @@ const sliceBytes = 128_000;
  */
 const growBy = 1_000_000;
 
-/** How long a disk that breaks its promise keeps writes in memory. */
+/** How long simulated unsynced writes (`losesUnsynced`) stay in memory, where a crash loses them. */
 const unsyncedMs = 1000;
 
 interface Options {
@@ -107,7 +107,7 @@ export class DiskFile {
     this.onSafe?.(this.lines);
     if (this.size > Math.max(compactAbove, 2 * this.compactSize))
       this.compacting ??= this.compact();
-    // It has to be faster than the file grows.
+    // Compact at least twice as much as was appended, so that compaction catches up with the writes.
     for (let due = 2 * line.length; due > 0 && this.compacting; due -= sliceBytes) {
       if (this.compacting.next().done) this.compacting = undefined;
     }

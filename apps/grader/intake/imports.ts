@@ -73,7 +73,7 @@ export async function withImports(
 
   const add = async (place: string, found: Found) => {
     const file = await readSource(found.file, shown(found.path));
-    const problem = `its files have more than ${maxCharactersInAll} bytes together`;
+    const problem = `its files have more than ${maxCharactersInAll} characters together`;
     const isTooMuch = (characters += file.text.length) > maxCharactersInAll;
     files.set(place, isTooMuch ? { name: file.name, text: '', problem } : file);
     if (isTooMuch) return;

@@ -1,13 +1,16 @@
 // Recognizes source files by their names, however they were renamed on the way, and reads them.
 
-import { savedText, unfenced } from '../../../lib/saved-text.ts';
+import {
+  maxSourceBytes,
+  maxSourceCharacters,
+  savedText,
+  sourceLimit,
+  unfenced,
+} from '../../../lib/saved-text.ts';
 import type { OwnFile } from '../../../lib/sandbox/submitted.ts';
 import { sourceEnding } from '../../../lib/sandbox/submitted.ts';
 import type { File } from './items.ts';
 import { Refused } from './items.ts';
-
-/** The longest solution has 15,000. With twice as many as this, code can be nested so deeply that the bundler crashes. */
-const maxCharacters = 100_000;
 
 export const isSource = (name: string): boolean =>
   (sourceEnding.test(name) && !/\.d\.ts$/i.test(name)) || /^exercise[^.]*(\.txt)?$/i.test(name);
@@ -28,12 +31,11 @@ export const originalStemOf = (name: string): string =>
 
 export async function readSource(file: File, name: string): Promise<OwnFile> {
   const unusable = (problem: string) => ({ name, text: '', problem });
-  const tooLong = unusable(`${file.name} has more than ${maxCharacters} bytes`);
-  // UTF-16 takes two bytes for a character.
-  if (file.bytes > 2 * maxCharacters + 2) return tooLong;
+  const tooLong = unusable(`${file.name} is too long: ${sourceLimit}`);
+  if (file.bytes > maxSourceBytes) return tooLong;
   try {
     const text = savedText(await file.read());
-    if (text.length > maxCharacters) return tooLong;
+    if (text.length > maxSourceCharacters) return tooLong;
     if (/^(\{\\rtf|%PDF|PK\p{Cc})/u.test(text))
       return unusable(`${file.name} is a document or an archive; save the code as plain text`);
     const code = unfenced(text);

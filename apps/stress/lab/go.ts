@@ -6,7 +6,7 @@ import { resolve } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import type { Lab } from './find.ts';
 
-/** Each is the number after "1.". */
+/** Go's minor versions, such as 22 for Go 1.22. */
 export interface GoVersions {
   readonly installed: number;
   readonly wanted: number;

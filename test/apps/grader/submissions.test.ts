@@ -123,7 +123,7 @@ test('what a node must not do is refused with what to write instead', async (t) 
     [doing('me.votedFor = new Map();'), /in votedFor, found a Map; use an object/],
     [doing('me.votedFor = new (class Vote {})();'), /in votedFor, found a .*without a class/],
     ['export class Raft { init() {} step() {} }', /export default new Raft\(\)/],
-    [`const text = '${'x'.repeat(150_000)}'`, /more than 100000/],
+    [`const text = '${'x'.repeat(150_000)}'`, /is too long: a file may have 100,000 characters/],
     ['{\\rtf1 export', /save the code as plain text/],
   ]) {
     t.match(await outcomeOf(await inClass({ 'ada.ts': text })), says);

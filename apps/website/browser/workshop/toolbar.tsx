@@ -6,7 +6,7 @@ import { download } from '../saved.ts';
 import { store, stored } from '../storage.ts';
 import { workIn } from './load-work.ts';
 import type { Work } from './work.ts';
-import { exerciseNames, folder, placeOf, titleOf, Unloadable } from './work.ts';
+import { exerciseNames, folder, storageKey, titleOf, Unloadable } from './work.ts';
 
 interface Props {
   /** The name of the exercise in the editor. */
@@ -36,7 +36,7 @@ export function Toolbar(props: Props) {
   const ownWork = (): Work =>
     new Map(
       exerciseNames.flatMap((name) => {
-        const text = name === open ? latest.current.written : (stored(placeOf(name)) ?? '');
+        const text = name === open ? latest.current.written : (stored(storageKey(name)) ?? '');
         return text === blank || text.trim() === '' ? [] : [[name, text] as const];
       }),
     );
@@ -62,7 +62,7 @@ export function Toolbar(props: Props) {
       const isOther = (own.get(name) ?? text).trimEnd() !== text.trimEnd();
       const question = `You have different code for ${titleOf(name)} in this browser. Replace it with the code from ${file.name}?`;
       if (isOther && !confirm(question)) kept.push(name);
-      else if (name !== open) (store(placeOf(name), text) ? loaded : unsaved).push(name);
+      else if (name !== open) (store(storageKey(name), text) ? loaded : unsaved).push(name);
       else {
         replace(text);
         loaded.push(name);

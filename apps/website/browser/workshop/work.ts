@@ -1,7 +1,13 @@
 // A student's work as files: where `grade` looks for each exercise, and which exercise a file is.
 
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
-import { savedText, unfenced } from '../../../../lib/saved-text.ts';
+import {
+  maxSourceBytes,
+  maxSourceCharacters,
+  savedText,
+  sourceLimit,
+  unfenced,
+} from '../../../../lib/saved-text.ts';
 import { chapterNumber, exerciseFile } from '../../../../lib/scenario/files.ts';
 
 /** Texts by the name of a chapter, or `capstone`. */
@@ -11,8 +17,7 @@ const capstone = 'capstone';
 
 export const exerciseNames: readonly string[] = [...chapters.map(({ name }) => name), capstone];
 
-/** The key in the browser's storage. */
-export const placeOf = (exercise: string): string => `exercise:${exercise}`;
+export const storageKey = (exercise: string): string => `exercise:${exercise}`;
 
 export const titleOf = (exercise: string): string =>
   exercise === capstone ? 'the capstone' : `chapter ${chapterNumber(exercise)}`;
@@ -40,16 +45,12 @@ export function exerciseAt(path: string): string | undefined {
   return name !== undefined && (/exercise/.test(stem) || stem.includes(name)) ? name : undefined;
 }
 
-/** The same limit as in `grade`. */
-const maxCharacters = 100_000;
-
 /** Throws Unloadable. It is read only if it is small enough. */
 export async function codeIn(name: string, bytes: number, read: () => Promise<ArrayBuffer>) {
-  const tooLong = new Unloadable(`${name} is too long. An exercise may have 100,000 characters.`);
-  // UTF-16 takes two bytes for a character.
-  if (bytes > 2 * maxCharacters + 2) throw tooLong;
+  const tooLong = new Unloadable(`${name} is too long: ${sourceLimit}.`);
+  if (bytes > maxSourceBytes) throw tooLong;
   const text = savedText(new Uint8Array(await read()));
-  if (text.length > maxCharacters) throw tooLong;
+  if (text.length > maxSourceCharacters) throw tooLong;
   if (/^(\{\\rtf|%PDF)|\0/.test(text))
     throw new Unloadable(`${name} is not plain text. Save the code as plain text, and try again.`);
   const code = unfenced(text);

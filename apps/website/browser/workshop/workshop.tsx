@@ -19,7 +19,7 @@ import { standingOf } from './standing.ts';
 import { Task } from './task.tsx';
 import { Toolbar } from './toolbar.tsx';
 import { Says } from './verdict.tsx';
-import { placeOf } from './work.ts';
+import { storageKey } from './work.ts';
 
 const pauseMs = 400;
 
@@ -40,8 +40,8 @@ interface Props {
 
 export function Workshop({ name: exercise, file, assignments, text, root }: Props) {
   const [chapter] = assignments;
-  const place = placeOf(exercise);
-  const [written, setWritten] = useState(() => stored(place) ?? text);
+  const key = storageKey(exercise);
+  const [written, setWritten] = useState(() => stored(key) ?? text);
   const [isStored, setStored] = useState(true);
   const todos = todosIn(written, chapter);
   const [rule, setRule] = useState(() => [...todos.keys()][0]);
@@ -126,7 +126,7 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
       text: written,
       changed(now) {
         // An exercise as it comes is no work, so loading another one over it needs no question.
-        setStored(now === text ? forget(place) : store(place, now));
+        setStored(now === text ? forget(key) : store(key, now));
         setWritten(now);
         setOld(true);
         latest.abort();
@@ -139,8 +139,8 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
     });
     if (gap) choose(gap.rule.name);
     void judge(written, latest);
-    // Otherwise, the next key in this tab would overwrite what was loaded in another one.
-    onStored(place, (now = text) => {
+    // Otherwise, the next keystroke in this tab would overwrite what was loaded in another one.
+    onStored(key, (now = text) => {
       if (editor.current && editor.current.text !== now) editor.current.text = now;
     });
   }, []);

@@ -1,7 +1,7 @@
 //go:build faketime && go1.22
 
 // Package course runs one of the course's tests, and records it by way of the hooks in
-// stress/virtual/course-hooks.ts. Nothing here blocks, so the tester sees events in their own order.
+// apps/stress/virtual/course-hooks.ts. Nothing here blocks, so the tester sees events in their own order.
 package course
 
 import (

@@ -1,6 +1,6 @@
 //go:build faketime && ignore
 
-// The file that stress/virtual/patch.ts adds to a copy of Go's runtime. The program runs in turns:
+// The file that apps/stress/virtual/patch.ts adds to a copy of Go's runtime. The program runs in turns:
 // one goroutine runs until it blocks or yields, and then the seed picks the next. Only turns move
 // the clock. There is one processor and no preemption, so nothing here needs a lock.
 

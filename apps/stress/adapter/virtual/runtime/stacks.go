@@ -1,7 +1,7 @@
 //go:build faketime && ignore
 
-// The second file that stress/virtual/patch.ts adds to Go's runtime. It tells more in the stacks of
-// a crash, for stress/virtual/traceback.ts, and changes nothing in a run. During a crash, it can't allocate.
+// The second file that apps/stress/virtual/patch.ts adds to Go's runtime. It tells more in the stacks of
+// a crash, for apps/stress/virtual/traceback.ts, and changes nothing in a run. During a crash, it can't allocate.
 
 package runtime
 

@@ -22,7 +22,7 @@ const (
 	// A key is retired after this many, which keeps that search short.
 	operationsPerKey = 40
 	unknownsPerKey   = 4
-	// Half of maxKeys in stress/judge/history.ts.
+	// Half of maxKeys in apps/stress/judge/history.ts.
 	rememberedKeys = 32
 	// A client gives up after this many election timeouts.
 	clientPatience = 2

@@ -18,7 +18,7 @@ const (
 	guessedTimeout = time.Second
 	minTimeout     = 100 * time.Millisecond
 	maxTimeout     = 8 * time.Second
-	// The same as in stress/judge/elections-only.ts.
+	// The same as in apps/stress/judge/elections-only.ts.
 	maxLeadWithoutCommand = 3 * time.Second
 	// The most that --nodes allows.
 	maxServers = 9

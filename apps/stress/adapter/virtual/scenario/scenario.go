@@ -1,7 +1,7 @@
 //go:build faketime && go1.22
 
 // Package scenario is one run of a lab in virtual time: it starts the servers, waits until they
-// serve, causes faults, and sees whether they serve again. It follows stress/run.ts.
+// serve, causes faults, and sees whether they serve again. It follows apps/stress/run.ts.
 //
 // No goroutine is ever preempted here, and ours never wait halfway through a change, so our state
 // needs no locks.

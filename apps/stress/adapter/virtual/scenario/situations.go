@@ -1,7 +1,7 @@
 //go:build faketime && go1.22
 
 // The situations in which Raft's rules matter, and which chance alone seldom reaches. Most are
-// those of stress/nemesis.ts. The load is lighter here, so they ask for the entries that they need.
+// those of apps/stress/nemesis.ts. The load is lighter here, so they ask for the entries that they need.
 
 package scenario
 

@@ -1,6 +1,6 @@
 //go:build faketime && go1.22
 
-// Writes the events of a recording, which stress/judge/recording.ts describes, and ends the run.
+// Writes the events of a recording, which apps/stress/judge/recording.ts describes, and ends the run.
 
 package sim
 
@@ -16,7 +16,7 @@ const (
 	eventsFd = 3
 	// About what a pipe holds.
 	flushBytes = 1 << 16
-	// The watchdog of stress/virtual/watchdog.ts sees from the events that the clock moves.
+	// The watchdog of apps/stress/virtual/watchdog.ts sees from the events that the clock moves.
 	flushUs = 200000
 )
 

@@ -1,6 +1,6 @@
 //go:build faketime && go1.22
 
-// Ends a run with the stacks of its goroutines on standard error, where stress/virtual/traceback.ts reads them.
+// Ends a run with the stacks of its goroutines on standard error, where apps/stress/virtual/traceback.ts reads them.
 
 package sim
 
