@@ -1,7 +1,7 @@
 // Everything that a submission can be graded against, by name. To each chapter, this adds the short runs that the search has found
 // for its missing rules and conditions, because random runs rarely get to some of these situations.
 
-import type { Assignment } from '../lib/scenario/assignment.ts';
+import type { Assignment } from '../lib/chapter/assignment.ts';
 import type { Schedule } from '../lib/search/shorten.ts';
 import found1 from '../traces/01-roles/what-breaks.json';
 import found2 from '../traces/02-terms/what-breaks.json';

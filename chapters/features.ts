@@ -2,10 +2,10 @@
 
 import type { NodeEvent, NodeState } from '../lib/node/contract.ts';
 import type { RuleNode } from '../lib/rules/node.ts';
-import type { Assignment } from '../lib/scenario/assignment.ts';
-import type { Feature } from '../lib/scenario/rubric.ts';
-import { gradedBy, rubricOf } from '../lib/scenario/rubric.ts';
-import type { Chapter } from '../lib/scenario/scenario.ts';
+import type { Assignment } from '../lib/chapter/assignment.ts';
+import type { Feature } from '../lib/chapter/rubric.ts';
+import { gradedBy, rubricOf } from '../lib/chapter/rubric.ts';
+import type { Chapter } from '../lib/chapter/scenario.ts';
 import { exactlyOnce } from '../lib/trials/clients.ts';
 import { majorityElects } from '../lib/trials/elections.ts';
 import { shortLogs } from '../lib/trials/falling-behind.ts';

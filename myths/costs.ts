@@ -2,7 +2,7 @@
 
 import { replacing } from '../lib/rules/node.ts';
 import { rulesFor } from '../lib/rules/rule.ts';
-import { startAfter } from '../lib/scenario/start.ts';
+import { startAfter } from '../lib/chapter/start.ts';
 import * as chapter4 from '../chapters/04-replication/replication.ts';
 import { electAndSettle } from '../chapters/04-replication/scenarios/elect.ts';
 import type { Replication, ReplicationState } from '../chapters/04-replication/state.ts';

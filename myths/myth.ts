@@ -4,7 +4,7 @@ import type { Load } from '../lib/cluster/schedule.ts';
 import type { Filter } from '../lib/search/exhaustive/problem.ts';
 import type { NodeId } from '../lib/node/contract.ts';
 import type { RuleNode } from '../lib/rules/node.ts';
-import type { Scenario } from '../lib/scenario/scenario.ts';
+import type { Scenario } from '../lib/chapter/scenario.ts';
 import type { Shows, TurningPoint } from '../lib/trace/trace.ts';
 
 /** Stands in place of a section of the paper for a rule that only a myth has. */

@@ -1,7 +1,7 @@
 // All myths, and the chapter that each one is about.
 
 import { chapters } from '../chapters/chapters.ts';
-import type { Chapter } from '../lib/scenario/scenario.ts';
+import type { Chapter } from '../lib/chapter/scenario.ts';
 import { asRecorded } from './as-recorded.ts';
 import { commits } from './commits.ts';
 import { costs } from './costs.ts';

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { command, main, named } from '../lib/terminal/flags.ts';
 import { openChapter } from '../lib/stepper/open.ts';
-import { traceFile } from '../lib/scenario/files.ts';
+import { traceFile } from '../lib/chapter/files.ts';
 import { chapterOf, variantMyths } from './myths.ts';
 
 const names = variantMyths.map(({ name }) => name);

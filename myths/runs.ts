@@ -13,7 +13,7 @@ import type { Step } from '../lib/cluster/step.ts';
 import type { Problem } from '../lib/search/exhaustive/problem.ts';
 import { explore } from '../lib/search/exhaustive/search.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
-import { recordActs, recordRun } from '../lib/scenario/scenario.ts';
+import { recordActs, recordRun } from '../lib/chapter/scenario.ts';
 import type { Trace, TraceStep } from '../lib/trace/trace.ts';
 import type { RefutedByFigures, RefutedBySearch, VariantMyth } from './myth.ts';
 

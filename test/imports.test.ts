@@ -14,8 +14,9 @@ const order = [
     .matchAll(/^\| `([\w/.-]+?)\/?` \|/gm),
 ].map(([, folder]) => folder);
 
-const placeOf = (file: string) =>
-  order.findIndex((each) => file === each || file.startsWith(`${each}/`));
+/** The row of the file, or else that of the nearest folder around it. */
+const placeOf = (file: string): number =>
+  order.includes(file) || file === '.' ? order.indexOf(file) : placeOf(posix.dirname(file));
 
 const imports = new Map(
   [...new Set(order.map((folder) => folder.split('/')[0]))]

@@ -2,8 +2,8 @@
 
 import { chapters } from '../chapters/chapters.ts';
 import type { NodeState, RaftNode } from '../lib/node/contract.ts';
-import type { Chapter, Scenario } from '../lib/scenario/scenario.ts';
-import { allScenarios, record } from '../lib/scenario/scenario.ts';
+import type { Chapter, Scenario } from '../lib/chapter/scenario.ts';
+import { allScenarios, record } from '../lib/chapter/scenario.ts';
 import type { Trace } from '../lib/trace/trace.ts';
 
 export interface Recorded {

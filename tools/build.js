@@ -6,7 +6,7 @@ const { isAbsolute, join, relative } = require('node:path');
 const root = join(__dirname, '..');
 
 // The native compiler is ten times as fast, but npm doesn't have one for every computer.
-const native = require('../dist/lib/sandbox/native-compiler.js').nativeCompilerFile();
+const native = require('../dist/lib/grader/sandbox/native-compiler.js').nativeCompilerFile();
 const [compiler, ...script] = native
   ? [native]
   : [process.execPath, require.resolve('typescript/bin/tsc')];

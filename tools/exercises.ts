@@ -9,8 +9,8 @@ import { unformattedBugHunt } from '../apps/grader/bug-hunts.ts';
 import { isBegun, unformattedExercise } from '../apps/grader/exercises.ts';
 import { needsIn } from '../apps/grader/rule-needs.ts';
 import { root, textOf } from '../lib/root.ts';
-import { bugFile, exerciseFile } from '../lib/scenario/files.ts';
-import type { Chapter } from '../lib/scenario/scenario.ts';
+import { bugFile, exerciseFile } from '../lib/chapter/files.ts';
+import type { Chapter } from '../lib/chapter/scenario.ts';
 
 const options = { singleQuote: true, printWidth: 100 };
 

@@ -5,8 +5,8 @@ import { gradedChapters as chapters } from '../chapters/chapters.ts';
 import { isAboutSafety } from '../lib/checks/stakes.ts';
 import { codeOfCheck, codeOfGoal } from '../lib/grader/checks-code.ts';
 import { textOf } from '../lib/root.ts';
-import { chapterNumber } from '../lib/scenario/files.ts';
-import type { Chapter } from '../lib/scenario/scenario.ts';
+import { chapterNumber } from '../lib/chapter/files.ts';
+import type { Chapter } from '../lib/chapter/scenario.ts';
 
 export function suiteFiles(): Map<string, string> {
   const sources = ['lib/trials', 'lib/checks', 'chapters/12-paxos']

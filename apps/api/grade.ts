@@ -11,15 +11,15 @@ import type { Property } from '../../lib/checks/property.ts';
 import { assess } from '../../lib/grader/assess.ts';
 import type { Solution } from '../../lib/grader/waiting-run.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
-import type { Unscored } from '../../lib/report/manifest.ts';
-import { settle } from '../../lib/report/manifest.ts';
-import type { Report, Score } from '../../lib/report/report.ts';
-import { counts, forStudent, scoreOf } from '../../lib/report/report.ts';
-import { writeText } from '../../lib/report/text.ts';
-import { withPlaces } from '../../lib/sandbox/own-frames.ts';
-import type { Assignment } from '../../lib/scenario/assignment.ts';
-import { chapterNumber } from '../../lib/scenario/files.ts';
-import { safetyOf } from '../../lib/scenario/rubric.ts';
+import type { Unscored } from '../../lib/grader/report/manifest.ts';
+import { settle } from '../../lib/grader/report/manifest.ts';
+import type { Report, Score } from '../../lib/grader/report/report.ts';
+import { counts, forStudent, scoreOf } from '../../lib/grader/report/report.ts';
+import { writeText } from '../../lib/grader/report/text.ts';
+import { withPlaces } from '../../lib/grader/sandbox/own-frames.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
+import { chapterNumber } from '../../lib/chapter/files.ts';
+import { safetyOf } from '../../lib/chapter/rubric.ts';
 import type { StateFor } from './states.ts';
 
 /** A chapter (`3`, `'voting'`, `'03-voting'`), features (`'figure-2'`, `'figure-2,prevote'`), or a milestone (`'capstone-elect'`). */

@@ -8,7 +8,7 @@ export type { Act, Step } from '../../lib/cluster/step.ts';
 export type { TestRun } from '../../lib/grader/test-run.ts';
 export type { Solution } from '../../lib/grader/waiting-run.ts';
 export { WaitingRun as Run } from '../../lib/grader/waiting-run.ts';
-export type { Report, TestResult } from '../../lib/report/report.ts';
+export type { Report, TestResult } from '../../lib/grader/report/report.ts';
 export type { Trace } from '../../lib/trace/trace.ts';
 export type { Against, Grade } from './grade.ts';
 export { grade, gradeFile, properties, solution } from './grade.ts';

@@ -2,18 +2,18 @@
 
 import { describeViolation } from '../../lib/checks/property.ts';
 import type { RunOptions } from '../../lib/cluster/run.ts';
-import { diagramOf } from '../../lib/diagram/diagram.ts';
+import { diagramOf } from '../../lib/story/diagram/diagram.ts';
 import { explainedOnlyIfSame } from '../../lib/grader/trace.ts';
 import type { NodeWith } from '../../lib/grader/waiting-run.ts';
 import { WaitingRun } from '../../lib/grader/waiting-run.ts';
 import type { NodeState, RaftNode } from '../../lib/node/contract.ts';
-import { chapterOf } from '../../lib/scenario/assignment.ts';
-import { nodeOf, recordFresh } from '../../lib/scenario/scenario.ts';
+import { chapterOf } from '../../lib/chapter/assignment.ts';
+import { nodeOf, recordFresh } from '../../lib/chapter/scenario.ts';
 import { sceneOf } from '../../lib/stepper/scene.ts';
 import { printRun } from '../../lib/stepper/screen.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
-import { writePage } from '../../lib/walkthrough/write.ts';
+import { writePage } from '../../lib/story/walkthrough/write.ts';
 import type { Against } from './grade.ts';
 import { assignmentOf } from './grade.ts';
 

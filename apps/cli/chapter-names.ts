@@ -1,7 +1,7 @@
 // Finds the chapter that a person means on a command line, without loading the others.
 
-import { chapterNumber } from '../../lib/scenario/files.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { chapterNumber } from '../../lib/chapter/files.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { nearestTo, UsageError } from '../../lib/terminal/flags.ts';
 
 const loaders = {

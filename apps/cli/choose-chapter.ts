@@ -3,8 +3,8 @@
 import { chapters } from '../../chapters/chapters.ts';
 import { isFeatureName, withFeatures } from '../../chapters/features.ts';
 import { featureNames } from '../../chapters/names.ts';
-import type { Assignment } from '../../lib/scenario/assignment.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { named, UsageError } from '../../lib/terminal/flags.ts';
 import { list } from '../../lib/trace/words.ts';
 import { chapterNameFrom, withExercise } from './chapter-names.ts';

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { milestones } from '../../chapters/capstone/milestones.ts';
 import { milestoneNames } from '../../chapters/names.ts';
-import type { Assignment } from '../../lib/scenario/assignment.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { list } from '../../lib/trace/words.ts';
 

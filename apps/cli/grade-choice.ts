@@ -5,7 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 import { milestoneNames } from '../../chapters/names.ts';
 import { blankFiles } from '../grader/intake/own-program.ts';
 import type { Asked } from '../grader/submissions.ts';
-import type { Assignment } from '../../lib/scenario/assignment.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { nearestTo, UsageError } from '../../lib/terminal/flags.ts';
 import { capstone, stagesFor } from './capstone.ts';
 import { chapterNames, nameMeantBy } from './chapter-names.ts';

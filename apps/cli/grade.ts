@@ -2,7 +2,7 @@
 
 import { Option } from 'commander';
 import { featureNames, milestoneNames } from '../../chapters/names.ts';
-import { formatNames } from '../../lib/report/formats.ts';
+import { formatNames } from '../../lib/grader/report/formats.ts';
 import { seedFrom, subcommand } from '../../lib/terminal/flags.ts';
 import type { Outcome } from '../grader/grade-all.ts';
 import type { Workers } from '../grader/workers.ts';

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../../lib/root.ts';
-import { chapterNumber, lessonFile } from '../../lib/scenario/files.ts';
+import { chapterNumber, lessonFile } from '../../lib/chapter/files.ts';
 import { pageCommand } from '../../lib/terminal/typed.ts';
 
 export const commandFor = (chapter: string, anchor: string): string =>

@@ -50,6 +50,6 @@ export async function chosenNode({ node: file, exec }: OwnFlags): Promise<Chosen
 }
 
 async function nodeInFile(file: string): Promise<RaftNode> {
-  const { loadTrusted } = await import('../../lib/sandbox/trusted.ts');
+  const { loadTrusted } = await import('../../lib/grader/sandbox/trusted.ts');
   return nodeIn(await loadTrusted(file), 'database');
 }

@@ -21,7 +21,7 @@ import { describeViolation } from '../../lib/checks/property.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { explainedOnlyIfSame } from '../../lib/grader/trace.ts';
 import type { NodeId, RaftNode } from '../../lib/node/contract.ts';
-import { faultsOf, recordRun } from '../../lib/scenario/scenario.ts';
+import { faultsOf, recordRun } from '../../lib/chapter/scenario.ts';
 import type { OwnFlags } from './own-node.ts';
 import { chosenNode, execOption, nodeOption } from './own-node.ts';
 import { inProject } from './project.ts';

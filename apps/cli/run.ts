@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../lib/root.ts';
-import { exerciseFile } from '../../lib/scenario/files.ts';
+import { exerciseFile } from '../../lib/chapter/files.ts';
 import type { StepperFlags } from '../../lib/stepper/open.ts';
 import { open, withStepperFlags } from '../../lib/stepper/open.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';

@@ -2,8 +2,8 @@
 
 import type { Grading } from '../grader/grade.ts';
 import type { FirstLook } from '../../lib/grader/first-look.ts';
-import { oneLine } from '../../lib/report/clean.ts';
-import { barred } from '../../lib/report/text.ts';
+import { oneLine } from '../../lib/grader/report/clean.ts';
+import { barred } from '../../lib/grader/report/text.ts';
 import { plainText, styled } from '../../lib/terminal/text.ts';
 
 /** Also clears what has scrolled off, so that no old verdict is left. */

@@ -3,7 +3,7 @@
 
 import type { NodeId, NodeState, RaftNode, StepResult } from '../../lib/node/contract.ts';
 import { timeoutEvent } from '../../lib/node/contract.ts';
-import { AnswerTooLong, Process, shortened } from '../../lib/sandbox/process.ts';
+import { AnswerTooLong, Process, shortened } from '../../lib/grader/sandbox/process.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { isObject } from '../../lib/terminal/json-file.ts';
 import { pageCommand } from '../../lib/terminal/typed.ts';

@@ -1,8 +1,8 @@
 // Writes what a log shows as a page of its own: the summary, a diagram, and every step. It needs no other file and no network.
 
-import { diagramOf } from '../../lib/diagram/diagram.ts';
-import { markup } from '../../lib/diagram/markup.ts';
-import { wholePage } from '../../lib/diagram/whole-page.ts';
+import { diagramOf } from '../../lib/story/diagram/diagram.ts';
+import { markup } from '../../lib/story/diagram/markup.ts';
+import { wholePage } from '../../lib/story/diagram/whole-page.ts';
 import { changesBetween, sayChange } from '../../lib/trace/describe.ts';
 import type { Trace, TraceStep } from '../../lib/trace/trace.ts';
 import { statesOf } from '../../lib/trace/trace.ts';

@@ -2,8 +2,8 @@
 
 import { nodeFromRules } from '../../lib/rules/node.ts';
 import type { Protocol } from '../../lib/rules/rule.ts';
-import { gradedBy, rubricOf } from '../../lib/scenario/rubric.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { gradedBy, rubricOf } from '../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import type {
   EffectRecord,
   MessageRecord,

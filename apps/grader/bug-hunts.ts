@@ -4,8 +4,8 @@ import { posix } from 'node:path';
 import { plantedBugs } from '../../chapters/planted-bugs.ts';
 import { solutions } from '../../chapters/solutions.ts';
 import { join } from '../../lib/exercise/rule-code.ts';
-import { chapterNumber, topicFile } from '../../lib/scenario/files.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { chapterNumber, topicFile } from '../../lib/chapter/files.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { rulesOf } from './exercises.ts';
 
 /** The text of a chapter's bug.ts, before it is formatted. Throws if the mistake no longer fits the rules. */

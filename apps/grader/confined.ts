@@ -8,7 +8,7 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { savedText, unfenced } from '../../lib/saved-text.ts';
-import type { Program } from '../../lib/sandbox/process-node.ts';
+import type { Program } from '../../lib/grader/sandbox/process-node.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
 import { go, python, pythonNames, versionIn } from './installed.ts';
 import type { Found } from './intake/contents.ts';

@@ -1,9 +1,9 @@
 // Runs a course's own tests on a submission. Only a course that has some loads this.
 
 import { runSuite } from '../../lib/grader/suite.ts';
-import type { Unscored } from '../../lib/report/manifest.ts';
-import type { JsonNode } from '../../lib/sandbox/json-node.ts';
-import type { Assignment } from '../../lib/scenario/assignment.ts';
+import type { Unscored } from '../../lib/grader/report/manifest.ts';
+import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { Job } from './job.ts';
 import { suiteFileAt } from './suite-file.ts';
 import { writeRun } from './write-run.ts';

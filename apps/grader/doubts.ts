@@ -1,7 +1,7 @@
 // Finds what an instructor must know about a result in a class: what could not be read, and what was not looked at.
 
-import type { Report } from '../../lib/report/report.ts';
-import { scoreOf } from '../../lib/report/report.ts';
+import type { Report } from '../../lib/grader/report/report.ts';
+import { scoreOf } from '../../lib/grader/report/report.ts';
 import { list } from '../../lib/trace/words.ts';
 import type { HandedIn } from './intake/class.ts';
 import { contentsOf } from './intake/contents.ts';

@@ -5,8 +5,8 @@ import { exercisePlans } from '../../chapters/exercise-plans.ts';
 import type { Need } from '../../lib/exercise/needs.ts';
 import type { SourceText } from '../../lib/exercise/syntax.ts';
 import type { RuleInfo } from '../../lib/rules/rule.ts';
-import { chapterNumber } from '../../lib/scenario/files.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { chapterNumber } from '../../lib/chapter/files.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { list } from '../../lib/trace/words.ts';
 
 /** `files` are those of the solution. */

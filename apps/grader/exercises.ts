@@ -13,8 +13,8 @@ import { filledIn, inOrder, join, withGaps } from '../../lib/exercise/rule-code.
 import { helpersOf, namesOf, namesUsed, parse } from '../../lib/exercise/syntax.ts';
 import { textOf } from '../../lib/root.ts';
 import type { RuleInfo } from '../../lib/rules/rule.ts';
-import { exerciseFile, topicFile } from '../../lib/scenario/files.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { exerciseFile, topicFile } from '../../lib/chapter/files.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { aboutExercise, aboutRule, comment } from './exercise-comments.ts';
 
 type Needs = Readonly<Record<string, readonly Need[]>>;

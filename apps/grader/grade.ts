@@ -2,10 +2,10 @@
 
 import { failAll, paperTest } from '../../lib/grader/results.ts';
 import { Screening } from '../../lib/grader/screening.ts';
-import type { Unscored } from '../../lib/report/manifest.ts';
-import { settle } from '../../lib/report/manifest.ts';
-import type { Report } from '../../lib/report/report.ts';
-import type { Assignment } from '../../lib/scenario/assignment.ts';
+import type { Unscored } from '../../lib/grader/report/manifest.ts';
+import { settle } from '../../lib/grader/report/manifest.ts';
+import type { Report } from '../../lib/grader/report/report.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { Course } from './course.ts';
 import type { JobResult } from './job.ts';
 import { pointsFor } from './points.ts';

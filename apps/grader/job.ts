@@ -1,10 +1,10 @@
 // What a thread is asked to do with a submission, and what it answers.
 
 import type { FirstLook } from '../../lib/grader/first-look.ts';
-import type { Unscored } from '../../lib/report/manifest.ts';
-import type { Program } from '../../lib/sandbox/process-node.ts';
-import type { Submitted } from '../../lib/sandbox/submitted.ts';
-import type { TypeMistake } from '../../lib/sandbox/type-check.ts';
+import type { Unscored } from '../../lib/grader/report/manifest.ts';
+import type { Program } from '../../lib/grader/sandbox/process-node.ts';
+import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
+import type { TypeMistake } from '../../lib/grader/sandbox/type-check.ts';
 import type { Runs } from './write-run.ts';
 
 export interface Job {

@@ -1,15 +1,15 @@
 // Loads the node of a submission: into the sandbox, or as a process.
 
-import { runToEnd } from '../../lib/sandbox/command.ts';
-import { LimitError, ProgramError } from '../../lib/sandbox/errors.ts';
-import type { JsonNode } from '../../lib/sandbox/json-node.ts';
-import type { Program } from '../../lib/sandbox/process-node.ts';
-import { ProcessNode } from '../../lib/sandbox/process-node.ts';
-import { limitBehind } from '../../lib/sandbox/process.ts';
-import { programOf } from '../../lib/sandbox/program.ts';
-import { Sandbox } from '../../lib/sandbox/sandbox.ts';
-import type { Submitted } from '../../lib/sandbox/submitted.ts';
-import type { Assignment } from '../../lib/scenario/assignment.ts';
+import { runToEnd } from '../../lib/grader/sandbox/command.ts';
+import { LimitError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
+import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
+import type { Program } from '../../lib/grader/sandbox/process-node.ts';
+import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
+import { limitBehind } from '../../lib/grader/sandbox/process.ts';
+import { programOf } from '../../lib/grader/sandbox/program.ts';
+import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
+import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { doubtAbout } from './outdated.ts';
 

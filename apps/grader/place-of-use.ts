@@ -1,7 +1,7 @@
 // Finds the line in which a script uses something that a node must not, such as `Date`.
 
-import type { Place } from '../../lib/sandbox/errors.ts';
-import { unavailable } from '../../lib/sandbox/script.ts';
+import type { Place } from '../../lib/grader/sandbox/errors.ts';
+import { unavailable } from '../../lib/grader/sandbox/script.ts';
 import type { Job } from './job.ts';
 
 /** The first line that has the name outside of a comment. */

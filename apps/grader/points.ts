@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { safetyTest, testsOf } from '../../lib/grader/results.ts';
-import type { Manifest } from '../../lib/report/manifest.ts';
-import { readManifest } from '../../lib/report/manifest.ts';
-import type { Assignment } from '../../lib/scenario/assignment.ts';
+import type { Manifest } from '../../lib/grader/report/manifest.ts';
+import { readManifest } from '../../lib/grader/report/manifest.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { readJson } from '../../lib/terminal/json-file.ts';
 import { root } from '../../lib/root.ts';
 

@@ -2,7 +2,7 @@
 
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import type { Program } from '../../lib/sandbox/process-node.ts';
+import type { Program } from '../../lib/grader/sandbox/process-node.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { isInstalled, versionIn } from './installed.ts';
 import { contentsOf, limits } from './intake/contents.ts';

@@ -7,8 +7,8 @@ import type { Need } from '../../lib/exercise/needs.ts';
 import { needsOf } from '../../lib/exercise/needs.ts';
 import { namesOf } from '../../lib/exercise/syntax.ts';
 import { root } from '../../lib/root.ts';
-import { topicFile } from '../../lib/scenario/files.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { topicFile } from '../../lib/chapter/files.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { partsOf, rulesOf } from './exercises.ts';
 

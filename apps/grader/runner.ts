@@ -1,11 +1,11 @@
 // Chooses where the node of a submission runs: as a process, in the sandbox, or, for its author, without the sandbox.
 
 import type { RaftNode } from '../../lib/node/contract.ts';
-import { DirectNode } from '../../lib/sandbox/direct-node.ts';
-import type { JsonNode } from '../../lib/sandbox/json-node.ts';
-import { mappedProgramOf, programOf } from '../../lib/sandbox/program.ts';
-import { Sandbox } from '../../lib/sandbox/sandbox.ts';
-import type { Submitted } from '../../lib/sandbox/submitted.ts';
+import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
+import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
+import { mappedProgramOf, programOf } from '../../lib/grader/sandbox/program.ts';
+import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
+import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import type { Pulse } from './pulse.ts';
 
 export interface Runner {

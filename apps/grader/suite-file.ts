@@ -3,7 +3,7 @@
 import { realpathSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { SuiteFile } from '../../lib/grader/suite.ts';
-import { compileTrusted } from '../../lib/sandbox/trusted.ts';
+import { compileTrusted } from '../../lib/grader/sandbox/trusted.ts';
 
 export async function suiteFileAt(given: string): Promise<SuiteFile> {
   const path = realpathSync(given);

@@ -1,8 +1,8 @@
 // The gradebook of a class: a row for each submission, as a spreadsheet and as a table for the terminal.
 
-import { oneLine } from '../../lib/report/clean.ts';
-import type { Report } from '../../lib/report/report.ts';
-import { counts, filesOf, mainFailureIn, scoreOf } from '../../lib/report/report.ts';
+import { oneLine } from '../../lib/grader/report/clean.ts';
+import type { Report } from '../../lib/grader/report/report.ts';
+import { counts, filesOf, mainFailureIn, scoreOf } from '../../lib/grader/report/report.ts';
 import type { HandedIn } from './intake/class.ts';
 
 /** How one submission fared. */

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { oneLine } from '../../lib/report/clean.ts';
+import { oneLine } from '../../lib/grader/report/clean.ts';
 import { writeWhole } from '../../lib/trace/files.ts';
 import { safeName } from './intake/class.ts';
 import type { Student } from './intake/origin.ts';

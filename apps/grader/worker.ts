@@ -1,7 +1,7 @@
 // What a thread does with a submission: checks its types, or judges it. It loads only what its job needs.
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { ProgramError } from '../../lib/sandbox/errors.ts';
+import { ProgramError } from '../../lib/grader/sandbox/errors.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 
 export async function work(job: Job, tell?: (interim: Interim) => void): Promise<JobResult> {
@@ -9,7 +9,7 @@ export async function work(job: Job, tell?: (interim: Interim) => void): Promise
     // A program in another language has no types to check here.
     if (job.kind !== 'types' || 'command' in job.submitted)
       return await (await import('./judge-job.ts')).judgeJob(job, tell);
-    const { typeCheck } = await import('../../lib/sandbox/type-check.ts');
+    const { typeCheck } = await import('../../lib/grader/sandbox/type-check.ts');
     return { mistakes: await typeCheck(job.submitted) };
   } catch (error) {
     // The sandbox refuses it for the same reason.

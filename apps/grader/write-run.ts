@@ -2,8 +2,8 @@
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { diagramOf } from '../../lib/diagram/diagram.ts';
-import type { TestResult } from '../../lib/report/report.ts';
+import { diagramOf } from '../../lib/story/diagram/diagram.ts';
+import type { TestResult } from '../../lib/grader/report/report.ts';
 import { writeWhole } from '../../lib/trace/files.ts';
 import { formatTrace, traceText } from '../../lib/trace/format.ts';
 import { readable } from '../../lib/trace/readable.ts';

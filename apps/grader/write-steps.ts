@@ -3,9 +3,9 @@
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { extname, join, relative } from 'node:path';
 import type { NodeEvent, NodeId, NodeState, RaftNode, Saved } from '../../lib/node/contract.ts';
-import type { TestResult } from '../../lib/report/report.ts';
+import type { TestResult } from '../../lib/grader/report/report.ts';
 import { runningFile, textOf } from '../../lib/root.ts';
-import type { JsonNode } from '../../lib/sandbox/json-node.ts';
+import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
 import { pythonNames } from './installed.ts';
 import type { Runs } from './write-run.ts';
@@ -46,7 +46,7 @@ interface Debugger {
 
 const pdb: Debugger = {
   name: 'debug.py',
-  text: () => textOf('lib/sandbox/debug-step.py'),
+  text: () => textOf('lib/grader/sandbox/debug-step.py'),
   command: (...paths) => [pythonNames()[0], ...paths].join(' '),
 };
 
@@ -59,7 +59,7 @@ const delve: Debugger = {
 
 const inspector: Debugger = {
   name: 'debug.cjs',
-  text: () => `require(${JSON.stringify(runningFile('lib/sandbox/debug-step.ts'))});\n`,
+  text: () => `require(${JSON.stringify(runningFile('lib/grader/sandbox/debug-step.ts'))});\n`,
   command: (...paths) => ['node', ...paths].join(' '),
 };
 

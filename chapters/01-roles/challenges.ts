@@ -1,7 +1,7 @@
 // The challenges of chapter 1.
 
-import type { Challenge } from '../../lib/scenario/challenge.ts';
-import { leadersIn, ledByA } from '../../lib/scenario/goals.ts';
+import type { Challenge } from '../../lib/chapter/challenge.ts';
+import { leadersIn, ledByA } from '../../lib/chapter/goals.ts';
 
 const firstLeader: Challenge = {
   name: 'first-leader',

@@ -1,8 +1,8 @@
 // The challenges of chapter 2.
 
 import type { World } from '../../lib/cluster/world.ts';
-import type { Challenge } from '../../lib/scenario/challenge.ts';
-import { leadersIn, ledByA } from '../../lib/scenario/goals.ts';
+import type { Challenge } from '../../lib/chapter/challenge.ts';
+import { leadersIn, ledByA } from '../../lib/chapter/goals.ts';
 
 const leadOneTerm = (count: number) => (world: World) => {
   const terms = leadersIn(world).map(({ currentTerm }) => currentTerm);

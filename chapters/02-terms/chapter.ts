@@ -1,8 +1,8 @@
 // Chapter 2 as the tools see it.
 
 import { termsNeverDecrease } from '../../lib/checks/election-properties.ts';
-import { gradedBy } from '../../lib/scenario/rubric.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { gradedBy } from '../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { addedTo } from '../revisions.ts';
 import { challenges } from './challenges.ts';
 import { hints } from './hints.ts';

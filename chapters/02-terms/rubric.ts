@@ -13,8 +13,8 @@ import {
 import { newerTermIsTold } from '../../lib/checks/pre-vote-properties.ts';
 import { oldRepliesDoNoHarm } from '../../lib/checks/reply-properties.ts';
 import { departure, unsafe } from '../../lib/checks/stakes.ts';
-import type { Feature } from '../../lib/scenario/rubric.ts';
-import { rubricOf } from '../../lib/scenario/rubric.ts';
+import type { Feature } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import { leaderCrashes, oldLeader, scatteredTerms } from '../../lib/trials/elections.ts';
 import { lateHeartbeats } from '../../lib/trials/late-rejections.ts';
 import { rubric as before } from '../01-roles/rubric.ts';

@@ -1,6 +1,6 @@
 // The recorded runs of chapter 2.
 
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { leaderIsReplaced, oldLeaderReturns } from '../01-roles/scenarios.ts';
 
 const newerTermWins: Scenario = {

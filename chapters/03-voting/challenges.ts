@@ -2,9 +2,9 @@
 
 import { electionSafety } from '../../lib/checks/election-properties.ts';
 import type { World } from '../../lib/cluster/world.ts';
-import type { Challenge, Goal } from '../../lib/scenario/challenge.ts';
-import { justNow, leadersIn } from '../../lib/scenario/goals.ts';
-import { anElection } from '../../lib/scenario/needs.ts';
+import type { Challenge, Goal } from '../../lib/chapter/challenge.ts';
+import { justNow, leadersIn } from '../../lib/chapter/goals.ts';
+import { anElection } from '../../lib/chapter/needs.ts';
 
 const someoneLeads = (world: World) => leadersIn(world).length > 0;
 

@@ -1,7 +1,7 @@
 // The elections of chapter 3. Later chapters run them again with their own rules.
 
 import { fieldOf, leaderOfTerm } from '../../lib/cluster/questions.ts';
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { duplicateVote, lateVote, staleCandidate } from './stray-votes.ts';
 
 const cleanElection: Scenario = {

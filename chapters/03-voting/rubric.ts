@@ -17,8 +17,8 @@ import {
 } from '../../lib/checks/message-properties.ts';
 import { departure, guarantee, unsafe } from '../../lib/checks/stakes.ts';
 import { leadersAreElected, voteCountsOnce } from '../../lib/checks/vote-properties.ts';
-import type { Feature } from '../../lib/scenario/rubric.ts';
-import { rubricOf } from '../../lib/scenario/rubric.ts';
+import type { Feature } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import { evenSplit, majorityElects } from '../../lib/trials/elections.ts';
 import { rivals } from '../../lib/trials/rivals.ts';
 import { steadyLeader } from '../../lib/trials/steady.ts';

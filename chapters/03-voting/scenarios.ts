@@ -1,7 +1,7 @@
 // The recorded runs of chapter 3.
 
 import { leaderOfTerm, noNode } from '../../lib/cluster/questions.ts';
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { elections } from './elections.ts';
 
 const splitVote: Scenario = {

@@ -1,7 +1,7 @@
 // Elections of chapter 3 in which a vote, or a request for one, arrives late or twice.
 
 import { fieldOf, leaderOfTerm, noNode } from '../../lib/cluster/questions.ts';
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 
 export const staleCandidate: Scenario = {
   name: 'stale-candidate',

@@ -1,7 +1,7 @@
 // The challenges of chapter 4.
 
 import { stateMachineSafety } from '../../lib/checks/log-properties.ts';
-import type { Challenge } from '../../lib/scenario/challenge.ts';
+import type { Challenge } from '../../lib/chapter/challenge.ts';
 import {
   applying,
   commitsOwnEntry,
@@ -9,7 +9,7 @@ import {
   leadersIn,
   ledByA,
   storing,
-} from '../../lib/scenario/goals.ts';
+} from '../../lib/chapter/goals.ts';
 import {
   aLaterLeader,
   aLeader,
@@ -17,7 +17,7 @@ import {
   aNodeLeftOut,
   everyLogInStep,
   running,
-} from '../../lib/scenario/needs.ts';
+} from '../../lib/chapter/needs.ts';
 
 const firstCommand: Challenge = {
   name: 'first-command',

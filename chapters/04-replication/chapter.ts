@@ -7,8 +7,8 @@ import {
   logMatching,
   stateMachineSafety,
 } from '../../lib/checks/log-properties.ts';
-import { gradedBy } from '../../lib/scenario/rubric.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { gradedBy } from '../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { chapter as voting } from '../03-voting/chapter.ts';
 import { addedTo } from '../revisions.ts';
 import { replication } from './replication.ts';

@@ -51,8 +51,8 @@ import {
 } from '../../lib/checks/heartbeat-properties.ts';
 import { exchangesEnd, nextIndexIsAnIndex } from '../../lib/checks/reply-properties.ts';
 import { departure, difference, guarantee, unsafe } from '../../lib/checks/stakes.ts';
-import type { Feature } from '../../lib/scenario/rubric.ts';
-import { rubricOf } from '../../lib/scenario/rubric.ts';
+import type { Feature } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import { lateRejections, sentTooFarBack } from '../../lib/trials/late-rejections.ts';
 import { longerButOlder, replicates, successor } from '../../lib/trials/logs.ts';
 import { oldTail } from '../../lib/trials/old-tail.ts';

@@ -1,6 +1,6 @@
 // The recorded runs of chapter 4.
 
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { conflict, neverCatchesUp } from './scenarios/broken.ts';
 import { countingCopies, entryBefore } from './scenarios/checks.ts';
 import { farBehind, oneEntry, overtaken, pastNine } from './scenarios/entries.ts';

@@ -1,7 +1,7 @@
 // The challenges of chapter 5.
 
 import { logOf } from '../../lib/node/log.ts';
-import type { Challenge } from '../../lib/scenario/challenge.ts';
+import type { Challenge } from '../../lib/chapter/challenge.ts';
 import {
   commitsOwnEntry,
   justNow,
@@ -10,8 +10,8 @@ import {
   ownCommits,
   stores,
   storing,
-} from '../../lib/scenario/goals.ts';
-import { aConflict, aLeader, anOverwrite, noCopyOutOfReach } from '../../lib/scenario/needs.ts';
+} from '../../lib/chapter/goals.ts';
+import { aConflict, aLeader, anOverwrite, noCopyOutOfReach } from '../../lib/chapter/needs.ts';
 
 const vanishingWrite: Challenge = {
   name: 'vanishing-write',

@@ -1,8 +1,8 @@
 // How chapter 5 is graded.
 
 import { commitNeedsOwnTerm } from '../../lib/checks/leader-properties.ts';
-import type { Feature } from '../../lib/scenario/rubric.ts';
-import { rubricOf } from '../../lib/scenario/rubric.ts';
+import type { Feature } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import { bursts } from '../../lib/trials/bursts.ts';
 import { repairsLogs } from '../../lib/trials/logs.ts';
 import { smallRepairs } from '../../lib/trials/small-cases.ts';

@@ -1,6 +1,6 @@
 // The recorded runs of chapter 5.
 
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { cutOffLeader } from './scenarios/cut-off.ts';
 import { figure7, figure7OneByOne } from './scenarios/figure-7.ts';
 import { figure8 } from './scenarios/figure-8.ts';

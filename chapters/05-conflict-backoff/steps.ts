@@ -5,7 +5,7 @@ import type { Run } from '../../lib/cluster/run.ts';
 import { sends, timeOut } from '../../lib/exercise/step-runs.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
-import type { ExerciseStep } from '../../lib/scenario/scenario.ts';
+import type { ExerciseStep } from '../../lib/chapter/scenario.ts';
 import { elect } from '../04-replication/scenarios/elect.ts';
 
 /** A cluster whose logs have entries of these terms. */

@@ -6,15 +6,15 @@ import { islandsOf } from '../../lib/cluster/world.ts';
 import { noOp } from '../../lib/node/key-value.ts';
 import type { Entry } from '../../lib/node/log.ts';
 import { Log } from '../../lib/node/log.ts';
-import type { Challenge } from '../../lib/scenario/challenge.ts';
-import { applying, justNow, leadersIn, ledByA, stores, storing } from '../../lib/scenario/goals.ts';
+import type { Challenge } from '../../lib/chapter/challenge.ts';
+import { applying, justNow, leadersIn, ledByA, stores, storing } from '../../lib/chapter/goals.ts';
 import {
   aCommit,
   aLeaderWith,
   aMajorityWith,
   anOverwrite,
   aRivalCommit,
-} from '../../lib/scenario/needs.ts';
+} from '../../lib/chapter/needs.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E'];
 

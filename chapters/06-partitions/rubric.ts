@@ -3,8 +3,8 @@
 import { lostEntry } from '../../lib/checks/harms.ts';
 import { commitNeedsOwnTerm } from '../../lib/checks/leader-properties.ts';
 import { unsafe } from '../../lib/checks/stakes.ts';
-import type { Feature } from '../../lib/scenario/rubric.ts';
-import { rubricOf } from '../../lib/scenario/rubric.ts';
+import type { Feature } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import { deafLeader } from '../../lib/trials/cut-off.ts';
 import { inheritedEntries } from '../../lib/trials/logs.ts';
 import { rubric as before } from '../05-conflict-backoff/rubric.ts';

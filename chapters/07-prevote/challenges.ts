@@ -2,8 +2,8 @@
 
 import type { Step } from '../../lib/cluster/step.ts';
 import type { World } from '../../lib/cluster/world.ts';
-import type { Challenge } from '../../lib/scenario/challenge.ts';
-import { startAfter } from '../../lib/scenario/start.ts';
+import type { Challenge } from '../../lib/chapter/challenge.ts';
+import { startAfter } from '../../lib/chapter/start.ts';
 import { preVote } from './prevote.ts';
 import { ledByA } from './scenarios/lead.ts';
 

@@ -10,8 +10,8 @@ import {
   stalePreVotesAreRefused,
 } from '../../lib/checks/pre-vote-properties.ts';
 import { departure, difference } from '../../lib/checks/stakes.ts';
-import type { Feature } from '../../lib/scenario/rubric.ts';
-import { rubricOf } from '../../lib/scenario/rubric.ts';
+import type { Feature } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import { quietReturn } from '../../lib/trials/cut-off.ts';
 import { rubric as before } from '../06-partitions/rubric.ts';
 

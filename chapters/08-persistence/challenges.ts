@@ -4,8 +4,8 @@ import { electionSafety } from '../../lib/checks/election-properties.ts';
 import { stateMachineSafety } from '../../lib/checks/log-properties.ts';
 import type { Step } from '../../lib/cluster/step.ts';
 import { logOf } from '../../lib/node/log.ts';
-import type { Challenge, Goal } from '../../lib/scenario/challenge.ts';
-import { leadersIn, ownCommits } from '../../lib/scenario/goals.ts';
+import type { Challenge, Goal } from '../../lib/chapter/challenge.ts';
+import { leadersIn, ownCommits } from '../../lib/chapter/goals.ts';
 import { ledByA } from '../07-prevote/scenarios/lead.ts';
 
 const nodes = ['A', 'B', 'C'];

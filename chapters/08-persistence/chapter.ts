@@ -1,7 +1,7 @@
 // Chapter 8 as the tools see it.
 
-import { gradedBy } from '../../lib/scenario/rubric.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { gradedBy } from '../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { chapter as preVote } from '../07-prevote/chapter.ts';
 import { addedTo } from '../revisions.ts';
 import { challenges } from './challenges.ts';

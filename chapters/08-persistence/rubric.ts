@@ -14,8 +14,8 @@ import {
   writtenBeforeSaid,
 } from '../../lib/checks/persistence-properties.ts';
 import { departure, unsafe } from '../../lib/checks/stakes.ts';
-import type { Feature } from '../../lib/scenario/rubric.ts';
-import { rubricOf } from '../../lib/scenario/rubric.ts';
+import type { Feature } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import { powerFailure } from '../../lib/trials/restarts.ts';
 import { stormsWithRestarts } from '../../lib/trials/survive-storms.ts';
 import { rubric as before } from '../07-prevote/rubric.ts';

@@ -1,6 +1,6 @@
 // The recorded runs of chapter 8.
 
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { betweenTwoWrites, replyAfterWrite, replyTooEarly } from './scenarios/logs.ts';
 import { executedTwice, wholeCluster } from './scenarios/restarts.ts';
 import { leaderRestarts, ownVote, termWithoutVote, voteRemembered } from './scenarios/votes.ts';

@@ -3,10 +3,10 @@
 import type { Run } from '../../lib/cluster/run.ts';
 import type { Step } from '../../lib/cluster/step.ts';
 import type { NodeState } from '../../lib/node/contract.ts';
-import type { Challenge, Goal } from '../../lib/scenario/challenge.ts';
-import type { Need } from '../../lib/scenario/needs.ts';
-import { aLeaderBehind, aLeaderWith, anOldLeaderBehind } from '../../lib/scenario/needs.ts';
-import { startAfter } from '../../lib/scenario/start.ts';
+import type { Challenge, Goal } from '../../lib/chapter/challenge.ts';
+import type { Need } from '../../lib/chapter/needs.ts';
+import { aLeaderBehind, aLeaderWith, anOldLeaderBehind } from '../../lib/chapter/needs.ts';
+import { startAfter } from '../../lib/chapter/start.ts';
 import { applied, confirms } from '../08-persistence/challenges.ts';
 import { lead, loseContact } from '../08-persistence/scenarios/lead.ts';
 import { clients } from './clients.ts';

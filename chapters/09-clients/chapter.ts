@@ -1,8 +1,8 @@
 // Chapter 9 as the tools see it.
 
 import { linearizability } from '../../lib/checks/client-properties.ts';
-import { gradedBy } from '../../lib/scenario/rubric.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { gradedBy } from '../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { chapter as persistence } from '../08-persistence/chapter.ts';
 import { addedTo } from '../revisions.ts';
 import { clients } from './clients.ts';

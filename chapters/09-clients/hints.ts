@@ -1,6 +1,6 @@
 // Hints for the exercise of chapter 9: three for each rule, from a question to nearly the answer.
 
-import type { Hints } from '../../lib/scenario/scenario.ts';
+import type { Hints } from '../../lib/chapter/scenario.ts';
 
 export const hints: Hints = {
   'append-command': [

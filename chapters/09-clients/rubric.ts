@@ -9,8 +9,8 @@ import {
 import { staleRead, wrongAnswer } from '../../lib/checks/harms.ts';
 import { readsAreConfirmed } from '../../lib/checks/read-properties.ts';
 import { guarantee, unsafe } from '../../lib/checks/stakes.ts';
-import type { Feature } from '../../lib/scenario/rubric.ts';
-import { rubricOf } from '../../lib/scenario/rubric.ts';
+import type { Feature } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import { exactlyOnce, readsAtOldLeader, retries, usesLeases } from '../../lib/trials/clients.ts';
 import { readsAfterElection } from '../../lib/trials/re-election.ts';
 import { stormsWithClients } from '../../lib/trials/survive-storms.ts';

@@ -1,6 +1,6 @@
 // The recorded runs of chapter 9.
 
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { fullReplay } from './scenarios/broken.ts';
 import { noLeaseYet, readByLease, slowClock } from './scenarios/leases.ts';
 import { firstCommit, readTooEarly } from './scenarios/new-leader.ts';

@@ -4,7 +4,7 @@ import type { Run } from '../../lib/cluster/run.ts';
 import { electA, resultsIn } from '../../lib/exercise/step-runs.ts';
 import type { ClientCommand } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
-import type { ExerciseStep } from '../../lib/scenario/scenario.ts';
+import type { ExerciseStep } from '../../lib/chapter/scenario.ts';
 import { readByAnn, setByAnn } from './scenarios/requests.ts';
 
 const nodes = ['A', 'B', 'C'];

@@ -1,8 +1,8 @@
 // The challenges of chapter 10.
 
-import type { Challenge } from '../../lib/scenario/challenge.ts';
-import { anOldSnapshot } from '../../lib/scenario/needs.ts';
-import { startAfter } from '../../lib/scenario/start.ts';
+import type { Challenge } from '../../lib/chapter/challenge.ts';
+import { anOldSnapshot } from '../../lib/chapter/needs.ts';
+import { startAfter } from '../../lib/chapter/start.ts';
 import { lostWrite } from '../08-persistence/challenges.ts';
 import { lead, loseContact } from '../08-persistence/scenarios/lead.ts';
 import { xOf } from '../09-clients/challenges.ts';

@@ -12,8 +12,8 @@ import {
   snapshotsReplaceConflicts,
 } from '../../lib/checks/snapshot-properties.ts';
 import { departure, difference, unsafe } from '../../lib/checks/stakes.ts';
-import type { Feature } from '../../lib/scenario/rubric.ts';
-import { rubricOf } from '../../lib/scenario/rubric.ts';
+import type { Feature } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import { interrupted, leftBehind, shortLogs, unheard } from '../../lib/trials/falling-behind.ts';
 import {
   lateSnapshots,

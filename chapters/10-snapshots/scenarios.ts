@@ -1,6 +1,6 @@
 // The recorded runs of chapter 10.
 
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { nobodyTakesOver } from './scenarios/broken.ts';
 import {
   emptyLog,

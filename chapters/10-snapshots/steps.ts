@@ -3,7 +3,7 @@
 import type { Run } from '../../lib/cluster/run.ts';
 import { electA, sends, timeOut } from '../../lib/exercise/step-runs.ts';
 import { logOf } from '../../lib/node/log.ts';
-import type { ExerciseStep } from '../../lib/scenario/scenario.ts';
+import type { ExerciseStep } from '../../lib/chapter/scenario.ts';
 
 const nodes = ['A', 'B', 'C'];
 

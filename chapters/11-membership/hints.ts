@@ -1,6 +1,6 @@
 // Help with the exercise of chapter 11: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../lib/scenario/scenario.ts';
+import type { Hints } from '../../lib/chapter/scenario.ts';
 
 export const hints: Hints = {
   'change-one': [

@@ -22,8 +22,8 @@ import {
   successorIsVoter,
   transferKeepsDeadline,
 } from '../../lib/checks/transfer-properties.ts';
-import type { Feature } from '../../lib/scenario/rubric.ts';
-import { rubricOf } from '../../lib/scenario/rubric.ts';
+import type { Feature } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import { leaseWithLearners, usesLeases } from '../../lib/trials/clients.ts';
 import { constantChanges } from '../../lib/trials/constant-changes.ts';
 import { shortLogs } from '../../lib/trials/falling-behind.ts';

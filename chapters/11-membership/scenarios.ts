@@ -1,6 +1,6 @@
 // The recorded runs of chapter 11.
 
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import {
   changedAtOnce,
   jointConsensus,

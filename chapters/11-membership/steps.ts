@@ -3,7 +3,7 @@
 import type { Run } from '../../lib/cluster/run.ts';
 import { electA, timeOut } from '../../lib/exercise/step-runs.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
-import type { ExerciseStep } from '../../lib/scenario/scenario.ts';
+import type { ExerciseStep } from '../../lib/chapter/scenario.ts';
 import { foundedBy } from './state.ts';
 
 const founders = ['A', 'B', 'C'];

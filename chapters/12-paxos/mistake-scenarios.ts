@@ -1,7 +1,7 @@
 // Runs in which Paxos lacks one of its safeguards, so that two values are chosen.
 
 import { yes } from '../../lib/cluster/questions.ts';
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { nodes, start } from './start.ts';
 
 const twoValues: Scenario['outcome'] = {

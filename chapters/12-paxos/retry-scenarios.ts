@@ -1,7 +1,7 @@
 // Runs in which a proposer gets no majority in time, and tries again in a new term.
 
 import { no, yes } from '../../lib/cluster/questions.ts';
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { nodes, start } from './start.ts';
 
 export const duel: Scenario = {

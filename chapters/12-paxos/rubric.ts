@@ -3,8 +3,8 @@
 import { electionSafety, termIsKept } from '../../lib/checks/election-properties.ts';
 import { twoLeaders } from '../../lib/checks/harms.ts';
 import { guarantee, unsafe } from '../../lib/checks/stakes.ts';
-import type { Feature } from '../../lib/scenario/rubric.ts';
-import { rubricOf } from '../../lib/scenario/rubric.ts';
+import type { Feature } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import { rough } from '../../lib/trials/rough.ts';
 import { roundsOfFive, roundsOfThree } from '../../lib/trials/rounds.ts';
 import { promisesOnDisk } from '../08-persistence/rubric.ts';

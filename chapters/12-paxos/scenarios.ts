@@ -1,7 +1,7 @@
 // The recorded runs of chapter 12.
 
 import { yes } from '../../lib/cluster/questions.ts';
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { noPromises, promiseForgotten } from './mistake-scenarios.ts';
 import { duel, lateReplies } from './retry-scenarios.ts';
 import { nodes, start } from './start.ts';

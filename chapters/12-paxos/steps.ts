@@ -1,7 +1,7 @@
 // The steps of chapter 12's exercise.
 
 import { sends, timeOut } from '../../lib/exercise/step-runs.ts';
-import type { ExerciseStep } from '../../lib/scenario/scenario.ts';
+import type { ExerciseStep } from '../../lib/chapter/scenario.ts';
 
 const nodes = ['A', 'B', 'C'];
 

@@ -1,8 +1,8 @@
 // The recorded runs of chapter 13.
 
 import { no } from '../../lib/cluster/questions.ts';
-import type { Scenario } from '../../lib/scenario/scenario.ts';
-import { startAfter } from '../../lib/scenario/start.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
+import { startAfter } from '../../lib/chapter/start.ts';
 import { elect } from '../08-persistence/scenarios/lead.ts';
 import { database } from './database.ts';
 

@@ -1,8 +1,8 @@
 // Runs that only the tests need: long logs, large snapshots, and rules that no run of chapter 13 is about.
 
 import { Log } from '../../lib/node/log.ts';
-import type { Scenario } from '../../lib/scenario/scenario.ts';
-import { startAfter } from '../../lib/scenario/start.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
+import { startAfter } from '../../lib/chapter/start.ts';
 import { elect, loseContact } from '../08-persistence/scenarios/lead.ts';
 import { foundedBy } from '../11-membership/state.ts';
 import { compactAfter, database } from './database.ts';

@@ -1,10 +1,10 @@
 // The challenges of chapter 14.
 
 import type { Step } from '../../lib/cluster/step.ts';
-import type { Challenge } from '../../lib/scenario/challenge.ts';
-import { applying, leadersIn } from '../../lib/scenario/goals.ts';
-import { aLeaderOfAnyVoters, aLeaderWithout } from '../../lib/scenario/needs.ts';
-import { has } from '../../lib/scenario/prospects.ts';
+import type { Challenge } from '../../lib/chapter/challenge.ts';
+import { applying, leadersIn } from '../../lib/chapter/goals.ts';
+import { aLeaderOfAnyVoters, aLeaderWithout } from '../../lib/chapter/needs.ts';
+import { has } from '../../lib/chapter/prospects.ts';
 import { ledByA } from '../11-membership/scenarios/lead.ts';
 import { afterLostDisk, three } from './disk-scenarios.ts';
 

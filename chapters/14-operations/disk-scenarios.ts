@@ -3,7 +3,7 @@
 import { leaderCompleteness } from '../../lib/checks/log-properties.ts';
 import { leaderOfTerm } from '../../lib/cluster/questions.ts';
 import type { Run } from '../../lib/cluster/run.ts';
-import type { Scenario } from '../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
 import { loseContact } from '../08-persistence/scenarios/lead.ts';
 import { ledByA } from '../11-membership/scenarios/lead.ts';
 

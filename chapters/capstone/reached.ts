@@ -1,10 +1,10 @@
 // How far a capstone gets: which failure holds back the later milestones, and which one to look at first.
 
 import { safetyTest, testsOf } from '../../lib/grader/results.ts';
-import type { Unscored } from '../../lib/report/manifest.ts';
-import type { Report } from '../../lib/report/report.ts';
-import { counts } from '../../lib/report/report.ts';
-import type { Assignment } from '../../lib/scenario/assignment.ts';
+import type { Unscored } from '../../lib/grader/report/manifest.ts';
+import type { Report } from '../../lib/grader/report/report.ts';
+import { counts } from '../../lib/grader/report/report.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
 
 type Results = readonly Unscored[];
 

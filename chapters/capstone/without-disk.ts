@@ -1,8 +1,8 @@
 // The first four milestones, in which no node restarts. A node that is graded by Figure 2 goes through their runs, too.
 
-import type { Assignment } from '../../lib/scenario/assignment.ts';
-import { gradedBy, rubricOf } from '../../lib/scenario/rubric.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
+import { gradedBy, rubricOf } from '../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { majorityElects } from '../../lib/trials/elections.ts';
 import { repairsLogs, replicates, successor } from '../../lib/trials/logs.ts';
 import { chapter as voting } from '../03-voting/chapter.ts';

@@ -5,11 +5,11 @@ import { Run } from '../../lib/cluster/run.ts';
 import type { Act } from '../../lib/cluster/step.ts';
 import type { World } from '../../lib/cluster/world.ts';
 import { worldOf } from '../../lib/cluster/world.ts';
-import type { Exchange } from '../../lib/moment/clients.ts';
-import type { Moment } from '../../lib/moment/moment.ts';
-import { firstMoment, nextMoment } from '../../lib/moment/moment.ts';
-import { reachOf, runningIn } from '../../lib/moment/reach.ts';
-import { isRoutine } from '../../lib/narrator/messages.ts';
+import type { Exchange } from '../../lib/story/moment/clients.ts';
+import type { Moment } from '../../lib/story/moment/moment.ts';
+import { firstMoment, nextMoment } from '../../lib/story/moment/moment.ts';
+import { reachOf, runningIn } from '../../lib/story/moment/reach.ts';
+import { isRoutine } from '../../lib/story/narrator/messages.ts';
 import type { Message, NodeId, RaftNode } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
 

@@ -3,7 +3,7 @@
 import type { Act } from '../../lib/cluster/step.ts';
 import type { World } from '../../lib/cluster/world.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
-import type { Topics } from '../../lib/picture/topics.ts';
+import type { Topics } from '../../lib/story/picture/topics.ts';
 import type { Setup } from './play.ts';
 import { Play } from './play.ts';
 

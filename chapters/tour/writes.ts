@@ -1,6 +1,6 @@
 // The later stops of the tour: when a write is safe, and the three ways in which it could still get lost.
 
-import { gistOf } from '../../lib/narrator/messages.ts';
+import { gistOf } from '../../lib/story/narrator/messages.ts';
 import type { Message, RaftNode } from '../../lib/node/contract.ts';
 import { list } from '../../lib/trace/words.ts';
 import { elect, five, timeOut, write, writeTo } from './choices.ts';

@@ -1,7 +1,7 @@
 // The gaps of a chapter's exercise: which rules a student writes, and which of them still hold a todo.
 
 import type { RuleInfo } from '../rules/rule.ts';
-import type { Chapter, Hint } from '../scenario/scenario.ts';
+import type { Chapter, Hint } from '../chapter/scenario.ts';
 
 /** A rule that the exercise leaves to the student, and what helps with it. */
 export interface Gap {

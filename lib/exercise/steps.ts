@@ -3,7 +3,7 @@
 import { Run } from '../cluster/run.ts';
 import type { Act } from '../cluster/step.ts';
 import type { RaftNode } from '../node/contract.ts';
-import type { Chapter, ExerciseStep } from '../scenario/scenario.ts';
+import type { Chapter, ExerciseStep } from '../chapter/scenario.ts';
 import { importsFinished, listsRules, todosIn } from './gaps.ts';
 
 export interface TriedStep {

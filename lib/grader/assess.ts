@@ -2,10 +2,10 @@
 // all grade through this.
 
 import type { RaftNode } from '../node/contract.ts';
-import type { Unscored } from '../report/manifest.ts';
+import type { Unscored } from './report/manifest.ts';
 import { byRule } from '../rules/by-rule.ts';
-import { JsonNode } from '../sandbox/json-node.ts';
-import type { Assignment } from '../scenario/assignment.ts';
+import { JsonNode } from './sandbox/json-node.ts';
+import type { Assignment } from '../chapter/assignment.ts';
 import type { Explanation } from './explain.ts';
 import { explain } from './explain.ts';
 import type { Options as Judging, Verdict } from './judge-by-rubric.ts';

@@ -6,7 +6,7 @@ import type { Run } from '../cluster/run.ts';
 import type { Step } from '../cluster/step.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
-import type { Assignment } from '../scenario/assignment.ts';
+import type { Assignment } from '../chapter/assignment.ts';
 import { leaderWithinMs, waitFor } from '../trials/expectations.ts';
 import type { Trial } from '../trials/trial.ts';
 import { miss, Missed, others } from '../trials/trial.ts';

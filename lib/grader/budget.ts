@@ -2,7 +2,7 @@
 
 import type { NodeEvent, NodeState, RaftNode } from '../node/contract.ts';
 import type { ByRule } from '../rules/by-rule.ts';
-import { ContractError, LimitError } from '../sandbox/errors.ts';
+import { ContractError, LimitError } from './sandbox/errors.ts';
 
 /** A step of a submission counts as one, and as one more for each this many characters of JSON that it is given. */
 const charactersPerStep = 4000;

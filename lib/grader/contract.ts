@@ -2,12 +2,12 @@
 // something that is no state or effect, gets one sentence that says what to change.
 
 import { closest, distance } from 'fastest-levenshtein';
-import { contractFields, ofLeaders } from '../blame/fields.ts';
+import { contractFields, ofLeaders } from './blame/fields.ts';
 import { GapError } from '../exercise/todo.ts';
 import type { Effect, Message, NodeId, NodeState, RaftNode } from '../node/contract.ts';
 import { publicPart } from '../node/contract.ts';
-import { ContractError, LimitError } from '../sandbox/errors.ts';
-import type { Chapter } from '../scenario/scenario.ts';
+import { ContractError, LimitError } from './sandbox/errors.ts';
+import type { Chapter } from '../chapter/scenario.ts';
 import { FirstIndex } from './first-index.ts';
 import { Lacking } from './lacking.ts';
 import { isTexts, say, Shapes } from './shapes.ts';

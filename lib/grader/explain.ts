@@ -1,13 +1,13 @@
 // Picks the failure that a student should look at first, shortens its run, and finds its cause.
 
-import { causeOf } from '../blame/cause.ts';
-import type { Cause, Evidence } from '../blame/evidence.ts';
-import { bySwapping } from '../blame/swap.ts';
+import { causeOf } from './blame/cause.ts';
+import type { Cause, Evidence } from './blame/evidence.ts';
+import { bySwapping } from './blame/swap.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { ByRule } from '../rules/by-rule.ts';
 import { byRule } from '../rules/by-rule.ts';
-import type { Assignment } from '../scenario/assignment.ts';
-import { startingFrom } from '../scenario/start.ts';
+import type { Assignment } from '../chapter/assignment.ts';
+import { startingFrom } from '../chapter/start.ts';
 import { runActs, shorten } from '../search/shorten.ts';
 import { actsUntilRepeat, shortenMiss } from '../search/shorten-miss.ts';
 import { expect, Missed, missedIn, startOf } from '../trials/trial.ts';

@@ -1,8 +1,8 @@
 // What the trace of a failure keeps for its walkthrough: what is at stake, and what the grader has found at which step.
 
-import type { Cause } from '../blame/evidence.ts';
+import type { Cause } from './blame/evidence.ts';
 import { harmRunOf } from '../checks/stakes.ts';
-import type { Assignment } from '../scenario/assignment.ts';
+import type { Assignment } from '../chapter/assignment.ts';
 import type { TraceHeader } from '../trace/trace.ts';
 import { hasHarmRun } from './harm-runs.ts';
 import type { Failure } from './judge-by-rubric.ts';

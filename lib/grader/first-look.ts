@@ -1,8 +1,8 @@
 // The first stage of an answer for somebody who waits: only the small cases and the shortest runs, up to the first failure. Most mistakes show in them.
 // They are among the runs of the whole grading, so a node that fails here fails there. Points cannot be known from them.
 
-import type { Unscored } from '../report/manifest.ts';
-import type { Assignment } from '../scenario/assignment.ts';
+import type { Unscored } from './report/manifest.ts';
+import type { Assignment } from '../chapter/assignment.ts';
 import type { Verdict } from './judge-by-rubric.ts';
 import type { Plan } from './plans.ts';
 import { plansOf } from './plans.ts';

@@ -2,7 +2,7 @@
 
 import type { Check } from '../checks/stakes.ts';
 import { harmRunOf } from '../checks/stakes.ts';
-import type { Assignment } from '../scenario/assignment.ts';
+import type { Assignment } from '../chapter/assignment.ts';
 
 /** By a rule that stands for a feature: the runs that show it, although nodes without it have to pass their checks, too. */
 const runsWith: Readonly<Record<string, readonly string[]>> = {

@@ -4,7 +4,7 @@ import type { Violation } from '../checks/property.ts';
 import type { Check, Stake } from '../checks/stakes.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
 import type { RaftNode } from '../node/contract.ts';
-import type { Assignment } from '../scenario/assignment.ts';
+import type { Assignment } from '../chapter/assignment.ts';
 import type { Schedule } from '../search/shorten.ts';
 import type { Expectation, ShortRun, Trial } from '../trials/trial.ts';
 import { Missed } from '../trials/trial.ts';

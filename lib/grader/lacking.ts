@@ -1,7 +1,7 @@
 // Notices fields that checks read, and that a node lacks or keeps under another name. Not every run needs every field, so this
 // matters only once the node fails: then it is told the field, because the checks may have misread it.
 
-import { isRecord } from '../blame/fields.ts';
+import { isRecord } from './blame/fields.ts';
 import { messagesIn } from '../checks/effects.ts';
 import { requestIn } from '../checks/linearizability/operation.ts';
 import { field, isPreVote, termOf } from '../checks/steps.ts';

@@ -7,10 +7,10 @@ import { Run } from '../cluster/run.ts';
 import type { Act } from '../cluster/step.ts';
 import { sameContent } from '../node/canonical.ts';
 import type { RaftNode } from '../node/contract.ts';
-import type { Assignment } from '../scenario/assignment.ts';
-import type { Chapter, Scenario } from '../scenario/scenario.ts';
-import { allScenarios, record } from '../scenario/scenario.ts';
-import { isOnDisk, startingFrom } from '../scenario/start.ts';
+import type { Assignment } from '../chapter/assignment.ts';
+import type { Chapter, Scenario } from '../chapter/scenario.ts';
+import { allScenarios, record } from '../chapter/scenario.ts';
+import { isOnDisk, startingFrom } from '../chapter/start.ts';
 import type { Schedule } from '../search/shorten.ts';
 import type { Abilities, ShortRun, Trial } from '../trials/trial.ts';
 

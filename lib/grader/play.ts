@@ -9,8 +9,8 @@ import type { Run } from '../cluster/run.ts';
 import { nodeError, nodeStepOf } from '../cluster/run.ts';
 import type { Act } from '../cluster/step.ts';
 import type { RaftNode } from '../node/contract.ts';
-import type { Rubric } from '../scenario/rubric.ts';
-import { startingFrom } from '../scenario/start.ts';
+import type { Rubric } from '../chapter/rubric.ts';
+import { startingFrom } from '../chapter/start.ts';
 import { endless, maxSteps, Missed, startOf } from '../trials/trial.ts';
 import type { Plan } from './plans.ts';
 

@@ -1,8 +1,8 @@
 // Turns a verdict into one result for each test: the goals, `paper`, and `safety`. docs/grader.md explains the rules.
 
 import type { RaftNode } from '../node/contract.ts';
-import type { Unscored } from '../report/manifest.ts';
-import type { Assignment } from '../scenario/assignment.ts';
+import type { Unscored } from './report/manifest.ts';
+import type { Assignment } from '../chapter/assignment.ts';
 import type { Trial } from '../trials/trial.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
 import { codeOfCheck, codeOfGoal } from './checks-code.ts';

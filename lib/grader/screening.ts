@@ -2,7 +2,7 @@
 // wrong, so its verdict is the same however far that thread gets.
 
 import type { RaftNode } from '../node/contract.ts';
-import type { Assignment } from '../scenario/assignment.ts';
+import type { Assignment } from '../chapter/assignment.ts';
 import { ContractKeeper } from './contract.ts';
 import { plansOf } from './plans.ts';
 import { checksFor, play } from './play.ts';

@@ -3,11 +3,11 @@
 import { inspect } from 'node:util';
 import type { Test } from 'tape';
 import type { RaftNode } from '../node/contract.ts';
-import type { Unscored } from '../report/manifest.ts';
-import type { Assignment } from '../scenario/assignment.ts';
-import { chapterOf } from '../scenario/assignment.ts';
-import { recordRun } from '../scenario/scenario.ts';
-import { startingFrom } from '../scenario/start.ts';
+import type { Unscored } from './report/manifest.ts';
+import type { Assignment } from '../chapter/assignment.ts';
+import { chapterOf } from '../chapter/assignment.ts';
+import { recordRun } from '../chapter/scenario.ts';
+import { startingFrom } from '../chapter/start.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Define, Failed, Ran } from './harness.ts';
 import { runTests } from './harness.ts';

@@ -2,8 +2,8 @@
 
 import { describeViolation } from '../checks/property.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
-import type { Rubric } from '../scenario/rubric.ts';
-import { safetyOf } from '../scenario/rubric.ts';
+import type { Rubric } from '../chapter/rubric.ts';
+import { safetyOf } from '../chapter/rubric.ts';
 import { endless } from '../trials/trial.ts';
 import { WaitingRun } from './waiting-run.ts';
 

@@ -2,9 +2,9 @@
 
 import { nodeError, Run } from '../cluster/run.ts';
 import type { RaftNode } from '../node/contract.ts';
-import type { Place } from '../sandbox/errors.ts';
-import { ThrownError } from '../sandbox/errors.ts';
-import { startingFrom } from '../scenario/start.ts';
+import type { Place } from './sandbox/errors.ts';
+import { ThrownError } from './sandbox/errors.ts';
+import { startingFrom } from '../chapter/start.ts';
 import type { Failure, Verdict } from './judge-by-rubric.ts';
 
 /** A node that throws when it starts has no run. */

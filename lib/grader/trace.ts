@@ -1,12 +1,12 @@
 // Records the run of a failure as a trace for the stepper.
 
-import type { Cause } from '../blame/evidence.ts';
+import type { Cause } from './blame/evidence.ts';
 import { sameContent } from '../node/canonical.ts';
 import type { RaftNode } from '../node/contract.ts';
-import type { Assignment } from '../scenario/assignment.ts';
-import { chapterOf } from '../scenario/assignment.ts';
-import { recordRun } from '../scenario/scenario.ts';
-import { startingFrom } from '../scenario/start.ts';
+import type { Assignment } from '../chapter/assignment.ts';
+import { chapterOf } from '../chapter/assignment.ts';
+import { recordRun } from '../chapter/scenario.ts';
+import { startingFrom } from '../chapter/start.ts';
 import type { Trace } from '../trace/trace.ts';
 import { ContractKeeper } from './contract.ts';
 import { findingsOf } from './findings.ts';

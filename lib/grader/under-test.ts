@@ -2,7 +2,7 @@
 
 import { describeViolation } from '../checks/property.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
-import type { Assignment } from '../scenario/assignment.ts';
+import type { Assignment } from '../chapter/assignment.ts';
 import type { Schedule } from '../search/shorten.ts';
 import { named } from '../terminal/flags.ts';
 import { plansOf } from './plans.ts';

@@ -1,7 +1,7 @@
 // Puts a failure into words: what happened, the cause, and where to read on. Together with its harm, it fits on one screen.
 
-import type { Cause } from '../blame/evidence.ts';
-import { pick } from '../blame/fields.ts';
+import type { Cause } from './blame/evidence.ts';
+import { pick } from './blame/fields.ts';
 import { messagesIn } from '../checks/effects.ts';
 import { factsOf } from '../checks/property.ts';
 import { harmRunOf } from '../checks/stakes.ts';
@@ -9,8 +9,8 @@ import { declarationOf } from '../exercise/gaps.ts';
 import type { Effect } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
 import { changedFields } from '../rules/step.ts';
-import type { Place } from '../sandbox/errors.ts';
-import type { Assignment } from '../scenario/assignment.ts';
+import type { Place } from './sandbox/errors.ts';
+import type { Assignment } from '../chapter/assignment.ts';
 import { sayEffect, sayFields, sayMessage, sayValues } from '../trace/words.ts';
 import type { Explanation } from './explain.ts';
 import { contrastOf, contrastOfParts, sayLogDifference } from './contrast.ts';

@@ -1,15 +1,15 @@
 // A challenge as a stage of the stepper, and what there is to read of it: goals, hints, and the lesson.
 
-import { attempt } from '../scenario/attempt.ts';
-import type { Challenge } from '../scenario/challenge.ts';
-import { flawOf } from '../scenario/challenge.ts';
-import { lessonFile } from '../scenario/files.ts';
-import { hintsFor } from '../scenario/hints.ts';
-import { sayMoves } from '../scenario/move-words.ts';
-import type { Prevention } from '../scenario/prevention.ts';
-import { preventionIn, sayRealOutcome } from '../scenario/prevention.ts';
-import type { Chapter } from '../scenario/scenario.ts';
-import { findingOf } from '../scenario/win.ts';
+import { attempt } from '../chapter/game/attempt.ts';
+import type { Challenge } from '../chapter/challenge.ts';
+import { flawOf } from '../chapter/challenge.ts';
+import { lessonFile } from '../chapter/files.ts';
+import { hintsFor } from '../chapter/game/hints.ts';
+import { sayMoves } from '../chapter/game/move-words.ts';
+import type { Prevention } from '../chapter/game/prevention.ts';
+import { preventionIn, sayRealOutcome } from '../chapter/game/prevention.ts';
+import type { Chapter } from '../chapter/scenario.ts';
+import { findingOf } from '../chapter/game/win.ts';
 import { beside, styled, wrap } from '../terminal/text.ts';
 import type { Trace, TurningPoint } from '../trace/trace.ts';
 import { blocks } from '../trace/words.ts';

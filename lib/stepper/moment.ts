@@ -1,9 +1,9 @@
 // What there is to read at each moment of a run, as groups of lines. Screens and printed runs arrange the same groups.
 
-import { tell } from '../narrator/narrator.ts';
+import { tell } from '../story/narrator/narrator.ts';
 import { sameContent } from '../node/canonical.ts';
 import { blocks, contentOf, list, sayAct, sayFields, sayId, sayMessage } from '../trace/words.ts';
-import type { Chapter } from '../scenario/scenario.ts';
+import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleDescription, RuleOutcome, StepDescription } from '../trace/describe.ts';
 import { describeStep, sayChange, sayReason } from '../trace/describe.ts';
 import type { InFlight, TraceHeader } from '../trace/trace.ts';

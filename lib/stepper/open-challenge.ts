@@ -1,8 +1,8 @@
 // Opens a challenge of a chapter, after the moves that the command line names: to play on a terminal, or as plain text.
 
-import { flawOf } from '../scenario/challenge.ts';
-import { sayRealOutcome } from '../scenario/prevention.ts';
-import type { Chapter } from '../scenario/scenario.ts';
+import { flawOf } from '../chapter/challenge.ts';
+import { sayRealOutcome } from '../chapter/game/prevention.ts';
+import type { Chapter } from '../chapter/scenario.ts';
 import { named, nearestTo, UsageError } from '../terminal/flags.ts';
 import { wrap } from '../terminal/text.ts';
 import {

@@ -3,8 +3,8 @@
 import type { Command } from 'commander';
 import { quoted, typed } from '../terminal/typed.ts';
 import { mustBeReplaceable } from '../terminal/output.ts';
-import { record, allScenarios, nodeOf } from '../scenario/scenario.ts';
-import type { Chapter, Scenario } from '../scenario/scenario.ts';
+import { record, allScenarios, nodeOf } from '../chapter/scenario.ts';
+import type { Chapter, Scenario } from '../chapter/scenario.ts';
 import type { Trace } from '../trace/trace.ts';
 import { command, main, named, UsageError } from '../terminal/flags.ts';
 import { viewOf } from './keys.ts';
@@ -112,7 +112,7 @@ async function writeOutTo(
   { trace, node }: Scene,
   write: typeof writeOut,
 ): Promise<void> {
-  const { writePage } = await import('../walkthrough/write.ts');
+  const { writePage } = await import('../story/walkthrough/write.ts');
   try {
     const { length } = writePage(trace, node, file);
     write(`Wrote ${quoted(file)}, and ${length - 1} pictures beside it.\n`);

@@ -1,10 +1,10 @@
 // A recorded run, ready to be shown moment by moment.
 
-import type { Moment as Known } from '../moment/moment.ts';
-import { momentsOf } from '../moment/moment.ts';
-import { turningPointsOf } from '../narrator/turning-points.ts';
-import type { Chapter } from '../scenario/scenario.ts';
-import { nodeOf } from '../scenario/scenario.ts';
+import type { Moment as Known } from '../story/moment/moment.ts';
+import { momentsOf } from '../story/moment/moment.ts';
+import { turningPointsOf } from '../story/narrator/turning-points.ts';
+import type { Chapter } from '../chapter/scenario.ts';
+import { nodeOf } from '../chapter/scenario.ts';
 import { readable } from '../trace/readable.ts';
 import type { Disks, InFlight, Question, Trace, TraceStep, TurningPoint } from '../trace/trace.ts';
 import { disksOf, downOf, hasDisks, inFlightOf, prologueOf, statesOf } from '../trace/trace.ts';

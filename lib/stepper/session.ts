@@ -1,6 +1,6 @@
 // The keys with which the reader plays, as a pure function. All other keys only move the view.
 
-import { flawOf } from '../scenario/challenge.ts';
+import { flawOf } from '../chapter/challenge.ts';
 import { hintsIn, isWon, realStage, solutionStage } from './game.ts';
 import type { KeyWords, View } from './keys.ts';
 import { placeOf, press, quitKeys, viewOf } from './keys.ts';

@@ -4,11 +4,11 @@ import type { Powers } from '../cluster/moves.ts';
 import { allPowers, diskPowers, makeMove } from '../cluster/moves.ts';
 import type { World } from '../cluster/world.ts';
 import { worldOf } from '../cluster/world.ts';
-import type { Attempt } from '../scenario/attempt.ts';
-import type { Challenge } from '../scenario/challenge.ts';
-import { differsAt } from '../scenario/replay.ts';
-import type { Prevention } from '../scenario/prevention.ts';
-import { recordRun } from '../scenario/scenario.ts';
+import type { Attempt } from '../chapter/game/attempt.ts';
+import type { Challenge } from '../chapter/challenge.ts';
+import { differsAt } from '../chapter/replay.ts';
+import type { Prevention } from '../chapter/game/prevention.ts';
+import { recordRun } from '../chapter/scenario.ts';
 import type { Scene } from './scene.ts';
 import { sceneOf } from './scene.ts';
 

@@ -2,8 +2,8 @@
 
 import { submittedText } from '../../apps/grader/intake/imports.ts';
 import { solutionText } from '../../apps/grader/exercises.ts';
-import { DirectNode } from '../../lib/sandbox/direct-node.ts';
-import { programOf } from '../../lib/sandbox/program.ts';
+import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
+import { programOf } from '../../lib/grader/sandbox/program.ts';
 import { chapterNamed } from '../support.ts';
 
 export type Edit = readonly [correct: string, instead: string];

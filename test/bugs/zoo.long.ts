@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { root } from '../../lib/root.ts';
-import { bugFile } from '../../lib/scenario/files.ts';
+import { bugFile } from '../../lib/chapter/files.ts';
 import { graded, resultOf, resultOfVariant } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';
 import { mistakesToRegrade, rowOf, variantsToRegrade } from './results.ts';

@@ -2,10 +2,10 @@
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
-import { attempt } from '../../lib/scenario/attempt.ts';
-import { flawOf } from '../../lib/scenario/challenge.ts';
-import { preventionIn, sayRealOutcome } from '../../lib/scenario/prevention.ts';
-import { findingOf } from '../../lib/scenario/win.ts';
+import { attempt } from '../../lib/chapter/game/attempt.ts';
+import { flawOf } from '../../lib/chapter/challenge.ts';
+import { preventionIn, sayRealOutcome } from '../../lib/chapter/game/prevention.ts';
+import { findingOf } from '../../lib/chapter/game/win.ts';
 
 const all = chapters.flatMap((chapter) =>
   (chapter.challenges ?? []).map((challenge) => ({ chapter, challenge })),

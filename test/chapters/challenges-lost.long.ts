@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { randomFrom } from '../../lib/cluster/random.ts';
-import { attempt } from '../../lib/scenario/attempt.ts';
+import { attempt } from '../../lib/chapter/game/attempt.ts';
 import { games, randomGame, winFrom } from './challenges-search.ts';
 
 const count = Number(process.env.CHALLENGE_GAMES ?? 6);

@@ -1,8 +1,8 @@
 // A challenge announces its dead ends at once, and its hints fit the position.
 
 import test from 'tape';
-import { attempt } from '../../lib/scenario/attempt.ts';
-import { hintsFor } from '../../lib/scenario/hints.ts';
+import { attempt } from '../../lib/chapter/game/attempt.ts';
+import { hintsFor } from '../../lib/chapter/game/hints.ts';
 import { gameNamed, games } from './challenges-search.ts';
 
 const split = (moves) => (moves === '' ? [] : moves.split(', '));

@@ -3,8 +3,8 @@
 import { chapters } from '../../chapters/chapters.ts';
 import { makeMove, movesIn, talkOf } from '../../lib/cluster/moves.ts';
 import { worldOf } from '../../lib/cluster/world.ts';
-import { attempt } from '../../lib/scenario/attempt.ts';
-import { restOfSolution } from '../../lib/scenario/hints.ts';
+import { attempt } from '../../lib/chapter/game/attempt.ts';
+import { restOfSolution } from '../../lib/chapter/game/hints.ts';
 
 export const games = chapters.flatMap((chapter) =>
   (chapter.challenges ?? []).map((challenge) => ({ chapter, challenge })),

@@ -2,8 +2,8 @@
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
-import { attempt } from '../../lib/scenario/attempt.ts';
-import { flawOf } from '../../lib/scenario/challenge.ts';
+import { attempt } from '../../lib/chapter/game/attempt.ts';
+import { flawOf } from '../../lib/chapter/challenge.ts';
 
 const all = chapters.flatMap((chapter) =>
   (chapter.challenges ?? []).map((challenge) => ({ chapter, challenge })),

@@ -7,7 +7,7 @@ import { latestRevision } from '../../chapters/revisions.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { textOf } from '../../lib/root.ts';
 import { lacking, partName, partsOf } from '../../lib/rules/node.ts';
-import { lessonFile } from '../../lib/scenario/files.ts';
+import { lessonFile } from '../../lib/chapter/files.ts';
 import { filesOf } from '../released/files.ts';
 
 /** The rules of the chapter before that a chapter drops, or writes again from scratch. */

@@ -5,7 +5,7 @@ import { foundedBy } from '../../chapters/11-membership/state.ts';
 import { databaseAt, earlierDatabase } from '../../apps/database/limits.ts';
 import { seededTiming } from '../../lib/cluster/random.ts';
 import { Run } from '../../lib/cluster/run.ts';
-import { mustHold } from '../../lib/scenario/scenario.ts';
+import { mustHold } from '../../lib/chapter/scenario.ts';
 import { nodesNamed } from '../../lib/trials/trial.ts';
 import { chapterNamed } from '../support.ts';
 

@@ -6,7 +6,7 @@ import { needsIn } from '../../apps/grader/rule-needs.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { namesOf, parse } from '../../lib/exercise/syntax.ts';
 import { textOf } from '../../lib/root.ts';
-import { exerciseFile } from '../../lib/scenario/files.ts';
+import { exerciseFile } from '../../lib/chapter/files.ts';
 import { chapterNamed } from '../support.ts';
 
 test('each thing that a gap needs has a signature without our inner types, a sentence, and an import', (t) => {

@@ -13,10 +13,10 @@ import { fillingOf } from '../../apps/grader/exercises.ts';
 import { grade } from '../../apps/grader/grade.ts';
 import { submissionAt, withOurRules } from '../../apps/grader/submissions.ts';
 import { Workers } from '../../apps/grader/workers.ts';
-import { counts } from '../../lib/report/report.ts';
+import { counts } from '../../lib/grader/report/report.ts';
 import { textOf } from '../../lib/root.ts';
-import { bugFile } from '../../lib/scenario/files.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import { bugFile } from '../../lib/chapter/files.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-puzzles-'));
 const workers = new Workers(1);

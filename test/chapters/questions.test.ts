@@ -4,7 +4,7 @@ import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
 import { inShownOrder, noNode } from '../../lib/cluster/questions.ts';
 import { Run } from '../../lib/cluster/run.ts';
-import { nodeOf } from '../../lib/scenario/scenario.ts';
+import { nodeOf } from '../../lib/chapter/scenario.ts';
 
 const questions = chapters.flatMap((chapter) =>
   chapter.scenarios.flatMap((scenario) => {

@@ -4,14 +4,14 @@ import test from 'tape';
 import { chapters, gradedChapters } from '../../chapters/chapters.ts';
 import { electionTimeout } from '../../lib/cluster/random.ts';
 import { Run } from '../../lib/cluster/run.ts';
-import { differsAt, replayBehavior } from '../../lib/scenario/replay.ts';
+import { differsAt, replayBehavior } from '../../lib/chapter/replay.ts';
 import {
   allScenarios,
   mustHold,
   nodeOf,
   propertyNamed,
   record,
-} from '../../lib/scenario/scenario.ts';
+} from '../../lib/chapter/scenario.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
 import { frozen, ownRuns, runsOf } from '../support.ts';
 

@@ -5,8 +5,8 @@ import { chapters } from '../../chapters/chapters.ts';
 import { commandsOf, lostWriteIn } from '../../chapters/tour/play.ts';
 import { labelOf, Visit } from '../../chapters/tour/stop.ts';
 import { stops } from '../../chapters/tour/stops.ts';
-import { termColor } from '../../lib/picture/colors.ts';
-import { pictureOf } from '../../lib/picture/picture.ts';
+import { termColor } from '../../lib/story/picture/colors.ts';
+import { pictureOf } from '../../lib/story/picture/picture.ts';
 import { sceneOf } from '../../apps/website/browser/tour/scene.ts';
 
 const labelsIn = (visit) => visit.choices.filter(({ isOff }) => !isOff).map(labelOf);

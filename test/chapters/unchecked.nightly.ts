@@ -8,7 +8,7 @@ import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { playStep } from '../../lib/exercise/steps.ts';
 import { assess } from '../../lib/grader/assess.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
-import type { Chapter } from '../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 
 const passes = (chapter: Chapter, node: RaftNode) =>
   (chapter.steps ?? []).every((step) => playStep(step, node).works) &&

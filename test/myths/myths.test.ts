@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import test from 'tape';
 import type { Act } from '../../lib/cluster/step.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
-import { replayBehavior } from '../../lib/scenario/replay.ts';
+import { replayBehavior } from '../../lib/chapter/replay.ts';
 import { runActs } from '../../lib/search/shorten.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
 import type { RefutedByFigures, RefutedBySearch } from '../../myths/myth.ts';

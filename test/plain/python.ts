@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
 import { textOf } from '../../lib/root.ts';
-import type { Program } from '../../lib/sandbox/process-node.ts';
+import type { Program } from '../../lib/grader/sandbox/process-node.ts';
 import type { Edit } from '../bugs/edited.ts';
 import { withEdits } from '../bugs/edited.ts';
 

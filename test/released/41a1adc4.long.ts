@@ -12,8 +12,8 @@ import { open, setupOf } from '../../apps/website/browser/playground/address.ts'
 import { chapters } from '../../chapters/chapters.ts';
 import { sameContent } from '../../lib/node/canonical.ts';
 import { textOf } from '../../lib/root.ts';
-import { attempt } from '../../lib/scenario/attempt.ts';
-import { exerciseFile } from '../../lib/scenario/files.ts';
+import { attempt } from '../../lib/chapter/game/attempt.ts';
+import { exerciseFile } from '../../lib/chapter/files.ts';
 import { withRules } from '../apps/cli/solutions.ts';
 import { graded, gradedInSandbox } from '../apps/cli/in-process.ts';
 import { withCluster } from '../apps/database/clusters.ts';

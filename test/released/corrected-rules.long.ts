@@ -5,7 +5,7 @@ import { database } from '../../chapters/13-database/database.ts';
 import { randomFrom } from '../../lib/cluster/random.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { Log } from '../../lib/node/log.ts';
-import { mustHold } from '../../lib/scenario/scenario.ts';
+import { mustHold } from '../../lib/chapter/scenario.ts';
 import { elect, serve } from '../../lib/trials/expectations.ts';
 import { insist } from '../../lib/trials/transfers.ts';
 import { nodesNamed, others } from '../../lib/trials/trial.ts';

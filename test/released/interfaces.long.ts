@@ -7,7 +7,7 @@ import '../../bin/refresh.js';
 import { parser } from '../../apps/website/html/markdown.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { root, textOf } from '../../lib/root.ts';
-import { lessonFile } from '../../lib/scenario/files.ts';
+import { lessonFile } from '../../lib/chapter/files.ts';
 import { visit } from '../apps/website/browser/in-browser.ts';
 import { chapterNamed } from '../support.ts';
 import { filesOf, typed } from './files.ts';

@@ -9,7 +9,7 @@ import { Run, solution } from '../../apps/api/index.ts';
 import { nodeIn } from '../../lib/node/exports.ts';
 import { byRule } from '../../lib/rules/by-rule.ts';
 import { hasPart, lacking } from '../../lib/rules/node.ts';
-import { loadTrusted } from '../../lib/sandbox/trusted.ts';
+import { loadTrusted } from '../../lib/grader/sandbox/trusted.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
 import { filesOf } from './files.ts';
 import type { StoredRun } from './steps.ts';

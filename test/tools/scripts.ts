@@ -11,7 +11,7 @@ import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { newCluster } from '../../apps/cli/cluster.ts';
 import { Client } from '../../apps/database/client.ts';
 import { root, textOf } from '../../lib/root.ts';
-import { bugFile, exerciseFile } from '../../lib/scenario/files.ts';
+import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import { kinds } from '../../tools/generate.ts';
 import { quickMistakes, rowOf } from '../bugs/results.ts';
 import { solutionText } from '../apps/cli/solutions.ts';

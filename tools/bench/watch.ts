@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { chapterFrom } from '../../apps/cli/choose-chapter.ts';
 import { solutionText } from '../../apps/grader/exercises.ts';
 import { root } from '../../lib/root.ts';
-import { bugFile, exerciseFile } from '../../lib/scenario/files.ts';
+import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 
 const bin = join(root, 'bin/raft-notebook.js');
 

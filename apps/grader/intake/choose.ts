@@ -1,8 +1,8 @@
 // Chooses the file with the exercise of a chapter, among all that a student has handed in.
 
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
-import { oneLine } from '../../../lib/report/clean.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { oneLine } from '../../../lib/grader/report/clean.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { inSideFolder } from '../../../lib/side-folders.ts';
 import { list } from '../../../lib/trace/words.ts';
 import type { Found } from './contents.ts';

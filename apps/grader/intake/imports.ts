@@ -3,10 +3,10 @@
 import { posix } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { root, textOf } from '../../../lib/root.ts';
-import type { OwnFile, Submitted } from '../../../lib/sandbox/submitted.ts';
-import { placeMeant } from '../../../lib/sandbox/submitted.ts';
-import { finishedFile, stateFile, topicFile } from '../../../lib/scenario/files.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { OwnFile, Submitted } from '../../../lib/grader/sandbox/submitted.ts';
+import { placeMeant } from '../../../lib/grader/sandbox/submitted.ts';
+import { finishedFile, stateFile, topicFile } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { choose } from './choose.ts';
 import type { Found } from './contents.ts';
 import type { Folder } from './items.ts';

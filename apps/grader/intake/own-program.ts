@@ -1,6 +1,6 @@
 // Chooses the Raft that a student has written from a blank file, in any of our languages, among all that they have handed in.
 
-import { oneLine } from '../../../lib/report/clean.ts';
+import { oneLine } from '../../../lib/grader/report/clean.ts';
 import { textOf } from '../../../lib/root.ts';
 import { inSideFolder } from '../../../lib/side-folders.ts';
 import { list } from '../../../lib/trace/words.ts';

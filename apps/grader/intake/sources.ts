@@ -7,8 +7,8 @@ import {
   sourceLimit,
   unfenced,
 } from '../../../lib/saved-text.ts';
-import type { OwnFile } from '../../../lib/sandbox/submitted.ts';
-import { sourceEnding } from '../../../lib/sandbox/submitted.ts';
+import type { OwnFile } from '../../../lib/grader/sandbox/submitted.ts';
+import { sourceEnding } from '../../../lib/grader/sandbox/submitted.ts';
 import type { File } from './items.ts';
 import { Refused } from './items.ts';
 

@@ -1,6 +1,6 @@
 // Draws a moment as a space-time diagram in HTML. Arrows span rows of a grid, so text can wrap and open without a script.
 
-import { markup } from '../../../lib/diagram/markup.ts';
+import { markup } from '../../../lib/story/diagram/markup.ts';
 import type { StressMoment } from './moment.ts';
 import type { Output, Row, DrawnMessage } from './moment-rows.ts';
 import { firstLines } from './moment-rows.ts';

@@ -1,6 +1,6 @@
 // Draws the logs of a moment as a table in HTML, with a legend for the kinds of cell that it has.
 
-import { markup } from '../../../lib/diagram/markup.ts';
+import { markup } from '../../../lib/story/diagram/markup.ts';
 import type { Cell, KnownLog } from './moment-logs.ts';
 import type { StressMoment } from './moment.ts';
 import { serverOf } from './servers.ts';

@@ -1,7 +1,7 @@
 // Writes a moment as a page of its own. It needs no other file, no script, and no network.
 
-import { markup } from '../../../lib/diagram/markup.ts';
-import { wholePage } from '../../../lib/diagram/whole-page.ts';
+import { markup } from '../../../lib/story/diagram/markup.ts';
+import { wholePage } from '../../../lib/story/diagram/whole-page.ts';
 import type { Section } from '../../../lib/terminal/section.ts';
 import type { StressMoment } from './moment.ts';
 import { diagramOf } from './page-diagram.ts';

@@ -4,7 +4,7 @@ import { latestRevision } from '../../../chapters/revisions.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
 import type { Part } from '../../../lib/rules/node.ts';
 import { partName, partsOf } from '../../../lib/rules/node.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { scenarioNamed } from './fresh.ts';
 import type { LiveRun, ReaderMove } from './live-run.ts';
 import { asRecorded, play } from './live-run.ts';

@@ -3,7 +3,7 @@
 import type { Act } from '../../../lib/cluster/step.ts';
 import type { RuleNode } from '../../../lib/rules/node.ts';
 import { partName } from '../../../lib/rules/node.ts';
-import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
 import type { FailedTrial, Finding } from '../../../lib/search/missing-part.ts';
 import { nodesFor, sayMissing } from '../../../lib/search/missing-part.ts';
 import { maxSteps, miss, missedIn, startOf } from '../../../lib/trials/trial.ts';

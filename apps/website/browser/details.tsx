@@ -8,7 +8,7 @@ import { Fields } from './fields.tsx';
 import { freshCluster } from './fresh.ts';
 import type { LiveRun, Played } from './live-run.ts';
 import { asRecorded, play } from './live-run.ts';
-import type { Moment } from '../../../lib/moment/moment.ts';
+import type { Moment } from '../../../lib/story/moment/moment.ts';
 import { firstDifference } from './moves.ts';
 import { toggled } from './part-picker.tsx';
 import { Properties } from './properties.tsx';

@@ -6,8 +6,8 @@ import type { States } from '../../../lib/trace/trace.ts';
 import { sayValue } from '../../../lib/trace/words.ts';
 import type { Played } from './live-run.ts';
 import { statesOf } from '../../../lib/trace/trace.ts';
-import type { Moment } from '../../../lib/moment/moment.ts';
-import { votersIn } from '../../../lib/picture/groups.ts';
+import type { Moment } from '../../../lib/story/moment/moment.ts';
+import { votersIn } from '../../../lib/story/picture/groups.ts';
 
 /** The pictures of the cluster and of the logs already show these. */
 const shownElsewhere = ['role', 'currentTerm', 'log', 'commitIndex', 'peers'];

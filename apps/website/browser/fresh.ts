@@ -1,7 +1,7 @@
 // A cluster that has just started, with which a reader can do anything.
 
-import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
-import { allScenarios } from '../../../lib/scenario/scenario.ts';
+import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
+import { allScenarios } from '../../../lib/chapter/scenario.ts';
 
 export const sizes = [3, 4, 5, 6, 7] as const;
 

@@ -12,12 +12,12 @@ import type { Random, Timing } from '../../../lib/cluster/random.ts';
 import { scriptedTiming, seededTiming } from '../../../lib/cluster/random.ts';
 import type { World } from '../../../lib/cluster/world.ts';
 import { worldOf } from '../../../lib/cluster/world.ts';
-import type { Moment } from '../../../lib/moment/moment.ts';
-import { momentsIn, withViolation } from '../../../lib/moment/moment.ts';
-import { foundAfter, turningPointsOf } from '../../../lib/narrator/turning-points.ts';
+import type { Moment } from '../../../lib/story/moment/moment.ts';
+import { momentsIn, withViolation } from '../../../lib/story/moment/moment.ts';
+import { foundAfter, turningPointsOf } from '../../../lib/story/narrator/turning-points.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
-import { settingOf } from '../../../lib/picture/recorded.ts';
-import type { Setting } from '../../../lib/picture/scene.ts';
+import { settingOf } from '../../../lib/story/picture/recorded.ts';
+import type { Setting } from '../../../lib/story/picture/scene.ts';
 import type { Part, RuleNode } from '../../../lib/rules/node.ts';
 import { hasPart, lacking } from '../../../lib/rules/node.ts';
 import {
@@ -27,8 +27,8 @@ import {
   nodeOf,
   record,
   recordRun,
-} from '../../../lib/scenario/scenario.ts';
-import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
+} from '../../../lib/chapter/scenario.ts';
+import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
 import type { Trace, TurningPoint } from '../../../lib/trace/trace.ts';
 
 /** What a reader did: an act, or a number of steps in which the cluster ran by itself. */

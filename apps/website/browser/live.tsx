@@ -3,8 +3,8 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { chapters } from '../../../chapters/chapters.ts';
 import { allPowers, diskPowers, movesIn } from '../../../lib/cluster/moves.ts';
-import { sceneAt } from '../../../lib/picture/recorded.ts';
-import { chapterNumber } from '../../../lib/scenario/files.ts';
+import { sceneAt } from '../../../lib/story/picture/recorded.ts';
+import { chapterNumber } from '../../../lib/chapter/files.ts';
 import type { FigureMarker } from './figure/marker.ts';
 import type { Place } from './address.ts';
 import { addressOf, correctionIn, hasAddress } from './address.ts';

@@ -2,8 +2,8 @@
 
 import { useState } from 'preact/hooks';
 import { judgeTraces } from '../../etcd-logs/merge.ts';
-import { momentsOf } from '../../../lib/moment/moment.ts';
-import { sceneAt } from '../../../lib/picture/recorded.ts';
+import { momentsOf } from '../../../lib/story/moment/moment.ts';
+import { sceneAt } from '../../../lib/story/picture/recorded.ts';
 import type { Section } from '../../../lib/terminal/section.ts';
 import { summaryOf } from '../../etcd-logs/summary.ts';
 import { logChapter, traceOf } from '../../etcd-logs/trace.ts';

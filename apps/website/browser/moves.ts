@@ -1,6 +1,6 @@
 // Changes a live run: one more move after some step, or other rules.
 
-import { eventBetween } from '../../../lib/narrator/events.ts';
+import { eventBetween } from '../../../lib/story/narrator/events.ts';
 import type { Place } from './address.ts';
 import type { LiveRun, ReaderMove, Played } from './live-run.ts';
 import { play } from './live-run.ts';

@@ -1,6 +1,6 @@
 // Finds the run of a myth on its page, and the rules that believe the myth.
 
-import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
 import { chapterOf, variantMyths } from '../../../myths/myths.ts';
 import { paperProperties } from '../../../myths/runs.ts';
 import { runIn } from './opened.ts';

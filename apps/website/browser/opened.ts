@@ -1,8 +1,8 @@
 // Opens a trace as a live run.
 
-import { differsAt } from '../../../lib/scenario/replay.ts';
-import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
-import { nodeOf } from '../../../lib/scenario/scenario.ts';
+import { differsAt } from '../../../lib/chapter/replay.ts';
+import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
+import { nodeOf } from '../../../lib/chapter/scenario.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import { readable } from '../../../lib/trace/readable.ts';
 import { sourceOf } from './file-source.ts';

@@ -1,11 +1,11 @@
 // A cluster for somebody who knows none of Raft's words: what the picture leaves out, and the first page's caption.
 
 import type { World } from '../../../lib/cluster/world.ts';
-import { reachesMajority, reachOf, runningIn } from '../../../lib/moment/reach.ts';
-import { gistOf, isRoutine } from '../../../lib/narrator/messages.ts';
+import { reachesMajority, reachOf, runningIn } from '../../../lib/story/moment/reach.ts';
+import { gistOf, isRoutine } from '../../../lib/story/narrator/messages.ts';
 import type { Message, NodeState } from '../../../lib/node/contract.ts';
 import { noOp } from '../../../lib/node/key-value.ts';
-import type { Scene } from '../../../lib/picture/scene.ts';
+import type { Scene } from '../../../lib/story/picture/scene.ts';
 
 /** The picture draws no terms for nodes that have none, and no role above a follower. */
 export function withoutTerms(world: World): World {

@@ -3,7 +3,7 @@
 import { chapter } from '../../../chapters/13-database/chapter.ts';
 import { forReaders } from '../../database/commands.ts';
 import type { NodeId, NodeState } from '../../../lib/node/contract.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { LiveRun } from './live-run.ts';
 import { asRecorded } from './live-run.ts';
 

@@ -6,7 +6,7 @@ import type { RuleDescription } from '../../../lib/trace/describe.ts';
 import { describeStep, sayChange } from '../../../lib/trace/describe.ts';
 import { prologueOf, statesOf } from '../../../lib/trace/trace.ts';
 import type { Played } from './live-run.ts';
-import type { Moment } from '../../../lib/moment/moment.ts';
+import type { Moment } from '../../../lib/story/moment/moment.ts';
 import { Paper } from './paper.tsx';
 import { samePart } from './part-picker.tsx';
 

@@ -1,8 +1,8 @@
 // Loads the runs and the challenges of a chapter when a page needs them. In the notebook, `chapters` comes without any
 // (apps/website/html/bundle.ts), because together they are larger than the rest of its code.
 
-import type { Challenge } from '../../../lib/scenario/challenge.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Challenge } from '../../../lib/chapter/challenge.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 
 /** The chapter with the runs that it shows. An old link may name one that only the tests have now. */
 export async function withRuns(chapter: Chapter, wanted: string | null): Promise<Chapter> {

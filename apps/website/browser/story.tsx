@@ -1,8 +1,8 @@
 // Says what has just happened in a run.
 
 import type { Violation } from '../../../lib/checks/property.ts';
-import type { Moment } from '../../../lib/moment/moment.ts';
-import { tell } from '../../../lib/narrator/narrator.ts';
+import type { Moment } from '../../../lib/story/moment/moment.ts';
+import { tell } from '../../../lib/story/narrator/narrator.ts';
 import type { TraceStep, TurningPoint } from '../../../lib/trace/trace.ts';
 import { Contradiction } from './properties.tsx';
 import type { Answered } from './question.tsx';

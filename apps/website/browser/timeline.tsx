@@ -1,6 +1,6 @@
 // Shows a whole run at a glance: a line for each node, every message, who led when, and a handle to go anywhere.
 
-import { termColor } from '../../../lib/picture/colors.ts';
+import { termColor } from '../../../lib/story/picture/colors.ts';
 import { inFlightOf, prologueOf } from '../../../lib/trace/trace.ts';
 import type { Played } from './live-run.ts';
 

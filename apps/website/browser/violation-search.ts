@@ -2,7 +2,7 @@
 
 import type { Act } from '../../../lib/cluster/step.ts';
 import type { Part } from '../../../lib/rules/node.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { searchInPasses } from '../../../lib/search/exhaustive/passes.ts';
 import { lackingAll } from './live-run.ts';
 

@@ -2,7 +2,7 @@
 
 import { render } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Finding } from '../../../lib/search/missing-part.ts';
 import { sayMissing } from '../../../lib/search/missing-part.ts';
 import { prologueOf } from '../../../lib/trace/trace.ts';

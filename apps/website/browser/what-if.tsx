@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Act } from '../../../lib/cluster/step.ts';
 import type { Part } from '../../../lib/rules/node.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { PartPicker } from './part-picker.tsx';
 import type { SearchUpdate } from './violation-search.ts';
 import { search } from './violation-search.ts';

@@ -1,9 +1,9 @@
 // The first page of the website, for learners: what Raft is for, the tour, and the chapters.
 
 import { chapters } from '../../../chapters/chapters.ts';
-import { markup } from '../../../lib/diagram/markup.ts';
+import { markup } from '../../../lib/story/diagram/markup.ts';
 import { textOf } from '../../../lib/root.ts';
-import { chapterNumber } from '../../../lib/scenario/files.ts';
+import { chapterNumber } from '../../../lib/chapter/files.ts';
 import type { Page } from './site-frame.ts';
 import { challengesPage, playgroundPage, tourPage } from './site-frame.ts';
 

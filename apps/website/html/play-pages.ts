@@ -1,9 +1,9 @@
 // The pages of the website that are made for playing, and not from Markdown: the challenges and the playground.
 
 import { chapters } from '../../../chapters/chapters.ts';
-import { markup } from '../../../lib/diagram/markup.ts';
-import type { Challenge } from '../../../lib/scenario/challenge.ts';
-import { challengePage, chapterNumber } from '../../../lib/scenario/files.ts';
+import { markup } from '../../../lib/story/diagram/markup.ts';
+import type { Challenge } from '../../../lib/chapter/challenge.ts';
+import { challengePage, chapterNumber } from '../../../lib/chapter/files.ts';
 import type { Page } from './site-frame.ts';
 import { challengesPage, playgroundPage, quoted } from './site-frame.ts';
 

@@ -2,8 +2,8 @@
 
 import { chapters } from '../../../chapters/chapters.ts';
 import { mythsFile, pathBetween } from '../markdown/links.ts';
-import { capstoneLesson, chapterNumber, lessonFile } from '../../../lib/scenario/files.ts';
-import { markup } from '../../../lib/diagram/markup.ts';
+import { capstoneLesson, chapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
+import { markup } from '../../../lib/story/diagram/markup.ts';
 
 /** A heading that a page can be entered at. */
 export interface Section {

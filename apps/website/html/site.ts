@@ -17,7 +17,7 @@ import {
   chapterNumber,
   exerciseFile,
   lessonFile,
-} from '../../../lib/scenario/files.ts';
+} from '../../../lib/chapter/files.ts';
 import { bundle } from './bundle.ts';
 import { highlight } from './highlight.ts';
 import { parser, rewriteAddresses, sectionsOf, titleOf } from './markdown.ts';

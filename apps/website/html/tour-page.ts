@@ -1,7 +1,7 @@
 // The page of the tour: a place for each stop, of which one is shown at a time, and the ways to go on.
 
 import { chapters } from '../../../chapters/chapters.ts';
-import { challengePage } from '../../../lib/scenario/files.ts';
+import { challengePage } from '../../../lib/chapter/files.ts';
 import type { Stop } from '../../../chapters/tour/stop.ts';
 import { stops } from '../../../chapters/tour/stops.ts';
 import { needsScript } from './play-pages.ts';

@@ -8,13 +8,13 @@ import { needsIn } from '../../grader/rule-needs.ts';
 import { rulesWrittenIn } from '../../../lib/exercise/gaps.ts';
 import type { SourceText, Texts } from '../../../lib/exercise/rule-code.ts';
 import { textOf } from '../../../lib/root.ts';
-import { capstoneStarter, lessonFile } from '../../../lib/scenario/files.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { capstoneStarter, lessonFile } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { ExerciseData, Lesson } from '../browser/workshop/exercise-data.ts';
 import { parser } from './markdown.ts';
 
 /** What runs inside the sandbox next to an exercise. */
-const host = 'lib/sandbox/inside.ts';
+const host = 'lib/grader/sandbox/inside.ts';
 
 /** The content of a chapter's `exercise.json`. */
 export function exerciseData(chapter: Chapter): ExerciseData {
@@ -79,7 +79,7 @@ function importedBy({ file, text }: SourceText): Texts {
 export function languageFiles(): Texts {
   const found = new Set(['lib.es2023.d.ts']);
   const texts: Record<string, string> = {
-    'globals.d.ts': textOf('lib/sandbox/submission-globals.d.ts'),
+    'globals.d.ts': textOf('lib/grader/sandbox/submission-globals.d.ts'),
   };
   for (const file of found) {
     const text = textOf(`node_modules/typescript/lib/${file}`);

@@ -1,10 +1,10 @@
 // Writes the page that lists the challenges. Lessons link to it, and the website leads such a link to the challenge itself.
 
-import { chapterNumber } from '../../../lib/scenario/files.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { chapterNumber } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { blocks } from '../../../lib/trace/words.ts';
 import { challengesFile, lessonLink, generatedNote } from './links.ts';
-import { code, markdown } from '../../../lib/walkthrough/markdown.ts';
+import { code, markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
 export function challengesPage(chapters: readonly Chapter[]): string {
   const sections = chapters.flatMap((chapter) =>

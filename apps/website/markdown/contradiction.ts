@@ -4,9 +4,9 @@ import type { Part } from '../../../lib/checks/linearizability/part.ts';
 import { Watch } from '../../../lib/checks/linearizability/watch.ts';
 import type { Trace, TraceStep } from '../../../lib/trace/trace.ts';
 import { crashesWithin, effectOf, onceForEach } from '../../../lib/trace/trace.ts';
-import { historyPicture } from '../../../lib/diagram/history.ts';
+import { historyPicture } from '../../../lib/story/diagram/history.ts';
 import { contradictionFile, pathBetween } from './links.ts';
-import { markdown } from '../../../lib/walkthrough/markdown.ts';
+import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
 /** What clients contradict each other in; undefined when some order explains all their answers. */
 const contradictionIn = onceForEach(({ steps }): Part | undefined => {

@@ -3,10 +3,10 @@
 import { join } from 'node:path';
 import { stateMachineSafety } from '../../../lib/checks/log-properties.ts';
 import { root } from '../../../lib/root.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { blocks } from '../../../lib/trace/words.ts';
-import { walkthroughOf } from '../../../lib/walkthrough/walkthrough.ts';
+import { walkthroughOf } from '../../../lib/story/walkthrough/walkthrough.ts';
 import { generatedNote } from './links.ts';
 import type { PageFiles } from './page.ts';
 import { withPictures } from './page.ts';

@@ -2,8 +2,8 @@
 
 import { exercisePlans } from '../../../chapters/exercise-plans.ts';
 import { gapsOf } from '../../../lib/exercise/gaps.ts';
-import { chapterNumber } from '../../../lib/scenario/files.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import { chapterNumber } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { list } from '../../../lib/trace/words.ts';
 
 const listed = (rules: readonly string[]) => list(rules.map((name) => `\`${name}\``));

@@ -4,10 +4,10 @@ import { chartHeight, chartStyle, drawChart } from '../../../chapters/experiment
 import { downtimes } from '../../../chapters/experiment/downtime.ts';
 import { growingRandomness } from '../../../chapters/experiment/paper.ts';
 import { sayPaper, sayRange, sayResult } from '../../../chapters/experiment/result.ts';
-import type { Colors } from '../../../lib/diagram/svg.ts';
-import { element, picture, textElement } from '../../../lib/diagram/svg.ts';
+import type { Colors } from '../../../lib/story/diagram/svg.ts';
+import { element, picture, textElement } from '../../../lib/story/diagram/svg.ts';
 import { experimentFile, pathBetween } from './links.ts';
-import { markdown } from '../../../lib/walkthrough/markdown.ts';
+import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
 const [width, margin, headHeight] = [680, 24, 88];
 const rowHeight = headHeight + chartHeight - 12;

@@ -2,7 +2,7 @@
 
 import ts from 'typescript';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import { chapterNumber } from '../../../lib/scenario/files.ts';
+import { chapterNumber } from '../../../lib/chapter/files.ts';
 import type { Declaration, SourceFiles } from './source-files.ts';
 
 /** A piece of a rule, and the file that it comes from. */

@@ -2,7 +2,7 @@
 
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { partName } from '../../../lib/rules/node.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Finding } from '../../../lib/search/missing-part.ts';
 import { findingFor, newPartsOf } from '../../../lib/search/missing-part.ts';
 import type { Files } from './files.ts';

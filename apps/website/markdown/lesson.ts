@@ -1,10 +1,10 @@
 // Fills the marked regions of a lesson: its rules, its runs, and links to the other lessons.
 
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { indexFile, pathBetween, ruleLink, whatBreaksFile } from './links.ts';
-import { chapterNumber, lessonFile } from '../../../lib/scenario/files.ts';
-import { code, details, event, markdown, table } from '../../../lib/walkthrough/markdown.ts';
+import { chapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
+import { code, details, event, markdown, table } from '../../../lib/story/walkthrough/markdown.ts';
 import { blocks } from '../../../lib/trace/words.ts';
 
 /** A rule in words. Its code, with the conditions, is folded, so that a reader can write it first. */

@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import {
   chapterTable,
@@ -17,7 +17,7 @@ import { experimentPicture } from './experiment.ts';
 import { figureMarker } from '../browser/figure/marker.ts';
 import { experimentFile } from './links.ts';
 import { exerciseLines } from './exercise.ts';
-import { lessonFile } from '../../../lib/scenario/files.ts';
+import { lessonFile } from '../../../lib/chapter/files.ts';
 import type { Picture } from './pictures.ts';
 import { logsPictures, mainPicture } from './pictures.ts';
 import type { Filler } from './regions.ts';

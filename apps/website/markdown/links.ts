@@ -1,10 +1,10 @@
 // Where each file of a run, a chapter and a protocol is, as paths from the root of the project, and links between them.
 
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import type { RunAddress } from '../../../lib/scenario/files.ts';
-import { chapterNumber, lessonFile, pathOf } from '../../../lib/scenario/files.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
-import { code, markdown } from '../../../lib/walkthrough/markdown.ts';
+import type { RunAddress } from '../../../lib/chapter/files.ts';
+import { chapterNumber, lessonFile, pathOf } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { code, markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
 export const pageFile = (run: RunAddress) => `${pathOf(run)}.md`;
 /** The picture of answers that contradict each other. */

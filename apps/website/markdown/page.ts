@@ -1,14 +1,14 @@
 // Writes the page of a recorded run of the book: its walkthrough, with what is at stake before it, and the ways to go on after it.
 
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import { replayBehavior } from '../../../lib/scenario/replay.ts';
-import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
-import { nodeOf, propertyNamed } from '../../../lib/scenario/scenario.ts';
+import { replayBehavior } from '../../../lib/chapter/replay.ts';
+import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
+import { nodeOf, propertyNamed } from '../../../lib/chapter/scenario.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import { blocks, list } from '../../../lib/trace/words.ts';
-import { details, markdown } from '../../../lib/walkthrough/markdown.ts';
-import type { Telling, Walkthrough } from '../../../lib/walkthrough/walkthrough.ts';
-import { walkthroughOf } from '../../../lib/walkthrough/walkthrough.ts';
+import { details, markdown } from '../../../lib/story/walkthrough/markdown.ts';
+import type { Telling, Walkthrough } from '../../../lib/story/walkthrough/walkthrough.ts';
+import { walkthroughOf } from '../../../lib/story/walkthrough/walkthrough.ts';
 import { contradictionFiles, contradictionLines } from './contradiction.ts';
 import {
   challengesFile,

@@ -1,18 +1,18 @@
 // Makes the pictures that a lesson asks for with the markers `picture` and `logs`.
 
-import { momentsOf } from '../../../lib/moment/moment.ts';
-import { mainPointOf, turningPointsOf } from '../../../lib/narrator/turning-points.ts';
-import { sayScene } from '../../../lib/picture/describe.ts';
-import { svgOf } from '../../../lib/picture/file.ts';
-import { logsWidth } from '../../../lib/picture/logs.ts';
-import { sceneAt, settingOf } from '../../../lib/picture/recorded.ts';
+import { momentsOf } from '../../../lib/story/moment/moment.ts';
+import { mainPointOf, turningPointsOf } from '../../../lib/story/narrator/turning-points.ts';
+import { sayScene } from '../../../lib/story/picture/describe.ts';
+import { svgOf } from '../../../lib/story/picture/file.ts';
+import { logsWidth } from '../../../lib/story/picture/logs.ts';
+import { sceneAt, settingOf } from '../../../lib/story/picture/recorded.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import { prologueOf } from '../../../lib/trace/trace.ts';
-import { chapterNumber, lessonFile, pathOf } from '../../../lib/scenario/files.ts';
-import { stepAnchor } from '../../../lib/walkthrough/steps.ts';
-import { pictureName } from '../../../lib/walkthrough/walkthrough.ts';
+import { chapterNumber, lessonFile, pathOf } from '../../../lib/chapter/files.ts';
+import { stepAnchor } from '../../../lib/story/walkthrough/steps.ts';
+import { pictureName } from '../../../lib/story/walkthrough/walkthrough.ts';
 import { logsFile, pageFile, pathBetween } from './links.ts';
-import { markdown } from '../../../lib/walkthrough/markdown.ts';
+import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
 export interface Picture {
   readonly file: string;

@@ -2,14 +2,14 @@
 
 import ts from 'typescript';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { blocks, list, sayValue } from '../../../lib/trace/words.ts';
 import type { FinalRule } from './final-rule.ts';
 import { unindented } from './final-rule.ts';
 import { lessonLink, pathBetween, protocolFile, whatBreaksFile, generatedNote } from './links.ts';
-import { chapterNumber, lessonFile } from '../../../lib/scenario/files.ts';
+import { chapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
 import type { Declaration, SourceFiles } from './source-files.ts';
-import { code, details, event, markdown } from '../../../lib/walkthrough/markdown.ts';
+import { code, details, event, markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
 /** Where the code of a chapter is. */
 export interface Sources {

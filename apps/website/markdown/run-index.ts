@@ -1,9 +1,9 @@
 // Writes the index of a chapter's runs: in which order to read them, and what each shows.
 
-import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
-import { chapterNumber } from '../../../lib/scenario/files.ts';
+import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
+import { chapterNumber } from '../../../lib/chapter/files.ts';
 import { blocks } from '../../../lib/trace/words.ts';
-import { markdown } from '../../../lib/walkthrough/markdown.ts';
+import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
 import {
   generatedNote,
   indexFile,

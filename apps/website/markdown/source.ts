@@ -8,7 +8,7 @@ import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import type { Declaration } from './source-files.ts';
 import { SourceFiles } from './source-files.ts';
 import { root, textOf } from '../../../lib/root.ts';
-import { stateFile, topicFile } from '../../../lib/scenario/files.ts';
+import { stateFile, topicFile } from '../../../lib/chapter/files.ts';
 
 /** The exports of a source file, by its path from the root. */
 const load = (file: string): unknown => createRequire(__filename)(join(root, file));

@@ -1,14 +1,14 @@
 // Writes the page that says what breaks without each part of a chapter's rules.
 
 import { Run } from '../../../lib/cluster/run.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { FailedTrial, Finding, ViolatingRun } from '../../../lib/search/missing-part.ts';
 import { nodesFor, propertiesFor, sayMissing } from '../../../lib/search/missing-part.ts';
 import { blocks, sayAct, sayFields } from '../../../lib/trace/words.ts';
 import { factsOf } from '../../../lib/checks/property.ts';
 import { lessonLink, whatBreaksFile, generatedNote } from './links.ts';
-import { chapterNumber } from '../../../lib/scenario/files.ts';
-import { details, markdown } from '../../../lib/walkthrough/markdown.ts';
+import { chapterNumber } from '../../../lib/chapter/files.ts';
+import { details, markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
 /** What a page says about one part: a line, and what the reader sees below it after a click. */
 interface Told {

@@ -1,7 +1,7 @@
 // What chapter 4 still gets wrong. Chapter 5 fixes both.
 
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { replication } from '../replication.ts';
 import { elect, electAndSettle } from './elect.ts';
 

@@ -1,8 +1,8 @@
 // Runs of chapter 4 that show what a follower checks before it stores an entry, and a leader before it commits one.
 
 import { fieldOf } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { replication } from '../replication.ts';
 import { elect, electAndSettle } from './elect.ts';
 

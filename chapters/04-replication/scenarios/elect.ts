@@ -1,7 +1,7 @@
 // How the scenarios from chapter 4 on begin: with a leader.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { replication } from '../replication.ts';
 
 /** Elects a node with the votes of these others, as a prologue. Its other messages stay in flight. */

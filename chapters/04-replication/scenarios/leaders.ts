@@ -1,8 +1,8 @@
 // Runs of chapter 4 in which the leader changes, and what that does to the log.
 
 import { fieldOf, noNode } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { replication } from '../replication.ts';
 import { elect, electAndSettle, ledByA } from './elect.ts';
 

@@ -2,8 +2,8 @@
 // rules for going back, so that they can be compared.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { elect } from '../../04-replication/scenarios/elect.ts';
 import { conflictBackoff } from '../conflict-backoff.ts';
 

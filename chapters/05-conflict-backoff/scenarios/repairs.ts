@@ -1,8 +1,8 @@
 // Runs of chapter 5 in which a leader brings the log of a follower in line with its own.
 
 import type { Entry } from '../../../lib/node/log.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { elect } from '../../04-replication/scenarios/elect.ts';
 import { conflictBackoff } from '../conflict-backoff.ts';
 

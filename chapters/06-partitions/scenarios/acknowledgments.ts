@@ -1,7 +1,7 @@
 // A run of chapter 6 in which B acknowledges one of A's entries, has to delete it, and then the acknowledgment arrives.
 
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { elect } from '../../04-replication/scenarios/elect.ts';
 import { partitions } from '../partitions.ts';
 

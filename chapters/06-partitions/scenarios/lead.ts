@@ -1,7 +1,7 @@
 // How most scenarios of chapter 6 start: with a leader that all others follow.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { electAndSettle } from '../../04-replication/scenarios/elect.ts';
 import { partitions } from '../partitions.ts';
 

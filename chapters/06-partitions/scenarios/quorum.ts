@@ -1,7 +1,7 @@
 // Runs of chapter 6 in which a leader loses touch with its followers, in both directions or in one.
 
 import { leaderOfTerm } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { cutOff } from '../../05-conflict-backoff/scenarios/cut-off.ts';
 import { ledByA } from './lead.ts';
 

@@ -1,7 +1,7 @@
 // Runs of chapter 6 in which the network splits in two, and heals.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { ledByA } from './lead.ts';
 
 function twoClients(run: Run): void {

@@ -2,7 +2,7 @@
 
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { preVote } from '../prevote.ts';
 import { askPreVotes } from './with-pre-votes.ts';
 

@@ -1,7 +1,7 @@
 // Runs of chapter 7 in which a request or a reply is out of date when it arrives.
 
 import { fieldOf, leaderOfTerm, noNode } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { elect } from './lead.ts';
 import { askPreVotes } from './with-pre-votes.ts';
 

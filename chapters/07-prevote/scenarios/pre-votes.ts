@@ -1,7 +1,7 @@
 // Runs of chapter 7 about pre-votes: who says yes, who says no, and what a yes is worth.
 
 import { fieldOf } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { askPreVotes } from './with-pre-votes.ts';
 
 const x1 = { term: 1, command: 'x=1' };

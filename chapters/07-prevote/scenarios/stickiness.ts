@@ -2,7 +2,7 @@
 
 import { fieldOf } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { elect, ledByA } from './lead.ts';
 
 export const returnsInPeace: Scenario = {

@@ -2,7 +2,7 @@
 // their leader, and the pre-votes are asked and answered.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 
 /** Delivers the pre-votes of a node and their answers; what goes to a crashed node is lost. */
 export function askPreVotes(run: Run, candidate: string): void {

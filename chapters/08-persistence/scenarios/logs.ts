@@ -2,8 +2,8 @@
 
 import { fieldOf, no } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { ledByA } from '../../07-prevote/scenarios/lead.ts';
 import { persistence } from '../persistence.ts';
 import { elect } from './lead.ts';

@@ -1,7 +1,7 @@
 // Runs of chapter 8 about a cluster that restarts, and about a client that does not know what happened to its command.
 
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { ledByA } from '../../07-prevote/scenarios/lead.ts';
 import { persistence } from '../persistence.ts';
 import { elect } from './lead.ts';

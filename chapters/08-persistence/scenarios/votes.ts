@@ -1,7 +1,7 @@
 // Runs of chapter 8 about a term and a vote that must survive a crash.
 
 import { fieldOf } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { votesTwice } from '../../07-prevote/scenarios/stickiness.ts';
 import { elect, lead, loseContact } from './lead.ts';
 

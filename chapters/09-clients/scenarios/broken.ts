@@ -1,7 +1,7 @@
 // The last run of chapter 9. It shows what is still broken: the log grows forever.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { lead } from '../../08-persistence/scenarios/lead.ts';
 
 /** Chapter 10 opens with the same writes, to show what a snapshot changes. */

@@ -1,7 +1,7 @@
 // Runs of chapter 9 about what a lease requires of the followers: they help no other node win while it lasts.
 
 import { fieldOf, no, noNode } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { leadAndSet, readByAnn } from './leases.ts';
 

@@ -1,7 +1,7 @@
 // Runs of chapter 9 in which a client sends a command again. It must be executed only once.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { elect, lead, loseContact } from '../../08-persistence/scenarios/lead.ts';
 
 /** Ann's command. She sends it with the same number until she gets an answer. */

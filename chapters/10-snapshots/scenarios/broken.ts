@@ -1,7 +1,7 @@
 // The last run of chapter 10. It shows what is still broken: the members of the cluster can't change.
 
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { lead } from '../../08-persistence/scenarios/lead.ts';
 import { snapshots } from '../snapshots.ts';
 

@@ -1,6 +1,6 @@
 // Runs of chapter 10 about what each node does on its own: take a snapshot, discard entries, and restart from the snapshot.
 
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { elect, lead, loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { setSixTimes } from '../../09-clients/scenarios/broken.ts';
 import { storedByAll } from './lead.ts';

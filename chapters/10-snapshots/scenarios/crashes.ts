@@ -1,6 +1,6 @@
 // Runs of chapter 10 in which a node crashes while it takes or receives a snapshot.
 
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { lead } from '../../08-persistence/scenarios/lead.ts';
 import { beatAmongTwo, compactWithout, storedByAll, threeKeys } from './lead.ts';
 

@@ -1,7 +1,7 @@
 // Runs of chapter 10 in which a leader is replaced or steps down while it sends a snapshot.
 
 import { no } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { elect, loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { beatAmongTwo, compactWithout, threeKeys, twoKeys } from './lead.ts';
 

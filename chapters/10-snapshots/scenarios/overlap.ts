@@ -1,6 +1,6 @@
 // Runs of chapter 10 in which a snapshot and a log cover some of the same entries.
 
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { elect, lead } from '../../08-persistence/scenarios/lead.ts';
 import { beatAmongTwo, compactWithout, entries, storedByAll, twoKeys } from './lead.ts';
 

@@ -1,6 +1,6 @@
 // Runs of chapter 10 in which a leader sends a snapshot, and no message is lost.
 
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { elect } from '../../08-persistence/scenarios/lead.ts';
 import { beatAmongTwo, compactWithout, threeKeys, twoKeys } from './lead.ts';
 

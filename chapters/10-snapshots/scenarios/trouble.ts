@@ -1,7 +1,7 @@
 // Runs of chapter 10 in which the chunks of a snapshot are late or duplicated.
 
 import { no, yes } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { elect } from '../../08-persistence/scenarios/lead.ts';
 import { beatAmongTwo, compactWithout, storedByAll, threeKeys } from './lead.ts';
 

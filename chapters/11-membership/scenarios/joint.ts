@@ -3,7 +3,7 @@
 import { yes } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { Log } from '../../../lib/node/log.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { commandOf, foundedBy } from '../state.ts';
 import { ledByA } from './lead.ts';

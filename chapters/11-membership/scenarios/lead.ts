@@ -3,7 +3,7 @@
 import type { Start } from '../../../lib/cluster/cluster.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
-import { startAfter } from '../../../lib/scenario/start.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
 import { elect } from '../../08-persistence/scenarios/lead.ts';
 import { membership } from '../membership.ts';
 import { foundedBy } from '../state.ts';

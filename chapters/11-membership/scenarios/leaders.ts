@@ -2,7 +2,7 @@
 
 import { fieldOf, no, yes } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { ledByA } from './lead.ts';
 

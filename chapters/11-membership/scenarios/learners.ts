@@ -1,7 +1,7 @@
 // Runs of chapter 11 in which a new node catches up before it becomes a voter.
 
 import { fieldOf } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { ledByA } from './lead.ts';
 
 export const doesNotCountYet: Scenario = {

@@ -1,7 +1,7 @@
 // Runs of chapter 11 in which one node is added or removed.
 
 import { no, yes } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { foundedBy } from '../state.ts';
 import { beat, catchUp, ledByA } from './lead.ts';
 

@@ -1,7 +1,7 @@
 // Runs of chapter 11 in which a leader hands over leadership.
 
 import { no, noNode } from '../../../lib/cluster/questions.ts';
-import type { Scenario } from '../../../lib/scenario/scenario.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { ledByA } from './lead.ts';
 

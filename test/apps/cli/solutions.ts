@@ -2,7 +2,7 @@
 
 import '../../../bin/refresh.js';
 import { namesOf, parse } from '../../../lib/exercise/syntax.ts';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { run } from '../../../lib/terminal/flags.ts';
 import { solutionText as joined } from '../../../apps/grader/exercises.ts';
 import type { Outcome } from '../../../apps/grader/grade-all.ts';

@@ -9,7 +9,7 @@ import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { chapter } from '../../../chapters/13-database/chapter.ts';
 import { Processes } from '../../../apps/database/processes.ts';
-import { replayBehavior } from '../../../lib/scenario/replay.ts';
+import { replayBehavior } from '../../../lib/chapter/replay.ts';
 import { Client } from '../../../apps/database/client.ts';
 import { newCluster } from '../../../apps/cli/cluster.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';

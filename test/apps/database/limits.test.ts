@@ -8,7 +8,7 @@ import { earlierMaxSessions } from '../../../apps/database/store.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import type { Message, NodeEvent } from '../../../lib/node/contract.ts';
 import { changesSince } from '../../../lib/node/table.ts';
-import { mustHold } from '../../../lib/scenario/scenario.ts';
+import { mustHold } from '../../../lib/chapter/scenario.ts';
 
 const ids = ['A', 'B', 'C'];
 

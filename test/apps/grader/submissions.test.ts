@@ -6,7 +6,7 @@ import test from 'tape';
 import { classAt } from '../../../apps/grader/intake/class.ts';
 import { nodeOf } from '../../../apps/grader/load.ts';
 import { submissionAt, submissionIn, textIn } from '../../../apps/grader/submissions.ts';
-import { typeCheck } from '../../../lib/sandbox/type-check.ts';
+import { typeCheck } from '../../../lib/grader/sandbox/type-check.ts';
 import { solutionText } from '../cli/solutions.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding, zipped } from './handed-in.ts';

@@ -7,8 +7,8 @@ import type { Run } from '../../../lib/cluster/run.ts';
 import { nodeStepOf } from '../../../lib/cluster/run.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import type { Part } from '../../../lib/rules/node.ts';
-import type { Chapter, Scenario } from '../../../lib/scenario/scenario.ts';
-import { nodeOf, scenarioOf } from '../../../lib/scenario/scenario.ts';
+import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
+import { nodeOf, scenarioOf } from '../../../lib/chapter/scenario.ts';
 import { chapterNamed } from '../../support.ts';
 import { bugs } from '../bugs.ts';
 

@@ -4,7 +4,7 @@ import test from 'tape';
 import { chapter as paxos } from '../../../chapters/12-paxos/chapter.ts';
 import { oneValueIsChosen } from '../../../chapters/12-paxos/properties.ts';
 import type { RuleNode } from '../../../lib/rules/node.ts';
-import { nodeOf } from '../../../lib/scenario/scenario.ts';
+import { nodeOf } from '../../../lib/chapter/scenario.ts';
 import { explore } from '../../../lib/search/exhaustive/search.ts';
 
 const search = (node: RuleNode) =>

@@ -11,7 +11,7 @@ import { plansOf } from '../../../lib/grader/plans.ts';
 import { play } from '../../../lib/grader/play.ts';
 import { resultsOf } from '../../../lib/grader/results.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
-import { counts } from '../../../lib/report/report.ts';
+import { counts } from '../../../lib/grader/report/report.ts';
 import figure2 from '../../plain/figure-2.ts';
 import { corruptingDisk, forgettingTimer, loaded, nodeAfter } from './partial.ts';
 

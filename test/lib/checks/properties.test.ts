@@ -7,7 +7,7 @@ import { checkerOf } from '../../../lib/checks/checker.ts';
 import { describeViolation } from '../../../lib/checks/property.ts';
 import type { NodeState } from '../../../lib/node/contract.ts';
 import { Log } from '../../../lib/node/log.ts';
-import { propertyNamed } from '../../../lib/scenario/scenario.ts';
+import { propertyNamed } from '../../../lib/chapter/scenario.ts';
 
 /**
  * Reads a state such as `A leads 2 with 1a 2b, commits 1`: A is the leader of term 2, and its log holds command a of term 1

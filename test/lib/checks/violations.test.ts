@@ -22,8 +22,8 @@ import { chapters } from '../../../chapters/chapters.ts';
 import { snapshotIsTrue } from '../../../lib/checks/snapshot-properties.ts';
 import { successorGetsVotes } from '../../../lib/checks/transfer-properties.ts';
 import { groupsOf, isMajority, meetsMajorities, sayShare } from '../../../lib/checks/quorums.ts';
-import { replayBehavior } from '../../../lib/scenario/replay.ts';
-import { propertyNamed } from '../../../lib/scenario/scenario.ts';
+import { replayBehavior } from '../../../lib/chapter/replay.ts';
+import { propertyNamed } from '../../../lib/chapter/scenario.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { chapterNamed, ownRuns } from '../../support.ts';
 

@@ -11,7 +11,7 @@ import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { traceOf } from '../../../lib/grader/trace.ts';
 import { logOf } from '../../../lib/node/log.ts';
-import { ProcessNode } from '../../../lib/sandbox/process-node.ts';
+import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
 import { graded } from '../../../tools/zoo.ts';
 import figure2 from '../../plain/figure-2.ts';
 import { pythonWith } from '../../plain/python.ts';

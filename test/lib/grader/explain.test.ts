@@ -7,7 +7,7 @@ import { explain } from '../../../lib/grader/explain.ts';
 import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { byRule } from '../../../lib/rules/by-rule.ts';
-import { LimitError } from '../../../lib/sandbox/errors.ts';
+import { LimitError } from '../../../lib/grader/sandbox/errors.ts';
 import { runActs, shorten } from '../../../lib/search/shorten.ts';
 import { together } from '../../bugs/together.ts';
 import { longTest } from '../../tiers.ts';

@@ -9,10 +9,10 @@ import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { resultsOf, testsOf } from '../../../lib/grader/results.ts';
 import { traceOf } from '../../../lib/grader/trace.ts';
-import { formats } from '../../../lib/report/formats.ts';
-import { settle } from '../../../lib/report/manifest.ts';
-import { inside } from '../../../lib/sandbox/inside.ts';
-import { JsonNode } from '../../../lib/sandbox/json-node.ts';
+import { formats } from '../../../lib/grader/report/formats.ts';
+import { settle } from '../../../lib/grader/report/manifest.ts';
+import { inside } from '../../../lib/grader/sandbox/inside.ts';
+import { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
 
 const assignments = [
   '01-roles',

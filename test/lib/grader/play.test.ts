@@ -6,9 +6,9 @@ import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { play } from '../../../lib/grader/play.ts';
-import { DirectNode } from '../../../lib/sandbox/direct-node.ts';
-import { programOf } from '../../../lib/sandbox/program.ts';
-import { Sandbox } from '../../../lib/sandbox/sandbox.ts';
+import { DirectNode } from '../../../lib/grader/sandbox/direct-node.ts';
+import { programOf } from '../../../lib/grader/sandbox/program.ts';
+import { Sandbox } from '../../../lib/grader/sandbox/sandbox.ts';
 import { solutionText } from '../../apps/cli/solutions.ts';
 import { isNightly } from '../../tiers.ts';
 

@@ -10,8 +10,8 @@ import { solutionText } from '../../../apps/grader/exercises.ts';
 import { judgeJob } from '../../../apps/grader/judge-job.ts';
 import { submissionAt } from '../../../apps/grader/submissions.ts';
 import { textOf } from '../../../lib/root.ts';
-import { ProgramEnded } from '../../../lib/sandbox/process.ts';
-import { ProcessNode } from '../../../lib/sandbox/process-node.ts';
+import { ProgramEnded } from '../../../lib/grader/sandbox/process.ts';
+import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
 

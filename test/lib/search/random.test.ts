@@ -7,7 +7,7 @@ import { chapter as snapshots } from '../../../chapters/10-snapshots/chapter.ts'
 import { chapter as membership } from '../../../chapters/11-membership/chapter.ts';
 import { nodeError } from '../../../lib/cluster/run.ts';
 import type { Act } from '../../../lib/cluster/step.ts';
-import { mustHold } from '../../../lib/scenario/scenario.ts';
+import { mustHold } from '../../../lib/chapter/scenario.ts';
 import type { RandomSearch } from '../../../lib/search/random.ts';
 import { searchRandomly } from '../../../lib/search/random.ts';
 import { runActs } from '../../../lib/search/shorten.ts';

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { nearestTo, run } from '../../../lib/terminal/flags.ts';
 import { stepper } from '../../../lib/stepper/open.ts';
-import { traceFile } from '../../../lib/scenario/files.ts';
+import { traceFile } from '../../../lib/chapter/files.ts';
 import { chapterNamed } from '../../support.ts';
 
 const chapter = chapterNamed('03-voting');

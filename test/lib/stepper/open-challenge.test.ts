@@ -1,7 +1,7 @@
 // Challenges on the command line, where there is no terminal.
 
 import test from 'tape';
-import type { Chapter } from '../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { stepper } from '../../../lib/stepper/open.ts';
 import { run, UsageError } from '../../../lib/terminal/flags.ts';
 import { chapter, twice } from './players.ts';

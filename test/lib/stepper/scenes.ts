@@ -1,6 +1,6 @@
 // Runs as the stepper shows them, with their screens as plain text.
 
-import { record, scenarioOf } from '../../../lib/scenario/scenario.ts';
+import { record, scenarioOf } from '../../../lib/chapter/scenario.ts';
 import type { View } from '../../../lib/stepper/keys.ts';
 import { viewOf } from '../../../lib/stepper/keys.ts';
 import type { Scene } from '../../../lib/stepper/scene.ts';

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { chapters } from '../../../chapters/chapters.ts';
 import type { Act } from '../../../lib/cluster/step.ts';
-import { recordActs } from '../../../lib/scenario/scenario.ts';
+import { recordActs } from '../../../lib/chapter/scenario.ts';
 import { viewOf } from '../../../lib/stepper/keys.ts';
 import { printRun, screenOf } from '../../../lib/stepper/screen.ts';
 import { sceneOf } from '../../../lib/stepper/scene.ts';

@@ -2,13 +2,13 @@
 
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
-import { diagramOf } from '../../../lib/diagram/diagram.ts';
+import { diagramOf } from '../../../lib/story/diagram/diagram.ts';
 import { ContractKeeper } from '../../../lib/grader/contract.ts';
-import { aboutOf, record, recordRun } from '../../../lib/scenario/scenario.ts';
+import { aboutOf, record, recordRun } from '../../../lib/chapter/scenario.ts';
 import { sceneOf } from '../../../lib/stepper/scene.ts';
 import { printRun } from '../../../lib/stepper/screen.ts';
 import { formatTrace, parseTrace } from '../../../lib/trace/format.ts';
-import { walkthroughOf } from '../../../lib/walkthrough/walkthrough.ts';
+import { walkthroughOf } from '../../../lib/story/walkthrough/walkthrough.ts';
 import { pathsIn, plain, wrongValues } from '../grader/malformed.ts';
 
 const chapters = [

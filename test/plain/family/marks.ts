@@ -4,8 +4,8 @@ import { chapter as chapter11 } from '../../../chapters/11-membership/chapter.ts
 import { withFeatures } from '../../../chapters/features.ts';
 import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { resultsOf, safetyTest } from '../../../lib/grader/results.ts';
-import { counts } from '../../../lib/report/report.ts';
-import type { Assignment } from '../../../lib/scenario/assignment.ts';
+import { counts } from '../../../lib/grader/report/report.ts';
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import type { Design } from './design.ts';
 import { slownessOf } from './design.ts';
 import { nodeWith } from './node.ts';

@@ -2,11 +2,11 @@
 
 import type { World } from '../../../../lib/cluster/world.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
-import type { Attempt } from '../../../../lib/scenario/attempt.ts';
-import { momentsOfAttempt } from '../../../../lib/scenario/attempt.ts';
-import { sayMoves } from '../../../../lib/scenario/move-words.ts';
-import { sayConsequence } from '../../../../lib/narrator/consequence.ts';
-import { sayChanges } from '../../../../lib/narrator/outcome.ts';
+import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
+import { momentsOfAttempt } from '../../../../lib/chapter/game/attempt.ts';
+import { sayMoves } from '../../../../lib/chapter/game/move-words.ts';
+import { sayConsequence } from '../../../../lib/story/narrator/consequence.ts';
+import { sayChanges } from '../../../../lib/story/narrator/outcome.ts';
 import { Sentence } from '../story.tsx';
 
 interface Props {

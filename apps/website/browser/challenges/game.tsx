@@ -1,9 +1,9 @@
 // A challenge in the browser. It keeps the reader's moves while they play, and while they watch something else.
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { attempt } from '../../../../lib/scenario/attempt.ts';
-import type { Challenge } from '../../../../lib/scenario/challenge.ts';
-import { challengePage } from '../../../../lib/scenario/files.ts';
+import { attempt } from '../../../../lib/chapter/game/attempt.ts';
+import type { Challenge } from '../../../../lib/chapter/challenge.ts';
+import { challengePage } from '../../../../lib/chapter/files.ts';
 import { isEmbedded } from '../lecture/embed.ts';
 import { usePresentation } from '../lecture/presentation.ts';
 import { continueAt, setWon } from '../progress.ts';

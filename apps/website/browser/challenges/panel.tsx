@@ -1,9 +1,9 @@
 // What stands beside the stage of a challenge: the flawed rule, the goals, and what a win teaches.
 
-import type { Challenge } from '../../../../lib/scenario/challenge.ts';
-import { flawOf } from '../../../../lib/scenario/challenge.ts';
-import type { Chapter } from '../../../../lib/scenario/scenario.ts';
-import { nodeOf } from '../../../../lib/scenario/scenario.ts';
+import type { Challenge } from '../../../../lib/chapter/challenge.ts';
+import { flawOf } from '../../../../lib/chapter/challenge.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
+import { nodeOf } from '../../../../lib/chapter/scenario.ts';
 
 interface FlawProps {
   readonly chapter: Chapter;

@@ -3,9 +3,9 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { movesIn } from '../../../../lib/cluster/moves.ts';
-import type { Attempt } from '../../../../lib/scenario/attempt.ts';
-import { flawOf } from '../../../../lib/scenario/challenge.ts';
-import { hintsFor } from '../../../../lib/scenario/hints.ts';
+import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
+import { flawOf } from '../../../../lib/chapter/challenge.ts';
+import { hintsFor } from '../../../../lib/chapter/game/hints.ts';
 import { useClicker } from '../lecture/presentation.ts';
 import { prefersReducedMotion } from '../motion.ts';
 import { Caption } from './caption.tsx';

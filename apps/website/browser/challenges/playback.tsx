@@ -1,7 +1,7 @@
 // Plays an attempt that the reader only watches, with buttons to pause, to step, and to leave.
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Attempt } from '../../../../lib/scenario/attempt.ts';
+import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
 import type { Direction } from '../lecture/presentation.ts';
 import { useClicker } from '../lecture/presentation.ts';
 import { prefersReducedMotion } from '../motion.ts';

@@ -3,9 +3,9 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { movesIn } from '../../../../lib/cluster/moves.ts';
-import { attempt } from '../../../../lib/scenario/attempt.ts';
-import { sayMoves } from '../../../../lib/scenario/move-words.ts';
-import { preventionIn, sayRealOutcome } from '../../../../lib/scenario/prevention.ts';
+import { attempt } from '../../../../lib/chapter/game/attempt.ts';
+import { sayMoves } from '../../../../lib/chapter/game/move-words.ts';
+import { preventionIn, sayRealOutcome } from '../../../../lib/chapter/game/prevention.ts';
 import { sayActBriefly } from '../../../../lib/trace/words.ts';
 import { Caption } from './caption.tsx';
 import { Lesson, Task } from './panel.tsx';

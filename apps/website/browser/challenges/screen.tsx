@@ -3,16 +3,16 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Move } from '../../../../lib/cluster/moves.ts';
-import type { Mark } from '../../../../lib/moment/contradictions.ts';
-import { sceneAt } from '../../../../lib/picture/recorded.ts';
-import { bothTopics } from '../../../../lib/picture/topics.ts';
-import type { Attempt } from '../../../../lib/scenario/attempt.ts';
-import type { Challenge } from '../../../../lib/scenario/challenge.ts';
-import { chapterNumber } from '../../../../lib/scenario/files.ts';
-import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import type { Mark } from '../../../../lib/story/moment/contradictions.ts';
+import { sceneAt } from '../../../../lib/story/picture/recorded.ts';
+import { bothTopics } from '../../../../lib/story/picture/topics.ts';
+import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
+import type { Challenge } from '../../../../lib/chapter/challenge.ts';
+import { chapterNumber } from '../../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 
-import { momentsOfAttempt } from '../../../../lib/scenario/attempt.ts';
-import { findingOf } from '../../../../lib/scenario/win.ts';
+import { momentsOfAttempt } from '../../../../lib/chapter/game/attempt.ts';
+import { findingOf } from '../../../../lib/chapter/game/win.ts';
 import type { Presentation } from '../lecture/presentation.ts';
 import { Tools } from '../lecture/tools.tsx';
 import { Stage } from '../stage/stage.tsx';

@@ -1,13 +1,13 @@
 // Decides what the pictures of a challenge draw: what its solution is about, and what the player adds to that.
 
-import type { Moment } from '../../../../lib/moment/moment.ts';
-import { settingOf } from '../../../../lib/picture/recorded.ts';
-import type { Topics } from '../../../../lib/picture/topics.ts';
-import { topicsIn } from '../../../../lib/picture/topics.ts';
-import { attempt, momentsOfAttempt } from '../../../../lib/scenario/attempt.ts';
-import type { Challenge } from '../../../../lib/scenario/challenge.ts';
-import type { Chapter } from '../../../../lib/scenario/scenario.ts';
-import { nodeOf } from '../../../../lib/scenario/scenario.ts';
+import type { Moment } from '../../../../lib/story/moment/moment.ts';
+import { settingOf } from '../../../../lib/story/picture/recorded.ts';
+import type { Topics } from '../../../../lib/story/picture/topics.ts';
+import { topicsIn } from '../../../../lib/story/picture/topics.ts';
+import { attempt, momentsOfAttempt } from '../../../../lib/chapter/game/attempt.ts';
+import type { Challenge } from '../../../../lib/chapter/challenge.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
+import { nodeOf } from '../../../../lib/chapter/scenario.ts';
 
 /** The setting, and the scenes of the solution, for which the stage keeps room. */
 export function stageFor(chapter: Chapter, challenge: Challenge) {

@@ -1,7 +1,7 @@
 // Leads from a challenge back to where the reader came from. An address only chooses among known places.
 
-import type { Challenge } from '../../../../lib/scenario/challenge.ts';
-import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import type { Challenge } from '../../../../lib/chapter/challenge.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 
 const anchorOf = (challenge: string) => `challenge-${challenge}`;
 

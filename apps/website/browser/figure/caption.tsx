@@ -1,6 +1,6 @@
 // What a figure says below its picture: the question that is open, or what has just happened.
 
-import { endTitle } from '../../../../lib/narrator/turning-points.ts';
+import { endTitle } from '../../../../lib/story/narrator/turning-points.ts';
 import { Question, verdicts } from '../question.tsx';
 import { Story } from '../story.tsx';
 import type { Player } from './player.ts';

@@ -2,7 +2,7 @@
 
 import { render } from 'preact';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { allScenarios } from '../../../../lib/scenario/scenario.ts';
+import { allScenarios } from '../../../../lib/chapter/scenario.ts';
 import { figureMarker } from './marker.ts';
 import { linkedIn } from '../address.ts';
 import { isEmbedded } from '../lecture/embed.ts';

@@ -1,6 +1,6 @@
 // An embed is the page of a figure or a challenge with `?embed` in its address. It shows nothing else.
 
-import { markup } from '../../../../lib/diagram/markup.ts';
+import { markup } from '../../../../lib/story/diagram/markup.ts';
 
 /** The head of the page sets this class before anything is drawn (`apps/website/html/site-frame.ts`). */
 export const isEmbedded = (): boolean => document.documentElement.classList.contains('embedded');

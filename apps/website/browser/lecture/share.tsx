@@ -1,8 +1,8 @@
 // The Share menu: a link to the moment that is shown, the code to embed it, and its picture as a file.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { svgOf } from '../../../../lib/picture/file.ts';
-import type { Scene } from '../../../../lib/picture/scene.ts';
+import { svgOf } from '../../../../lib/story/picture/file.ts';
+import type { Scene } from '../../../../lib/story/picture/scene.ts';
 import { download } from '../saved.ts';
 import { embedCode, linkTo } from './embed.ts';
 

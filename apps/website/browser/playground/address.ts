@@ -4,7 +4,7 @@ import { latestRevision } from '../../../../chapters/revisions.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { Part } from '../../../../lib/rules/node.ts';
 import { partName } from '../../../../lib/rules/node.ts';
-import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import {
   countIn,
   damagedLink,

@@ -3,7 +3,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { chapter as persistence } from '../../../../chapters/08-persistence/chapter.ts';
-import { chapterNumber } from '../../../../lib/scenario/files.ts';
+import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import { sizes } from '../fresh.ts';
 import { SimulationView } from './simulation-view.tsx';
 import { PartPicker, toggled } from '../part-picker.tsx';

@@ -5,9 +5,9 @@ import type { Flying, World } from '../../../../lib/cluster/world.ts';
 import type { StressMoment } from '../../../stress/report/moment.ts';
 import type { Row, DrawnMessage } from '../../../stress/report/moment-rows.ts';
 import type { NodeId, NodeState } from '../../../../lib/node/contract.ts';
-import type { Exchange } from '../../../../lib/moment/clients.ts';
-import { firstMoment } from '../../../../lib/moment/moment.ts';
-import type { Scene } from '../../../../lib/picture/scene.ts';
+import type { Exchange } from '../../../../lib/story/moment/clients.ts';
+import { firstMoment } from '../../../../lib/story/moment/moment.ts';
+import type { Scene } from '../../../../lib/story/picture/scene.ts';
 
 /** `past` ends with the row to show. */
 export function sceneAfter(moment: StressMoment, past: readonly Row[]): Scene {

@@ -2,8 +2,8 @@
 
 import type { VNode } from 'preact';
 import { h } from 'preact';
-import type { Point } from '../../../../lib/picture/geometry.ts';
-import type { Shape } from '../../../../lib/picture/shapes.ts';
+import type { Point } from '../../../../lib/story/picture/geometry.ts';
+import type { Shape } from '../../../../lib/story/picture/shapes.ts';
 
 export type Style = Readonly<Record<string, string>>;
 

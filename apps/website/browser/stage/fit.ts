@@ -1,10 +1,10 @@
 // Fits a picture into the room that the page gives it, and keeps its size while a run goes on.
 
 import { useMemo } from 'preact/hooks';
-import type { Size } from '../../../../lib/picture/geometry.ts';
-import { clamp } from '../../../../lib/picture/geometry.ts';
-import { heightOf } from '../../../../lib/picture/picture.ts';
-import type { Scene } from '../../../../lib/picture/scene.ts';
+import type { Size } from '../../../../lib/story/picture/geometry.ts';
+import { clamp } from '../../../../lib/story/picture/geometry.ts';
+import { heightOf } from '../../../../lib/story/picture/picture.ts';
+import type { Scene } from '../../../../lib/story/picture/scene.ts';
 
 /** The size at which to draw, and how much to enlarge the drawing. */
 interface Fit extends Size {

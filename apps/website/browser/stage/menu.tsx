@@ -2,8 +2,8 @@
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Move } from '../../../../lib/cluster/moves.ts';
-import type { Box, Size } from '../../../../lib/picture/geometry.ts';
-import { clamp } from '../../../../lib/picture/geometry.ts';
+import type { Box, Size } from '../../../../lib/story/picture/geometry.ts';
+import { clamp } from '../../../../lib/story/picture/geometry.ts';
 
 export interface Offer {
   readonly title: string;

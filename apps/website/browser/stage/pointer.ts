@@ -3,7 +3,7 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { NodeId } from '../../../../lib/node/contract.ts';
-import type { Point, Size } from '../../../../lib/picture/geometry.ts';
+import type { Point, Size } from '../../../../lib/story/picture/geometry.ts';
 
 export function useSize(box: RefObject<HTMLElement | null>): Size {
   const [size, setSize] = useState({ width: 0, height: 0 });

@@ -2,14 +2,14 @@
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Move } from '../../../../lib/cluster/moves.ts';
-import { gistOf } from '../../../../lib/narrator/messages.ts';
+import { gistOf } from '../../../../lib/story/narrator/messages.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
-import { darkStyle } from '../../../../lib/picture/colors.ts';
-import { sayNode, sayScene } from '../../../../lib/picture/describe.ts';
-import type { Box } from '../../../../lib/picture/geometry.ts';
-import type { Picture } from '../../../../lib/picture/picture.ts';
-import { pictureOf } from '../../../../lib/picture/picture.ts';
-import type { Scene } from '../../../../lib/picture/scene.ts';
+import { darkStyle } from '../../../../lib/story/picture/colors.ts';
+import { sayNode, sayScene } from '../../../../lib/story/picture/describe.ts';
+import type { Box } from '../../../../lib/story/picture/geometry.ts';
+import type { Picture } from '../../../../lib/story/picture/picture.ts';
+import { pictureOf } from '../../../../lib/story/picture/picture.ts';
+import type { Scene } from '../../../../lib/story/picture/scene.ts';
 import { sayMessage } from '../../../../lib/trace/words.ts';
 import type { Style } from './elements.ts';
 import { elementOf, translation } from './elements.ts';

@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Choice, Stop } from '../../../../chapters/tour/stop.ts';
 import { labelOf, Visit } from '../../../../chapters/tour/stop.ts';
 import type { Move } from '../../../../lib/cluster/moves.ts';
-import type { Scene } from '../../../../lib/picture/scene.ts';
+import type { Scene } from '../../../../lib/story/picture/scene.ts';
 import { prefersReducedMotion } from '../motion.ts';
 import { Stage } from '../stage/stage.tsx';
 import { useFilm } from './film.ts';

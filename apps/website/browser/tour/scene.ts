@@ -3,11 +3,11 @@
 import { commandsOf, lostWriteIn } from '../../../../chapters/tour/play.ts';
 import type { Step, Visit } from '../../../../chapters/tour/stop.ts';
 import type { World } from '../../../../lib/cluster/world.ts';
-import type { Exchange } from '../../../../lib/moment/clients.ts';
-import type { Contradiction, Mark } from '../../../../lib/moment/contradictions.ts';
-import type { Moment } from '../../../../lib/moment/moment.ts';
-import { gistOf } from '../../../../lib/narrator/messages.ts';
-import type { Scene } from '../../../../lib/picture/scene.ts';
+import type { Exchange } from '../../../../lib/story/moment/clients.ts';
+import type { Contradiction, Mark } from '../../../../lib/story/moment/contradictions.ts';
+import type { Moment } from '../../../../lib/story/moment/moment.ts';
+import { gistOf } from '../../../../lib/story/narrator/messages.ts';
+import type { Scene } from '../../../../lib/story/picture/scene.ts';
 import { plainWordsOn, withoutTerms } from '../plain.ts';
 
 /** The two disasters that the tour knows. */

@@ -11,9 +11,9 @@ import { firstLookAt, isTelling } from '../../../../lib/grader/first-look.ts';
 import { hasHarmRun } from '../../../../lib/grader/harm-runs.ts';
 import { hasThrown } from '../../../../lib/grader/thrown.ts';
 import { sayFacts, sayHarm } from '../../../../lib/grader/words.ts';
-import type { SourceMap } from '../../../../lib/sandbox/places.ts';
-import { Sandbox } from '../../../../lib/sandbox/sandbox.ts';
-import { startingFrom } from '../../../../lib/scenario/start.ts';
+import type { SourceMap } from '../../../../lib/grader/sandbox/places.ts';
+import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
+import { startingFrom } from '../../../../lib/chapter/start.ts';
 import type { Schedule } from '../../../../lib/search/shorten.ts';
 
 export interface Exercise {

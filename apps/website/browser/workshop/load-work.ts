@@ -1,7 +1,7 @@
 // Finds a student's work in the file that they have chosen.
 
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
-import { chapterNumber } from '../../../../lib/scenario/files.ts';
+import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Work } from './work.ts';
 import { codeIn, exerciseAt, Unloadable } from './work.ts';
 

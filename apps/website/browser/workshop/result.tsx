@@ -3,8 +3,8 @@
 import { useMemo } from 'preact/hooks';
 import type { TriedStep } from '../../../../lib/exercise/steps.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
-import type { Chapter, Scenario } from '../../../../lib/scenario/scenario.ts';
-import { startingFrom } from '../../../../lib/scenario/start.ts';
+import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
+import { startingFrom } from '../../../../lib/chapter/start.ts';
 import { freshCluster } from '../fresh.ts';
 import { Live } from '../live.tsx';
 import type { LiveRun } from '../live-run.ts';

@@ -2,7 +2,7 @@
 
 import { todosIn } from '../../../../lib/exercise/gaps.ts';
 import { brokenIn } from '../../../../lib/exercise/steps.ts';
-import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Tried } from './checker.ts';
 
 export interface Standing {

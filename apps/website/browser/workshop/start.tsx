@@ -3,7 +3,7 @@
 import { render } from 'preact';
 import { milestones } from '../../../../chapters/capstone/milestones.ts';
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
-import { capstoneStarter, exerciseFile } from '../../../../lib/scenario/files.ts';
+import { capstoneStarter, exerciseFile } from '../../../../lib/chapter/files.ts';
 import { Workshop } from './workshop.tsx';
 
 const code = document.querySelector('main pre');

@@ -3,8 +3,8 @@
 import { useState } from 'preact/hooks';
 import type { Gap } from '../../../../lib/exercise/gaps.ts';
 import type { TriedStep } from '../../../../lib/exercise/steps.ts';
-import { chapterNumber } from '../../../../lib/scenario/files.ts';
-import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import { chapterNumber } from '../../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Lesson } from './exercise-data.ts';
 
 interface Props {

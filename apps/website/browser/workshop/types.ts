@@ -4,9 +4,9 @@ import ts from 'typescript';
 import { todosIn } from '../../../../lib/exercise/gaps.ts';
 import type { ExerciseTexts, SourceText, Texts } from '../../../../lib/exercise/rule-code.ts';
 import { filledIn } from '../../../../lib/exercise/rule-code.ts';
-import type { Mistake } from '../../../../lib/mistakes/mistakes.ts';
-import { mistakesIn } from '../../../../lib/mistakes/mistakes.ts';
-import type { SourceMap } from '../../../../lib/sandbox/places.ts';
+import type { Mistake } from '../../../../lib/grader/compiler-errors/mistakes.ts';
+import { mistakesIn } from '../../../../lib/grader/compiler-errors/mistakes.ts';
+import type { SourceMap } from '../../../../lib/grader/sandbox/places.ts';
 import type { Completion } from './completions.ts';
 import { completionsAt, namesIn } from './completions.ts';
 
@@ -28,7 +28,7 @@ interface Module {
   readonly map: SourceMap;
 }
 
-const host = 'lib/sandbox/inside.ts';
+const host = 'lib/grader/sandbox/inside.ts';
 const options: ts.CompilerOptions = {
   target: ts.ScriptTarget.ES2023,
   module: ts.ModuleKind.ESNext,

@@ -3,9 +3,9 @@
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { sayUnchecked } from '../../../../chapters/unchecked.ts';
 import { brokenIn } from '../../../../lib/exercise/steps.ts';
-import { ruleNamed } from '../../../../lib/scenario/assignment.ts';
-import { chapterNumber } from '../../../../lib/scenario/files.ts';
-import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import { ruleNamed } from '../../../../lib/chapter/assignment.ts';
+import { chapterNumber } from '../../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Tried, Verdict } from './checker.ts';
 import { standingOf } from './standing.ts';
 

@@ -8,7 +8,7 @@ import {
   sourceLimit,
   unfenced,
 } from '../../../../lib/saved-text.ts';
-import { chapterNumber, exerciseFile } from '../../../../lib/scenario/files.ts';
+import { chapterNumber, exerciseFile } from '../../../../lib/chapter/files.ts';
 
 /** Texts by the name of a chapter, or `capstone`. */
 export type Work = ReadonlyMap<string, string>;

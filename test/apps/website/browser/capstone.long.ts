@@ -1,6 +1,6 @@
 // The capstone in the workshop: a whole node, judged milestone by milestone.
 
-import { capstoneStarter } from '../../../../lib/scenario/files.ts';
+import { capstoneStarter } from '../../../../lib/chapter/files.ts';
 import { forgettingTimer, nodeAfter } from '../../../chapters/capstone/partial.ts';
 import { press, visit } from './in-browser.ts';
 

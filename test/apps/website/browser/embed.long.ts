@@ -2,7 +2,7 @@
 
 import type { Frame, Page } from 'playwright-core';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { challengePage } from '../../../../lib/scenario/files.ts';
+import { challengePage } from '../../../../lib/chapter/files.ts';
 import { variantMyths } from '../../../../myths/myths.ts';
 import {
   barriersIn,

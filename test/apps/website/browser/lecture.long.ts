@@ -3,11 +3,11 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { svgOf } from '../../../../lib/picture/file.ts';
-import { sceneAt } from '../../../../lib/picture/recorded.ts';
-import { flawOf } from '../../../../lib/scenario/challenge.ts';
-import { challengePage } from '../../../../lib/scenario/files.ts';
-import { hintsFor } from '../../../../lib/scenario/hints.ts';
+import { svgOf } from '../../../../lib/story/picture/file.ts';
+import { sceneAt } from '../../../../lib/story/picture/recorded.ts';
+import { flawOf } from '../../../../lib/chapter/challenge.ts';
+import { challengePage } from '../../../../lib/chapter/files.ts';
+import { hintsFor } from '../../../../lib/chapter/game/hints.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
 import {
   at,

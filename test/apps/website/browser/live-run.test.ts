@@ -6,7 +6,7 @@ import { chapter } from '../../../../chapters/03-voting/chapter.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { VotingState } from '../../../../chapters/03-voting/voting.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
-import { record, recordRun, scenarioOf } from '../../../../lib/scenario/scenario.ts';
+import { record, recordRun, scenarioOf } from '../../../../lib/chapter/scenario.ts';
 import { traceText } from '../../../../lib/trace/format.ts';
 import { viewOf } from '../../../../lib/stepper/keys.ts';
 import { momentOfStep, sceneOf } from '../../../../lib/stepper/scene.ts';

@@ -2,8 +2,8 @@
 
 import test from 'tape';
 import { persistence } from '../../../../chapters/08-persistence/persistence.ts';
-import { overlaps } from '../../../../lib/picture/geometry.ts';
-import { pictureOf } from '../../../../lib/picture/picture.ts';
+import { overlaps } from '../../../../lib/story/picture/geometry.ts';
+import { pictureOf } from '../../../../lib/story/picture/picture.ts';
 import { Simulation } from '../../../../apps/website/browser/playground/simulation.ts';
 import { plainScene, sayPlainly } from '../../../../apps/website/browser/plain.ts';
 

@@ -2,9 +2,9 @@
 
 import { pathToFileURL } from 'node:url';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { flawOf } from '../../../../lib/scenario/challenge.ts';
-import { challengePage } from '../../../../lib/scenario/files.ts';
-import { hintsFor } from '../../../../lib/scenario/hints.ts';
+import { flawOf } from '../../../../lib/chapter/challenge.ts';
+import { challengePage } from '../../../../lib/chapter/files.ts';
+import { hintsFor } from '../../../../lib/chapter/game/hints.ts';
 import {
   barriersIn,
   click,

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { textOf } from '../../../../lib/root.ts';
-import { exerciseFile } from '../../../../lib/scenario/files.ts';
+import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { workIn } from '../../../../apps/website/browser/workshop/load-work.ts';
 import { zipped } from '../../../../apps/website/browser/workshop/work-zip.ts';
 import { Unloadable } from '../../../../apps/website/browser/workshop/work.ts';

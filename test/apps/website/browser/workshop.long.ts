@@ -11,8 +11,8 @@ import { chapter as backoff } from '../../../../chapters/05-conflict-backoff/cha
 import { chapter as paxos } from '../../../../chapters/12-paxos/chapter.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
 import { textOf as textOfFile } from '../../../../lib/root.ts';
-import { exerciseFile } from '../../../../lib/scenario/files.ts';
-import { typeCheck } from '../../../../lib/sandbox/type-check.ts';
+import { exerciseFile } from '../../../../lib/chapter/files.ts';
+import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { solutionText, withRules } from '../../cli/solutions.ts';
 import { visit } from './in-browser.ts';
 

@@ -7,8 +7,8 @@ import { gapsOf, whyMoreGaps } from '../../../../lib/exercise/gaps.ts';
 import { ruleAt } from '../../../../lib/exercise/rule-at.ts';
 import { triedSteps } from '../../../../lib/exercise/steps.ts';
 import { textOf } from '../../../../lib/root.ts';
-import { exerciseFile } from '../../../../lib/scenario/files.ts';
-import type { Chapter } from '../../../../lib/scenario/scenario.ts';
+import { exerciseFile } from '../../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { filesOf } from '../../../released/files.ts';
 import { chapterNamed } from '../../../support.ts';
 

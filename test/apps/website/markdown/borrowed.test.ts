@@ -3,7 +3,7 @@
 import test from 'tape';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { textOf } from '../../../../lib/root.ts';
-import { chapterNumber, lessonFile } from '../../../../lib/scenario/files.ts';
+import { chapterNumber, lessonFile } from '../../../../lib/chapter/files.ts';
 
 test('a borrowed figure says whose rules it runs, and its run never says "this chapter"', (t) => {
   const marker = /<!-- picture: ([\w-]+)\/([\w-]+).*?<!-- \/picture -->/gs;

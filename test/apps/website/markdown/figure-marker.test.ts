@@ -6,10 +6,10 @@ import { endingOf } from '../../../../apps/website/browser/moves.ts';
 import { figureMarker } from '../../../../apps/website/browser/figure/marker.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { allPowers, diskPowers, movesIn } from '../../../../lib/cluster/moves.ts';
-import { sayEnding } from '../../../../lib/narrator/summary.ts';
+import { sayEnding } from '../../../../lib/story/narrator/summary.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { hasPart } from '../../../../lib/rules/node.ts';
-import { lessonFile } from '../../../../lib/scenario/files.ts';
+import { lessonFile } from '../../../../lib/chapter/files.ts';
 
 const figures = chapters.flatMap(({ name: lesson }) =>
   [...textOf(lessonFile(lesson)).matchAll(/^<!-- picture: (.+) -->$/gm)].map(([, argument]) => {

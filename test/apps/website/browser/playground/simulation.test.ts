@@ -5,7 +5,7 @@ import { chapter } from '../../../../../chapters/08-persistence/chapter.ts';
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { randomFrom } from '../../../../../lib/cluster/random.ts';
 import { worldOf } from '../../../../../lib/cluster/world.ts';
-import { svgOf } from '../../../../../lib/picture/file.ts';
+import { svgOf } from '../../../../../lib/story/picture/file.ts';
 import { Simulation } from '../../../../../apps/website/browser/playground/simulation.ts';
 import {
   addressOf,

@@ -1,0 +1,128 @@
+// What blame starts from, a run that goes wrong, and what it finds there.
+
+import type { Violation } from '../../checks/property.ts';
+import { Run } from '../../cluster/run.ts';
+import type {
+  Effect,
+  NodeEvent,
+  NodeId,
+  NodeState,
+  RaftNode,
+  Saved,
+  StepResult,
+} from '../../node/contract.ts';
+import type { ConditionExplanation } from '../../rules/step.ts';
+import { startingFrom } from '../../chapter/start.ts';
+import type { Schedule } from '../../search/shorten.ts';
+
+export interface Evidence extends Schedule {
+  readonly violation?: Violation;
+  /** Each tells whether another node goes wrong in the same way: in this run, or in the one that it was shortened from. */
+  readonly replays: readonly ((node: RaftNode) => boolean)[];
+  /** Other runs, which show what the node usually does. */
+  readonly samples: readonly Schedule[];
+}
+
+export interface Cause {
+  /** The name of a rule, or `init`. */
+  readonly rule: string;
+  readonly paper: string;
+  /** Whether the submission has this rule. Otherwise, it is ours, and stands for the code that does its job. */
+  readonly isInSubmission: boolean;
+  /** What is wrong with it, if more is known than what the node does. */
+  readonly says?: string;
+  readonly condition?: string;
+  /** The conditions of the submission's own rule in this step. */
+  readonly conditions?: readonly ConditionExplanation[];
+  /** From 1, in the failing run. 0 is its start. */
+  readonly step: number;
+  readonly node: NodeId;
+  /** What the node handles; nothing if it starts. */
+  readonly event?: NodeEvent;
+  /** The fields that it leaves with another value than ours would. */
+  readonly fields: readonly {
+    readonly name: string;
+    readonly theirs: unknown;
+    readonly ours: unknown;
+    /** Its value before that step. */
+    readonly before?: unknown;
+  }[];
+  /** What only our node does, and what only this one does. */
+  readonly missing: readonly Effect[];
+  readonly extra: readonly Effect[];
+}
+
+export const valuesIn = (
+  names: readonly string[],
+  theirs: object,
+  ours: object,
+  before?: object,
+): Cause['fields'] =>
+  names.map((name) => ({
+    name,
+    theirs: Reflect.get(theirs, name) as unknown,
+    ours: Reflect.get(ours, name) as unknown,
+    ...(before && { before: Reflect.get(before, name) as unknown }),
+  }));
+
+/** What a node did with an event. */
+export interface HandledStep extends StepResult<NodeState> {
+  /** From 1. */
+  readonly number: number;
+  readonly before: NodeState;
+  readonly event: NodeEvent;
+  /** What it threw instead. */
+  readonly error?: string;
+  /** Whether its election timer is running after the step. */
+  readonly isWaiting?: boolean;
+}
+
+/** A node starts, or restarts from its disk. */
+export interface Started {
+  readonly number: number;
+  readonly state: NodeState;
+  readonly saved?: Saved;
+}
+
+/** Our rules take over the states of the other node, and would apply entries without end. */
+const mostToApply = 10_000;
+
+/** What the nodes do in a run. */
+export function stepsIn(submitted: RaftNode, run: Schedule) {
+  const { nodes, start, acts } = run;
+  const [starts, steps]: [Started[], HandledStep[]] = [[], []];
+  const node: RaftNode = {
+    init(id, peers, saved) {
+      const state = submitted.init(id, peers, saved);
+      starts.push({ number: steps.at(-1)?.number ?? 0, state, ...(saved && { saved }) });
+      return state;
+    },
+    step: (state, event) => submitted.step(state, event),
+  };
+  const replay = new Run(startingFrom(start, node), { nodes });
+  replay.listen(({ act, event, before, after, lost, effects = [], error }) => {
+    const [number, { cluster }] = [replay.steps, replay];
+    const latest = starts.at(-1);
+    if (act.type === 'restart' && latest) starts.splice(-1, 1, { ...latest, number });
+    if (!event || !before || !after) return;
+    // What a node did not get done before it crashed also shows what it is like.
+    const result =
+      lost && error === undefined ? node.step(before, event) : { state: after, effects };
+    const isWaiting = cluster.isUp(before.id) && cluster.timersOf(before.id)('election');
+    steps.push({
+      number,
+      event,
+      before,
+      ...result,
+      isWaiting,
+      ...(error !== undefined && { error }),
+    });
+  });
+  for (const act of acts) replay.attempt(act);
+  if (
+    steps.some(({ state }) => (state.commitIndex ?? 0) - (state.lastApplied ?? 0) > mostToApply)
+  ) {
+    throw new Error('commitIndex is far beyond any log');
+  }
+  return { starts, steps };
+}

@@ -1,0 +1,130 @@
+// Blame for a list of rules: put in all our rules, and give the student's back one at a time, as long as the failing run still
+// passes. What cannot be given back is to blame.
+
+import { differences, sameContent } from '../../node/canonical.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import type { ByRule } from '../../rules/by-rule.ts';
+import { byRule } from '../../rules/by-rule.ts';
+import type { RuleNode } from '../../rules/node.ts';
+import { listenersTo } from '../../rules/step.ts';
+import type { Cause, Evidence, HandledStep } from './evidence.ts';
+import { stepsIn } from './evidence.ts';
+import type { RuleDifference } from './mixer.ts';
+import { RuleMixer } from './mixer.ts';
+import { wrongStart } from './wrong-start.ts';
+
+/** A long run repeats itself, so only the first and the last few steps that differ from ours in one way are taken apart. */
+const stepsPerEnd = 4;
+
+/** Each step that might be the wrong one costs a replay. */
+const stepsToTry = 6;
+
+/** Undefined if our rules cannot work with the state of this node, or if no single rule makes the difference. */
+export function bySwapping(
+  reference: RuleNode,
+  node: RaftNode,
+  theirs: ByRule,
+  evidence: Evidence,
+): Cause | undefined {
+  const ours = byRule(reference);
+  const fresh = node.init('A', ['B', 'C']);
+  if (!ours || Object.keys(reference.init('A', ['B', 'C'])).some((field) => !(field in fresh)))
+    return undefined;
+  const mixer = new RuleMixer(reference, ours, node, theirs);
+  const { starts, steps } = stepsIn(node, evidence);
+  const start = wrongStart(reference, evidence.nodes, starts, (expected, actual) =>
+    differences(expected, actual).map(({ field }) => field),
+  );
+  const found = sampleOf(mixer, steps).flatMap((step) => mixer.differencesIn(step));
+  const suspects = [...new Set([...(start ? ['init'] : []), ...found.map(({ rule }) => rule)])];
+  if (suspects.length === 0) return undefined;
+  const swapped = new Set(suspects);
+  const decisiveReplays = evidence.replays.filter(
+    (fails) => !fails(mixer.with(swapped)) && fails(node),
+  );
+  const [replay] = decisiveReplays;
+  if (!replay) return undefined;
+  // A harmless difference early in a run can derail all of it, so the earliest are given back first.
+  for (const rule of suspects) {
+    swapped.delete(rule);
+    if (swapped.size === 0 || decisiveReplays.some((fails) => fails(mixer.with(swapped))))
+      swapped.add(rule);
+  }
+  const [blamed] = swapped;
+  if (blamed === 'init') return start;
+  const own = found.filter(({ rule }) => rule === blamed);
+  const isDecisive = ({ step }: RuleDifference) => {
+    const isThatStep = (before: unknown, event: unknown) =>
+      sameContent(event, step.event) && sameContent(before, step.before);
+    return !replay(mixer.with(swapped, isThatStep));
+  };
+  // A rule may also differ without harm. The step to show is the last one in which ours prevents the violation.
+  const tried = evidence.violation && own.length > 1 ? own.slice(-stepsToTry) : [];
+  const wrong = tried.findLast(isDecisive) ?? clearestOf(own);
+  if (!wrong) return undefined;
+  const { step, event, fields, missing, extra } = wrong;
+  const at = { step: step.number, node: step.before.id, event };
+  return { ...at, fields, missing, extra, ...about(mixer, wrong) };
+}
+
+/** Some steps for each way in which the node differs from ours. */
+function sampleOf(mixer: RuleMixer, steps: readonly HandledStep[]): HandledStep[] {
+  const byKind = new Map<string, HandledStep[]>();
+  for (const step of steps) {
+    const kind = mixer.kindOfDifferenceIn(step);
+    if (kind === undefined) continue;
+    if (!byKind.has(kind)) byKind.set(kind, []);
+    byKind.get(kind)?.push(step);
+  }
+  return [...byKind.values()]
+    .flatMap((all) => all.filter((_, at) => at < stepsPerEnd || at >= all.length - stepsPerEnd))
+    .sort((one, other) => one.number - other.number);
+}
+
+/** That a rule fires when it should not, or the reverse, says more than a detail of what it does. */
+const clearestOf = (found: readonly RuleDifference[]) =>
+  found.find(({ theirs, ours }) => theirs.isFired !== ours.isFired) ?? found[0];
+
+/** What is wrong with a rule, as far as its conditions tell. */
+function about(
+  { theirs: submitted, ours: reference }: RuleMixer,
+  { rule, state, event, theirs, ours }: RuleDifference,
+) {
+  const [own, known] = [submitted, reference].map(({ rules }) =>
+    rules.find(({ name }) => name === rule),
+  );
+  const place = {
+    rule,
+    paper: known?.paper ?? own?.paper ?? '',
+    isInSubmission: own !== undefined,
+  };
+  if (!own) {
+    // A rule with another name may be meant to do its job.
+    const hasOthers = listenersTo(event, submitted.rules).some(
+      ({ name }) => !reference.rules.some((each) => each.name === name),
+    );
+    return hasOthers ? place : { ...place, says: 'The list of rules lacks it.' };
+  }
+  if (!known) return { ...place, says: 'We have no such rule, and the run passes without it.' };
+  if (listenersTo(event, [own]).length === 0)
+    return { ...place, says: `It does not listen to ${event.type}.` };
+  const conditions = submitted.conditionsOf(rule, state, event);
+  if ('error' in theirs || theirs.isFired === ours.isFired) {
+    const isOtherEnd = !('error' in theirs) && theirs.isLast !== ours.isLast;
+    const says = theirs.isLast
+      ? 'It keeps the event from later rules.'
+      : 'Later rules still see the event.';
+    return { ...place, ...(isOtherEnd && { says }) };
+  }
+  const refusing = theirs.isFired ? reference.conditionsOf(rule, state, event) : conditions;
+  const condition = refusing.find(({ held }) => held !== true)?.name;
+  const wrong = conditions.filter(({ name }) => name === condition);
+  const lacks =
+    condition !== undefined && wrong.length === 0 ? `: ours also asks '${condition}'` : '';
+  return {
+    ...place,
+    says: theirs.isFired ? `It fires, and must not${lacks}.` : 'It does not fire, and must.',
+    ...(condition !== undefined && { condition }),
+    conditions: wrong.length > 0 ? wrong : conditions,
+  };
+}

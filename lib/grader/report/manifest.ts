@@ -1,0 +1,105 @@
+// The manifest: how many points each test is worth, and which tests must have run.
+
+import { UsageError } from '../../terminal/flags.ts';
+import type { TestResult } from './report.ts';
+import { counts } from './report.ts';
+
+/** Chapter, test, points; chapters and tests in the order of the file. */
+export interface Manifest {
+  /** The file it was read from, for messages. */
+  readonly file: string;
+  readonly chapters: ReadonlyMap<string, ReadonlyMap<string, number>>;
+}
+
+/** The result of a test that ran. What it is worth is for the manifest to say. */
+export type Unscored = Omit<TestResult, 'points' | 'maxPoints'>;
+
+/** Reads `{ "03-voting": { "one-vote-a-term": 2 } }`: chapter, test, points. Throws UsageError if it is anything else. */
+export function readManifest(value: unknown, file: string): Manifest {
+  const entriesOf = (each: unknown, what: string) => {
+    if (typeof each === 'object' && each !== null && !Array.isArray(each))
+      return Object.entries(each) as [string, unknown][];
+    throw new UsageError(`${file}: expected ${what}`);
+  };
+  const chapters = new Map<string, ReadonlyMap<string, number>>();
+  for (const [chapter, tests] of entriesOf(value, 'an object with chapters')) {
+    const points = new Map<string, number>();
+    for (const [test, worth] of entriesOf(tests, `an object with the tests of ${chapter}`)) {
+      if (typeof worth !== 'number' || worth < 0) {
+        const found = JSON.stringify(worth);
+        throw new UsageError(
+          `${file}: expected a number of points for ${chapter}/${test}, not ${found}`,
+        );
+      }
+      points.set(test, worth);
+    }
+    chapters.set(chapter, points);
+  }
+  return { file, chapters };
+}
+
+/**
+ * One result for every test that the manifest lists in these chapters, in its order, with points. A test without a
+ * result is `missing`. Throws when a chapter or a result is not listed, or a test has two results: then the manifest
+ * is out of date.
+ */
+export function settle(
+  manifest: Manifest,
+  chapters: readonly string[],
+  results: readonly Unscored[],
+): TestResult[] {
+  const found = new Map(results.map((result) => [result.id, result]));
+  if (found.size < results.length) throw new Error('expected one result for each test');
+  const settled = [...manifest.chapters]
+    .filter(([chapter]) => chapters.includes(chapter))
+    .flatMap(([chapter, tests]) =>
+      [...tests].map(([test, worth]) => {
+        const id = `${chapter}/${test}`;
+        return scored(found.get(id) ?? neverRan(id, chapter), worth);
+      }),
+    );
+  const unlisted = [
+    ...chapters.filter((chapter) => !manifest.chapters.has(chapter)),
+    ...unlistedIn(settled, results),
+  ];
+  if (unlisted.length > 0) {
+    throw new Error(`${manifest.file}: expected it to list ${unlisted.join(', ')}`);
+  }
+  return settled;
+}
+
+function unlistedIn(settled: readonly TestResult[], results: readonly Unscored[]): string[] {
+  const listed = new Set(settled.map(({ id }) => id));
+  return results.map(({ id }) => id).filter((id) => !listed.has(id));
+}
+
+const earned = (worth: number, { share }: Unscored) =>
+  share === undefined ? worth : Math.floor(100 * share * worth) / 100;
+
+const scored = (result: Unscored, worth: number): TestResult => ({
+  ...result,
+  points: counts(result) ? earned(worth, result) : 0,
+  maxPoints: worth,
+});
+
+const neverRan = (id: string, chapter: string): Unscored => ({
+  id,
+  name: nameOf(id),
+  chapter,
+  status: 'missing',
+  verdict: 'never ran',
+  details: '',
+  milliseconds: 0,
+});
+
+/** An id for people: `03-voting/one-vote-a-term` is `Voting: one vote a term`. */
+export function nameOf(id: string): string {
+  const [chapter = '', test = ''] = id.split('/');
+  return `${topicOf(chapter)}: ${test.replaceAll('-', ' ')}`;
+}
+
+/** A chapter for people: `05-conflict-backoff` is `Conflict backoff`. */
+export function topicOf(chapter: string): string {
+  const topic = chapter.replaceAll('-', ' ').replace(/^\d+ /, '');
+  return `${topic.charAt(0).toUpperCase()}${topic.slice(1)}`;
+}

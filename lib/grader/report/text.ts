@@ -1,0 +1,156 @@
+// The report for people, in a terminal: every test that ran in a line, and then on one screen the main failure and the score.
+
+import type { Style } from '../../terminal/text.ts';
+import { plainText, styled, wrap } from '../../terminal/text.ts';
+import type { Report, Status, TestResult } from './report.ts';
+import { counts, filesOf, mainFailureIn, scoreOf, whatRan } from './report.ts';
+import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
+
+const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
+  passed: { mark: '✓', style: 'good' },
+  failed: { mark: '✗', style: 'bad' },
+  missing: { mark: '?', style: 'bad' },
+};
+
+interface Options {
+  readonly color?: boolean;
+  /** The only chapter whose tests are shown. The score is still that of all. */
+  readonly only?: string;
+}
+
+/** Without escape sequences unless color is asked for, which means a terminal. What a submission says stands behind a bar. */
+export function writeText(report: Report, { color = false, only }: Options = {}): string {
+  const { error, submission } = report;
+  if (report.isUngraded)
+    return [oneLine(submission), '', 'It was not graded:', ...barred(error ?? ''), ''].join('\n');
+  const main = error === undefined ? mainFailureIn(report) : undefined;
+  const { ran, neverRan } = whatRan(report);
+  const shown = ran.filter(([chapter]) => only === undefined || chapter === only);
+  // Nothing else explains a course's own tests.
+  const withRuns = shown
+    .flatMap(([, those]) => those)
+    .filter((test) => test !== main && test.command !== undefined);
+  const said = new Set(main && [main.verdict]);
+  const sections: string[][] = [
+    [
+      styled('strong', oneLine(submission)),
+      ...filesOf(report)
+        .filter((file) => file !== submission)
+        .map((file) => `Graded file: ${oneLine(file)}`),
+    ],
+    ...shown.map(([chapter, those]) => [
+      styled('strong', `${oneLine(chapter)}: ${points(those)}`),
+      ...those.flatMap((test) => testLines(test, said)),
+      ...those.flatMap(notesOf).flatMap((note) => wrapped(note, '  │ ')),
+    ]),
+    ...withRuns
+      .filter(
+        (test, place) =>
+          ![main, ...withRuns.slice(0, place)].some(
+            (told) => told && isSameMistake(test, told, report),
+          ),
+      )
+      .map((test) => inFull(test, color)),
+    ...(main ? [inFull(main, color)] : []),
+    ...(error === undefined ? [] : [[styled('bad', 'It could not run:'), ...barred(error)]]),
+    [...neverRan.flatMap(neverRanLines), ...closing(report)],
+  ];
+  return sections.map((lines) => written(lines, color)).join('\n');
+}
+
+const written = (lines: readonly string[], color: boolean) =>
+  lines.map((each) => `${color ? each : plainText(each)}\n`).join('');
+
+/** One failure, as the report explains its main one. */
+export const writeFailure = (test: TestResult, color: boolean): string =>
+  written(inFull(test, color), color);
+
+/** One program may show a mistake in every chapter by which it is judged. */
+const isSameMistake = (one: TestResult, other: TestResult, { files }: Report) =>
+  one.isMain &&
+  other.isMain &&
+  one.verdict === other.verdict &&
+  one.finding?.rule === other.finding?.rule &&
+  files?.get(one.chapter) === files?.get(other.chapter);
+
+const neverRanLines = (line: string): string[] =>
+  wrap(oneLine(line, 1000), columns - 2).map(
+    (row, place) => `${place === 0 ? styled(marks.missing.style, marks.missing.mark) : ' '} ${row}`,
+  );
+
+/** What was `said` for another test is not repeated. The details of a pass tell what it covers. */
+function testLines(test: TestResult, said: Set<string>): string[] {
+  const { status, name, verdict, details } = test;
+  const { mark, style } = marks[status];
+  const line = `  ${styled(style, mark)} ${oneLine(name)}`;
+  if (status === 'missing') return [`${line}: ${oneLine(verdict)}`];
+  const says = status === 'passed' ? details : verdict;
+  if ((status === 'passed' && !details) || said.has(says)) return [line];
+  said.add(says);
+  return [line, ...wrapped(oneLine(says, status === 'passed' ? 1000 : undefined), '    │ ')];
+}
+
+function inFull(test: TestResult, isTerminal: boolean): string[] {
+  const { mark, style } = marks[test.status];
+  const { command, debug } = test;
+  return [
+    styled(style, `${mark} ${oneLine(test.name)}`),
+    ...barred(explanation({ ...test, notes: [] })),
+    ...(command === undefined ? [] : commandLines('See this run:', command, isTerminal)),
+    ...(debug ? commandLines(`Debug step ${debug.step}:`, debug.command, isTerminal) : []),
+  ];
+}
+
+/** A terminal would wrap a long command inside a word. So it is broken between words, as a shell reads it. */
+function commandLines(label: string, typed: string, isTerminal: boolean): string[] {
+  // Every space in a path has to stay as it is.
+  const command = severalLines(typed).replaceAll('\n', ' ');
+  const whole = `${label} ${command}`;
+  if (!isTerminal || whole.length <= columns) return [whole];
+  if (command.length <= columns) return [label, command];
+  const continued = ' \\';
+  const rows = [label];
+  // A space in quotes belongs to its word.
+  for (const word of command.match(/(?:'[^']*'|"[^"]*"|\\.|\S)+/g) ?? []) {
+    const row = rows.pop() ?? '';
+    const fits = `${row} ${word}${continued}`.length <= columns;
+    rows.push(...(fits ? [`${row} ${word}`] : [row + continued, `  ${word}`]));
+  }
+  return rows;
+}
+
+/** What a submission may have had a say in, as rows behind a bar. */
+export const barred = (text: string): string[] =>
+  severalLines(text, Infinity)
+    .split('\n')
+    .flatMap((line) => wrapped(line.replaceAll('\t', '    '), '  │ '));
+
+const columns = 80;
+
+/** A line as rows that each begin with the margin. An indented line goes on with a deeper indent. */
+function wrapped(line: string, margin: string): string[] {
+  const [indent = ''] = /^ {0,8}/.exec(line) ?? [];
+  const width = columns - margin.length - (indent ? indent.length + 2 : 0);
+  return wrap(line.trimStart(), width).map((row, place) =>
+    `${margin}${indent}${place > 0 && indent ? '  ' : ''}${row}`.trimEnd(),
+  );
+}
+
+function closing({ seed, tests }: Report): string[] {
+  const number = (wanted: Status) => tests.filter(({ status }) => status === wanted).length;
+  const counted = [
+    `${number('passed')} passed`,
+    `${number('failed')} failed`,
+    `${number('missing')} never ran`,
+  ];
+  const good = tests.length > 0 && tests.every(counts);
+  return [
+    styled(good ? 'good' : 'bad', `${points(tests)}: ${counted.join(', ')}.`),
+    ...(seed === undefined ? [] : [`Graded with --seed ${seed}.`]),
+  ];
+}
+
+function points(tests: readonly TestResult[]): string {
+  const score = scoreOf(tests);
+  return `${score.points} of ${score.maxPoints} points`;
+}

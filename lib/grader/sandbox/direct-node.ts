@@ -1,0 +1,108 @@
+// Runs a submission without the sandbox, for its author: the verdict comes several times as fast.
+
+import { constants, createContext, runInContext } from 'node:vm';
+import type { Context } from 'node:vm';
+import { GapError } from '../../exercise/todo.ts';
+import type { NodeEvent, NodeState, StepResult } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
+import type { Ask } from './inside.ts';
+import type { NodeOutput, Question } from './json-node.ts';
+import { JsonNode } from './json-node.ts';
+import { scriptOf } from './script.ts';
+
+/** Makes each call of the program. Nothing here can end an endless loop, so another thread has to notice one. */
+type During = <T>(call: () => T) => T;
+
+/** A program that hides something shows it in its first steps, or in one of many later ones. */
+const isAskedAgain = (step: number) => step < 100 || step % 50 === 0;
+
+/** Without this setting, programs would find their global objects more slowly. */
+const newGlobals = () => createContext(constants.DONT_CONTEXTIFY);
+
+/** Each version of a program gets the same global objects, because the engine optimizes the judge for them. */
+const globals = newGlobals();
+
+export class DirectNode extends JsonNode {
+  private readonly script: string;
+  private readonly during: During;
+  private readonly program: Ask;
+  /** The states as the program knows them. */
+  private readonly own = new WeakMap<NodeState, NodeState>();
+  private readonly answers = new Map<string, string>();
+  private steps = 0;
+
+  /** Loads a program (program.ts). Undefined if that fails. */
+  static load(program: string, during: During): DirectNode | undefined {
+    try {
+      return new DirectNode(scriptOf(program), during);
+    } catch {
+      return undefined;
+    }
+  }
+
+  private constructor(script: string, during: During) {
+    super();
+    this.script = script;
+    this.during = during;
+    this.program = this.load(globals);
+  }
+
+  /**
+   * Whether the sandbox would have come to the same answers: another copy of the program gives them, too, in the opposite order.
+   * If not, the program remembers something besides its state, or its state is no plain data.
+   */
+  isPure(): boolean {
+    try {
+      const again = this.load(newGlobals());
+      return [...this.answers]
+        .reverse()
+        .every(([asked, said]) => this.during(() => again(asked)) === said);
+    } catch {
+      return false;
+    }
+  }
+
+  /** Passes objects, because writing and reading JSON would take longer than the step itself. */
+  override step(state: NodeState, event: NodeEvent): StepResult<NodeState> {
+    const known = this.own.get(state);
+    const before = known ?? this.program.stateIn(this.textOf(state));
+    if (!known) this.own.set(state, before);
+    const asked = isAskedAgain(this.steps++) ? questionOf(before, event) : undefined;
+    try {
+      const result = this.during(() => this.program.node.step(before, event));
+      if (asked !== undefined) this.answers.set(asked, JSON.stringify(result));
+      if (result.state === before) return { ...result, state };
+      const { log } = result.state;
+      const after = log ? { ...result.state, log: logOf({ log }) } : { ...result.state };
+      this.own.set(after, result.state);
+      return { ...result, state: after };
+    } catch (error) {
+      // The program has classes of its own.
+      const { message: threw, gap } = error as Partial<GapError>;
+      const said = gap === undefined ? { threw } : { gap };
+      this.answers.set(asked ?? questionOf(before, event), JSON.stringify(said));
+      throw gap === undefined ? new Error(threw, { cause: error }) : new GapError(gap);
+    }
+  }
+
+  protected ask(question: Question): NodeOutput {
+    const asked = this.linesFor(question);
+    const text = this.during(() => this.program(asked));
+    this.answers.set(asked, text);
+    return this.answerIn(text);
+  }
+
+  protected override textOf(state: NodeState): string {
+    const known = this.own.get(state);
+    return known ? JSON.stringify(known) : super.textOf(state);
+  }
+
+  private load(context: Context): Ask {
+    const program: unknown = this.during((): unknown => runInContext(this.script, context));
+    if (typeof program === 'function') return program as Ask;
+    throw new Error(String(program));
+  }
+}
+
+const questionOf = (before: NodeState, event: NodeEvent) =>
+  `${JSON.stringify(before)}\n${JSON.stringify(event)}\n{"careful":true}`;

@@ -1,0 +1,182 @@
+// Runs a program in any language as a RaftNode. The program reads a request from each line of its input, and answers with a
+// line. docs/protocol.md describes the lines.
+//
+// Each node is a process of its own, and a node that restarts is a new process. One more process answers some of the requests
+// again. If it answers differently, the program remembers something that is not in the node's state.
+
+import { differences } from '../../node/canonical.ts';
+import { compareEffects } from '../../chapter/effects.ts';
+import type { NodeAnswer } from '../../trace/trace.gen.ts';
+import { sayEffect, sayValue } from '../../trace/words.ts';
+import { ContractError } from './errors.ts';
+import type { NodeOutput, Question } from './json-node.ts';
+import { JsonNode, requestOf } from './json-node.ts';
+import type { Launch, SystemLimits } from './pipes.ts';
+import {
+  pipesTo,
+  Process,
+  ProgramEnded,
+  shortened,
+  StrayOutput,
+  TooSlow,
+  WrongAnswer,
+} from './process.ts';
+
+/** A program in any language. */
+export interface Program extends Launch {
+  /** What compiles it, if it has to be compiled. */
+  readonly build?: string;
+  /** Without it, compiling may take any time. */
+  readonly maxBuildSeconds?: number;
+  readonly buildLimits?: SystemLimits;
+  /** What compiles or runs it, such as `Go 1.19.8`, if that is known. */
+  readonly version?: string | undefined;
+  /** The file that was handed in, for people, if it is known. */
+  readonly file?: string;
+}
+
+/** A busy machine may need seconds for an answer. */
+const usualLimits = { secondsPerAnswer: 10, secondsInAll: 120 };
+
+/** A node with `$private` gets this many times as long in all, because it reads, writes, and often replays its history. */
+const forReplays = 5;
+
+export class ProcessNode extends JsonNode {
+  /** Whether it was stopped at a limit of time. */
+  wasTooSlow = false;
+  /** The first time that its program ended instead of answering. */
+  crash: { readonly during: 'start' | 'step'; readonly says: string } | undefined;
+  private readonly program: Program;
+  private readonly limits: typeof usualLimits;
+  private readonly connect: typeof pipesTo;
+  /** The process of each node, and the one that answers again. */
+  private readonly processes = new Map<string, Process>();
+  /** A process takes as long to start as a hundred steps, so the next ones are started early. */
+  private readonly spares: Process[];
+  private requests = 0;
+  private waitedMs = 0;
+  private broken: ContractError | undefined;
+
+  constructor(program: Program, limits = usualLimits, connect = pipesTo) {
+    super();
+    this.connect = connect;
+    this.program = program;
+    this.limits = limits;
+    this.spares = Array.from({ length: 4 }, () => this.start());
+  }
+
+  override byRule(): undefined {}
+
+  override stop(): void {
+    for (const process of [...this.spares, ...this.processes.values()]) process.stop();
+  }
+
+  /** Throws ContractError if the program does not speak the protocol, and ProgramEnded if it fails in a step. */
+  protected ask(question: Question): NodeOutput {
+    if (this.broken) throw this.broken;
+    const { id, event } = question;
+    const isInit = event === '';
+    const request = requestOf(question);
+    try {
+      if (isInit) this.end(id);
+      const answer = this.answerOf(id, request);
+      if (isAskedAgain(this.requests++)) this.mustAgree(answer, request);
+      return { effects: [], ...answer };
+    } catch (error) {
+      if (error instanceof ProgramEnded)
+        this.crash ??= { during: isInit ? 'start' : 'step', says: error.message };
+      if (error instanceof ProgramEnded && !isInit) throw error;
+      if (error instanceof ProgramEnded) [this.brokenAt] = error.places;
+      this.wasTooSlow = error instanceof TooSlow;
+      const message = error instanceof Error ? error.message : String(error);
+      throw (this.broken = new ContractError(message));
+    }
+  }
+
+  private answerOf(name: string, request: string): NodeAnswer {
+    const process = this.processes.get(name) ?? this.next();
+    this.processes.set(name, process);
+    const { secondsPerAnswer } = this.limits;
+    const secondsInAll = this.limits.secondsInAll * (this.privateCharacters > 0 ? forReplays : 1);
+    if (this.waitedMs > 1000 * secondsInAll)
+      throw new TooSlow(`its answers take more than ${secondsInAll} s together`);
+    const start = performance.now();
+    try {
+      return this.read(process.ask(request, secondsPerAnswer));
+    } catch (error) {
+      if (error instanceof ProgramEnded) this.end(name);
+      throw error;
+    } finally {
+      this.waitedMs += performance.now() - start;
+    }
+  }
+
+  private read(line: string): NodeAnswer {
+    const problem = () =>
+      `expected {"state": …, "effects": […]}, but it printed: ${shortened(line)}`;
+    try {
+      const answer = this.parse(line);
+      if (isAnswer(answer)) return answer;
+    } catch (error) {
+      throw error instanceof SyntaxError ? new StrayOutput(problem()) : error;
+    }
+    throw new WrongAnswer(problem());
+  }
+
+  /** Throws unless the process that answers again gives the same answer. */
+  private mustAgree(answer: NodeAnswer, request: string): void {
+    let difference: string | undefined;
+    try {
+      difference = differenceOf(answer, this.answerOf(again, request));
+    } catch (error) {
+      if (!(error instanceof ProgramEnded)) throw error;
+      difference = `the second one failed with ${error.message}`;
+    }
+    if (difference === undefined) return;
+    throw new WrongAnswer(
+      'an answer may depend only on the request, not on earlier ones, the time, or chance; ' +
+        `but when two processes got the same request, ${difference}`,
+    );
+  }
+
+  private next(): Process {
+    this.spares.push(this.start());
+    return this.spares.shift() ?? this.start();
+  }
+
+  private start(): Process {
+    return new Process(this.program, this.connect);
+  }
+
+  private end(name: string): void {
+    this.processes.get(name)?.stop();
+    this.processes.delete(name);
+  }
+}
+
+/** Not the name of a node. */
+const again = '';
+
+/** A program that remembers something shows it in its first answers. */
+const isAskedAgain = (request: number): boolean => request % (request < 200 ? 2 : 20) === 0;
+
+const isAnswer = (value: unknown): value is NodeAnswer =>
+  isObject(value) &&
+  'state' in value &&
+  isObject(value.state) &&
+  (!('effects' in value) || (Array.isArray(value.effects) && value.effects.every(isObject)));
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+/** How two answers differ in more than the order of their effects. */
+function differenceOf(one: NodeAnswer, other: NodeAnswer): string | undefined {
+  const fields = differences(one.state, other.state);
+  const field = fields.find((each) => each.field !== '$private');
+  if (field) {
+    const [first, second] = [field.expected, field.actual].map((value) => sayValue(value));
+    return `${field.field} was ${first} in one answer and ${second} in the other`;
+  }
+  const [effect] = compareEffects(one.effects ?? [], other.effects ?? []).flat();
+  if (effect) return `only one of them ${sayEffect(effect)}`;
+  return fields.length > 0 ? 'their answers differed in $private' : undefined;
+}

@@ -1,0 +1,107 @@
+// Turns a submission, and the parts of the notebook that it imports, into one script.
+
+import { join } from 'node:path';
+import type { BuildFailure, Plugin } from 'esbuild';
+import { build, stop } from 'esbuild';
+import { ProgramError } from './errors.ts';
+import type { MappedFile } from './places.ts';
+import type { Submitted } from './submitted.ts';
+import { fileAt, isJavaScript, resolveImport } from './submitted.ts';
+
+/** Bundling takes 20 ms. Only a file that was made to block the bundler takes longer than this. */
+const maxBundlingMs = 20_000;
+
+/** The script. It returns the function that steps the node (inside.ts). Throws ProgramError. */
+export const programOf = async (submitted: Submitted): Promise<string> =>
+  (await bundled(submitted, false)).program;
+
+/** The same with a source map. `written` is the exercise as its author wrote it, if our rules were filled in. */
+export async function mappedProgramOf(submitted: Submitted, written?: string) {
+  const { program, map } = await bundled(submitted, true);
+  const { mappings, sources } = JSON.parse(map) as { mappings: string; sources: string[] };
+  const files = sources.map((source): MappedFile | undefined => {
+    const file = ownFileAt(submitted, source);
+    const isFilledIn = written !== undefined && file === submitted.files.get(submitted.place);
+    return (
+      file && { name: file.name, ...(isFilledIn && { filledIn: { text: file.text, written } }) }
+    );
+  });
+  return { program, map: { mappings, files } };
+}
+
+/** The file of the submission that esbuild means by a path. */
+const ownFileAt = ({ files }: Submitted, path: string) =>
+  files.get(path.replace('submission:', ''));
+
+async function bundled(submitted: Submitted, withMap: boolean) {
+  const entry =
+    `import { inside } from ${JSON.stringify(join(submitted.root, 'lib/grader/sandbox/inside.ts'))};\n` +
+    `import * as submission from 'submission:';\nexport const ask = inside(submission);\n`;
+  let timer: NodeJS.Timeout | undefined;
+  const isSlow = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => {
+      void stop();
+      reject(new ProgramError(`it takes too long to parse: more than ${maxBundlingMs / 1000} s`));
+    }, maxBundlingMs);
+  });
+  try {
+    const building = build({
+      stdin: { contents: entry, resolveDir: submitted.root, loader: 'js' },
+      bundle: true,
+      write: false,
+      format: 'iife',
+      globalName: 'program',
+      platform: 'neutral',
+      target: 'es2022',
+      // The engine keeps the text of each function, and its memory is copied before each step.
+      minifyWhitespace: true,
+      minifySyntax: true,
+      ...(withMap && { sourcemap: 'external', sourcesContent: false, outfile: 'program.js' }),
+      logLevel: 'silent',
+      tsconfigRaw: {},
+      plugins: [borders(submitted)],
+    });
+    const { outputFiles } = await Promise.race([building, isSlow]);
+    const textOf = (isMap: boolean) =>
+      outputFiles.find(({ path }) => path.endsWith('.map') === isMap)?.text ?? '';
+    return { program: textOf(false), map: textOf(true) };
+  } catch (error) {
+    throw asProgramError(error, (place) => ownFileAt(submitted, place)?.name);
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+function borders(submitted: Submitted): Plugin {
+  const namespace = 'submission';
+  return {
+    name: 'borders',
+    setup(builder) {
+      builder.onResolve({ filter: /^submission:$/ }, () => ({ path: submitted.place, namespace }));
+      builder.onResolve({ filter: /.*/, namespace }, ({ path, importer }) => {
+        const meant = resolveImport(submitted, path, importer);
+        return 'own' in meant ? { path: meant.own, namespace } : { path: meant.ours };
+      });
+      builder.onLoad({ filter: /.*/, namespace }, ({ path }) => {
+        const file = fileAt(submitted, path);
+        return { contents: file.text, loader: isJavaScript(file) ? 'js' : 'ts' };
+      });
+    },
+  };
+}
+
+/** `nameOf` gives the name of a file that esbuild reports, if its author knows it. */
+export function asProgramError(
+  error: unknown,
+  nameOf: (path: string) => string | undefined,
+): unknown {
+  const [first] = (error as Partial<BuildFailure>).errors ?? [];
+  if (!first) return error;
+  const { text, location } = first;
+  const detail: unknown = first.detail;
+  const file = location && nameOf(location.file);
+  return new ProgramError(
+    detail instanceof ProgramError ? detail.message : text,
+    file ? { file, line: location.line } : undefined,
+  );
+}

@@ -1,0 +1,72 @@
+// Talks to a program through another thread, which has an event loop (relay.ts). This works on every system, but each line has to
+// wake two more threads. So it is used only on Windows.
+
+import { join } from 'node:path';
+import type { MessagePort } from 'node:worker_threads';
+import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import { root } from '../../root.ts';
+import type { Launch, Pipes } from './pipes.ts';
+
+/** Asks the relay to start a program. Its input is then sent through the port as text, and null ends it. */
+export interface Start {
+  readonly launch: Launch;
+  readonly port: MessagePort;
+  /** The relay counts its messages here, because a thread can't sleep on a port. */
+  readonly sent: Int32Array;
+}
+
+/** A part of the output, or after the last one, the end of standard error. */
+export type Relayed = Uint8Array | string;
+
+/** One for all programs of this thread. */
+let relay: Worker | undefined;
+
+export class RelayedPipes implements Pipes {
+  private readonly port: MessagePort;
+  private readonly sent = new Int32Array(new SharedArrayBuffer(4));
+  private received = 0;
+  private unread: Relayed = new Uint8Array();
+
+  constructor({ command, folder, env }: Launch) {
+    relay ??= new Worker(join(root, 'dist/lib/grader/sandbox/relay.js'), { execArgv: [] });
+    relay.unref();
+    const { port1, port2 } = new MessageChannel();
+    this.port = port1;
+    // Otherwise, Python on Windows reads and writes pipes in a code page such as 1252.
+    const launch = { command, folder, env: { PYTHONUTF8: '1', ...(env ?? process.env) } };
+    relay.postMessage({ launch, port: port2, sent: this.sent } satisfies Start, [port2]);
+  }
+
+  write(bytes: Buffer, start: number): number {
+    this.port.postMessage(bytes.toString('utf8', start));
+    return bytes.length - start;
+  }
+
+  read(bytes: Buffer, start: number): number | undefined {
+    if (typeof this.unread !== 'string' && this.unread.length === 0) {
+      const next = receiveMessageOnPort(this.port);
+      if (!next) return undefined;
+      this.received++;
+      this.unread = next.message as Relayed;
+    }
+    if (typeof this.unread === 'string') return 0;
+    const part = this.unread.subarray(0, bytes.length - start);
+    bytes.set(part, start);
+    this.unread = this.unread.subarray(part.length);
+    return part.length;
+  }
+
+  wait(ms: number): void {
+    // The relay wakes us. A short sleep would only add a timer of the system.
+    Atomics.wait(this.sent, 0, this.received, Math.max(ms, 50));
+  }
+
+  errors(): string {
+    return typeof this.unread === 'string' ? this.unread : '';
+  }
+
+  stop(): void {
+    // Closing the port would be noticed only when this thread returns to its event loop.
+    this.port.postMessage(null);
+  }
+}

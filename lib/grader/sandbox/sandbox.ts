@@ -1,0 +1,165 @@
+// Runs a submission as a RaftNode, inside QuickJS in WebAssembly. The program sees no files, no network, no clock, no
+// random numbers, and no object of ours.
+//
+// Before each step, the memory of the engine is reset to what it was right after loading. So nodes share nothing, a node
+// that restarts knows only its disk, and nothing outlives a step but the state that it returns.
+
+import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten';
+import { newQuickJSWASMModule, newVariant, RELEASE_SYNC } from 'quickjs-emscripten';
+import type { NodeId } from '../../node/contract.ts';
+import type { Place } from './errors.ts';
+import { LimitError, moreThan, ProgramError, ThrownError } from './errors.ts';
+import type { NodeOutput, Question } from './json-node.ts';
+import { JsonNode } from './json-node.ts';
+import { Memory } from './memory.ts';
+import type { SourceMap } from './places.ts';
+import { placesInBundle } from './places.ts';
+import { positionsIn, printing, scriptOf } from './script.ts';
+
+/** An interrupt comes after 10,000 jumps and calls. So these limits count work, and a busy machine changes nothing. */
+const limits = {
+  /** Of 64 KiB: 64 MiB. */
+  memoryPages: 1024,
+  bytesToLoad: 3_000_000,
+  bytesPerStep: 32_000_000,
+  stackBytes: 200_000,
+  interruptsToLoad: 2_000,
+  interruptsPerStep: 300,
+  interruptsInAll: 10_000,
+};
+
+const work = (interrupts: number) => moreThan(10_000 * interrupts, 'jumps and calls');
+
+/** The engine tells a program of these two limits with an error, in words that have no number. */
+function withNumber(thrown: string, bytes: number): string {
+  if (thrown === 'out of memory') return `${thrown}: it may use ${bytes / 1_000_000} MB`;
+  return thrown === 'stack overflow'
+    ? `${thrown}: it may use ${limits.stackBytes / 1000} kB`
+    : thrown;
+}
+
+type CallResult = ReturnType<QuickJSContext['callFunction']>;
+
+/** Gets a line that a node writes to the console. While the program loads, there is no node yet. */
+type Print = (line: string, node: NodeId | undefined) => void;
+
+/**
+ * An engine that runs nothing. V8 shares optimized code between modules with the same bytes, but only while one of them is alive.
+ * Without this one, it would compile the engine again for many submissions of a class.
+ */
+let idleEngine: Promise<QuickJSWASMModule> | undefined;
+
+async function newEngine(): Promise<QuickJSWASMModule> {
+  idleEngine ??= newQuickJSWASMModule(RELEASE_SYNC);
+  // In a browser, a download that has failed can succeed the next time.
+  await idleEngine.catch(() => (idleEngine = undefined));
+  // The engine does not count all that it allocates, so its own limit is not enough.
+  const wasmMemory = new WebAssembly.Memory({ initial: 256, maximum: limits.memoryPages });
+  return newQuickJSWASMModule(newVariant(RELEASE_SYNC, { wasmMemory }));
+}
+
+export class Sandbox extends JsonNode {
+  private readonly context: QuickJSContext;
+  private readonly memory: Memory;
+  private readonly program: QuickJSHandle;
+  private readonly map: SourceMap | undefined;
+  private interrupts = 0;
+  private maxInterrupts = limits.interruptsToLoad;
+  private fatal: LimitError | undefined;
+  private asking: NodeId | undefined;
+
+  /** Loads a program (program.ts). Throws ProgramError or LimitError if that fails. Without `print`, the console does nothing. */
+  static async load(program: string, print?: Print): Promise<Sandbox> {
+    return new Sandbox(await newEngine(), program, print);
+  }
+
+  /** The same, but slower, and its errors say where they were thrown. */
+  static async loadTraced(program: string, map: SourceMap): Promise<Sandbox> {
+    return new Sandbox(await newEngine(), program, undefined, map);
+  }
+
+  private constructor(engine: QuickJSWASMModule, program: string, print?: Print, map?: SourceMap) {
+    super();
+    this.map = map;
+    const runtime = engine.newRuntime({
+      memoryLimitBytes: limits.bytesToLoad,
+      maxStackSizeBytes: limits.stackBytes,
+      interruptHandler: () => ++this.interrupts > this.maxInterrupts,
+    });
+    this.context = runtime.newContext();
+    this.memory = new Memory(engine.getWasmMemory());
+    if (print) {
+      const { context } = this;
+      // The engine would take what `print` returns for a value of its own.
+      const hear = (line: QuickJSHandle) => {
+        print(context.getString(line), this.asking);
+      };
+      context.setProp(context.global, 'print', context.newFunction('print', hear));
+    }
+    const script = scriptOf(print ? printing + program : program);
+    this.program = this.attempt('to load', () =>
+      this.context.evalCode(script, 'submission.js', { type: 'global', strip: !map }),
+    );
+    if (this.context.typeof(this.program) === 'string') {
+      const { context } = this;
+      const left = (name: string) => context.getString(context.getProp(context.global, name));
+      const [place] = this.placesIn(left('stack'));
+      const says = withNumber(context.getString(this.program), limits.bytesToLoad);
+      throw new ProgramError(says, place, left('refused') || undefined);
+    }
+    runtime.setMemoryLimit(limits.bytesPerStep);
+    this.memory.save();
+  }
+
+  protected ask(question: Question): NodeOutput {
+    if (this.fatal) throw this.fatal;
+    this.memory.reset();
+    this.asking = question.id;
+    this.maxInterrupts = this.interrupts + limits.interruptsPerStep;
+    const { context } = this;
+    // Nothing needs to be freed, because the next step begins with a reset.
+    const asked = context.newString(
+      this.linesFor(this.map ? { ...question, want: { careful: true, stack: true } } : question),
+    );
+    const text = context.getString(
+      this.attempt('in one step', () =>
+        context.callFunction(this.program, context.undefined, asked),
+      ),
+    );
+    try {
+      return this.answerIn(text, (stack) => this.placesIn(stack));
+    } catch (error) {
+      if (!(error instanceof ThrownError)) throw error;
+      throw new ThrownError(withNumber(error.message, limits.bytesPerStep), error.places);
+    }
+  }
+
+  private placesIn(stack: string): Place[] {
+    return this.map ? placesInBundle(this.map, positionsIn(stack)) : [];
+  }
+
+  /** The result of a call into the engine. Throws LimitError if the program was stopped. */
+  private attempt(when: 'to load' | 'in one step', call: () => CallResult): QuickJSHandle {
+    let result: CallResult;
+    try {
+      result = call();
+    } catch {
+      const says = `it uses up the stack, which has ${limits.stackBytes / 1000} kB`;
+      throw (this.fatal = new LimitError(says, { isFinal: true }));
+    }
+    if (!result.error) return result.value;
+    if (this.interrupts > limits.interruptsInAll) {
+      const says = `its steps take too long: ${work(limits.interruptsInAll)} together`;
+      throw (this.fatal = new LimitError(says, { isFinal: true }));
+    }
+    const [interrupts, bytes] =
+      when === 'to load'
+        ? [limits.interruptsToLoad, limits.bytesToLoad]
+        : [limits.interruptsPerStep, limits.bytesPerStep];
+    throw new LimitError(
+      this.interrupts > this.maxInterrupts
+        ? `it takes too long: ${work(interrupts)} ${when}`
+        : `it needs too much memory: ${moreThan(bytes / 1_000_000, 'MB')} ${when}`,
+    );
+  }
+}

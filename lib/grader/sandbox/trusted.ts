@@ -1,0 +1,89 @@
+// Loads a TypeScript or JavaScript file of the person who runs the command, without a sandbox: a course's tests, or a node for a
+// real cluster.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire, Module } from 'node:module';
+import { dirname, join, relative, resolve } from 'node:path';
+import type { Plugin } from 'esbuild';
+import { build } from 'esbuild';
+import { root, runningFile, textOf } from '../../root.ts';
+import { savedText, unfenced } from '../../saved-text.ts';
+import { ProgramError } from './errors.ts';
+import { asProgramError } from './program.ts';
+import { inPackage } from './submitted.ts';
+
+/** What Node.js itself uses to run the text of a module. */
+interface Compiling {
+  _compile(code: string, file: string): void;
+}
+
+/** The exports of the file. Throws ProgramError if it cannot be compiled, and otherwise whatever the file throws. */
+export const loadTrusted = async (path: string): Promise<unknown> =>
+  (await compileTrusted(path))({});
+
+/** A function that runs the file anew, with stand-ins for some packages, and returns its exports. */
+export async function compileTrusted(
+  path: string,
+  rewritten = (code: string) => code,
+): Promise<(packages: Readonly<Record<string, unknown>>) => unknown> {
+  const file = resolve(path);
+  const { outputFiles } = await build({
+    entryPoints: [file],
+    outdir: dirname(file),
+    bundle: true,
+    write: false,
+    platform: 'node',
+    format: 'cjs',
+    sourcemap: 'inline',
+    logLevel: 'silent',
+    plugins: [sharing],
+  }).catch((error: unknown) => {
+    throw asProgramError(error, (name) => name);
+  });
+  // Then a stack trace has the lines of the file as it was written.
+  process.setSourceMapsEnabled(true);
+  const usual = createRequire(file);
+  return (packages) => {
+    const module = new Module(file) as Module & Compiling;
+    module.filename = file;
+    module.require = (id): unknown => packages[id] ?? (id === 'tape' ? require(id) : usual(id));
+    module._compile(rewritten(outputFiles[0]?.text ?? ''), file);
+    return module.exports as unknown;
+  };
+}
+
+/** The source behind an import path that package.json exports by name. It need not be where that path says. */
+function exportedSource(path: string): string | undefined {
+  if (inPackage(path) === undefined) return undefined;
+  const manifest = JSON.parse(textOf('package.json')) as {
+    exports: Record<string, { default?: string }>;
+  };
+  const compiled = manifest.exports[path.replace('raft-notebook', '.')]?.default;
+  return compiled?.replace(/^\.\/dist\/(.*)\.js$/, '$1.ts');
+}
+
+/** The file gets the very modules that this process uses, so that both mean the same class by `Log`. */
+const sharing: Plugin = {
+  name: 'sharing',
+  setup(builder) {
+    builder.onLoad({ filter: /\.[cmCM]?[jtJT][sS]$/ }, ({ path }) => {
+      const contents = unfenced(savedText(readFileSync(path)));
+      if (contents === undefined)
+        throw new ProgramError('it has several blocks of Markdown; save only the code');
+      // esbuild knows the endings only in lowercase.
+      return { contents, loader: /\.[cm]?[jt]s$/.test(path) ? 'default' : 'ts' };
+    });
+    builder.onResolve({ filter: /.*/ }, ({ path, resolveDir, kind }) => {
+      if (kind === 'entry-point') return undefined;
+      const named = exportedSource(path) ?? inPackage(path);
+      if (named === undefined && !path.startsWith('.')) return { path, external: true };
+      const ours = named ?? relative(root, join(resolveDir, path));
+      const isShared =
+        !ours.startsWith('..') &&
+        !/(exercise|course)\.ts$/.test(ours) &&
+        ours.endsWith('.ts') &&
+        existsSync(runningFile(ours));
+      return isShared ? { path: runningFile(ours), external: true } : undefined;
+    });
+  },
+};

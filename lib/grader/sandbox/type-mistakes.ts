@@ -1,0 +1,74 @@
+// Finds the type errors of a submission with TypeScript 6, as if it stood in its place in the notebook. Each submission is a program of
+// its own, and they share only the parsed files of the notebook and of TypeScript.
+
+import { dirname, join, posix } from 'node:path';
+import ts from 'typescript';
+import { mistakesIn } from '../compiler-errors/mistakes.ts';
+import type { Submitted } from './submitted.ts';
+import { isJavaScript } from './submitted.ts';
+import { compilerOptions, fileImported, globalsFile, mayRead, slashed } from './type-scope.ts';
+
+/** A mistake that the compiler found. */
+export interface TypeMistake {
+  /** The submission's own file. */
+  readonly file: string;
+  /** From 1. */
+  readonly line: number;
+  readonly message: string;
+}
+
+const { options } = ts.convertCompilerOptionsFromJson(compilerOptions, '');
+
+/** The files that every submission sees, parsed once. */
+const parsed = new Map<string, ts.SourceFile | undefined>();
+
+export function typeMistakes(submitted: Submitted): TypeMistake[] {
+  const { files, place, root } = submitted;
+  const seenAs = (each: string) => slashed(join(root, `${each}.ts`));
+  const places = new Map([...files.keys()].map((each) => [seenAs(each), each]));
+  const usual = ts.createCompilerHost(options);
+  const library = dirname(ts.getDefaultLibFilePath(options));
+  const fileMeant = (path: string, importer: string): string | undefined => {
+    const from = places.get(importer);
+    if (from === undefined) return posix.join(importer, '..', path);
+    return fileImported(submitted, path, from, seenAs);
+  };
+  const host: ts.CompilerHost = {
+    ...usual,
+    jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
+    getCurrentDirectory: () => root,
+    resolveModuleNameLiterals: (literals, importer) =>
+      literals.map(({ text }) => {
+        const resolvedFileName = fileMeant(text, importer);
+        const isThere = resolvedFileName?.endsWith('.ts') === true;
+        return {
+          resolvedModule: isThere ? { resolvedFileName, extension: ts.Extension.Ts } : undefined,
+        };
+      }),
+    getSourceFile(path, language) {
+      const own = places.get(path);
+      if (own !== undefined) return ts.createSourceFile(path, files.get(own)?.text ?? '', language);
+      if (!mayRead(path, root, library)) return undefined;
+      if (!parsed.has(path)) parsed.set(path, usual.getSourceFile(path, language));
+      return parsed.get(path);
+    },
+  };
+  const program = ts.createProgram({
+    rootNames: [seenAs(place), globalsFile(root)],
+    options,
+    host,
+  });
+  // The compiler lists a file after those that it imports.
+  return program
+    .getSourceFiles()
+    .toReversed()
+    .flatMap((source) => {
+      const file = files.get(places.get(source.fileName) ?? '');
+      if (!file || isJavaScript(file)) return [];
+      return mistakesIn(program, source).map(({ line, message }) => ({
+        file: file.name,
+        line,
+        message,
+      }));
+    });
+}

@@ -1,0 +1,49 @@
+// What both compilers see when they check a submission: their options, the files of ours that they may read, and what imports mean.
+
+import { join } from 'node:path';
+import { ProgramError } from './errors.ts';
+import type { Submitted } from './submitted.ts';
+import { resolveImport } from './submitted.ts';
+
+/** As in a tsconfig.json. Students get what `strict` means everywhere else, and not our stricter rules. */
+export const compilerOptions = {
+  target: 'es2023',
+  lib: ['es2023'],
+  module: 'preserve',
+  moduleResolution: 'bundler',
+  moduleDetection: 'force',
+  allowImportingTsExtensions: true,
+  noEmit: true,
+  strict: true,
+  skipLibCheck: true,
+  types: [],
+};
+
+/** A compiler writes every path with forward slashes, also on Windows. */
+export const slashed = (path: string): string => path.replaceAll('\\', '/');
+
+export const globalsFile = (root: string): string =>
+  slashed(join(root, 'lib/grader/sandbox/submission-globals.d.ts'));
+
+/** A mistake may quote what a file says, so a submission must not make us read any but ours and the compiler's own library. */
+export const mayRead = (path: string, root: string, library: string): boolean =>
+  /(?<!\/course)\.ts$/.test(path) &&
+  [...['apps/api', 'lib', 'chapters'].map((folder) => join(root, folder)), library].some((folder) =>
+    path.startsWith(`${slashed(folder)}/`),
+  );
+
+/** The file that a submission means by an import, if it may import it. `seenAs` gives the path of one of its own places. */
+export function fileImported(
+  submitted: Submitted,
+  path: string,
+  importer: string,
+  seenAs: (place: string) => string,
+): string | undefined {
+  try {
+    const meant = resolveImport(submitted, path, importer);
+    return 'own' in meant ? seenAs(meant.own) : slashed(meant.ours);
+  } catch (error) {
+    if (error instanceof ProgramError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,142 @@
+// Draws the space-time diagram of a run as an SVG file that follows the reader's light or dark setting.
+
+import type { World } from '../../cluster/world.ts';
+import { worldsOf } from '../moment/worlds.ts';
+import { isReply } from '../../node/contract.ts';
+import { color, darkStyle } from '../picture/colors.ts';
+import { readable } from '../../trace/readable.ts';
+import type { FactRecord } from '../../trace/trace.gen.ts';
+import type { Trace } from '../../trace/trace.ts';
+import type { Arrow } from './arrows.ts';
+import { arrowsOf, drawArrow, drawCross, drawHead, drawLabel, labelsOf } from './arrows.ts';
+import type { Sign } from './key.ts';
+import { drawKey } from './key.ts';
+import type { Layout } from './layout.ts';
+import { layoutOf, lineHeight } from './layout.ts';
+import type { Mark } from './lifelines.ts';
+import {
+  drawCuts,
+  drawLifelines,
+  drawMark,
+  drawStretch,
+  lookOf,
+  looks,
+  marksOf,
+} from './lifelines.ts';
+import { messagesOf } from './messages.ts';
+import { rowsOf } from './rows.ts';
+import { selectionOf } from './selection.ts';
+import { colors, style } from './style.ts';
+import { element, picture, textElement } from './svg.ts';
+
+/** What a diagram shows, and where. */
+export function partsOf(trace: Trace, facts: readonly FactRecord[] = []) {
+  const selection = selectionOf(trace, facts);
+  const layout = layoutOf(trace, rowsOf(trace, selection, facts));
+  const marks = marksOf(worldsOf(trace), layout);
+  const arrows = arrowsOf(selection.messages, worldsOf(trace), layout, marks);
+  return { layout, marks, arrows, labels: labelsOf(arrows, layout, marks) };
+}
+
+/** Draws a trace. The same trace gives the same text. The step of a fact is drawn with all that it sends, and labeled with the fact. */
+export function diagramOf(recorded: Trace, facts: readonly FactRecord[] = []): string {
+  const trace = readable(recorded);
+  const { header } = trace;
+  const worlds = worldsOf(trace);
+  const { layout, marks, arrows, labels } = partsOf(trace, facts);
+  const height = layout.bottom + 68;
+  const isWhole = arrows.length === messagesOf(trace).size;
+  const notes = [
+    ...(header.log ? [onlyVotes] : isWhole ? [] : [leftOut]),
+    ...(arrows.some(({ sent }) => sent.endsAt === undefined) ? [inFlight] : []),
+  ];
+  const key = drawKey(signsOf(worlds, layout, marks, arrows), layout.width, height, notes);
+  const drawn = element(
+    'g',
+    { class: 'picture' },
+    ...drawCuts(worlds, layout),
+    ...drawRows(trace, layout),
+    ...drawLifelines(worlds, layout),
+    ...arrows.map(drawArrow),
+    ...marks.map(drawMark),
+    ...labels.map(drawLabel),
+    ...key.parts,
+  );
+  const about = {
+    title: header.title,
+    says: `${header.about} ${header.outcome.says}`,
+    width: layout.width,
+    height: height + key.height,
+    style: `${style}\n${darkStyle(drawn)}`,
+    colors,
+  };
+  return picture(about, [drawn]);
+}
+
+const leftOut =
+  'Messages that change nothing or never arrive are left out, unless they are the point.';
+const inFlight = 'An arrow that stops short is a message that is still on its way.';
+const onlyVotes =
+  'Of the messages, only requests that got a vote and the deciding votes are drawn.';
+
+/** The step numbers and times at the left, the sentences at the right, and a faint line between them. */
+function drawRows({ header }: Trace, { rows, stepsEnd, left, right, top }: Layout): string[] {
+  const gutter = (y: number, steps: string, time: string) => [
+    textElement('text', { class: 'time end', x: stepsEnd, y }, steps),
+    textElement('text', { class: 'time end', x: left - 4, y }, time),
+  ];
+  return [
+    ...gutter(top - 9, 'step', header.log ? 'line' : 'ms'),
+    ...rows.map(({ steps, lines, y }) => {
+      const [first, last] = [steps[0], steps.at(-1)];
+      const numbers = first === last ? `${first?.step}` : `${first?.step}–${last?.step}`;
+      const firstLine = y + 4 - (lineHeight * (lines.length - 1)) / 2;
+      return element(
+        'g',
+        { 'data-step': first?.step },
+        element('path', { class: 'guide', d: `M${left},${y} H${right - 8}` }),
+        ...gutter(y + 4, numbers, String(Math.round(first?.time ?? 0))),
+        ...lines.map((line, place) =>
+          textElement('text', { x: right, y: firstLine + place * lineHeight }, line),
+        ),
+      );
+    }),
+  ];
+}
+
+/** The signs that occur in a diagram. */
+function signsOf(
+  worlds: readonly World[],
+  { nodes, rows, start }: Layout,
+  marks: readonly Mark[],
+  arrows: readonly Arrow[],
+): Sign[] {
+  const plain = color('muted');
+  const shown = [start, ...rows.map(({ after }) => after)].map((step) => worlds[step]);
+  const arrived = arrows.flatMap(({ sent }) => (sent.isLost ? [] : isReply(sent.message)));
+  const newTerm = marks.find(({ isNewTerm }) => isNewTerm);
+  const sign = (says: string, width: number, draw: Sign['draw']) => ({ says, width, draw });
+  const arrow = (isOpen: boolean) =>
+    sign(
+      isOpen ? 'reply' : 'request',
+      26,
+      (x, y) =>
+        element('path', { class: 'message', stroke: plain, d: `M${x},${y} h20` }) +
+        drawHead({ x, y }, { x: x + 26, y }, plain, isOpen),
+    );
+  return [
+    ...looks
+      .filter((look) => shown.some((world) => nodes.some((node) => lookOf(world, node) === look)))
+      .map((look) => sign(look, 10, (x, y) => drawStretch(look, plain, x + 5, y - 8, y + 8))),
+    newTerm &&
+      sign('new term', newTerm.width, (x, y) =>
+        drawMark({ ...newTerm, x: x + newTerm.width / 2, y }),
+      ),
+    ...[false, true].map((isOpen) => arrived.includes(isOpen) && arrow(isOpen)),
+    arrived.length < arrows.length && sign('lost', 10, (x, y) => drawCross({ x: x + 5, y })),
+    shown.some((world) => world?.cut.size) &&
+      sign('links are cut', 16, (x, y) =>
+        element('rect', { class: 'band', x, y: y - 8, width: 16, height: 16 }),
+      ),
+  ].flatMap((each) => each || []);
+}

@@ -1,0 +1,68 @@
+// Draws answers that contradict each other: a bar for each command, from the request to the answer.
+
+import type { Operation } from '../../checks/linearizability/operation.ts';
+import type { Part } from '../../checks/linearizability/part.ts';
+import { sayResult } from '../../trace/words.ts';
+import { drawKey } from './key.ts';
+import { colors, style } from './style.ts';
+import { element, picture, textElement } from './svg.ts';
+
+/** Narrow enough for a phone. */
+const width = 340;
+const margin = 14;
+/** Where the bars may begin, and where they end at the latest; the numbers of the steps are beside them. */
+const [left, right] = [46, 294];
+const rowHeight = 46;
+
+const barStyle = `
+.bar{fill:var(--panel);stroke:var(--text);stroke-width:1.5}
+.bar.wrong{stroke:var(--lost);stroke-width:2.4}
+.bar.context{stroke:var(--muted)}
+.says{font-size:13px}
+`.trimEnd();
+
+/** At the same step, what begins comes before what ends. A command without an answer never ends. */
+const beginOf = ({ invoked }: Operation) => 2 * invoked;
+const endOf = ({ answered = Infinity }: Operation) => 2 * answered + 1;
+
+/** Draws a part of a history. Time is not to scale, so that short bars can be seen. */
+export function historyPicture({ key, part, context, unexplained, reason }: Part): string {
+  const operations = [...part, ...context].sort((one, other) => one.invoked - other.invoked);
+  const moments = [...new Set(operations.flatMap((each) => [beginOf(each), endOf(each)]))];
+  moments.sort((one, other) => (one < other ? -1 : 1));
+  const xOf = (moment: number) =>
+    left + ((right - left) * moments.indexOf(moment)) / (moments.length - 1);
+  const top = operations.length * rowHeight + 12;
+  const signs = drawKey([], width, top, ['The numbers are steps.']);
+  const about = {
+    title: `What clients were told about ${key}`,
+    says: reason,
+    width,
+    height: top + signs.height,
+    style: style + barStyle,
+    colors,
+  };
+  return picture(about, [
+    ...operations.flatMap((each, row) => {
+      const look = each === unexplained ? 'wrong' : context.includes(each) ? 'context' : '';
+      const [from, to, y] = [xOf(beginOf(each)), xOf(endOf(each)), 24 + row * rowHeight];
+      const { client, command, result, invoked, answered } = each;
+      const told = answered === undefined ? `${command}, no answer` : sayResult(command, result);
+      const number = { class: 'time', y: y + 19 };
+      return [
+        textElement('text', { class: 'says', x: margin, y }, `${client}: ${told}`),
+        element('rect', {
+          class: `bar ${look}`.trim(),
+          x: from,
+          y: y + 9,
+          width: to - from,
+          height: 12,
+          rx: 4,
+        }),
+        textElement('text', { ...number, x: from - 5, 'text-anchor': 'end' }, `${invoked}`),
+        textElement('text', { ...number, x: to + 5 }, `${answered ?? ''}`),
+      ];
+    }),
+    ...signs.parts,
+  ]);
+}

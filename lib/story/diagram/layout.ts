@@ -1,0 +1,66 @@
+// Gives each node its column in a diagram, and each row its height.
+
+import type { Trace } from '../../trace/trace.ts';
+import { prologueOf } from '../../trace/trace.ts';
+import type { Row } from './rows.ts';
+import { linesOf, shortened, widthOf } from './words.ts';
+
+export interface PlacedRow extends Row {
+  readonly y: number;
+  readonly lines: readonly string[];
+  /** The step after which the world is as this row leaves it. */
+  readonly after: number;
+}
+
+export interface Layout {
+  readonly nodes: readonly string[];
+  readonly rows: readonly PlacedRow[];
+  /** The step after which the diagram begins. */
+  readonly start: number;
+  readonly width: number;
+  /** Where the lifelines begin and end. */
+  readonly top: number;
+  readonly bottom: number;
+  /** The step numbers end at `stepsEnd` and the times at `left`. The sentences begin at `right`. */
+  readonly stepsEnd: number;
+  readonly left: number;
+  readonly right: number;
+  readonly column: number;
+  x(node: string): number;
+  /** What has happened before the start is at the top. */
+  y(step: number): number;
+}
+
+export const lineHeight = 14;
+const rowHeight = 36;
+const textWidth = 244;
+const top = 74;
+
+export function layoutOf(trace: Trace, rows: readonly Row[]): Layout {
+  const { nodes } = trace.header;
+  const start = prologueOf(trace);
+  const nameWidth = Math.ceil(Math.max(...nodes.map((node) => widthOf(node, 18) + 18)));
+  // GitHub would shrink a wider diagram until its text is too small.
+  const column = Math.max(66, nameWidth, Math.min(170, Math.floor(408 / (nodes.length - 1))));
+  const { step = 0, time = 0 } = trace.steps.at(-1) ?? {};
+  const stepsEnd = Math.ceil(10 + widthOf(`${step}–${step}`.padStart(4)));
+  const left = Math.ceil(stepsEnd + 14 + widthOf(String(Math.round(time)).padStart(3)));
+  const margin = Math.max(36, nameWidth / 2);
+  const right = left + 2 * margin + column * (nodes.length - 1);
+  let bottom = top + 6;
+  const placed = rows.map((row) => {
+    const lines = linesOf(shortened(row.says, 500), textWidth);
+    const height = Math.max(rowHeight, lines.length * lineHeight + 12);
+    bottom += height;
+    const after = Math.max(start, ...row.steps.map(({ step }) => step));
+    return { ...row, lines, after, y: bottom - height / 2 };
+  });
+  const heights = new Map(placed.flatMap(({ steps, y }) => steps.map(({ step }) => [step, y])));
+  return {
+    ...{ nodes, rows: placed, start, top, stepsEnd, left, right, column },
+    width: right + textWidth + 10,
+    bottom: bottom + 14,
+    x: (node) => left + margin + column * nodes.indexOf(node),
+    y: (step) => heights.get(step) ?? top,
+  };
+}

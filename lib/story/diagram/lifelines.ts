@@ -1,0 +1,117 @@
+// Draws the lifelines, in the color of each node's term: thin for a follower, hollow for a candidate, solid for a leader, dotted while down.
+
+import { link } from '../../cluster/network.ts';
+import type { World } from '../../cluster/world.ts';
+import type { NodeState } from '../../node/contract.ts';
+import { termColor } from '../picture/colors.ts';
+import type { Box } from './geometry.ts';
+import type { Layout } from './layout.ts';
+import { element, textElement } from './svg.ts';
+import { widthOf } from './words.ts';
+
+export const looks = ['follower', 'pre-candidate', 'candidate', 'leader', 'down'] as const;
+export type Look = (typeof looks)[number];
+
+export const lookOf = (world: World | undefined, node: string): Look =>
+  world?.down.has(node) ? 'down' : (world?.states[node]?.role ?? 'follower');
+
+interface Stretch<T> {
+  readonly value: T;
+  readonly top: number;
+  bottom: number;
+}
+
+/** Where something stays the same from row to row. */
+function stretchesOf<T>(layout: Layout, valueAfter: (step: number) => T): Stretch<T>[] {
+  const { start, top, bottom, rows } = layout;
+  const stretches: Stretch<T>[] = [];
+  for (const { after, y } of [{ after: start, y: top }, ...rows]) {
+    const [last, value] = [stretches.at(-1), valueAfter(after)];
+    if (last && JSON.stringify(last.value) === JSON.stringify(value)) continue;
+    if (last) last.bottom = y;
+    stretches.push({ value, top: y, bottom });
+  }
+  return stretches;
+}
+
+/** With the names at both ends. */
+export const drawLifelines = (worlds: readonly World[], layout: Layout): string[] =>
+  layout.nodes.flatMap((node) => [
+    ...stretchesOf(layout, (step) => ({
+      look: lookOf(worlds[step], node),
+      color: termColor(worlds[step]?.states[node]?.currentTerm),
+    })).map(({ value: { look, color }, top, bottom }) =>
+      drawStretch(look, color, layout.x(node), top, bottom),
+    ),
+    ...drawName(worlds[layout.start], node, layout.x(node), layout.top - 64),
+    ...drawName(worlds.at(-1), node, layout.x(node), layout.bottom),
+  ]);
+
+export function drawStretch(look: Look, color: string, x: number, top: number, bottom: number) {
+  if (look === 'follower' || look === 'down')
+    return element('path', { class: look, stroke: color, d: `M${x},${top} V${bottom}` });
+  const place = { x: x - 4, y: top, width: 8, height: bottom - top };
+  const fill = look === 'leader' ? color : undefined;
+  return element('rect', { class: look, stroke: color, fill, ...place });
+}
+
+function drawName(world: World | undefined, node: string, x: number, y: number): string[] {
+  const term = world?.states[node]?.currentTerm;
+  const width = Math.max(32, widthOf(node, 18) + 12);
+  const text = (look: string, below: number, says: string) =>
+    textElement('text', { class: `middle ${look}`, x, y: y + below }, says);
+  return [
+    element('rect', { class: 'box', x: x - width / 2, y, width, height: 26, rx: 6 }),
+    text('name', 18.5, node),
+    text('time', 41, lookOf(world, node)),
+    ...(term === undefined ? [] : [text('time', 55, `term ${term}`)]),
+  ];
+}
+
+/** Where something happens to a node. If that brings a new term, the mark has its number. */
+export interface Mark extends Box {
+  readonly term: NodeState['currentTerm'];
+  readonly isNewTerm: boolean;
+}
+
+export function marksOf(worlds: readonly World[], layout: Layout): Mark[] {
+  return layout.rows.flatMap(({ steps, after, y }, place) =>
+    layout.nodes.flatMap((node) => {
+      const before = layout.rows[place - 1]?.after ?? layout.start;
+      const [old, term] = [before, after].map((step) => worlds[step]?.states[node]?.currentTerm);
+      const isNewTerm = term !== undefined && term !== old;
+      if (!isNewTerm && steps.every((step) => step.node !== node)) return [];
+      const height = isNewTerm ? 18 : 10;
+      const width = isNewTerm ? Math.max(height, widthOf(String(term)) + 8) : height;
+      return { x: layout.x(node), y, width, height, term, isNewTerm };
+    }),
+  );
+}
+
+export function drawMark({ x, y, width, height, term, isNewTerm }: Mark): string {
+  const place = { x: x - width / 2, y: y - height / 2, width, height, rx: height / 2 };
+  const mark = element('rect', { class: 'mark', fill: termColor(term), ...place });
+  const number = { class: 'middle on-mark', x, y: y + 4 };
+  return isNewTerm ? mark + textElement('text', number, String(term)) : mark;
+}
+
+/** A shade while links are cut, and a wall between neighbors that cannot talk at all. */
+export function drawCuts(worlds: readonly World[], layout: Layout): string[] {
+  const { nodes, left, right, column } = layout;
+  const where = (holds: (cut: World['cut']) => boolean) =>
+    stretchesOf(layout, (step) => holds(worlds[step]?.cut ?? new Set())).filter(
+      ({ value }) => value,
+    );
+  const bands = where((cut) => cut.size > 0).map(({ top, bottom }) => {
+    const place = { x: left, y: top, width: right - left - 8, height: bottom - top };
+    return element('rect', { class: 'band', ...place });
+  });
+  const walls = nodes.slice(1).flatMap((node, place) => {
+    const other = nodes[place] ?? node;
+    return where((cut) => cut.has(link(node, other)) && cut.has(link(other, node))).map(
+      ({ top, bottom }) =>
+        element('path', { class: 'wall', d: `M${layout.x(node) - column / 2},${top} V${bottom}` }),
+    );
+  });
+  return [...bands, ...walls];
+}

@@ -1,0 +1,26 @@
+// As much of a step as a run and a trace have in common, and how to read the fields of any node's states and messages.
+
+import type { Step } from '../../cluster/step.ts';
+import type { Effect } from '../../node/contract.ts';
+import type { EffectRecord } from '../../trace/trace.ts';
+
+export type Happened = Pick<Step, 'act' | 'node' | 'event' | 'fired' | 'disk' | 'prologue'> & {
+  readonly effects?: readonly (Effect | EffectRecord)[];
+};
+
+/** A field that not every node or message has. */
+export const fieldOf = (some: object | undefined, name: string): unknown =>
+  some && Reflect.get(some, name);
+
+/** The names and values in such a field, if it is a record. */
+export function recordIn(some: object | undefined, name: string): [string, unknown][] {
+  const value = fieldOf(some, name);
+  return typeof value === 'object' && value !== null ? Object.entries(value) : [];
+}
+
+/** True for a reply that says no. A program with one struct for all messages also sends the other fields, as false. */
+export function isNo(message: object): boolean {
+  const type = String(fieldOf(message, 'type'));
+  const answer = type.includes('Vote') ? 'voteGranted' : 'success';
+  return type.endsWith('Reply') && fieldOf(message, answer) === false;
+}

@@ -1,0 +1,130 @@
+// A moment of a run: the world, and what a reader must remember of the steps before it to understand it.
+
+import type { Violation } from '../../checks/property.ts';
+import { sayViolation } from '../../checks/property.ts';
+import { link } from '../../cluster/network.ts';
+import type { World } from '../../cluster/world.ts';
+import type { Message, NodeId } from '../../node/contract.ts';
+import type { Trace } from '../../trace/trace.ts';
+import { onceForEach } from '../../trace/trace.ts';
+import { brokenLogIn } from './broken-logs.ts';
+import type { Exchange } from './clients.ts';
+import { exchangesAfter } from './clients.ts';
+import type { Contradiction } from './contradictions.ts';
+import { contradictionIn } from './contradictions.ts';
+import type { DiskFaults } from './disks.ts';
+import { diskFaultsAfter } from './disks.ts';
+import type { Happened } from './happened.ts';
+import type { Past } from './past.ts';
+import { noPast, pastAfter } from './past.ts';
+import { worldsOf } from './worlds.ts';
+
+export interface Moment {
+  /** How many steps have happened. */
+  readonly step: number;
+  readonly world: World;
+  /** The step that has just happened, and the world before it. At the start, that is the same world. */
+  readonly happened: Happened | undefined;
+  readonly before: World;
+  /** The messages that were lost in that step. */
+  readonly lost: readonly Message[];
+  readonly exchanges: readonly Exchange[];
+  readonly diskFaults: DiskFaults;
+  /** How and when a node has last had to start over as a follower. */
+  readonly demotions: Readonly<
+    Record<NodeId, { readonly by: 'restart' | 'stepping down'; readonly atMs: number }>
+  >;
+  readonly past: Past;
+  /** Once a guarantee is broken, it stays broken. */
+  readonly contradiction: Contradiction | undefined;
+}
+
+export function firstMoment(world: World): Moment {
+  const past = pastAfter(noPast, undefined, world);
+  return {
+    ...{ step: 0, world, happened: undefined, before: world, lost: [] },
+    ...{ exchanges: [], diskFaults: {}, demotions: {}, past },
+    contradiction: contradictionIn({ ...past, world, exchanges: [] }),
+  };
+}
+
+export function nextMoment(last: Moment, happened: Happened, world: World): Moment {
+  const { world: before } = last;
+  const step = last.step + 1;
+  const exchanges = exchangesAfter(last.exchanges, happened, step, world);
+  const past = pastAfter(last.past, before, world);
+  // Most steps of a long run bring no new evidence.
+  const isKnown = past === last.past && exchanges === last.exchanges && past.applied.length > 0;
+  const found = isKnown ? undefined : contradictionIn({ ...past, world, exchanges });
+  // Leaders without terms contradict each other only as long as they lead.
+  const earlier = past.leaders.length + past.applied.length > 0 ? last.contradiction : undefined;
+  return {
+    ...{ step, world, happened, before, exchanges, past },
+    lost: lostIn(happened, before, world),
+    diskFaults: diskFaultsAfter(last.diskFaults, happened, before, world),
+    demotions: demotionsAfter(last, happened, world),
+    contradiction: found ?? earlier,
+  };
+}
+
+function demotionsAfter(
+  { demotions, world: before }: Moment,
+  happened: Happened,
+  after: World,
+): Moment['demotions'] {
+  const { act, node = '' } = happened;
+  const hasLed = before.states[node]?.role === 'leader' && after.states[node]?.role === 'follower';
+  if (act.type !== 'restart' && !hasLed) return demotions;
+  return {
+    ...demotions,
+    [node]: { by: act.type === 'restart' ? 'restart' : 'stepping down', atMs: after.time },
+  };
+}
+
+function lostIn({ act, effects = [] }: Happened, before: World, after: World): Message[] {
+  if (act.type === 'drop') {
+    const left = new Set(after.inFlight.map(({ id }) => id));
+    return before.inFlight.flatMap(({ id, message }) => (left.has(id) ? [] : message));
+  }
+  return effects.flatMap((effect) =>
+    effect.type === 'send' && after.cut.has(link(effect.message.from, effect.message.to))
+      ? effect.message
+      : [],
+  );
+}
+
+/** The moment before the first step, and after each one. There is a world for each. */
+export function momentsIn(steps: readonly Happened[], worlds: readonly World[]): Moment[] {
+  const moments: Moment[] = [];
+  for (const [place, world] of worlds.entries()) {
+    const [last, happened] = [moments.at(-1), steps[place - 1]];
+    moments.push(last && happened ? nextMoment(last, happened, world) : firstMoment(world));
+  }
+  return moments;
+}
+
+export const momentsOf = onceForEach((trace: Trace): readonly Moment[] =>
+  momentsIn(trace.steps, worldsOf(trace)),
+);
+
+/** If a check has found a violation that the moments don't show, they point at it from then on: at the entries, or else at the nodes of its two steps. */
+export function withViolation(
+  moments: readonly Moment[],
+  violation?: Violation,
+): readonly Moment[] {
+  if (!violation) return moments;
+  const { property, earlier, later } = violation;
+  const nodes = [earlier, later].flatMap(({ step }) => moments[step]?.happened?.node ?? []);
+  const { world, exchanges = [] } = moments[later.step] ?? {};
+  const answered = exchanges.filter(({ changedAt }) => changedAt === later.step);
+  const contradiction = (world && brokenLogIn(world)) ?? {
+    title: `Broken: ${property}`,
+    says: sayViolation(violation),
+    marks: [...new Set(nodes)].map((node) => ({ node })),
+    // Only an answer can break that one.
+    answers: property === 'Linearizability' ? answered.map(({ askedAt }) => askedAt) : [],
+  };
+  return moments.map((moment) =>
+    moment.step < later.step || moment.contradiction ? moment : { ...moment, contradiction },
+  );
+}

@@ -1,0 +1,70 @@
+// Remembers what the nodes can't take back: who has led which term, and what was applied.
+
+import type { World } from '../../cluster/world.ts';
+import { sameContent } from '../../node/canonical.ts';
+import type { NodeId, NodeState } from '../../node/contract.ts';
+import type { KeyValues } from '../../node/key-value.ts';
+import { applyCommand } from '../../node/key-value.ts';
+import type { Entry } from '../../node/log.ts';
+import { logOf } from '../../node/log.ts';
+import { recordIn } from './happened.ts';
+import { runningIn } from './reach.ts';
+
+/** An entry that a node has applied while it was in the term `during`. */
+export interface Applied extends Entry {
+  readonly node: NodeId;
+  readonly index: number;
+  readonly during: number;
+  /** True for a numbered command if the state machine shows that it was executed. A session may have caught it instead. */
+  readonly hadEffect: boolean;
+}
+
+export interface Past {
+  readonly leaders: readonly { readonly node: NodeId; readonly term: number }[];
+  readonly applied: readonly Applied[];
+}
+
+/** A cluster that runs for hours keeps only so many of each. */
+const mostKept = 200;
+
+export const noPast: Past = { leaders: [], applied: [] };
+
+/** The same object if there is nothing new. */
+export function pastAfter(past: Past, before: World | undefined, after: World): Past {
+  const leaders = runningIn(after).flatMap(({ id: node, role, currentTerm: term }) => {
+    const isKnown = past.leaders.some((each) => each.node === node && each.term === term);
+    return role === 'leader' && term !== undefined && !isKnown ? { node, term } : [];
+  });
+  const applied = Object.values(after.states).flatMap((state) =>
+    appliedBetween(before?.states[state.id], state),
+  );
+  if (leaders.length + applied.length === 0) return past;
+  return {
+    leaders: [...past.leaders, ...leaders].slice(-mostKept),
+    applied: [...past.applied, ...applied].slice(-mostKept),
+  };
+}
+
+function appliedBetween(was: NodeState | undefined, is: NodeState): Applied[] {
+  const { id: node, lastApplied = 0, currentTerm: during = 0 } = is;
+  const known = Math.max(was?.lastApplied ?? 0, lastApplied - mostKept);
+  if (lastApplied <= known) return [];
+  const log = logOf(is);
+  const first = Math.max(known, log.lastIncludedIndex) + 1;
+  const entries = log.entriesFrom(first, lastApplied - first + 1);
+  const [start, end] = [storeOf(was), storeOf(is)];
+  const after = (some: readonly Entry[]) =>
+    some.map(({ command }) => command).reduce(applyCommand, start);
+  const isExplained = sameContent(after(entries), end);
+  return entries.map((entry, place) => {
+    const hadEffect =
+      entry.sequence !== undefined &&
+      isExplained &&
+      !sameContent(after(entries.toSpliced(place, 1)), end);
+    return { ...entry, node, index: first + place, during, hadEffect };
+  });
+}
+
+/** What a node's state machine holds. */
+export const storeOf = (state: object | undefined): KeyValues =>
+  Object.fromEntries(recordIn(state, 'machine').map(([key, value]) => [key, String(value)]));

@@ -1,0 +1,25 @@
+// Who is running, and who can talk to whom.
+
+import { groupsOf, isMajority } from '../../checks/quorums.ts';
+import { link } from '../../cluster/network.ts';
+import type { World } from '../../cluster/world.ts';
+import type { NodeId, NodeState } from '../../node/contract.ts';
+
+export const runningIn = ({ states, down }: World): NodeState[] =>
+  Object.values(states).filter(({ id }) => !down.has(id));
+
+/** The running nodes with which a node can exchange messages, and the node itself. */
+export const reachOf = ({ nodes, down, cut }: World, id: NodeId): Set<NodeId> =>
+  new Set(
+    nodes.filter(
+      (other) =>
+        other === id || !(down.has(other) || cut.has(link(id, other)) || cut.has(link(other, id))),
+    ),
+  );
+
+export const reachesMajority = (world: World, state: NodeState): boolean =>
+  isMajority(groupsOf(state), reachOf(world, state.id));
+
+/** False for nodes that lead without an election. Nothing depends on a majority for them. */
+export const countsVotes = ({ states }: World): boolean =>
+  Object.values(states).some((state) => 'votesGranted' in state);

@@ -1,0 +1,198 @@
+// Finds the majorities that nodes are waiting for or have just reached: who counts, and who is counted so far.
+
+import { groupsOf, isMajority } from '../../checks/quorums.ts';
+import type { World } from '../../cluster/world.ts';
+import { islandsOf } from '../../cluster/world.ts';
+import type { NodeId, NodeState } from '../../node/contract.ts';
+import { isMessage } from '../../node/contract.ts';
+import { noOp } from '../../node/key-value.ts';
+import type { Configuration } from '../../node/log.ts';
+import { logOf } from '../../node/log.ts';
+import { fieldOf, recordIn } from './happened.ts';
+import type { Moment } from './moment.ts';
+import { countsVotes, reachesMajority, reachOf, runningIn } from './reach.ts';
+
+export interface Tally {
+  /** The node that counts. */
+  readonly state: NodeState;
+  /** `read`: the nodes that have confirmed the leader since a read came. `reach`: those that it can talk to. */
+  readonly of: 'votes' | 'pre-votes' | 'copies' | 'read' | 'reach' | 'promises' | 'acceptances';
+  /** It takes a majority of each. */
+  readonly groups: Configuration;
+  readonly counted: ReadonlySet<NodeId>;
+  /** The entry whose copies are counted. */
+  readonly index?: number;
+}
+
+/** What a candidate of Raft or Paxos, or a leader of Paxos, keeps its count in. */
+const fieldsByRole = {
+  'pre-candidate': [['pre-votes', 'preVotesGranted']],
+  candidate: [
+    ['votes', 'votesGranted'],
+    ['promises', 'promises'],
+  ],
+  leader: [['acceptances', 'acceptedBy']],
+  follower: [],
+} as const;
+
+function countIn(state: NodeState, role: NodeState['role']): Tally | undefined {
+  const [of, field] = fieldsByRole[role]?.find(([, name]) => fieldOf(state, name)) ?? [];
+  if (!of) return undefined;
+  const value = fieldOf(state, field);
+  const nodes = Array.isArray(value) ? value.map(String) : recordIn(state, field).map(([id]) => id);
+  return nodes.length > 0
+    ? { state, of, groups: groupsOf(state), counted: new Set(nodes) }
+    : undefined;
+}
+
+/** In the step in which it has counted, a leader may already have changed the voters. */
+function asCounted(
+  tally: Tally | undefined,
+  was: NodeState,
+  isLastStep: boolean,
+): Tally | undefined {
+  const groups = [...(isLastStep ? [groupsOf(was)] : []), ...(tally ? [tally.groups] : [])].find(
+    (each) => tally && isMajority(each, tally.counted),
+  );
+  // A node that lacks a rule may make do with less.
+  return tally && groups ? { ...tally, groups } : isLastStep ? tally : undefined;
+}
+
+/** The nodes of which a leader knows that they have an entry. */
+export const copiesKnownTo = (leader: NodeState, index: number): Set<NodeId> =>
+  new Set([
+    ...(index <= logOf(leader).lastIndex ? [leader.id] : []),
+    ...Object.entries(leader.matchIndex ?? {}).flatMap(([node, at]) => (at >= index ? node : [])),
+  ]);
+
+/**
+ * The entry that a leader is waiting for: the first command of its own term, or else its last entry. An older entry is worth a
+ * count only if it has a majority and the leader still waits, as in Figure 8.
+ */
+export function oldestPending(leader: NodeState): number | undefined {
+  const log = logOf(leader);
+  const first = Math.max(leader.commitIndex ?? 0, log.lastIncludedIndex) + 1;
+  if (first > log.lastIndex || !leader.matchIndex) return undefined;
+  const place = log
+    .entriesFrom(first, 8)
+    .findIndex(
+      ({ command, term }, offset) =>
+        command !== noOp &&
+        (term === leader.currentTerm ||
+          isMajority(groupsOf(leader), copiesKnownTo(leader, first + offset))),
+    );
+  return place < 0 ? log.lastIndex : first + place;
+}
+
+const copies = (state: NodeState, index: number): Tally => ({
+  ...{ state, index, groups: groupsOf(state) },
+  of: 'copies',
+  counted: copiesKnownTo(state, index),
+});
+
+function readOf(waiting: NodeState | undefined, state: NodeState): Tally | undefined {
+  const [[, oldest] = []] = recordIn(waiting, 'waitingReads');
+  const round = typeof oldest === 'object' && oldest !== null && fieldOf(oldest, 'round');
+  if (typeof round !== 'number') return undefined;
+  const others = recordIn(state, 'roundAnswered').flatMap(([node, answered]) =>
+    Number(answered) >= round ? node : [],
+  );
+  return { state, of: 'read', groups: groupsOf(state), counted: new Set([state.id, ...others]) };
+}
+
+const reach = (world: World, state: NodeState): Tally => ({
+  ...{ state, groups: groupsOf(state) },
+  of: 'reach',
+  counted: reachOf(world, state.id),
+});
+
+/** What a leader has achieved since it was in an earlier state. */
+function achievedSince(
+  was: NodeState | undefined,
+  is: NodeState,
+  isLastStep = false,
+): Tally | undefined {
+  const { commitIndex = 0 } = is;
+  if (!was) return undefined;
+  const hasLed = was.role === 'leader' && was.currentTerm === is.currentTerm;
+  const fresh = logOf(is).entriesFrom(
+    (was.commitIndex ?? 0) + 1,
+    commitIndex - (was.commitIndex ?? 0),
+  );
+  const hasCommitted = commitIndex > (was.commitIndex ?? 0) && is.matchIndex !== undefined;
+  if (hasCommitted && (hasLed || fresh.some(({ command }) => command !== noOp)))
+    return asCounted(copies(is, commitIndex), was, isLastStep);
+  if (!hasLed) return asCounted(countIn(is, 'candidate'), was, isLastStep);
+  return recordIn(is, 'waitingReads').length === 0 ? readOf(was, is) : undefined;
+}
+
+function tallyOfLeader({ world, before }: Moment, since: World, is: NodeState): Tally | undefined {
+  const index = oldestPending(is);
+  const pending = index === undefined ? undefined : copies(is, index);
+  const { command, term } = logOf(is).entryAt(index ?? 0) ?? {};
+  const isCutOff = countsVotes(world) && !reachesMajority(world, is);
+  // What a leader that is cut off knows of an old entry may be far from the truth.
+  const isCommand = command !== noOp && (term === is.currentTerm || !isCutOff);
+  return (
+    achievedSince(before.states[is.id], is, true) ??
+    readOf(is, is) ??
+    countIn(is, 'leader') ??
+    (isCommand ? pending : undefined) ??
+    achievedSince(since.states[is.id], is) ??
+    (isCutOff ? undefined : pending) ??
+    (countsVotes(world) && (isCutOff || islandsOf(world).length > 1) ? reach(world, is) : undefined)
+  );
+}
+
+/** What a leader has counted in the step in which it has finished its work, and stepped down. */
+function lastCountOf({ before, happened }: Moment, is: NodeState): Tally | undefined {
+  const [was, event] = [before.states[is.id], happened?.event];
+  if (was?.role !== 'leader' || was.currentTerm !== is.currentTerm || !event || !isMessage(event))
+    return undefined;
+  const { commitIndex = 0 } = is;
+  const tally =
+    commitIndex > (was.commitIndex ?? 0)
+      ? { ...copies(was, commitIndex), state: is }
+      : countIn(was, 'leader');
+  return tally && { ...tally, counted: new Set([...tally.counted, event.from]) };
+}
+
+/** The majority that a node in a contradiction has relied on. */
+function reliedOn({ contradiction }: Moment, state: NodeState): Tally | undefined {
+  const { index, entry } = contradiction?.marks.find(({ node }) => node === state.id) ?? {};
+  if (entry && index) {
+    const tally = copies(state, index);
+    return logOf(state).mayHold(index, entry.term) && isMajority(tally.groups, tally.counted)
+      ? tally
+      : undefined;
+  }
+  const votes = countIn(state, 'candidate');
+  const isMarked =
+    contradiction?.marks.some(({ node }) => node === state.id) && !contradiction.answers?.length;
+  return isMarked && votes && isMajority(votes.groups, votes.counted) ? votes : undefined;
+}
+
+/** A write that has stalled is no copy yet. */
+function withoutStalled({ diskFaults }: Moment, tally: Tally): Tally {
+  const { id } = tally.state;
+  if (tally.of !== 'copies' || diskFaults[id]?.type !== 'stalls') return tally;
+  return { ...tally, counted: new Set([...tally.counted].filter((each) => each !== id)) };
+}
+
+/** Those of the newest terms first. What a leader has achieved after the world `since` is still news. */
+export function talliesOf(moment: Moment, since: World): Tally[] {
+  const { world } = moment;
+  const running = runningIn(world);
+  const tallies = running
+    .flatMap(
+      (state) =>
+        (state.role === 'leader'
+          ? (reliedOn(moment, state) ?? tallyOfLeader(moment, since, state))
+          : (countIn(state, state.role) ?? lastCountOf(moment, state))) ?? [],
+    )
+    .map((tally) => withoutStalled(moment, tally))
+    .sort((one, other) => (other.state.currentTerm ?? 0) - (one.state.currentTerm ?? 0));
+  const isStopped = countsVotes(world) && !running.some((each) => reachesMajority(world, each));
+  const voter = running.find((each) => groupsOf(each).flat().includes(each.id));
+  return tallies.length === 0 && isStopped && voter ? [reach(world, voter)] : tallies;
+}

@@ -1,0 +1,60 @@
+// The world before the first step of a trace and after each one, from the trace alone.
+
+import { Network } from '../../cluster/network.ts';
+import { electionTimeout } from '../../cluster/random.ts';
+import type { World } from '../../cluster/world.ts';
+import type { Trace } from '../../trace/trace.ts';
+import { disksOf, downOf, inFlightOf, onceForEach, statesOf } from '../../trace/trace.ts';
+
+export const worldsOf = onceForEach((trace): readonly World[] => {
+  const { nodes } = trace.header;
+  const [down, inFlight, disks] = [downOf(trace), inFlightOf(trace), disksOf(trace)];
+  const [cuts, timers] = [cutLinksOf(trace), electionTimersOf(trace)];
+  return statesOf(trace).map((states, step) => ({
+    nodes,
+    time: trace.steps[step - 1]?.time ?? 0,
+    states,
+    down: down[step] ?? new Set(),
+    cut: cuts[step] ?? new Set(),
+    due: timers[step] ?? {},
+    disks: Object.fromEntries(nodes.map((node) => [node, disks[step]?.[node]?.synced ?? {}])),
+    inFlight: inFlight[step] ?? [],
+  }));
+});
+
+function cutLinksOf({ header: { nodes }, steps }: Trace): ReadonlySet<string>[] {
+  const network = new Network();
+  const after = steps.map(({ act }) => {
+    if (act.type === 'heal') network.heal();
+    if (act.type === 'cut') network.cut(act.from, act.to);
+    // The log of a real system may know nothing of some nodes.
+    if (act.type === 'partition')
+      network.partition(
+        act.groups.flat().filter((node) => nodes.includes(node)),
+        act.groups,
+      );
+    return new Set(network.cutLinks);
+  });
+  return [new Set(), ...after];
+}
+
+/** A trace doesn't say how long a timer runs. That is known only without a seed, when all take the shortest time. */
+function electionTimersOf({ header, steps }: Trace): World['due'][] {
+  if (header.seed !== undefined || header.log) return [];
+  const started = (node: string, time: number) => ({
+    election: time + electionTimeout.low / (header.clockRates?.[node] ?? 1),
+  });
+  let due: World['due'] = Object.fromEntries(header.nodes.map((node) => [node, started(node, 0)]));
+  const all = [due];
+  for (const { act, node, time, effects = [] } of steps) {
+    if (node !== undefined) {
+      const last = effects.findLast((each) => 'timer' in each && each.timer === 'election')?.type;
+      const hasRunOut = act.type === 'timeout' && act.timer === 'election';
+      if (last === 'restartTimer' || act.type === 'restart')
+        due = { ...due, [node]: started(node, time) };
+      else if (last === 'stopTimer' || hasRunOut) due = { ...due, [node]: {} };
+    }
+    all.push(due);
+  }
+  return all;
+}

@@ -1,0 +1,117 @@
+// Finds what a node has done to its own state, as verbs that can be said of one node or of several, or denied.
+
+import { fieldOf } from '../moment/happened.ts';
+import { sameContent } from '../../node/canonical.ts';
+import type { NodeEvent, NodeState } from '../../node/contract.ts';
+import { noOp } from '../../node/key-value.ts';
+import type { Log } from '../../node/log.ts';
+import { logOf } from '../../node/log.ts';
+import { isEntry, list } from '../../trace/words.ts';
+
+/** A verb in its plain form, and the rest: `commit`, `entry 3`. */
+export type VerbPhrase = readonly [verb: string, rest: string];
+
+/** Only the event tells whether a new snapshot is the node's own. */
+export function changesOf(before: NodeState, after: NodeState, event?: NodeEvent): VerbPhrase[] {
+  return [
+    ...roleChanges(before, after),
+    ...(event?.type === 'InstallSnapshot'
+      ? [...snapshotChanges(before, after, 'install'), ...logChanges(before, after)]
+      : [...logChanges(before, after), ...snapshotChanges(before, after, event ? 'take' : 'have')]),
+    ...valueChanges(before, after),
+  ];
+}
+
+function roleChanges(
+  before: NodeState,
+  { id, role, currentTerm, votedFor }: NodeState,
+): VerbPhrase[] {
+  const phrases: VerbPhrase[] = [];
+  const isNewTerm = currentTerm !== before.currentTerm;
+  const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
+  if (role !== before.role || (isNewTerm && role !== 'follower'))
+    phrases.push(['become', `${role === 'leader' ? role : `a ${role}`}${inTerm}`]);
+  else if (isNewTerm) phrases.push(['move', `to term ${currentTerm}`]);
+  if (votedFor && votedFor !== id && (votedFor !== before.votedFor || isNewTerm))
+    phrases.push(['vote', `for ${votedFor}`]);
+  return phrases;
+}
+
+function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
+  const phrases: VerbPhrase[] = [];
+  const [old, log] = [logOf(before), logOf(after)];
+  const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
+  const term = after.currentTerm;
+  if (from <= old.lastIndex) phrases.push(['delete', sayEntries(from, old.lastIndex, old, term)]);
+  const appended = from <= log.lastIndex && sayEntries(from, log.lastIndex, log, term);
+  if (appended) phrases.push(['append', appended]);
+  const [first, last] = [(before.commitIndex ?? 0) + 1, after.commitIndex ?? 0];
+  if (first > last) return phrases;
+  const committed = sayEntries(first, last, logWith(last, before, after), term);
+  // Two entries may go by the same words.
+  phrases.push(['commit', committed === appended && first !== from ? `entry ${first}` : committed]);
+  return phrases;
+}
+
+function snapshotChanges(before: NodeState, after: NodeState, verb: string): VerbPhrase[] {
+  const [had, has] = [before, after].map(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0);
+  if (has && has !== had) return [[verb, `a snapshot up to entry ${has}`]];
+  const { lastIncludedIndex } = logOf(after);
+  return lastIncludedIndex > logOf(before).lastIncludedIndex
+    ? [['discard', `the log up to entry ${lastIncludedIndex}`]]
+    : [];
+}
+
+/** Paxos agrees on a single value. */
+function valueChanges(before: NodeState, after: NodeState): VerbPhrase[] {
+  const [accepted, chosen] = ['accepted', 'chosen'].map(
+    (name) => !sameContent(fieldOf(before, name), fieldOf(after, name)) && fieldOf(after, name),
+  );
+  const phrases: VerbPhrase[] = [];
+  if (isEntry(accepted))
+    phrases.push([after.role === 'leader' ? 'propose' : 'accept', accepted.command]);
+  if (typeof chosen === 'string') phrases.push(['learn', `that ${chosen} is chosen`]);
+  return phrases;
+}
+
+/** The log in which to look up a committed entry. A snapshot may have replaced it in the same step. */
+export function logWith(index: number, before: NodeState, after: NodeState): Log {
+  const [old, log] = [logOf(before), logOf(after)];
+  const { lastIncludedIndex, lastIncludedTerm } = log;
+  const isReplaced = index <= lastIncludedIndex;
+  return isReplaced && old.termAt(lastIncludedIndex) === lastIncludedTerm ? old : log;
+}
+
+const irregular: Readonly<Record<string, string>> = { have: 'has', go: 'goes', would: 'would' };
+
+/** `moves to term 2 and votes for A`; of several nodes, `move to term 2 and vote for A`. */
+export function sayPhrases(phrases: readonly VerbPhrase[], areSeveral = false): string {
+  const form = (verb: string) => (areSeveral ? verb : (irregular[verb] ?? `${verb}s`));
+  const does = (verb: string, rest: string) =>
+    phrases.some((each) => each[0] === verb && each[1] === rest);
+  const said = phrases.flatMap(([verb, rest]) => {
+    if (areSeveral && verb === 'become') return rest.replace(/^(?:a )?([\w-]+)/, 'become $1s');
+    if (!does('append', rest)) return `${form(verb)} ${rest}`;
+    if (verb !== 'append') return [];
+    const first = form(does('delete', rest) ? 'replace' : verb);
+    return `${first}${does('commit', rest) ? ` and ${form('commit')}` : ''} ${rest}`;
+  });
+  // `appends and commits x=1 and answers` would be hard to read.
+  return said.length === 2 && said.some((each) => each.includes(' and '))
+    ? said.join(', and ')
+    : list(said);
+}
+
+/** A single entry goes by its command. Every term has a no-op, so one that is not from `currentTerm` names its own. */
+export function sayEntries(first: number, last: number, log: Log, currentTerm?: number): string {
+  const only = first === last ? log.entryAt(first) : undefined;
+  if (only?.configuration)
+    return `the ${only.configuration.length > 1 ? 'joint' : 'new'} configuration`;
+  if (only?.command === noOp)
+    return (currentTerm ?? only.term) === only.term
+      ? 'the no-op'
+      : `the no-op of term ${only.term}`;
+  if (only?.command) return only.command;
+  if (last > first + 1) return `entries ${first} to ${last}`;
+  return first === last ? `entry ${first}` : `entries ${first} and ${last}`;
+}

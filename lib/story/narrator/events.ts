@@ -1,0 +1,116 @@
+// Finds what is important in a run: violations, elections, deleted entries, faults, and commits.
+
+import type { World } from '../../cluster/world.ts';
+import type { Moment } from '../moment/moment.ts';
+import type { NodeState } from '../../node/contract.ts';
+import { noOp } from '../../node/key-value.ts';
+import { logOf } from '../../node/log.ts';
+import { crashesIn } from '../../trace/trace.ts';
+import { list, sayAct } from '../../trace/words.ts';
+import { logWith, sayEntries } from './changes.ts';
+
+/** From the most important kind to the least. */
+export const eventKinds = [
+  'violation',
+  'election',
+  'deletion',
+  'fault',
+  'commit',
+  'network',
+] as const;
+
+export interface Event {
+  readonly kind: (typeof eventKinds)[number];
+  readonly title: string;
+}
+
+/** What is important about the step that has led from one moment to the next, if anything is. */
+export function eventBetween(last: Moment, moment: Moment): Event | undefined {
+  const { happened, before, world, contradiction } = moment;
+  if (!happened) return undefined;
+  const { act, node = '' } = happened;
+  if (contradiction && contradiction.title !== last.contradiction?.title)
+    return { kind: 'violation', title: contradiction.title };
+  if (crashesIn(happened)) return { kind: 'fault', title: `${node} crashes` };
+  if (act.type === 'restart') return { kind: 'fault', title: sayAct({ act, node }) };
+  if (act.type === 'partition' && act.groups.length === 2) {
+    const [few = [], others = []] = act.groups.toSorted((one, other) => one.length - other.length);
+    return {
+      kind: 'network',
+      title: `${list(few.toSorted())} ${few.length > 1 ? 'are' : 'is'} cut off from ${list(others.toSorted())}`,
+    };
+  }
+  if (['partition', 'cut', 'heal'].includes(act.type))
+    return { kind: 'network', title: sayAct({ act }) };
+  const [was, is] = [before.states[node], world.states[node]];
+  if (!was || !is) return undefined;
+  const { role, currentTerm } = is;
+  if (role === 'leader' && (was.role !== role || was.currentTerm !== currentTerm)) {
+    const title = currentTerm === undefined ? 'becomes leader' : `leads term ${currentTerm}`;
+    return { kind: 'election', title: `${node} ${title}` };
+  }
+  const [old, log] = [logOf(was), logOf(is)];
+  const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
+  if (from <= old.lastIndex)
+    return { kind: 'deletion', title: `${node} deletes ${sayEntries(from, old.lastIndex, old)}` };
+  const title = role === 'leader' ? sayCommit(was, is) : undefined;
+  return title === undefined ? undefined : { kind: 'commit', title };
+}
+
+/** `A commits x=1 and x=2`. Nobody waits for a no-op, so it does not count. */
+function sayCommit(was: NodeState, is: NodeState): string | undefined {
+  const [first, last] = [(was.commitIndex ?? 0) + 1, is.commitIndex ?? 0];
+  if (first > last) return undefined;
+  const log = logWith(last, was, is);
+  const entries = log.entriesFrom(first, last - first + 1);
+  const names = entries.flatMap(({ command }, place) =>
+    command === noOp ? [] : sayEntries(first + place, first + place, log),
+  );
+  if (names.length === 0 && (entries.length > 0 || last > log.lastIndex)) return undefined;
+  const isNamed =
+    entries.at(-1)?.command !== noOp &&
+    [1, 2].includes(names.length) &&
+    first > log.lastIncludedIndex &&
+    names[0] !== names[1];
+  return `${is.id} commits ${isNamed ? list(names) : sayEntries(first, last, log)}`;
+}
+
+/** An event with the moment that it has led to. */
+export interface Turn extends Event {
+  readonly moment: Moment;
+}
+
+/**
+ * The events after a step, but not those in the steps that are told anyway. What a reader takes for one event, such as a crash and the
+ * restart right after it, is one.
+ */
+export function turnsAfter(
+  start: number,
+  moments: readonly Moment[],
+  told: readonly number[] = [],
+): Turn[] {
+  const turns: (Turn & { readonly since: World })[] = [];
+  for (const moment of moments.slice(start + 1)) {
+    const last = moments[moment.step - 1];
+    const event = last && eventBetween(last, moment);
+    if (!event || told.includes(moment.step)) continue;
+    const before = turns.at(-1);
+    const isApart = told.some((step) => step > (before?.moment.step ?? 0) && step < moment.step);
+    const title =
+      before && !isApart ? sayBoth(before, before.since, { ...event, moment }) : undefined;
+    if (before && title !== undefined) turns.splice(-1, 1, { ...before, title, moment });
+    else turns.push({ ...event, moment, since: moment.before });
+  }
+  return turns;
+}
+
+/** The title for two events together, if they are one. `since` is the world before the first. */
+function sayBoth(first: Turn, since: World, { kind, title, moment }: Turn): string | undefined {
+  const { act, node = '' } = moment.happened ?? {};
+  if (kind !== first.kind || node !== (first.moment.happened?.node ?? '')) return undefined;
+  const isNext = moment.step === first.moment.step + 1;
+  if (act?.type === 'restart' && !act.disk && isNext) return `${node} crashes and restarts`;
+  if (kind === 'network' && act?.type !== 'cut' && isNext) return title;
+  const [was, is] = [since.states[node], moment.world.states[node]];
+  return kind === 'commit' && was && is ? sayCommit(was, is) : undefined;
+}

@@ -1,0 +1,58 @@
+// Says what a message means, in a word or two.
+
+import { fieldOf, isNo } from '../moment/happened.ts';
+import type { Message } from '../../node/contract.ts';
+import type { Entry } from '../../node/log.ts';
+import { isEntry } from '../../trace/words.ts';
+
+function entriesIn(message: Message): Entry[] {
+  const entries = fieldOf(message, 'entries');
+  return Array.isArray(entries) ? entries.filter(isEntry) : [];
+}
+
+/** `voters A B C` is `voters ABC`, and `voters A B C and C D E` is `ABC + CDE`. */
+export function shortCommand(command: string): string {
+  if (!command.startsWith('voters ')) return command;
+  const groups = command.slice('voters '.length).replaceAll(' ', '').split('and');
+  return groups.length > 1 ? groups.join(' + ') : `voters ${groups.join('')}`;
+}
+
+/** `vote for me`, `my vote`, `x=1`, `heartbeat`. */
+export function gistOf(message: Message): string {
+  const { type } = message;
+  const isYes = !isNo(message);
+  if (type === 'AppendEntries') {
+    const entries = entriesIn(message);
+    if (entries.length > 1) return `${entries.length} entries`;
+    return entries[0] ? shortCommand(entries[0].command) : 'heartbeat';
+  }
+  const [value, accepted] = [fieldOf(message, 'value'), fieldOf(message, 'accepted')];
+  const [isFirst, isLast] = [!fieldOf(message, 'offset'), fieldOf(message, 'done') !== false];
+  const upTo = fieldOf(message, 'lastIncludedIndex');
+  const part = isFirst ? (isLast ? '' : 'start of ') : isLast ? 'end of ' : 'more of ';
+  const words: Readonly<Record<string, string>> = {
+    Heartbeat: 'heartbeat',
+    HeartbeatReply: isYes ? 'ok' : 'rejected',
+    AppendEntriesReply: isYes ? 'ok' : 'rejected',
+    RequestVote: 'vote for me',
+    RequestVoteReply: isYes ? 'my vote' : 'no vote',
+    PreVote: 'pre-vote?',
+    PreVoteReply: isYes ? 'would vote' : 'would not',
+    InstallSnapshot: `${part}snapshot ${typeof upTo === 'number' ? `1–${upTo}` : ''}`.trim(),
+    InstallSnapshotReply: fieldOf(message, 'installed')
+      ? 'installed'
+      : isFirst
+        ? 'from the start'
+        : 'next chunk',
+    TimeoutNow: 'take over',
+    Prepare: 'promise?',
+    PrepareReply: isEntry(accepted) ? `promise, has ${accepted.command}` : 'promise',
+    Accept: `accept ${String(value)}`,
+    AcceptReply: isYes ? 'accepted' : 'rejected',
+    Chosen: `${String(value)} is chosen`,
+  };
+  return Object.hasOwn(words, type) ? (words[type] ?? type) : type;
+}
+
+/** True for what nodes send all the time: heartbeats, and replies that say only yes. */
+export const isRoutine = (message: Message): boolean => /^(heartbeat|ok)$/.test(gistOf(message));

@@ -1,0 +1,37 @@
+// Tells a step in plain sentences. The browser, the terminal, and the pages all get theirs from here.
+
+import type { Happened } from '../moment/happened.ts';
+import type { Moment } from '../moment/moment.ts';
+import { sayAct } from '../../trace/words.ts';
+import { sayConsequence, sayTooFew } from './consequence.ts';
+import { sayOutcome } from './outcome.ts';
+
+export interface Told {
+  /** `B receives RequestVote from A.` */
+  readonly what: string;
+  /** What has come of it, and why that matters: `B moves to term 1 and votes for A.` It may be empty. */
+  readonly outcome: string;
+}
+
+export const sayDisk = ({ node, disk }: Happened): string =>
+  disk ? `${node}'s disk ${disk === 'stalls' ? disk : 'is gone for good'}.` : '';
+
+export function tell({
+  happened,
+  before,
+  world,
+}: Pick<Moment, 'happened' | 'before' | 'world'>): Told {
+  if (!happened) return { what: 'Nothing has happened yet.', outcome: '' };
+  const { act, node = '' } = happened;
+  const what = sayAct({ act, node }).replace(/\.?$/, '.');
+  // What a log shows is a sentence already, and the rest of the world is known only in part.
+  if (act.type === 'observed') return { what, outcome: '' };
+  const [was, is] = [before.states[node], world.states[node]];
+  const tooFew = act.type === 'deliver' && was && is && sayTooFew(was, is);
+  const outcome = [
+    tooFew || sayOutcome(happened, was, is),
+    sayConsequence(before, world, node),
+    sayDisk(happened),
+  ];
+  return { what, outcome: outcome.filter(Boolean).join(' ') };
+}

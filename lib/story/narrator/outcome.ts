@@ -1,0 +1,124 @@
+// Says what has come of a step: what its node has changed, answered, or refused.
+
+import type { ClientAnswer, NodeState } from '../../node/contract.ts';
+import { isMessage, isReply } from '../../node/contract.ts';
+import { list, sayResult } from '../../trace/words.ts';
+import type { Happened } from '../moment/happened.ts';
+import { fieldOf, isNo } from '../moment/happened.ts';
+import type { VerbPhrase } from './changes.ts';
+import { changesOf, sayPhrases } from './changes.ts';
+import { refusalIn } from './refusals.ts';
+
+/** `B moves to term 2 and votes for A.` Empty if there is nothing to tell. */
+export function sayChanges(before?: NodeState, after?: NodeState): string {
+  const did = before && after ? changesOf(before, after) : [];
+  return did.length > 0 ? `${after?.id} ${sayPhrases(did)}.` : '';
+}
+
+/** What the node of a step has changed, granted, and answered. */
+export function phrasesIn(step: Happened, before: NodeState, after: NodeState): VerbPhrase[] {
+  const { act, event, effects = [] } = step;
+  if (act.type === 'restart') return restartOf(before, after, act.disk);
+  const grants = effects.flatMap((effect): VerbPhrase[] =>
+    effect.type === 'send' && effect.message.type === 'PreVoteReply' && !isNo(effect.message)
+      ? [['would', `vote for ${effect.message.to}`]]
+      : [],
+  );
+  const waits: VerbPhrase[] = hasGrown('waitingReads', before, after)
+    ? [['wait', 'for a quorum to confirm that it still leads']]
+    : [];
+  // A refusal of a request already says no.
+  const isRefused = event && !isMessage(event) && refusalIn(step, after);
+  const answers = effects.filter(
+    (each): each is ClientAnswer =>
+      each.type === 'answer' && !(isRefused && each.leaderId === after.id),
+  );
+  return [...changesOf(before, after, event), ...grants, ...waits, ...answersOf(answers, after)];
+}
+
+function restartOf(before: NodeState, after: NodeState, disk?: 'lost' | 'forced'): VerbPhrase[] {
+  if (disk === 'lost') return [['have', 'forgotten everything that it had stored or promised']];
+  const { role, currentTerm, votedFor } = after;
+  const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
+  const changes = changesOf(before, after);
+  const lost = [
+    ...(!disk && before.votedFor && !votedFor ? [`its vote for ${before.votedFor}`] : []),
+    ...changes.flatMap(([verb, rest]) => (verb === 'delete' ? rest : [])),
+  ].map((what) => what.replace(`for ${after.id}`, 'for itself'));
+  const phrases: VerbPhrase[] = [['come', `back as a ${role}${inTerm}`]];
+  if (lost.length > 0) phrases.push(['have', `lost ${list(lost)}`]);
+  return [...phrases, ...changes.filter(([verb]) => verb === 'append')];
+}
+
+/** `answer`, `Ann “x=1 is done” and “y=2 is done”`. */
+export function answersOf(answers: readonly ClientAnswer[], { id }: NodeState): VerbPhrase[] {
+  const told = new Map<string, string[]>();
+  for (const { command, applied, leaderId, result, ...answer } of answers) {
+    // Nobody has asked for a joint configuration, and the change is not done with it.
+    if (/^voters .* and /.test(command)) continue;
+    const isChange = /^(voters|leader) /.test(command);
+    const { client = isChange ? 'the administrator' : 'the client' } = answer;
+    const done = isChange ? 'done' : sayResult(command, result);
+    const says = applied ? done : leaderId === id ? 'no' : `ask ${leaderId ?? 'another node'}`;
+    told.set(client, [...(told.get(client) ?? []), `“${says}”`]);
+  }
+  const all = [...told].map(([client, words]) => `${client} ${list(words)}`);
+  return all.length > 0 ? [['answer', list(all)]] : [];
+}
+
+/** What the node of a step has changed and answered, and why it has refused. */
+export function sayOutcome(step: Happened, before?: NodeState, after?: NodeState): string {
+  if (!before || !after) return '';
+  const { act, effects = [], fired = [] } = step;
+  const { id } = after;
+  const did = phrasesIn(step, before, after);
+  const refusal = refusalIn(step, after);
+  const heard = sayHeard(step, before, after);
+  const isReset = effects.some((each) => each.type === 'restartTimer' && each.timer === 'election');
+  if (did.length === 0 && !refusal && !heard && act.type === 'deliver' && isReset)
+    did.push(['reset', 'its election timer']);
+  const isAlone = before.role !== after.role && fired.some(({ rule }) => rule === 'step-down');
+  const because = isAlone ? ', because it has not heard from a quorum' : '';
+  const done = did.length > 0 && `${sayPhrases(did)}${because}.`;
+  const refused = refusal && `${sayPhrases([refusal.phrase])}${refusal.why && `: ${refusal.why}`}.`;
+  const own = (act.type === 'deliver' ? [done, refused] : [refused, done]).filter(Boolean);
+  const sentences = own.map(
+    (says, place) => `${place > 0 || heard.startsWith(`${id} `) ? 'It' : id} ${says}`,
+  );
+  return [heard, ...sentences].filter(Boolean).join(' ');
+}
+
+/** The number of nodes, or of reads, in a field. */
+function countIn(state: NodeState, field: string): number {
+  const value = fieldOf(state, field);
+  return typeof value === 'object' && value !== null ? Object.keys(value).length : 0;
+}
+
+export const hasGrown = (field: string, before: NodeState, after: NodeState): boolean =>
+  countIn(after, field) > countIn(before, field);
+
+/** The fields in which a node collects a majority, and what it collects. */
+export const collected = {
+  votesGranted: 'votes',
+  preVotesGranted: 'pre-votes',
+  promises: 'promises',
+  acceptedBy: 'acceptances',
+};
+
+/** What a reply means to a node that keeps its role. */
+function sayHeard({ event }: Happened, before: NodeState, after: NodeState): string {
+  if (!event || !isMessage(event) || !isReply(event) || before.role !== after.role) return '';
+  const { type, from } = event;
+  const { id, nextIndex, matchIndex, commitIndex } = after;
+  const [next = 0, match = 0] = [nextIndex?.[from], matchIndex?.[from]];
+  if (isNo(event)) {
+    if (type === 'RequestVoteReply') return `${from} has refused its vote.`;
+    if (type === 'PreVoteReply') return `${from} would not vote for ${id}.`;
+    const goesBack = next > 0 && next < (before.nextIndex?.[from] ?? 0);
+    return `The reply is a rejection${goesBack ? `, so ${id} goes back to entry ${next} for ${from}` : ''}.`;
+  }
+  for (const [field, what] of Object.entries(collected))
+    if (hasGrown(field, before, after)) return `${id} now has ${countIn(after, field)} ${what}.`;
+  const isNews = match > (before.matchIndex?.[from] ?? 0) && commitIndex === before.commitIndex;
+  return isNews ? `${id} notes that ${from}'s log matches its own up to entry ${match}.` : '';
+}

@@ -1,0 +1,74 @@
+// Calls a rejection a rejection, and gives the reason for which the node's rules chose it.
+
+import type { NodeEvent, NodeState } from '../../node/contract.ts';
+import { isMessage } from '../../node/contract.ts';
+import type { Happened } from '../moment/happened.ts';
+import { isNo } from '../moment/happened.ts';
+import type { VerbPhrase } from './changes.ts';
+
+type Reason = (me: NodeState, field: (name: string) => string) => string;
+
+const stale: Reason = (me, field) =>
+  `${field('from')} is still in term ${field('term')}, and ${me.id} is in term ${me.currentTerm}`;
+
+/** By the name of a rule that refuses, or of the condition that has failed. */
+export const reasons: Readonly<Record<string, Reason>> = {
+  'refuse-stale-leader': stale,
+  'refuse-stale-candidate': stale,
+  'refuse-stale-snapshot': stale,
+  'check-consistency': (_, field) =>
+    `it has no entry ${field('prevLogIndex')} of term ${field('prevLogTerm')}`,
+  'refuse-conflict': () => 'they conflict with its log',
+  'has not voted for another candidate this term': ({ id, votedFor, currentTerm }) =>
+    `it has already voted for ${votedFor === id ? 'itself' : votedFor} in term ${currentTerm}`,
+  "the candidate's log is at least as up to date": (_, field) =>
+    `its own log is more up to date than ${field('from')}'s`,
+  'does not hear from a leader': ({ role }) =>
+    role === 'leader' ? 'it is the leader itself' : 'it has recently heard from a leader',
+  "the candidate's next term is newer than mine": ({ currentTerm }) =>
+    `it is already in term ${currentTerm}`,
+  'no newer term was promised': ({ currentTerm }) => `it has promised term ${currentTerm}`,
+  'is the leader': () => 'it is not the leader',
+  'an entry of its own term is committed': () =>
+    'it has not committed an entry of its own term yet',
+  'the latest configuration is committed': () => 'the last change is not committed yet',
+  'leadership is not being transferred': () => 'it is handing leadership over',
+  'the next leader is another voter': () => 'only another voter can take over',
+};
+
+function phraseOf(event: NodeEvent): VerbPhrase {
+  if (!isMessage(event)) return ['refuse', 'the request'];
+  const { type, from } = event;
+  const entries: unknown = Reflect.get(event, 'entries');
+  if (type === 'RequestVote') return ['refuse', `to vote for ${from}`];
+  if (type === 'PreVote') return ['would', `not vote for ${from}`];
+  if (type === 'InstallSnapshot') return ['reject', `${from}'s snapshot`];
+  if (type !== 'AppendEntries') return ['reject', `${from}'s request`];
+  const hasEntries = Array.isArray(entries) && entries.length > 0;
+  return ['reject', `${from}'s ${hasEntries ? 'entries' : 'heartbeat'}`];
+}
+
+export interface Refusal {
+  readonly phrase: VerbPhrase;
+  /** `it has already voted for C in term 2`. Empty if the rules don't tell. */
+  readonly why: string;
+}
+
+export function refusalIn(step: Happened, me: NodeState): Refusal | undefined {
+  const { event, fired = [], effects = [] } = step;
+  if (!event) return undefined;
+  const field = (name: string) => String(Reflect.get(event, name));
+  if (fired.some(({ rule }) => rule === 'disregard-candidate')) {
+    const why = reasons['does not hear from a leader']?.(me, field) ?? '';
+    return { phrase: ['ignore', field('from')], why };
+  }
+  const reason = fired
+    .map(({ rule, refused }) => reasons[refused ?? rule])
+    .find((each) => each !== undefined);
+  const saysNo = effects.some((each) => each.type === 'send' && isNo(each.message));
+  const turnsAway = effects.some((each) => each.type === 'answer' && !each.applied);
+  const isRefusal = isMessage(event)
+    ? saysNo || fired.some(({ rule }) => rule.startsWith('refuse-stale'))
+    : turnsAway && reason !== undefined;
+  return isRefusal ? { phrase: phraseOf(event), why: reason?.(me, field) ?? '' } : undefined;
+}

@@ -1,0 +1,203 @@
+// The moments of a run that matter: those that its author has named, or else those at which something important happens.
+
+import { sayViolation } from '../../checks/property.ts';
+import type { Moment } from '../moment/moment.ts';
+import { withViolation } from '../moment/moment.ts';
+import type { Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
+import { crashesIn } from '../../trace/trace.ts';
+import { list } from '../../trace/words.ts';
+import { sayPhrases } from './changes.ts';
+import { sayConsequence } from './consequence.ts';
+import type { Event, Turn } from './events.ts';
+import { eventKinds, turnsAfter } from './events.ts';
+import { sayDisk, tell } from './narrator.ts';
+import { phrasesIn } from './outcome.ts';
+import { sayEnding } from './summary.ts';
+
+/** More would not be a story. A change of the network only leads up to something, so it gets a point only in a run with few. */
+const mostPoints = { all: 5, withNetwork: 2 };
+/** More sentences would not be read. */
+const mostPassed = 6;
+
+/** Of the point at the last step, if nothing of note happens there. */
+export const endTitle = 'The run ends';
+
+/** In their order. The first sets up the story. */
+export function turningPointsOf(trace: Trace, moments: readonly Moment[]): TurningPoint[] {
+  const { turningPoints = [] } = trace.header;
+  const named = turningPoints.filter(
+    ({ step }, place) => step < moments.length && step > (turningPoints[place - 1]?.step ?? -1),
+  );
+  return named.length > 0 ? named : foundPointsOf(trace, moments);
+}
+
+const notesOn = ({ note, question }: TraceStep) => [note ?? [], question?.answer ?? []].flat();
+
+/**
+ * The turning points of a run whose author has named none: what a test has found, and the most important events. Each also tells
+ * what has led up to it: the notes on the steps, and the events that have no turning point of their own.
+ */
+export function foundPointsOf(trace: Trace, plain: readonly Moment[]): TurningPoint[] {
+  const { steps, header } = trace;
+  const moments = withViolation(plain, header.violation);
+  const findings = findingsIn(trace, moments);
+  const start = openingOf(steps, Math.min(steps.length, ...findings.map(({ step }) => step)) - 1);
+  const atFirst = findings.find(({ step }) => step === 0)?.says;
+  const turns = turnsAfter(
+    start,
+    moments,
+    findings.map(({ step }) => step),
+  );
+  const hasNote = (step: number) => steps.slice(step - 1, step).flatMap(notesOn).length > 0;
+  const chosen = chosenFrom(turns, findings.length, hasNote).map((turn, place, all) => {
+    const { kind, moment } = turn;
+    const since = steps.slice(all[place - 1]?.moment.step ?? start, moment.step);
+    const folded = since.slice(since.findLastIndex(({ prologue }) => !prologue) + 1);
+    // An author's note on the step says it better, and so does one on a prologue of commits.
+    const isTold =
+      kind === 'commit'
+        ? [...folded, moment].some(({ step }) => hasNote(step))
+        : hasNote(moment.step);
+    if (!isTold || kind === 'violation') return pointOf(turn);
+    // No note needs to count the votes.
+    return {
+      ...pointOf(turn),
+      says: kind === 'election' ? sayConsequence(moment.before, moment.world) : '',
+    };
+  });
+  const later = [...findings, ...chosen]
+    .filter(({ step }) => step > 0)
+    .sort((one, other) => one.step - other.step);
+  const end = moments[steps.length];
+  if (end && end.step > (later.at(-1)?.step ?? start))
+    later.push({ step: end.step, title: endTitle, says: sayEnding(end.world, !header.log) });
+  return [
+    {
+      step: start,
+      title: 'How things stand',
+      says: atFirst ?? sayPassed(steps.slice(0, start), []),
+    },
+    ...later.map((point, place) => {
+      const since = steps.slice(later[place - 1]?.step ?? start, point.step - 1);
+      const own = steps.slice(point.step - 1, point.step).flatMap(notesOn);
+      const says = [sayPassed(since, turns), ...own, point.says];
+      return { ...point, says: says.filter(Boolean).join(' ') };
+    }),
+  ];
+}
+
+/** A story opens after the prologue, and after the faults right before and after that. It opens at `latest` at the latest. */
+function openingOf(steps: readonly TraceStep[], latest: number): number {
+  const isFault = ({ act }: TraceStep) => ['partition', 'cut', 'crash'].includes(act.type);
+  let start = 0;
+  for (const leadsUp of [isFault, ({ prologue }: TraceStep) => prologue, isFault])
+    for (let next = steps[start]; start < latest && next && leadsUp(next); next = steps[start])
+      start++;
+  return start;
+}
+
+/** What a test has found, with one point for each step. */
+function findingsIn({ header, steps }: Trace, moments: readonly Moment[]): TurningPoint[] {
+  const { violation, findings = [] } = header;
+  const all = [...findings];
+  if (violation) {
+    const { step } = violation.later;
+    const [before, now] = [step - 1, step].map((each) => moments[each]?.contradiction);
+    // What a reader can see in the picture is plainer than the facts of a check.
+    const plainer = now && now.title !== before?.title && now.says;
+    all.unshift({
+      step,
+      title: `This breaks “${violation.property}”`,
+      says: plainer || sayViolation(violation),
+    });
+  }
+  const byStep = new Map<number, TurningPoint>();
+  for (const each of all.filter(({ step }) => step <= steps.length)) {
+    const first = byStep.get(each.step);
+    byStep.set(each.step, first ? { ...first, says: `${first.says} ${each.says}`.trim() } : each);
+  }
+  return [...byStep.values()];
+}
+
+/** Of too many, the more important and the later ones stay. An event of which there is nothing more to say only leads up to the next. */
+function chosenFrom(
+  turns: readonly Turn[],
+  taken: number,
+  hasNote: (step: number) => boolean,
+): Turn[] {
+  const rank = ({ kind }: Event) => eventKinds.indexOf(kind);
+  const kept = new Set<Turn>();
+  for (const turn of turns.toReversed().sort((one, other) => rank(one) - rank(other))) {
+    if (taken + kept.size >= (turn.kind === 'network' ? mostPoints.withNetwork : mostPoints.all))
+      break;
+    if (hasNote(turn.moment.step) || sayWhy(turn) !== '') kept.add(turn);
+  }
+  return turns.filter((turn) => kept.has(turn));
+}
+
+const pointOf = (turn: Turn): TurningPoint => ({
+  step: turn.moment.step,
+  title: turn.title,
+  says: sayWhy(turn),
+});
+
+/** What the title of an event leaves out. */
+function sayWhy({ kind, moment }: Turn): string {
+  const { happened, before, world, contradiction } = moment;
+  if (kind === 'violation' && contradiction) return contradiction.says;
+  if (!happened) return '';
+  const { node = '' } = happened;
+  const [was, is] = [before.states[node], world.states[node]];
+  const why = sayConsequence(before, world);
+  if (crashesIn(happened)) {
+    const led = was?.role === 'leader' && `${node} was the leader.`;
+    return [led, why, sayDisk(happened)].filter(Boolean).join(' ');
+  }
+  const phrases = was && is ? phrasesIn(happened, was, is) : [];
+  // That a node comes back as a follower is news only if it has led, or has lost something.
+  if (kind === 'fault')
+    return was?.role === 'leader' || phrases.some(([verb]) => verb === 'have')
+      ? tell(moment).outcome
+      : why;
+  if (why === '') return tell(moment).outcome;
+  const answers = phrases.filter(([verb]) => verb === 'answer');
+  return answers.length > 0 ? `${why} ${node} ${sayPhrases(answers)}.` : why;
+}
+
+const counted: Record<Event['kind'], readonly [one: string, several: string]> = {
+  violation: ['contradiction', 'contradictions'],
+  election: ['new leader', 'new leaders'],
+  deletion: ['deletion of entries', 'deletions of entries'],
+  fault: ['crash or restart', 'crashes or restarts'],
+  commit: ['round of commits', 'rounds of commits'],
+  network: ['change of the network', 'changes of the network'],
+};
+
+/** The notes on some steps, and the events among them that no note tells of. Too many events are only counted. */
+function sayPassed(steps: readonly TraceStep[], turns: readonly Turn[]): string {
+  const turnAt = new Map(turns.map((turn) => [turn.moment.step, turn]));
+  let isTold = false;
+  const told = steps.flatMap((step) => {
+    const notes = notesOn(step);
+    // A note at the beginning of a prologue tells of all its steps.
+    isTold = step.prologue === true && (isTold || notes.length > 0);
+    const title = turnAt.get(step.step)?.title;
+    return notes.length > 0 || isTold || title === undefined ? notes : `${title}.`;
+  });
+  if (told.length <= mostPassed) return [...new Set(told)].join(' ');
+  const kinds = steps.flatMap(({ step }) => turnAt.get(step)?.kind ?? []);
+  const counts = eventKinds.flatMap((kind) => {
+    const { length } = kinds.filter((each) => each === kind);
+    return length === 0 ? [] : `${length} ${counted[kind][length === 1 ? 0 : 1]}`;
+  });
+  const count = `${steps.length} steps lead up to this${counts.length > 0 ? `, with ${list(counts)}` : ''}.`;
+  return [count, ...new Set(steps.flatMap(notesOn).slice(-mostPassed / 2))].join(' ');
+}
+
+/** The turning points that follow from what happens after a step. */
+export const foundAfter = (start: number, moments: readonly Moment[]): TurningPoint[] =>
+  chosenFrom(turnsAfter(start, moments), 0, () => false).map(pointOf);
+
+/** The one that shows the idea of a run best. */
+export const mainPointOf = (points: readonly TurningPoint[]): TurningPoint | undefined =>
+  points.find(({ main }) => main) ?? points.at(-1);

@@ -1,0 +1,68 @@
+// Draws a node's disk, with what is safe on it.
+
+import { fieldOf } from '../moment/happened.ts';
+import type { Moment } from '../moment/moment.ts';
+import type { NodeId, Saved } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
+import { isEntry } from '../../trace/words.ts';
+import { color } from './colors.ts';
+import { cross } from './icons.ts';
+import type { Scene } from './scene.ts';
+import type { Shapes } from './shapes.ts';
+import { fitted, path, stroke, text, tint } from './shapes.ts';
+
+export const diskSize = { width: 58, height: 60 };
+
+/** What a crash would leave. */
+export function safeOn(id: NodeId, { world, diskFaults }: Moment): Saved | undefined {
+  const fault = diskFaults[id];
+  if (fault?.type === 'destroyed') return {};
+  return fault?.type === 'stalls' ? fault.safe : world.disks?.[id];
+}
+
+function linesOf(saved: Saved, showsLog: boolean): string[] {
+  const { currentTerm = 0, votedFor } = saved;
+  const { lastIndex, lastIncludedIndex } = logOf(saved);
+  const accepted = fieldOf(saved, 'accepted');
+  const snapshot = Math.max(lastIncludedIndex, saved.snapshot?.lastIncludedIndex ?? 0);
+  const first = lastIncludedIndex + 1;
+  const lines = [
+    currentTerm > 0 && `term ${currentTerm}`,
+    // There is room for three lines.
+    snapshot > 0 && showsLog
+      ? saved.snapshot?.lastIncludedIndex
+        ? 'snapshot'
+        : 'no snap.'
+      : votedFor
+        ? `voted ${votedFor}`
+        : currentTerm > 0 && votedFor === null && 'not voted',
+    showsLog && lastIndex >= first && `log ${lastIndex > first ? `${first}–` : ''}${lastIndex}`,
+    isEntry(accepted) && accepted.command,
+  ].filter((line) => line !== false);
+  return lines.length > 0 ? lines : ['empty'];
+}
+
+/** Around its center. */
+export function drawDisk(id: NodeId, { moment, topics }: Scene): Shapes {
+  const { type } = moment.diskFaults[id] ?? {};
+  const paint = color(type === undefined ? 'muted' : type === 'stalls' ? 'slow' : 'bad');
+  const isGone = type === 'destroyed';
+  const outline = stroke(paint, type ? 2 : 1.3, isGone ? '4 4' : undefined);
+  const body = 'M-27 -23a27 6 0 0 1 54 0v46a27 6 0 0 1 -54 0Z';
+  const lines = linesOf(safeOn(id, moment) ?? {}, topics.logs === true).slice(0, 3);
+  const font = { size: 11, fill: color(lines[0] === 'empty' && type ? 'bad' : 'text') };
+  return [
+    path(body, { fill: isGone ? undefined : color('paper'), ...outline }),
+    type === 'stalls' && path(body, tint(paint, 0.12)),
+    path('M-27 -23a27 6 0 0 0 54 0', outline),
+    isGone
+      ? cross({ x: 0, y: 5 }, 10)
+      : lines.map((line, place) =>
+          text(
+            fitted(line, font, 50),
+            { x: 0, y: 5 + 12.5 * (place - (lines.length - 1) / 2) },
+            font,
+          ),
+        ),
+  ];
+}

@@ -1,0 +1,192 @@
+// Draws the row of one log: the node's name, its snapshot, its entries, and the marks on them.
+
+import type { Entry } from '../../node/log.ts';
+import { logOf } from '../../node/log.ts';
+import { color, termColor } from './colors.ts';
+import type { Column } from './columns.ts';
+import { endOf } from './columns.ts';
+import { comparedIn } from './consistency-check.ts';
+import { drawEntry, drawFree, drawHole, drawSnapshot } from './entries.ts';
+import type { Box, Point } from './geometry.ts';
+import { around, boxFrom, leftOf, rightOf, topOf } from './geometry.ts';
+import { check, cross, crown, exclamation } from './icons.ts';
+import type { Row } from './log-contents.ts';
+import { sayStore } from './notes.ts';
+import type { Scene } from './scene.ts';
+import { marksOf } from './scene.ts';
+import type { Shapes } from './shapes.ts';
+import { circle, fitted, path, rect, stroke, text } from './shapes.ts';
+
+export const entryPx = 30;
+
+export interface PlacedColumn extends Column {
+  readonly left: number;
+}
+
+/** A node in small. */
+export function drawName({ node, role, currentTerm }: Row, at: Point): Shapes {
+  const [leads, isDown] = [role === 'leader', role === 'down'];
+  const paint = isDown ? color('muted') : termColor(currentTerm);
+  const font = {
+    size: node.length > 1 ? 10 : 13,
+    isBold: true,
+    fill: color(leads ? 'paper' : isDown ? 'muted' : 'text'),
+  };
+  const middle = { x: at.x, y: leads ? 3 : 0 };
+  return [
+    circle(middle, 11.5, {
+      fill: leads ? paint : color(isDown ? 'faint' : 'paper'),
+      ...stroke(paint, 1.5, isDown ? '2 3' : undefined),
+    }),
+    text(fitted(node, font, 22), middle, font),
+    leads && crown({ x: at.x, y: -9 }, 0.5),
+    isDown && cross({ x: at.x + 9, y: -9 }, 3),
+  ];
+}
+
+/** The places of a column in a row: the whole, or that of a replaced entry and that of the present one. */
+function placesOf({ left, widthPx, isDouble }: PlacedColumn): { old: Box; now: Box } {
+  const width = widthPx / (isDouble ? 2 : 1);
+  const at = (x: number) => boxFrom(x + 1.5, -entryPx / 2, width - 3, entryPx);
+  return { old: at(left), now: at(left + widthPx - width) };
+}
+
+export function drawRow(row: Row, columns: readonly PlacedColumn[], { topics }: Scene): Shapes {
+  const { entries, deleted, lastIncludedIndex, arriving, state, unsafeFrom } = row;
+  const hasTerm = row.currentTerm !== undefined;
+  const spanOf = (from: number, to: number) =>
+    columns
+      .filter(({ first, last }) => first > from && last <= to)
+      .flatMap((each) => Object.values(placesOf(each)));
+  const [discarded, coming] = [
+    spanOf(0, lastIncludedIndex),
+    spanOf(endOf(row), arriving?.lastIncludedIndex ?? 0),
+  ];
+  const cells = columns.map((column) => {
+    const { first, last, isGap } = column;
+    const { old, now } = placesOf(column);
+    if (
+      last <= lastIncludedIndex ||
+      (coming.length > 0 && first > endOf(row) && last <= (arriving?.lastIncludedIndex ?? 0))
+    )
+      return undefined;
+    const entry =
+      first <= endOf(row) ? entries[Math.min(last, endOf(row)) - lastIncludedIndex - 1] : undefined;
+    const gone = deleted.find(({ index }) => index === first);
+    // An entry that nothing has replaced stands where the others with its fate do.
+    const box = entry && !gone && column.isDouble ? around([old, now]) : now;
+    return [
+      gone &&
+        (!entry || column.isDouble) &&
+        drawEntry(isGap ? undefined : gone, old, { isDeleted: true, hasTerm }),
+      entry
+        ? drawEntry(isGap ? undefined : entry, box, {
+            committed: entry.committed,
+            isUnsafe: first >= unsafeFrom,
+            says: sayRepeated(entry, row),
+            hasTerm,
+          })
+        : !gone && drawFree(around([old, now])),
+      // Without room for the entry that was here, a stroke through the corner stands for it.
+      gone &&
+        entry &&
+        !column.isDouble &&
+        path(`M${leftOf(box) - 2} ${topOf(box) + 5}l10 -7`, stroke(color('bad'), 1.8)),
+    ];
+  });
+  return [
+    discarded.length > 0 &&
+      (state.snapshot === null
+        ? drawHole(around(discarded))
+        : drawSnapshot(
+            around(discarded),
+            `snapshot 1–${lastIncludedIndex}`,
+            saySnapshot(row, topics),
+          )),
+    arriving &&
+      coming.length > 0 &&
+      drawSnapshot(
+        around(coming),
+        `snapshot 1–${arriving.lastIncludedIndex}`,
+        'still arriving',
+        arriving.share,
+      ),
+    cells,
+    topics.nextIndex && drawNextIndex(row, columns),
+  ];
+}
+
+/** What matters about a snapshot: its voters, what it holds, or else the term of its last entry. */
+function saySnapshot({ state }: Row, { members, stores }: Scene['topics']): string {
+  const { snapshot } = state;
+  const term = `ends in term ${logOf(state).lastIncludedTerm}`;
+  if (members && snapshot?.configuration)
+    return `voters ${snapshot.configuration.map((group) => group.join('')).join(' + ')}`;
+  return (stores && snapshot && sayStore({ ...state, ...snapshot })) || term;
+}
+
+/** `Ann #1`, for a command that is in a log twice. */
+function sayRepeated({ client, sequence }: Entry, { entries }: Row): string | undefined {
+  const alike = entries.filter((each) => each.client === client && each.sequence === sequence);
+  return sequence !== undefined && alike.length > 1 ? `${client} #${sequence}` : undefined;
+}
+
+/** Where the leader will go on, and from where it has gone back. */
+function drawNextIndex(
+  { nextIndex = 0, lastNextIndex = 0 }: Row,
+  columns: readonly PlacedColumn[],
+): Shapes {
+  const [now, last] = [nextIndex, lastNextIndex].map((index) => {
+    const column = columns.find(({ first, isGap }) => first === index && !isGap);
+    return column && column.left + column.widthPx / 2;
+  });
+  const y = entryPx / 2 + 5.5;
+  return [
+    now !== undefined &&
+      last !== undefined &&
+      last > now &&
+      path(`M${last} ${y - 2}v4H${now + 7}`, stroke(color('text'), 1.2, '2 3')),
+    now !== undefined && drawNext({ x: now, y }),
+  ];
+}
+
+export const drawNext = ({ x, y }: Point) =>
+  path(`M${x} ${y - 3.5}l5 7h-10Z`, { fill: color('text') });
+
+/** A mark is a thick frame with a sign, so that it does not depend on color. */
+export function drawMarks(row: Row, columns: readonly PlacedColumn[], scene: Scene): Shapes {
+  return marksOf(scene).map(({ node, index, entry }) => {
+    const column = columns.find(({ first, isGap }) => first === index && !isGap);
+    if (node !== row.node || !column) return undefined;
+    const { old, now } = placesOf(column);
+    const gone = row.deleted.find((each) => each.index === index);
+    const box = around(
+      !gone ? [old, now] : entry?.term === gone.term || column.first > endOf(row) ? [old] : [now],
+      1,
+    );
+    return [
+      rect(box, 6, stroke(color('bad'), 2.5)),
+      exclamation({ x: rightOf(box), y: topOf(box) + 5 }),
+    ];
+  });
+}
+
+/** A frame around an entry that the consistency check compares, and on the follower's, the result. */
+export function drawCompared(row: Row, columns: readonly PlacedColumn[], scene: Scene): Shapes {
+  return comparedIn(scene).map(({ node, index, matches }) => {
+    const column = columns.find(({ first, isGap }) => first === index && !isGap);
+    if (node !== row.node || !column) return undefined;
+    const box = around(Object.values(placesOf(column)), 1.5);
+    const corner = { x: rightOf(box), y: topOf(box) + 6 };
+    return [
+      rect(box, 6, stroke(color('text'), 2.5)),
+      matches !== undefined && [
+        circle(corner, 8.5, {
+          fill: color('paper'),
+          ...stroke(color(matches ? 'good' : 'bad'), 1.5),
+        }),
+        matches ? check(corner) : cross(corner, 3.5),
+      ],
+    ];
+  });
+}

@@ -1,0 +1,247 @@
+// Draws the messages in flight, and those that were just lost or ignored.
+
+import { link } from '../../cluster/network.ts';
+import { fieldOf } from '../moment/happened.ts';
+import { gistOf, isRoutine } from '../narrator/messages.ts';
+import type { Message } from '../../node/contract.ts';
+import { isReply } from '../../node/contract.ts';
+import { color, termColor } from './colors.ts';
+import type { Box, Curve, Size } from './geometry.ts';
+import {
+  boxFrom,
+  contains,
+  degreesOn,
+  leftOf,
+  overlaps,
+  partOf,
+  pointOn,
+  topOf,
+} from './geometry.ts';
+import { arrowhead, camera, cross, hourglass } from './icons.ts';
+import type { PlacedNode } from './node.ts';
+import type { Parcel } from './parcels.ts';
+import { restingParcels } from './parcels.ts';
+import { routesOf } from './routes.ts';
+import type { Scene } from './scene.ts';
+import type { Shape, Shapes } from './shapes.ts';
+import { curved, fitted, origin, part, path, rect, stroke, text, widthOf } from './shapes.ts';
+
+export interface PlacedParcel extends Parcel {
+  readonly box: Box;
+  readonly route: Curve;
+  /** How far along its route it is. */
+  readonly way: number;
+}
+
+const font = { size: 12, isBold: true };
+const widestLabelPx = 200;
+const arrow = { width: 24, height: 24 };
+/** With more messages in motion, nobody could read their labels. */
+const mostMoving = 8;
+
+const hasIcon = ({ fate, shown }: Parcel) => fate !== 'flying' || shown.type === 'InstallSnapshot';
+
+const sizeOf = (parcel: Parcel): Size =>
+  parcel.label
+    ? { width: widthOf(parcel.label, font) + (hasIcon(parcel) ? 33 : 18), height: 24 }
+    : arrow;
+
+/** Where on its way a message may stand, the best place first. */
+const waysOf = ({ fate, label }: Parcel): number[] =>
+  fate === 'held' || fate === 'lost'
+    ? label
+      ? [0.35, 0.2, 0.5, 0.65]
+      : [0.12, 0.2, 0.3]
+    : label
+      ? [0.5, 0.62, 0.38, 0.75, 0.25, 0.85, 0.15]
+      : [0.8, 0.65, 0.5, 0.35, 0.2, 0.95];
+
+/** `taken` is what else covers the room. */
+export function placeParcels(
+  scene: Scene,
+  nodes: readonly PlacedNode[],
+  taken: readonly Box[],
+  room: Box,
+): PlacedParcel[] {
+  const { moment, wayOf, isQuiet } = scene;
+  const routesFor = ({ from, to }: Message) => {
+    const [one, other] = [from, to].map((id) => nodes.find((node) => node.id === id));
+    return one && other && one !== other ? routesOf(one, other, nodes, room) : [];
+  };
+  const { inFlight } = moment.world;
+  if (wayOf) {
+    const known = new Map<string, Curve | undefined>();
+    const covered = scene.isCalm ? [...taken] : [];
+    const isCrowded = !scene.isCalm && inFlight.length > mostMoving;
+    const moving = inFlight.flatMap((flying) => {
+      const { message: shown, id } = flying;
+      const key = link(shown.from, shown.to);
+      const route = known.get(key) ?? routesFor(shown)[0];
+      known.set(key, route);
+      if (!route) return [];
+      const isRoomy = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y) > 40;
+      const words = scene.wordsOn?.(shown) ?? (isRoutine(shown) ? '' : gistOf(shown));
+      const label = isCrowded || !isRoomy ? '' : fitted(words, font, widestLabelPx);
+      const parcel: Parcel = {
+        key: String(id),
+        messages: [flying],
+        shown,
+        id,
+        fate: 'flying',
+        label,
+      };
+      const way = wayOf(flying);
+      const box = { ...pointOn(route, way), ...sizeOf(parcel) };
+      // Of two labels that would cover each other, the older one stays.
+      if (!label || covered.some((other) => overlaps(box, other)))
+        return { ...parcel, label: '', route, way, box: { ...box, ...arrow } };
+      covered.push(box);
+      return { ...parcel, route, way, box };
+    });
+    // Arrows pass under labels.
+    return moving.sort((a, b) => Number(a.label !== '') - Number(b.label !== ''));
+  }
+  const boxes = [...taken];
+  const isFree = (box: Box) =>
+    contains({ ...room, width: room.width - box.width, height: room.height - box.height }, box) &&
+    boxes.every((other) => !overlaps(box, other));
+  return restingParcels(scene).flatMap((wanted) => {
+    if (isQuiet && !wanted.label && wanted.fate === 'flying') return [];
+    // On a wide bend, a loss would seem to be on another link.
+    const routes = routesFor(wanted.shown).slice(0, wanted.fate === 'lost' ? 3 : undefined);
+    const placesOf = (parcel: Parcel) =>
+      routes.flatMap((route) =>
+        waysOf(parcel).map((way) => ({
+          ...parcel,
+          route,
+          way,
+          box: { ...pointOn(route, way), ...sizeOf(parcel) },
+        })),
+      );
+    // Without room for its words, a message is only an arrow.
+    const bare = placesOf({ ...wanted, label: '' });
+    const labeled = [wanted.longLabel, wanted.label].flatMap((label) =>
+      label ? placesOf({ ...wanted, label: fitted(label, font, widestLabelPx) }) : [],
+    );
+    const found = [...labeled, ...bare].find(({ box }) => isFree(box));
+    const placed =
+      found ?? (wanted.messages.length > 0 && bare[0] ? nearby(bare[0], isFree) : undefined);
+    if (placed) boxes.push(placed.box);
+    return placed ?? [];
+  });
+}
+
+/** A reader must be able to click every message, even if its way is full. */
+function nearby(parcel: PlacedParcel, isFree: (box: Box) => boolean): PlacedParcel {
+  const { x, y } = parcel.box;
+  for (let far = 8; far < 300; far += 8) {
+    for (let arc = 0; arc < 2 * Math.PI * far; arc += 8) {
+      const box = {
+        ...parcel.box,
+        x: x + far * Math.cos(arc / far),
+        y: y + far * Math.sin(arc / far),
+      };
+      if (isFree(box)) return { ...parcel, box };
+    }
+  }
+  return parcel;
+}
+
+const paintOf = ({ fate, shown }: Parcel): string =>
+  fate === 'flying' ? termColor(fieldOf(shown, 'term')) : color(fate === 'held' ? 'slow' : 'muted');
+
+/** The line under a message that stands still. It ends where the message does. */
+export function drawWay(parcel: PlacedParcel): Shapes {
+  const { fate, label, route, way } = parcel;
+  const paint = paintOf(parcel);
+  if (fate === 'lost' || fate === 'held')
+    return [path(curved(partOf(route, 0, way)), stroke(paint, 1.3, '3 4'))];
+  if (!label)
+    return [
+      path(curved(partOf(route, 0, way)), {
+        ...stroke(paint, 1.3),
+        opacity: '0.4',
+      }),
+    ];
+  return [path(curved(route), stroke(paint, 1.3)), arrowhead(route.to, degreesOn(route, 1), paint)];
+}
+
+/** Says what the signs without words are, in the lowest place where it covers nothing. */
+export function drawSignKey(
+  parcels: readonly PlacedParcel[],
+  taken: readonly Box[],
+  room: Box,
+): Shapes {
+  const fates = parcels.flatMap(({ label, fate }) => (label ? [] : fate));
+  const quiet = { size: 11, fill: color('muted'), anchor: 'start' } as const;
+  const signs = [
+    fates.some((fate) => fate === 'flying' || fate === 'held') && {
+      says: 'message in flight',
+      sign: arrowhead({ x: 2, y: 0 }, 0, color('muted')),
+    },
+    fates.includes('lost') && { says: 'lost message', sign: cross(origin, 4) },
+  ].filter((each) => each !== false);
+  if (signs.length === 0) return [];
+  const width = Math.max(...signs.map(({ says }) => widthOf(says, quiet))) + 21;
+  const height = signs.length * 15;
+  const lines = parcels.flatMap(({ route }) =>
+    Array.from({ length: 21 }, (_, bit) => ({ ...pointOn(route, bit / 20), width: 8, height: 8 })),
+  );
+  const boxes = [...taken, ...lines, ...parcels.map(({ box }) => box)];
+  const place = Array.from({ length: 41 }, (_, up) => 1 - up / 40)
+    .flatMap((down) =>
+      [0, 1, 0.03, 0.97, 0.5].map((across) =>
+        boxFrom(
+          leftOf(room) + across * (room.width - width),
+          topOf(room) + down * (room.height - height),
+          width,
+          height,
+        ),
+      ),
+    )
+    .find((box) => boxes.every((other) => !overlaps(box, other)));
+  if (!place) return [];
+  return signs.map(({ says, sign }, row) =>
+    part(
+      'key',
+      says,
+      { x: leftOf(place) + 8, y: topOf(place) + 8 + row * 15 },
+      sign,
+      text(says, { x: 11, y: 0 }, quiet),
+    ),
+  );
+}
+
+/** A request is outlined, and a reply is filled. */
+export function drawParcel(parcel: PlacedParcel): Shape {
+  const { key, id, shown, fate, label, box, route, way } = parcel;
+  const paint = paintOf(parcel);
+  const kind = `message ${fate}`;
+  const name = String(id ?? key);
+  if (!label) {
+    const sign =
+      fate === 'flying' || fate === 'held'
+        ? arrowhead(origin, degreesOn(route, way), paint, isReply(shown) ? 0.9 : 1.2)
+        : cross(origin, 5);
+    return part(kind, name, box, sign);
+  }
+  const isFilled = fate === 'flying' && isReply(shown);
+  const ink = isFilled ? color('paper') : paint;
+  const iconAt = { x: 15 - box.width / 2, y: 0 };
+  return part(
+    kind,
+    name,
+    box,
+    rect({ ...origin, width: box.width - 2, height: 21 }, 10.5, {
+      fill: isFilled ? paint : color('paper'),
+      ...stroke(paint, 1.5, fate === 'flying' ? undefined : '3 3'),
+    }),
+    hasIcon(parcel) &&
+      (fate === 'held'
+        ? hourglass(iconAt)
+        : fate === 'flying'
+          ? camera(iconAt, ink)
+          : cross(iconAt, 3.5)),
+    text(label, { x: hasIcon(parcel) ? 7.5 : 0, y: 0 }, { ...font, fill: ink }),
+  );
+}

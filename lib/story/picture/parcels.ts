@@ -1,0 +1,174 @@
+// Decides which messages are worth words while time stands still, and which words. The others are only small arrows.
+
+import { link } from '../../cluster/network.ts';
+import type { Flying, World } from '../../cluster/world.ts';
+import { islandsOf } from '../../cluster/world.ts';
+import { fieldOf, isNo } from '../moment/happened.ts';
+import type { Moment } from '../moment/moment.ts';
+import { gistOf, isRoutine } from '../narrator/messages.ts';
+import type { Message } from '../../node/contract.ts';
+import { isReply } from '../../node/contract.ts';
+import { noOp } from '../../node/key-value.ts';
+import { logOf } from '../../node/log.ts';
+import { sayCheck } from './consistency-check.ts';
+import type { Scene } from './scene.ts';
+
+/** One or more messages of a link. */
+export interface Parcel {
+  /** `A>B` for the first of a link, or the id of a message that moves. */
+  readonly key: string;
+  /** All of its link, oldest first. Empty for a message that is no longer in flight. */
+  readonly messages: readonly Flying[];
+  /** The one that the label tells of. */
+  readonly shown: Message;
+  readonly id: number | undefined;
+  readonly fate: 'flying' | 'held' | 'lost' | 'ignored';
+  /** Empty for a mere arrow. */
+  readonly label: string;
+  /** Better words, if there is room for them. */
+  readonly longLabel?: string | undefined;
+}
+
+const termOf = (message: Message): number | undefined => {
+  const term = fieldOf(message, 'term');
+  return typeof term === 'number' ? term : undefined;
+};
+
+/** The term is worth a word if the receiver doesn't expect it. */
+function labelOf(message: Message, { states }: World, copies: number): string {
+  const [term = 0, theirs = 0] = [termOf(message), states[message.to]?.currentTerm];
+  const isAsking = /^(RequestVote|PreVote|PreVoteReply|Prepare)$/.test(message.type);
+  const isOdd = term > 0 && theirs > 0 && (term < theirs || (term > theirs && !isAsking));
+  const gist =
+    isOdd && term > theirs && message.type === 'InstallSnapshotReply'
+      ? 'rejected'
+      : gistOf(message);
+  const times = copies === 2 ? 'twice' : `${copies} times`;
+  return `${gist}${copies > 1 ? `, ${times}` : ''}${isOdd ? `, term ${term}` : ''}`;
+}
+
+/** Why a vote was refused, as far as the states still show it. */
+function reasonOf(reply: Message, { states }: World): string | undefined {
+  const [voter, asker] = [states[reply.from], states[reply.to]];
+  if (!voter || !asker || !isNo(reply) || !/VoteReply$/.test(reply.type)) return undefined;
+  if ((voter.currentTerm ?? 0) > (asker.currentTerm ?? 0)) return undefined;
+  const [mine, theirs] = [logOf(voter), logOf(asker)];
+  const { role, votedFor, hearsLeader } = voter;
+  const isBehind = (mine.lastTerm - theirs.lastTerm || mine.lastIndex - theirs.lastIndex) > 0;
+  // Several reasons may hold. A node that has a leader doesn't look at the log.
+  const isLed = reply.type === 'PreVoteReply' && (role === 'leader' || hearsLeader);
+  if (isBehind && !isLed) return 'no: your log is behind';
+  if (reply.type !== 'PreVoteReply')
+    return votedFor && votedFor !== asker.id ? 'no: already voted' : undefined;
+  if (role === 'leader') return 'no: I lead';
+  return hearsLeader
+    ? `no: ${fieldOf(voter, 'leaderId') ? 'I have a leader' : 'too soon'}`
+    : undefined;
+}
+
+/** True for a message about an election that is over. */
+function isMoot(message: Message, { states, down }: World): boolean {
+  const id = isReply(message) ? message.to : message.from;
+  const role = message.type.startsWith('PreVote') ? 'pre-candidate' : 'candidate';
+  return /^(PreVote|RequestVote)/.test(message.type) && (states[id]?.role !== role || down.has(id));
+}
+
+function flyingParcels(scene: Scene): Parcel[] {
+  const { moment, awaited, topics, isQuiet, leftover, since } = scene;
+  const { world, before, diskFaults, happened } = moment;
+  const links = new Map<string, Flying[]>();
+  for (const each of world.inFlight) {
+    const key = link(each.message.from, each.message.to);
+    links.set(key, [...(links.get(key) ?? []), each]);
+  }
+  const held = Object.values(diskFaults).flatMap((fault) =>
+    fault.type === 'stalls' ? fault.held : [],
+  );
+  const isTold = ({ id, message }: Flying) => {
+    const isOld = since?.inFlight.some((each) => each.id === id);
+    if (isQuiet && isOld && leftover?.has(id) && !held.includes(id)) return false;
+    // Without the logs, a no-op would need explaining.
+    if (!topics.logs && gistOf(message) === noOp) return false;
+    // Nothing may distract from a broken guarantee.
+    if (moment.contradiction) return awaited?.has(id);
+    const isFresh = happened !== undefined && before.inFlight.every((each) => each.id !== id);
+    const isStale = isRoutine(message) || isMoot(message, world);
+    return (
+      held.includes(id) ||
+      awaited?.has(id) ||
+      (!world.down.has(message.to) && (isFresh || !isStale))
+    );
+  };
+  return [...links].flatMap(([key, messages]) => {
+    const told = messages.filter(isTold);
+    const isAlike =
+      ({ message: one }: Flying) =>
+      ({ message: other }: Flying) =>
+        gistOf(one) === gistOf(other) && termOf(one) === termOf(other);
+    const kinds = told.filter((each) => told.findLast(isAlike(each)) === each);
+    const weightOf = ({ id, message }: Flying) =>
+      (awaited?.has(id) ? 2 : 0) + (isRoutine(message) ? 0 : 1);
+    // Two labels are as many as a link can carry.
+    const shown = kinds
+      .toReversed()
+      .sort((a, b) => weightOf(b) - weightOf(a))
+      .slice(0, 2);
+    return (shown.length > 0 ? shown : messages.slice(-1)).map((each, place): Parcel => {
+      const { id, message } = each;
+      const fate = held.includes(id) ? 'held' : 'flying';
+      const label =
+        shown.length === 0 ? '' : labelOf(message, world, told.filter(isAlike(each)).length);
+      return {
+        ...{ messages, shown: message, id, fate },
+        key: place === 0 ? key : `${key} ${id}`,
+        label: fate === 'held' ? `${gistOf(message)} waits` : label,
+        longLabel: label && (sayCheck(message, scene) ?? reasonOf(message, world)),
+      };
+    });
+  });
+}
+
+/** The message that has just arrived and changed nothing. That is normal for a reply, unless the story has waited for it. */
+function ignoredIn(
+  { happened, before, world }: Moment,
+  awaited: Scene['awaited'],
+): Message | undefined {
+  const { act, node = '', effects = [] } = happened ?? {};
+  if (act?.type !== 'deliver' || effects.length > 0 || world.down.has(node)) return undefined;
+  const arrived = before.inFlight.find(({ id }) => world.inFlight.every((each) => each.id !== id));
+  if (!arrived || JSON.stringify(before.states[node]) !== JSON.stringify(world.states[node]))
+    return undefined;
+  const { id, message } = arrived;
+  const isExpected =
+    isReply(message) &&
+    (!awaited?.has(id) ||
+      (isRoutine(message) && termOf(message) === world.states[node]?.currentTerm) ||
+      (isNo(message) && /Vote/.test(message.type)));
+  return isExpected ? undefined : message;
+}
+
+/** Those that most deserve a good place first. */
+export function restingParcels(scene: Scene): Parcel[] {
+  const { moment, awaited } = scene;
+  const flying = flyingParcels(scene);
+  const gone = (shown: Message, fate: Parcel['fate'], isTold: boolean): Parcel => ({
+    ...{ shown, fate, messages: [], id: undefined },
+    key: `${fate} ${link(shown.from, shown.to)}`,
+    label: isTold
+      ? `${fate}: ${gistOf(shown).replace('rejected', 'rejection').replace('my vote', `${shown.from}’s vote`)}`
+      : '',
+  });
+  const losses = [...new Map(moment.lost.map((each) => [link(each.from, each.to), each])).values()];
+  // A link that is drawn as broken says enough.
+  const isPlain = moment.happened?.act.type !== 'drop' && islandsOf(moment.world).length === 1;
+  const ignored = ignoredIn(moment, awaited);
+  const isAwaited = ({ id = 0 }: Parcel) => Number(awaited?.has(id) ?? false);
+  return [
+    ...(ignored ? [gone(ignored, 'ignored', true)] : []),
+    ...flying.filter(({ label }) => label).sort((a, b) => isAwaited(b) - isAwaited(a)),
+    ...(isPlain ? [] : losses).map((each) =>
+      gone(each, 'lost', losses.length <= 2 && !(isReply(each) && isRoutine(each))),
+    ),
+    ...flying.filter(({ label }) => !label),
+  ];
+}

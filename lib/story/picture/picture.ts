@@ -1,0 +1,123 @@
+// The picture of a moment: the cluster, and beside or below it the logs. It is a pure function, for the browser and for files alike.
+
+import { talliesOf } from '../moment/tallies.ts';
+import { noOp } from '../../node/key-value.ts';
+import { logOf } from '../../node/log.ts';
+import type { DrawnCluster } from './cluster.ts';
+import { clusterHeight, drawCluster } from './cluster.ts';
+import { color } from './colors.ts';
+import type { Size } from './geometry.ts';
+import { boxFrom } from './geometry.ts';
+import { exclamation } from './icons.ts';
+import { rowsOf } from './log-contents.ts';
+import { drawLogs, logsHeight, logsWidth } from './logs.ts';
+import type { Scene } from './scene.ts';
+import type { Shape, Shapes } from './shapes.ts';
+import {
+  fitted,
+  fontFamily,
+  group,
+  origin,
+  part,
+  rect,
+  stroke,
+  text,
+  tint,
+  widthOf,
+} from './shapes.ts';
+
+export interface Picture extends Size, Omit<DrawnCluster, 'shapes'> {
+  readonly shape: Shape;
+}
+
+/** In a narrower picture, the logs are below the cluster. */
+const besidePx = 640;
+/** What the cluster keeps beside the logs. */
+const clusterPxOf = ({ topics: { clients, members, disks } }: Scene) =>
+  clients || members || disks ? 372 : 310;
+const widestClusterPx = 560;
+/** What the key below the logs needs. */
+const keyPx = 264;
+const marginPx = 8;
+const alarmPx = 28;
+
+/** How the room is shared. */
+function partsOf(scene: Scene, width: number) {
+  const rows = scene.topics.logs || scene.onlyLogs ? rowsOf(scene) : [];
+  const inner = width - 2 * marginPx;
+  const isBeside = rows.length > 0 && width >= besidePx && !scene.onlyLogs;
+  const logs = {
+    width: isBeside
+      ? Math.min(logsWidth(scene), inner - Math.max(clusterPxOf(scene), 0.43 * inner) - marginPx)
+      : Math.min(inner, Math.max(keyPx, logsWidth(scene))),
+    height: rows.length > 0 ? logsHeight(scene, rows) : 0,
+  };
+  const clusterWidth = Math.min(widestClusterPx, isBeside ? inner - logs.width - marginPx : inner);
+  const left = (width - clusterWidth - (isBeside ? marginPx + logs.width : 0)) / 2;
+  const cluster = {
+    width: clusterWidth,
+    height: scene.onlyLogs ? 0 : clusterHeight(scene, clusterWidth),
+  };
+  const top = marginPx + (scene.moment.contradiction ? alarmPx : 0);
+  const content = isBeside ? Math.max(cluster.height, logs.height) : cluster.height + logs.height;
+  return { rows, isBeside, logs, cluster, left, top, height: Math.ceil(top + content + marginPx) };
+}
+
+/** The height that a picture of this width needs. */
+export const heightOf = (scene: Scene, width: number): number => partsOf(scene, width).height;
+
+/** It is as wide as `width`, and at least `leastHeight` high. */
+export function pictureOf(scene: Scene, width: number, leastHeight = 0): Picture {
+  const { moment, since = moment.before, topics } = scene;
+  const { rows, isBeside, logs, cluster, left, top, height: needed } = partsOf(scene, width);
+  const height = Math.max(needed, leastHeight);
+  const inner = height - top - marginPx;
+  const tallies = talliesOf(moment, since).filter(
+    // Without the logs, a no-op would need explaining.
+    ({ state, index }) =>
+      topics.logs || index === undefined || logOf(state).entryAt(index)?.command !== noOp,
+  );
+  const above = isBeside ? inner : inner - logs.height;
+  const { shapes, ...drawn }: DrawnCluster = scene.onlyLogs
+    ? { shapes: [], nodes: [], parcels: [], damage: undefined }
+    : drawCluster(scene, tallies, boxFrom(left, top, cluster.width, above));
+  const logsRoom = isBeside
+    ? boxFrom(left + cluster.width + marginPx, top, logs.width, inner)
+    : boxFrom((width - logs.width) / 2, top + above, logs.width, logs.height);
+  const shape = group(
+    {
+      fill: 'none',
+      'font-family': fontFamily,
+      'text-anchor': 'middle',
+      'stroke-linecap': 'round',
+      'stroke-linejoin': 'round',
+    },
+    group({}, drawAlarm(scene, { width, height })),
+    shapes,
+    rows.length > 0 &&
+      drawLogs(scene, rows, scene.onlyLogs || !topics.majorities ? [] : tallies, logsRoom),
+  );
+  return { width, height, shape, ...drawn };
+}
+
+/** A red frame, and a sign that names what is broken. */
+function drawAlarm({ moment: { contradiction } }: Scene, { width, height }: Size): Shapes {
+  if (!contradiction) return [];
+  const font = { size: 13.5, isBold: true, fill: color('paper') };
+  const says = fitted(contradiction.title, font, width - 70);
+  const sign = { ...origin, width: widthOf(says, font) + 44, height: 26 };
+  return [
+    rect(boxFrom(2, 2, width - 4, height - 4), 10, {
+      ...tint(color('bad'), 0.04),
+      ...stroke(color('bad'), 3),
+    }),
+    part(
+      'alarm',
+      '',
+      { x: width / 2, y: 16 },
+      rect(sign, 8, { fill: color('bad') }),
+      exclamation({ x: 16 - sign.width / 2, y: 0 }, color('paper'), color('bad')),
+      text(says, { x: 10, y: 0 }, font),
+    ),
+  ];
+}

@@ -1,0 +1,48 @@
+// The scenes of a recorded run.
+
+import type { Moment } from '../moment/moment.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import type { Trace, TurningPoint } from '../../trace/trace.ts';
+import { hasDisks, prologueOf } from '../../trace/trace.ts';
+import type { Scene, Setting } from './scene.ts';
+import { topicsOf } from './topics.ts';
+
+export function settingOf(trace: Trace, moments: readonly Moment[], node?: RaftNode): Setting {
+  const { sites, clockRates, shows, turningPoints = [] } = trace.header;
+  const topics = topicsOf(moments.slice(prologueOf(trace)), hasDisks(trace), shows);
+  const told = trace.steps.filter(
+    ({ act, step, note, question, prologue }) =>
+      act.type === 'deliver' &&
+      !prologue &&
+      (note ?? question ?? turningPoints.find((each) => each.step === step)),
+  );
+  const leftover = new Set(moments.at(-1)?.world.inFlight.map(({ id }) => id));
+  const awaited = new Set(told.flatMap(({ message }) => message ?? []));
+  return {
+    topics,
+    node,
+    awaited,
+    leftover,
+    ...(sites && { sites }),
+    ...(clockRates && { clockRates }),
+  };
+}
+
+/** At a turning point, a picture shows what has changed since the one before it. Throws if there is no such step. */
+export function sceneAt(
+  setting: Setting,
+  moments: readonly Moment[],
+  points: readonly Pick<TurningPoint, 'step'>[],
+  step: number,
+): Scene {
+  const moment = moments[step];
+  if (!moment) throw new Error(`expected a step from 0 to ${moments.length - 1}, found ${step}`);
+  const place = points.findIndex((point) => point.step === step);
+  // A story begins with how things stand, and not with what has just happened.
+  if (place === 0)
+    return {
+      ...setting,
+      moment: { ...moment, happened: undefined, before: moment.world, lost: [] },
+    };
+  return { ...setting, moment, since: moments[points[place - 1]?.step ?? -1]?.world };
+}

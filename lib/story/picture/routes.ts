@@ -1,0 +1,108 @@
+// Finds the way from one node to another, around the nodes between them, and draws the links that are broken.
+
+import { link } from '../../cluster/network.ts';
+import type { World } from '../../cluster/world.ts';
+import { color } from './colors.ts';
+import type { Box, Curve, Point } from './geometry.ts';
+import { bent, contains, degreesOn, overlaps, partOf, pointOn } from './geometry.ts';
+import type { Grouping } from './groups.ts';
+import { arrowhead, cross } from './icons.ts';
+import type { PlacedNode } from './node.ts';
+import type { Shapes } from './shapes.ts';
+import { circle, curved, group, part, origin, path, stroke } from './shapes.ts';
+
+export interface End {
+  readonly at: Point;
+  readonly boxes: readonly Box[];
+}
+
+const samples = Array.from({ length: 33 }, (_, place) => place / 32);
+
+/** A way with this bend, without the parts that its ends cover. */
+export function routeOf(from: End, to: End, asidePx: number): Curve {
+  const curve = bent(from.at, to.at, asidePx);
+  const isIn =
+    ({ boxes }: End) =>
+    (way: number) =>
+      boxes.some((box) => contains(box, pointOn(curve, way)));
+  const start = (samples.findLast(isIn(from)) ?? 0) + 1 / 32;
+  const end = (samples.find(isIn(to)) ?? 1) - 1 / 32;
+  return start < end ? partOf(curve, start, end) : partOf(curve, 0.45, 0.55);
+}
+
+/** The ways between two ends: first the straightest that pass no other node. Opposite directions keep to their own side. */
+export function routesOf(
+  from: End,
+  to: End,
+  nodes: readonly End[],
+  room: Box,
+  keepRightPx = 8,
+): Curve[] {
+  const others = nodes.filter((node) => node !== from && node !== to).flatMap(({ boxes }) => boxes);
+  const routes = [keepRightPx, 26, -24, 46, -44, 66, -64, 88, -86].map((asidePx) =>
+    routeOf(from, to, asidePx),
+  );
+  const isClear = (route: Curve) =>
+    samples.every((way, place) => {
+      const point = place % 2 === 0 && pointOn(route, way);
+      return !point || (contains(room, point) && !others.some((box) => contains(box, point)));
+    });
+  const clear = routes.filter(isClear);
+  return [...clear, ...routes.filter((route) => !clear.includes(route))];
+}
+
+/** If single links are cut, every link of their zone is drawn, so that the broken ones stand out. `boxes` are those of the breaks. */
+export function drawLinks(
+  { cut }: World,
+  { zones, isSplit }: Grouping,
+  nodes: readonly PlacedNode[],
+  room: Box,
+) {
+  const sides = (isSplit ? zones : [zones.flat()]).map((ids) =>
+    nodes.filter(({ id }) => ids.includes(id)),
+  );
+  const pairs = sides.flatMap((side) => {
+    const all = side.flatMap((one, place) =>
+      side.slice(place + 1).map((other) => ({
+        one,
+        other,
+        there: cut.has(link(one.id, other.id)),
+        back: cut.has(link(other.id, one.id)),
+      })),
+    );
+    const broken = all.filter(({ there, back }) => there || back);
+    // Among more nodes, the sound links would be a tangle.
+    return broken.length > 0 && side.length <= 4 ? all : broken;
+  });
+  const boxes: Box[] = [];
+  const shapes: Shapes = pairs.map(({ one, other, there, back }) => {
+    const [from, to] = there ? [one, other] : [other, one];
+    const routes = routesOf(from, to, nodes, room, 0);
+    const [straightest = routeOf(from, to, 0)] = routes;
+    if (!there && !back) return path(curved(straightest), stroke(color('line'), 2));
+    const isOneWay = there !== back;
+    const breakOn = (route: Curve, way: number) => ({
+      route,
+      at: { ...pointOn(route, way), width: 20, height: 20 },
+    });
+    const taken = [...boxes, ...nodes.flatMap((node) => node.boxes)];
+    const { route, at } =
+      routes
+        .flatMap((each) => [0.5, 0.3, 0.7].map((way) => breakOn(each, way)))
+        .find((each) => taken.every((box) => !overlaps(box, each.at))) ?? breakOn(straightest, 0.5);
+    boxes.push(at);
+    return group(
+      { class: 'cut' },
+      path(curved(route), stroke(color('bad'), 2, '5 6')),
+      isOneWay && arrowhead(route.to, degreesOn(route, 1), color('bad'), 1.2),
+      part(
+        'break',
+        link(from.id, to.id),
+        at,
+        circle(origin, 9.5, { fill: color('panel') }),
+        cross(origin, 6),
+      ),
+    );
+  });
+  return { shapes, boxes };
+}

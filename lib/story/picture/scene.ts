@@ -1,0 +1,49 @@
+// Everything that goes into a picture, and what comes out besides its shapes.
+
+import type { Flying, World } from '../../cluster/world.ts';
+import type { Mark } from '../moment/contradictions.ts';
+import type { Moment } from '../moment/moment.ts';
+import type { Message, NodeId, RaftNode } from '../../node/contract.ts';
+import type { TraceHeader } from '../../trace/trace.ts';
+import type { Topics } from './topics.ts';
+
+/** What is the same in all pictures of a run. */
+export interface Setting extends Pick<TraceHeader, 'sites' | 'clockRates'> {
+  readonly topics: Topics;
+  /** The ids of the messages whose arrival the story tells of. They never are mere routine. */
+  readonly awaited?: ReadonlySet<number> | undefined;
+  /** The ids of the messages that are still in flight at the end. A still picture shows each only once. */
+  readonly leftover?: ReadonlySet<number> | undefined;
+  /** Only to ask it who holds a lease. */
+  readonly node?: RaftNode | undefined;
+}
+
+export interface Scene extends Setting {
+  readonly moment: Moment;
+  /** The picture shows what has changed since this world; without it, what the last step has changed. */
+  readonly since?: World | undefined;
+  /** What else the reader must look at, besides a contradiction. */
+  readonly marks?: readonly Mark[] | undefined;
+  /** How far each message has come, from 0 to 1, if time is running. */
+  readonly wayOf?: ((flying: Flying) => number) | undefined;
+  /** The words on a message that moves, if not the usual ones. Without words, it is a mere arrow. */
+  readonly wordsOn?: ((message: Message) => string) | undefined;
+  /** True while the reader is to guess what comes next. Then the picture counts, but does not say what is enough. */
+  readonly isAsking?: boolean;
+  /** Leaves out the messages that have no words, which are only there to be clicked. */
+  readonly isQuiet?: boolean;
+  /** For a first look: nodes keep their places when they are cut off, and no moving label passes over one. */
+  readonly isCalm?: boolean;
+  /** Leaves out the cluster. */
+  readonly onlyLogs?: boolean;
+}
+
+export const marksOf = ({ moment, marks = [] }: Scene): readonly Mark[] => [
+  ...marks,
+  ...(moment.contradiction?.marks ?? []),
+];
+
+export const isMarked = (scene: Scene, id: NodeId): boolean =>
+  marksOf(scene).some(
+    ({ node, index }) => node === id && (index === undefined || !scene.topics.logs),
+  );

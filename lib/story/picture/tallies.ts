@@ -1,0 +1,160 @@
+// Draws the counts below the cluster: a place for each voter, filled if it is counted, and whether that is a majority.
+
+import type { Tally } from '../moment/tallies.ts';
+import { shortCommand } from '../narrator/messages.ts';
+import type { NodeId } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
+import { color, termColor } from './colors.ts';
+import type { Box } from './geometry.ts';
+import { inRow, leftOf, rightOf, sum } from './geometry.ts';
+import { looks } from './groups.ts';
+import { check } from './icons.ts';
+import type { PlacedNode } from './node.ts';
+import type { Scene } from './scene.ts';
+import type { Shape, Shapes } from './shapes.ts';
+import { circle, fitted, part, path, stroke, text, widthOf } from './shapes.ts';
+
+export const talliesPx = 58;
+
+const titleFont = { size: 12 };
+const verdictFont = { size: 12, isBold: true };
+const placePx = 21;
+
+/** One group of voters in a tally. */
+interface Count {
+  readonly tally: Tally;
+  readonly voters: readonly NodeId[];
+  readonly age: 'old' | 'new' | undefined;
+  readonly title: string;
+  readonly verdict: string;
+  readonly isEnough: boolean;
+}
+
+function sayWhat({ state, of, index = 0 }: Tally): string {
+  const { id } = state;
+  const entry = logOf(state).entryAt(index);
+  const what = !entry
+    ? `entry ${index}`
+    : entry.configuration
+      ? 'the change'
+      : [...shortCommand(entry.command)].slice(0, 12).join('');
+  return {
+    votes: `votes for ${id}`,
+    'pre-votes': `pre-votes for ${id}`,
+    copies: `${id} knows ${what} is on`,
+    read: `confirm that ${id} leads`,
+    reach: `${id} can reach`,
+    promises: `promises to ${id}`,
+    acceptances: `accepted ${id}’s value`,
+  }[of];
+}
+
+function countsOf(tally: Tally, isAsking = false): Count[] {
+  const { state, groups, counted, of, index = 0 } = tally;
+  const isCommitted = (state.commitIndex ?? 0) >= index;
+  const isOld = of === 'copies' && !isCommitted && logOf(state).termAt(index) !== state.currentTerm;
+  return groups.map((voters, place) => {
+    const [count, needed] = [
+      voters.filter((id) => counted.has(id)).length,
+      (voters.length >> 1) + 1,
+    ];
+    const age = groups.length === 1 ? undefined : place === 0 ? 'old' : 'new';
+    const enough = isOld
+      ? ', but an old term'
+      : of === 'copies' && isCommitted
+        ? ', committed'
+        : ', a majority';
+    // No number of copies is enough to commit an entry from an old term.
+    const tooFew = isOld ? '' : `, needs ${needed}`;
+    const verdict = `${count} of ${voters.length}${isAsking ? '' : count >= needed ? enough : tooFew}`;
+    const what = sayWhat(tally);
+    const title = age
+      ? `${of === 'copies' ? 'copies' : what.split(' for ')[0]} on ${age} voters`.replace(
+          /(votes) on/,
+          '$1 of',
+        )
+      : what;
+    return { tally, voters, age, title, verdict, isEnough: count >= needed && !isOld && !isAsking };
+  });
+}
+
+const widthOfCount = ({ voters, title, verdict, isEnough }: Count): number =>
+  8 +
+  Math.max(
+    voters.length * placePx,
+    widthOf(title, titleFont),
+    widthOf(verdict, verdictFont) + (isEnough ? 14 : 0),
+  );
+
+/** As many as fit, each near the nodes that it is about. */
+export function drawTallies(
+  scene: Scene,
+  tallies: readonly Tally[],
+  nodes: readonly PlacedNode[],
+  strip: Box,
+): { shapes: Shape[]; boxes: Box[] } {
+  const counts: Count[] = [];
+  for (const more of tallies.map((tally) => countsOf(tally, scene.isAsking))) {
+    if (counts.length === 0 || sum([...counts, ...more].map(widthOfCount)) <= strip.width)
+      counts.push(...more);
+  }
+  const xOf = (ids: readonly NodeId[]) => {
+    const xs = nodes.flatMap(({ id, at }) => (ids.includes(id) ? at.x : []));
+    return xs.length > 0 ? sum(xs) / xs.length : strip.x;
+  };
+  const isAlone = counts.length === 1 && scene.moment.world.cut.size === 0;
+  const wishes = counts.map((count) => ({
+    x: xOf(count.age || isAlone ? count.voters : [count.tally.state.id]),
+    width: widthOfCount(count),
+  }));
+  const centers = inRow(wishes, leftOf(strip), rightOf(strip));
+  const shapes = counts.map((count, place) =>
+    part(
+      'tally',
+      `${count.tally.state.id} ${count.age ?? ''}`,
+      { x: centers[place] ?? 0, y: strip.y },
+      drawCount(count, scene),
+    ),
+  );
+  const boxes = wishes.map(({ width }, place) => ({ ...strip, x: centers[place] ?? 0, width }));
+  return { shapes, boxes };
+}
+
+function drawCount(
+  { tally, voters, age, title, verdict, isEnough }: Count,
+  { moment, isAsking }: Scene,
+): Shapes {
+  const { state, counted, of, index = 0 } = tally;
+  const paint = termColor(
+    of === 'copies' && state.currentTerm !== undefined
+      ? (logOf(state).termAt(index) ?? state.currentTerm)
+      : state.currentTerm,
+  );
+  const ink = isEnough ? color('good') : color(isAsking ? 'muted' : 'slow');
+  const shiftPx = isEnough ? 7 : 0;
+  return [
+    text(title, { x: 0, y: -19 }, { ...titleFont, fill: age ? looks[age].paint : color('text') }),
+    voters.toSorted().map((id, place) => {
+      const at = { x: (place - (voters.length - 1) / 2) * placePx, y: 0 };
+      const isCounted = counted.has(id);
+      const font = {
+        size: id.length > 1 ? 9 : 11.5,
+        isBold: isCounted,
+        fill: color(isCounted ? 'paper' : 'muted'),
+      };
+      return [
+        circle(
+          at,
+          9.5,
+          isCounted ? { fill: paint } : { fill: color('paper'), ...stroke(color('line'), 1.2) },
+        ),
+        text(fitted(id, font, 17), at, font),
+        !isCounted &&
+          moment.world.down.has(id) &&
+          path(`M${at.x - 7} 7l14 -14`, stroke(color('bad'), 1.5)),
+      ];
+    }),
+    isEnough && check({ x: -widthOf(verdict, verdictFont) / 2 - 2, y: 19 }),
+    text(verdict, { x: shiftPx, y: 19 }, { ...verdictFont, fill: ink }),
+  ];
+}

@@ -1,0 +1,82 @@
+// Decides what a run is about, so that its pictures draw that, and leave out the rest.
+
+import { fieldOf, isNo } from '../moment/happened.ts';
+import type { Moment } from '../moment/moment.ts';
+import { countsVotes } from '../moment/reach.ts';
+import { isMessage } from '../../node/contract.ts';
+import { keyOf, noOp } from '../../node/key-value.ts';
+import { logOf } from '../../node/log.ts';
+import type { Shows } from '../../trace/trace.ts';
+import { crashesIn } from '../../trace/trace.ts';
+
+export type Topics = Shows & {
+  /** The highest index in any log, so that the logs keep their width throughout a run. */
+  readonly lastIndex?: number;
+  /** True if an entry is replaced or contradicted, for which the logs need more room. */
+  readonly conflicts?: boolean;
+};
+
+/** What a moment is about. `hasDisks` is true if the nodes write to theirs. */
+export function topicsIn(moment: Moment, hasDisks: boolean): Topics {
+  const { world, before, happened, exchanges, contradiction, diskFaults } = moment;
+  const states = Object.values(world.states);
+  const { act, event, node = '', effects = [] } = happened ?? {};
+  const was = before.states[node];
+  const logs = states.map(logOf);
+  const hasCommand = logs.some(
+    (log) =>
+      log.lastIncludedIndex > 0 || log.entriesFrom(1, 4).some(({ command }) => command !== noOp),
+  );
+  const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
+  const refuses = effects.some((each) => each.type === 'send' && isNo(each.message));
+  const isRestart = act?.type === 'restart';
+  const asksForVotes =
+    event !== undefined && isMessage(event) && /^(PreVote|RequestVote)$/.test(event.type);
+  const stalls = Object.values(diskFaults).some(({ type }) => type === 'stalls');
+  const leases = act?.type === 'request' && act.read === 'lease';
+  return {
+    // A node of Paxos answers nobody.
+    clients:
+      exchanges.length > 0 && states.every((state) => fieldOf(state, 'chosen') === undefined),
+    majorities: countsVotes(world) || states.some((state) => fieldOf(state, 'promises')),
+    logs: hasCommand,
+    // A state machine outside of the node can't be seen, and would be drawn as empty.
+    stores:
+      states.some((state) => fieldOf(state, 'machine') !== undefined) &&
+      (exchanges.some(
+        ({ command }) => keyOf(command) !== undefined && /\?$|\+=| if /.test(command),
+      ) ||
+        contradiction?.marks.every(({ entry }) => entry && keyOf(entry.command)) === true),
+    disks:
+      Object.keys(diskFaults).length > 0 ||
+      (hasDisks &&
+        happened !== undefined &&
+        (isRestart || (crashesIn(happened) && act?.type !== 'crash'))),
+    timers: stalls || states.every(({ log }) => log === undefined),
+    contact:
+      leases ||
+      stalls ||
+      (asksForVotes && was?.hearsLeader === true && (refuses || effects.length === 0)),
+    leases,
+    members: states.some(
+      ({ configuration }) => configuration && !isSame(configuration, [world.nodes.toSorted()]),
+    ),
+    conflicts:
+      contradiction?.marks.some(({ index }) => index) ||
+      (was !== undefined &&
+        logOf(was).firstDifference(logOf(world.states[node] ?? {})) <= logOf(was).lastIndex),
+    lastIndex: Math.max(0, ...logs.map(({ lastIndex }) => lastIndex)),
+  };
+}
+
+/** What either is about. */
+export function bothTopics(one: Topics, other: Topics): Topics {
+  const lastIndex = Math.max(one.lastIndex ?? 0, other.lastIndex ?? 0);
+  return { ...one, ...Object.fromEntries(Object.entries(other).filter(([, is]) => is)), lastIndex };
+}
+
+/** What a run is about. Its author may know better. */
+export const topicsOf = (moments: readonly Moment[], hasDisks: boolean, shows?: Shows): Topics => ({
+  ...moments.map((moment) => topicsIn(moment, hasDisks)).reduce(bothTopics, {}),
+  ...shows,
+});

@@ -1,0 +1,164 @@
+// The cause of a failure is a rule: by swapping for a list of rules, and by editing ours for any other node.
+
+import test from 'tape';
+import { explain } from '../../../../lib/grader/explain.ts';
+import { judge } from '../../../../lib/grader/judge-by-rubric.ts';
+import { plansOf } from '../../../../lib/grader/plans.ts';
+import type { RaftNode } from '../../../../lib/node/contract.ts';
+import { logOf } from '../../../../lib/node/log.ts';
+import type { RuleNode } from '../../../../lib/rules/node.ts';
+import { bugs } from '../../../bugs/bugs.ts';
+import type { PlainState } from '../../../bugs/variants/plain-voting.ts';
+import { plainVoting } from '../../../bugs/variants/plain-voting.ts';
+import { withFollowers } from '../../../plain/followers.ts';
+import { chapterNamed } from '../../../support.ts';
+import { longTest } from '../../../tiers.ts';
+
+function explained(name: string, node: RaftNode, stopsAtFailure = true) {
+  const chapter = chapterNamed(name);
+  return explain(chapter, node, judge(chapter, node, 1, { stopsAtFailure }));
+}
+
+const causeIn = (name: string, node: RaftNode) => explained(name, node)?.cause;
+const hidden = ({ init, step }: RuleNode): RaftNode => ({ init, step });
+const voting = chapterNamed('03-voting').node;
+const condition = 'has not voted for another candidate this term';
+
+test('a missing condition is named, whether or not the rules can be seen', (t) => {
+  const generous = voting.without('grant-vote', condition);
+  for (const [node, isInSubmission] of [
+    [generous, true],
+    [hidden(generous), false],
+  ] as const) {
+    const cause = causeIn('03-voting', node);
+    t.deepEqual(
+      [cause?.rule, cause?.condition, cause?.isInSubmission],
+      ['grant-vote', condition, isInSubmission],
+    );
+  }
+  t.end();
+});
+
+test('a rule that differs from ours without harm is not blamed', (t) => {
+  const chatty = voting.without('grant-vote', condition).edited('start-election', (rule) => ({
+    ...rule,
+    then(me, event, act) {
+      rule.then(me, event, act);
+      Reflect.set(me, 'elections', me.currentTerm);
+      act.stopHeartbeatTimer();
+    },
+  }));
+  t.equal(causeIn('03-voting', chatty)?.rule, 'grant-vote');
+  t.end();
+});
+
+test('a rule that throws is named; if the rules cannot be seen, none is', (t) => {
+  const throwing = chapterNamed('04-replication').node.edited('advance-commit-index', (rule) => ({
+    ...rule,
+    then() {
+      throw new Error('no majority');
+    },
+  }));
+  t.equal(causeIn('04-replication', throwing)?.rule, 'advance-commit-index');
+  const { cause, error, shortest } = explained('04-replication', hidden(throwing)) ?? {};
+  t.deepEqual(
+    [cause, error, shortest?.harm],
+    [undefined, undefined, 'A node fails in a step: no majority'],
+  );
+  t.end();
+});
+
+test('a candidate that forgets its own vote gets no cause, because one that wants a vote too many does the same', (t) => {
+  const modest: RaftNode<PlainState> = {
+    init: plainVoting.init,
+    step(state, event) {
+      const result = plainVoting.step(state, event);
+      if (event.type !== 'ElectionTimeout') return result;
+      return { ...result, state: { ...result.state, votesGranted: [] } };
+    },
+  };
+  for (const stops of [false, true])
+    t.equal(explained('03-voting', modest, stops).cause, undefined);
+  t.end();
+});
+
+test('a node that restarts without its vote is wrong there, and in no rule', (t) => {
+  const { init, step } = chapterNamed('08-persistence').node;
+  const cause = causeIn('08-persistence', {
+    init: (...given) => ({ ...init(...given), votedFor: null }),
+    step,
+  });
+  t.deepEqual([cause?.rule, cause?.fields.map(({ name }) => name)], ['init', ['votedFor']]);
+  t.end();
+});
+
+longTest(
+  'a node that writes the same as ours, but in two writes, is told which rule writes it',
+  (t) => {
+    const { node = voting } =
+      bugs.find(({ name }) => name === 'log-gone-before-its-snapshot') ?? {};
+    t.equal(
+      causeIn('10-snapshots', {
+        init: (...given) => node.init(...given),
+        step: (...given) => node.step(...given),
+      })?.rule,
+      'compact-log',
+    );
+    t.end();
+  },
+);
+
+test('a mistake in a table of followers with names of its own gets no cause, because its meaning is a guess', (t) => {
+  const guessing = chapterNamed('05-conflict-backoff').node.edited(
+    'count-acknowledgment',
+    ({ then, ...rule }) => ({
+      ...rule,
+      then(me, received, act) {
+        then(me, received, act);
+        // It counts its whole log as stored.
+        const all = Object.keys(me.matchIndex ?? {}).map((id) => [id, logOf(me).lastIndex]);
+        Reflect.set(me, 'matchIndex', Object.fromEntries(all));
+      },
+    }),
+  );
+  t.equal(causeIn('05-conflict-backoff', withFollowers(guessing)), undefined);
+  t.end();
+});
+
+test('if two rules explain a step equally well, neither is named', (t) => {
+  const { chapter, node } = bugs.find(({ name }) => name === 'entries-appended-blindly');
+  const [assignment, subject] = [chapterNamed(chapter), hidden(node)];
+  const plans = plansOf(assignment, 1).filter(({ isSmall }) => !isSmall);
+  const verdict = judge(assignment, subject, 1, { plans, stopsAtFailure: true });
+  const { cause, error, shortest } = explain(assignment, subject, verdict);
+  t.deepEqual([cause, error, shortest.check.stake], [undefined, undefined, 'guarantee']);
+  t.equal(causeIn(chapter, subject)?.rule, 'append-entries', 'a small case tells them apart');
+  t.end();
+});
+
+longTest('swapping names the cause of a flood, and of a wait that is too long to shorten', (t) => {
+  const flooding = chapterNamed('01-roles').node.without('become-leader', 'is a candidate');
+  const stuck = chapterNamed('06-partitions').node.edited('count-acknowledgment', (rule) => ({
+    ...rule,
+    conditions: [{ name: 'never', holds: () => false }],
+  }));
+  for (const [name, node, rule] of [
+    ['01-roles', flooding, 'become-leader'],
+    ['06-partitions', stuck, 'count-acknowledgment'],
+  ] as const) {
+    const { of, cause } = explained(name, node);
+    t.ok(of.acts.length > 5000, `${of.acts.length} acts`);
+    t.equal(cause?.rule, rule);
+  }
+  t.end();
+});
+
+test('a rule for any message is blamed after one type of them only if several of its fields are wrong', (t) => {
+  const blamedFor = (mistake: string) => {
+    const { chapter, node } = bugs.find(({ name }) => name === mistake);
+    return causeIn(chapter, hidden(node))?.rule;
+  };
+  t.equal(blamedFor('candidate-gives-up-its-vote'), 'follow-leader');
+  t.equal(blamedFor('deposed-by-any-rejection'), 'adopt-newer-term');
+  t.end();
+});

@@ -1,0 +1,169 @@
+// What a student is told about a line that follows Figure 2, but not our API.
+
+import test from 'tape';
+import { gradedChapters } from '../../../../chapters/chapters.ts';
+import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { hasSuspect } from '../../../../lib/grader/compiler-errors/suspects.ts';
+import { textOf } from '../../../../lib/root.ts';
+import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
+import { typeMistakes } from '../../../../lib/grader/sandbox/type-mistakes.ts';
+import { exerciseFile } from '../../../../lib/chapter/files.ts';
+import { solutionText } from '../../../apps/cli/solutions.ts';
+import { chapterNamed } from '../../../support.ts';
+import { fileWith, places } from './lines.ts';
+
+const lastChapter = chapterNamed('12-paxos');
+const inChapter4 = places.find(({ on }) => on[0] === 'AppendEntriesReply');
+
+/** The messages about each of these lines. */
+function messagesFor(place, lines, imports = []) {
+  const text = fileWith(place, lines, imports);
+  const found = typeMistakes(submittedText(lastChapter, text));
+  const first = text.split('\n').findIndex((line) => line.startsWith('rule(')) + 2;
+  const about = lines.map((_, at) => found.filter(({ line }) => line === first + 3 * at));
+  if (about.flat().length < found.length) throw new Error(JSON.stringify(found));
+  return about.map((those) => those.map(({ message }) => message));
+}
+
+const innerTypes =
+  /TS\d|Readonly|readonly|BodyOf|Actions|Record<|\w+State\b|Definition|\w<\w|: (string|number);/;
+
+for (const place of places) {
+  test(`on ${place.on[0]} in ${place.protocol[0]}, a line works, or gets one message with a line that does`, (t) => {
+    const messages = messagesFor(
+      place,
+      place.lines.map(([written]) => written),
+    );
+    const imports = new Set(messages.flat().flatMap((each) => each.match(/import \{.*?;/g) ?? []));
+    for (const [at, [written, instead]] of place.lines.entries()) {
+      const offered = messages[at].map((each) => /Write: `(.*?)`/.exec(each)?.[1] ?? each);
+      t.deepEqual(offered, instead ? [instead] : [], written);
+    }
+    t.doesNotMatch(messages.join('\n'), innerTypes);
+    const fixed = place.lines.flatMap(([, instead]) =>
+      instead?.includes('…') ? [] : (instead ?? []),
+    );
+    t.deepEqual(messagesFor(place, fixed, [...imports]).flat(), [], 'the new lines are right');
+    if (imports.size > 0) {
+      const again = messagesFor(
+        place,
+        place.lines.map(([written]) => written),
+        [...imports],
+      );
+      t.deepEqual(
+        again.map((those) => those.map((each) => /Write: `(.*?)`/.exec(each)?.[1])),
+        place.lines.map(([, instead]) => (instead ? [instead] : [])),
+        'it is the same once the functions are imported',
+      );
+    }
+    t.end();
+  });
+}
+
+test('a missing import comes from the latest chapter, in the style of the file', (t) => {
+  const line = 'sendEntries(me, peer, act);';
+  const said = (chapter, text) =>
+    typeMistakes(submittedText(chapterNamed(chapter), text)).map(({ message }) => message);
+  const adding = (from) => [
+    `An import is missing. Add at the top of the file: \`import { sendEntries } from '${from}';\``,
+  ];
+  const clients = fileWith(
+    places.find(({ protocol }) => protocol[1] === 'Clients'),
+    [line],
+  );
+  t.deepEqual(said('04-replication', fileWith(inChapter4, [line])), adding('./state.ts'));
+  t.deepEqual(
+    said(
+      '04-replication',
+      `import './finished.ts';\n${fileWith(inChapter4, ['console.log(appendCommand);'])}`,
+    ),
+    ['Nothing here is called `appendCommand`.'],
+    'it never comes from the solution',
+  );
+  t.deepEqual(said('10-snapshots', clients), adding('../09-clients/state.ts'));
+  t.deepEqual(
+    said('09-clients', clients.replace("'../../", "'raft-notebook/")),
+    adding('raft-notebook/chapters/09-clients/state.ts'),
+  );
+  t.end();
+});
+
+test('a mistake without an obvious fix gets one message without our types', (t) => {
+  const lines = {
+    'me.commitIndex = me;': 'This is the state of a node, but it must be a number.',
+    'me.commitIndex = act;': 'This is `act`, but it must be a number.',
+    'me.commitIndex = me.log;': 'This is a log, but it must be a number.',
+    "me.currentTerm = 'one';": 'This is a string, but it must be a number.',
+    'me.commitIndex = me.log.entryAt(1);':
+      'This is an entry or `undefined`, but it must be a number.',
+    'me.log = reply.success ? [] : [entry];':
+      'This must be a log, such as `Log.empty` or `Log.of(entries)`.',
+    'if (reply > me) return;': /^Operator `>` cannot be applied/,
+    'for (const each of me) console.log(each);': /^The state of a node must have/,
+    'me[peer] = 1;': /the state of a node/,
+    'const { foo } = act;': /has no|does not exist/,
+    'act.broadcast(me);': /must be a message/,
+    'act.broadcast(reply.success);': /must be a message/,
+    "act.broadcast({ type: 'Ping' });": /'Ping'/,
+    'act.persist({ log: me.log });': /^Of the log, write only what changes/,
+    'me.id = peer;': '`me.id` is read-only.',
+    'me.log.lastIndex++;': '`me.log.lastIndex` is read-only.',
+    'console.log(reply.entries);': /^`reply` has no `entries`\. It has `type`, `from`/,
+    'console.log(one, two);': 'Nothing here is called `one`.',
+  };
+  const messages = messagesFor(inChapter4, Object.keys(lines));
+  for (const [at, [line, words]] of Object.entries(lines).entries()) {
+    if (typeof words === 'string') t.deepEqual(messages[at], [words], line);
+    else t.match(messages[at].length === 1 ? messages[at][0] : '', words, line);
+  }
+  t.doesNotMatch(messages.join('\n'), innerTypes);
+  t.end();
+});
+
+test('a line that compiles and does nothing is found, although the fast compiler passes it', async (t) => {
+  const text = fileWith(inChapter4, ['me.log.append([entry]);']);
+  t.deepEqual(
+    (await typeCheck(submittedText(lastChapter, text))).map(({ message }) => message),
+    [
+      'This returns a new value, and leaves `me.log` as it is. Write: `me.log = me.log.append([entry]);`',
+    ],
+  );
+});
+
+test('lines that only look like a mistake get no message', (t) => {
+  const lines = [
+    'for (const i in me.peers) console.log(me.peers[i]);',
+    'if (peer in me.nextIndex) return;',
+    'for (const i of me.peers) me.nextIndex[i] = 1;',
+    'entry = me.log.entriesFrom(1)[index - 1];',
+    'console.log(Object.keys(me.matchIndex).sort());',
+    'const nextIndex = [1]; console.log(nextIndex[index], nextIndex.length);',
+  ];
+  t.deepEqual(messagesFor(inChapter4, lines).flat(), []);
+  t.end();
+});
+
+test('our exercises and solutions need only the fast compiler', (t) => {
+  const texts = gradedChapters.flatMap((each) => [textOf(exerciseFile(each)), solutionText(each)]);
+  t.deepEqual(texts.flatMap((text) => text.split('\n')).filter(hasSuspect), []);
+  t.end();
+});
+
+test('the messages are the same if the exercise declares the state itself, as in chapter 3', (t) => {
+  const voting = chapterNamed('03-voting');
+  const { lines } = places.find(({ on }) => on[0] === 'RequestVoteReply');
+  const text = solutionText(voting).replace(
+    /me\.votesGranted = .*reply\.from.*/,
+    [...lines.map(([written]) => written), 'me.currentTerm = me;'].join('\n'),
+  );
+  t.deepEqual(
+    typeMistakes(submittedText(voting, text)).map(
+      ({ message }) => /Write: `(.*?)`/.exec(message)?.[1] ?? message,
+    ),
+    [
+      ...lines.flatMap(([, instead]) => instead ?? []),
+      'This is the state of a node, but it must be a number.',
+    ],
+  );
+  t.end();
+});

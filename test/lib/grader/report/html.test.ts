@@ -1,0 +1,33 @@
+// A student's page.
+
+import test from 'tape';
+import { writeHtml } from '../../../../lib/grader/report/html.ts';
+import { honest } from './reports.ts';
+
+test('failures come first, and an exception is explained once, at whatever step it comes', (t) => {
+  const [passed] = honest.tests;
+  const failed = (name, more) => ({
+    ...passed,
+    name,
+    status: 'failed',
+    verdict: 'it throws',
+    file: 'a.ts',
+    line: 7,
+    ...more,
+  });
+  const tests = [
+    { ...passed, name: 'good' },
+    failed('late', { details: 'In step 9' }),
+    failed('early', { details: 'In step 1', isMain: true }),
+    failed('other', { verdict: 'it waits', notes: ['it throws'] }),
+  ];
+  const page = writeHtml({ submission: 'ada', tests });
+  t.deepEqual(page.match(/[✓✗] \w+|it throws/g), [
+    '✗ early',
+    '✗ late',
+    'it throws',
+    '✗ other',
+    '✓ good',
+  ]);
+  t.end();
+});

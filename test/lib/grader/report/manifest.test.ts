@@ -1,0 +1,97 @@
+// The points of each test, and which tests must have run.
+
+import test from 'tape';
+import type { Unscored } from '../../../../lib/grader/report/manifest.ts';
+import { nameOf, readManifest, settle } from '../../../../lib/grader/report/manifest.ts';
+
+const text = `{
+  "03-voting": { "one-vote-a-term": 2, "clean-election": 0.5 },
+  "04-replication": { "first-entry": 3 }
+}`;
+const manifest = readManifest(JSON.parse(text), 'points.json');
+
+const result = (id: string, status: Unscored['status'] = 'passed'): Unscored => ({
+  id,
+  name: nameOf(id),
+  chapter: id.split('/')[0] ?? '',
+  status,
+  verdict: 'as recorded',
+  details: '',
+  milliseconds: 3,
+});
+
+test('a manifest keeps the order of its chapters and tests', (t) => {
+  t.deepEqual(
+    [...manifest.chapters].map(([chapter, tests]) => [chapter, ...tests]),
+    [
+      ['03-voting', ['one-vote-a-term', 2], ['clean-election', 0.5]],
+      ['04-replication', ['first-entry', 3]],
+    ],
+  );
+  t.end();
+});
+
+test('a manifest with a mistake says where it is', (t) => {
+  const reading = (wrong: string) => () => readManifest(JSON.parse(wrong), 'points.json');
+  t.throws(reading('[]'), /^Error: points\.json: /);
+  for (const worth of ['"2"', '-1', 'null']) {
+    const message = `points.json: expected a number of points for 03-voting/a, not ${worth}`;
+    t.throws(reading(`{ "03-voting": { "a": ${worth} } }`), new RegExp(message));
+  }
+  t.end();
+});
+
+test('results get the order and the points of the manifest; a failure gets none', (t) => {
+  const settled = settle(
+    manifest,
+    ['04-replication', '03-voting'],
+    [
+      result('04-replication/first-entry', 'failed'),
+      result('03-voting/clean-election'),
+      result('03-voting/one-vote-a-term'),
+    ],
+  );
+  t.deepEqual(
+    settled.map(({ id, status, points, maxPoints }) => [id, status, points, maxPoints]),
+    [
+      ['03-voting/one-vote-a-term', 'passed', 2, 2],
+      ['03-voting/clean-election', 'passed', 0.5, 0.5],
+      ['04-replication/first-entry', 'failed', 0, 3],
+    ],
+  );
+  t.end();
+});
+
+test('a listed test without a result is missing and gets no points', (t) => {
+  t.deepEqual(settle(manifest, ['03-voting'], [result('03-voting/clean-election')])[0], {
+    id: '03-voting/one-vote-a-term',
+    name: 'Voting: one vote a term',
+    chapter: '03-voting',
+    status: 'missing',
+    points: 0,
+    maxPoints: 2,
+    verdict: 'never ran',
+    details: '',
+    milliseconds: 0,
+  });
+  t.equal(
+    settle(manifest, ['03-voting'], []).length,
+    2,
+    'only of the chapters that were asked for',
+  );
+  t.end();
+});
+
+test('what the manifest does not list, or has twice, is an error', (t) => {
+  const settling = (chapters: string[], results: Unscored[]) => () =>
+    settle(manifest, chapters, results);
+  t.throws(
+    settling(['03-voting'], [result('03-voting/renamed')]),
+    /^Error: points\.json: expected it to list 03-voting\/renamed$/,
+  );
+  t.throws(settling(['03-voting'], [result('04-replication/first-entry')]), /first-entry/);
+  t.throws(settling(['08-snapshots'], []), /08-snapshots/);
+  const twice = result('03-voting/one-vote-a-term');
+  t.throws(settling(['03-voting'], [twice, twice]), /one result for each test/);
+  t.end();
+});

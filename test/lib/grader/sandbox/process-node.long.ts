@@ -1,0 +1,119 @@
+// A program in another language is a node like any other. If it does not speak the protocol, one message says what it did.
+
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import test from 'tape';
+import { ContractError } from '../../../../lib/grader/sandbox/errors.ts';
+import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-process-'));
+test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+
+const answer = (term: string | number) =>
+  `printf '{"state":{"id":"A","currentTerm":%s},"effects":[]}\\n' ${term}`;
+
+/** A program for a shell that does this for each line. */
+const forEachLine = (code: string, before = ':') =>
+  `${before}; while read -r line; do ${code}; done`;
+
+/** Only for programs that are meant to run into the limit. The others may take long on a busy machine. */
+const impatient = { secondsPerAnswer: 0.3, secondsInAll: 600 };
+const patient = { secondsPerAnswer: 600, secondsInAll: 600 };
+const timeout = { type: 'ElectionTimeout' } as const;
+
+/** Starts a node and lets it handle three events. Returns what it throws. */
+function errorOf(command: string, limits = patient): unknown {
+  const node = new ProcessNode({ command, folder }, limits);
+  try {
+    const state = node.init('A', []);
+    for (const event of ['x', 'y', 'z'])
+      node.step(state, { type: 'ClientRequest', command: event });
+    return undefined;
+  } catch (error) {
+    return error;
+  } finally {
+    node.stop();
+  }
+}
+
+test('a program that does not keep the protocol gets one message', (t) => {
+  const cases: [what: string, command: string, message: RegExp, limits?: typeof patient][] = [
+    ['garbage', forEachLine('echo hello'), /expected \{"state".* but it printed: hello$/],
+    ['other JSON', forEachLine('echo 5'), /expected \{"state".* but it printed: 5$/],
+    [
+      'two lines',
+      forEachLine(`${answer(1)}; ${answer(1)}`),
+      /expected one line|before it was asked/,
+    ],
+    [
+      'a greeting',
+      forEachLine(answer(1), 'echo Ready'),
+      /printed: Ready$|before it was asked: Ready$/,
+    ],
+    ['no answer', 'while :; do :; done', /expected a line within 0.3 s/, impatient],
+    [
+      'a late answer',
+      forEachLine(`sleep 60; ${answer(1)}`),
+      /expected a line within 0.3 s/,
+      impatient,
+    ],
+    ['a closed output', 'exec >&-; sleep 5', /it ended, or closed its output/],
+    // Each shell has its own words for this, but all of them name the program.
+    ['no program', './no-such-node', /no-such-node: \w/],
+    ['endless lines', 'yes', /before it was asked|more than 400000 bytes/],
+    ['a memory', forEachLine(`n=$((n+1)); ${answer('$n')}`, 'n=0'), /depend only on the request/],
+  ];
+  for (const [what, command, message, limits] of cases) {
+    const error = errorOf(command, limits);
+    t.match(String(error), message, what);
+    t.ok(error instanceof ContractError, 'nothing else is judged');
+  }
+  t.end();
+});
+
+test('a program that fails in a step has failed only there', (t) => {
+  const fail = 'case $line in *bad*) echo "KeyError: bad" >&2; exit 1;; esac';
+  const node = new ProcessNode({ command: forEachLine(`${fail}; ${answer(1)}`), folder }, patient);
+  const state = node.init('A', []);
+  t.throws(
+    () => node.step(state, { type: 'ClientRequest', command: 'bad' }),
+    /^Error: KeyError: bad$/,
+  );
+  t.deepEqual(node.step(state, timeout), { state, effects: [] });
+  node.stop();
+  t.end();
+});
+
+test('each node is a process of its own, a restart is a new one, and none is left behind', async (t) => {
+  const log = join(folder, 'log');
+  const command = forEachLine(`echo $$ $child $line >>log; ${answer(1)}`, 'sleep 1000 & child=$!');
+  const node = new ProcessNode({ command, folder }, patient);
+  const state = node.init('A', ['B']);
+  node.step(state, timeout);
+  node.init('B', ['A']);
+  node.init('A', ['B'], { currentTerm: 1 });
+  node.step(state, { type: 'HeartbeatTimeout' });
+  node.stop();
+  const lines = readFileSync(log, 'utf8').split('\n');
+  const processOf = (request: string) =>
+    lines.find((line) => line.includes(request))?.split(' ')[0];
+  const requests = ['"id":"A"', 'ElectionTimeout', '"id":"B"', '"saved"', 'HeartbeatTimeout'];
+  const [started, stepped, other, restarted, after] = requests.map(processOf);
+  t.equal(stepped, started);
+  t.notEqual(other, started);
+  t.notEqual(restarted, started);
+  t.equal(after, restarted);
+
+  const all = lines.flatMap((line) => line.split(' ').slice(0, 2)).filter(Boolean);
+  const isRunning = (pid: string) => {
+    try {
+      return process.kill(Number(pid), 0);
+    } catch {
+      return false;
+    }
+  };
+  for (let tries = 0; tries < 6000 && all.some(isRunning); tries++) await setTimeout(20);
+  t.deepEqual(all.filter(isRunning), []);
+});

@@ -1,0 +1,140 @@
+// A diagram shows the messages that matter in their true order, and can be read.
+
+import test from 'tape';
+import { within } from '../../../../apps/website/markdown/files.ts';
+import { chapters } from '../../../../chapters/chapters.ts';
+import type { Run } from '../../../../lib/cluster/run.ts';
+import { diagramOf, partsOf } from '../../../../lib/story/diagram/diagram.ts';
+import { overlap } from '../../../../lib/story/diagram/geometry.ts';
+import { widthOf } from '../../../../lib/story/diagram/words.ts';
+import { gistOf } from '../../../../lib/story/narrator/messages.ts';
+import { textOf } from '../../../../lib/root.ts';
+import { recordRun } from '../../../../lib/chapter/scenario.ts';
+import { prologueOf } from '../../../../lib/trace/trace.ts';
+import { chapterNamed, shownRuns } from '../../../support.ts';
+
+/** GitHub shrinks wider pictures, in pixels. */
+const githubWidth = 830;
+
+const recorded = chapters.flatMap(shownRuns).map(({ trace }) => ({ trace, ...partsOf(trace) }));
+
+function runOf(drive: (run: Run) => void) {
+  const { name: chapter, node } = chapterNamed('05-conflict-backoff');
+  const about = { chapter, scenario: 'run', title: 'A run', about: 'It runs.' };
+  const outcome = { says: 'It ends.', nodes: {} };
+  const { trace } = recordRun({ ...about, outcome }, node, { nodes: ['A', 'B', 'C'] }, drive);
+  const { arrows, layout } = partsOf(trace);
+  const drawn = arrows.map(
+    ({ sent: { message, isLost } }) =>
+      `${message.from}${message.to} ${gistOf(message)}${isLost ? ' lost' : ''}`,
+  );
+  return { trace, drawn, rows: layout.rows.map(({ says }) => says) };
+}
+
+test('heartbeats and replies that change nothing are left out, and the key says so', (t) => {
+  const { trace, drawn, rows } = runOf((run) => {
+    run.timeout('A');
+    run.settle();
+    run.request('A', 'x=1');
+    run.settle();
+  });
+  t.same(drawn, ['AB vote for me', 'AC vote for me', 'BA my vote', 'AB x=1', 'AC x=1', 'BA ok']);
+  t.same(rows.slice(1, 3), ['B and C vote for A.', 'A becomes leader in term 1.']);
+  t.match(diagramOf(trace), /Messages that change nothing or never arrive are left out/);
+  t.end();
+});
+
+test('a heartbeat and its rejection are drawn if a repair comes of them', (t) => {
+  const { drawn } = runOf((run) => {
+    run.timeout('A');
+    run.settle();
+    run.request('A', 'x=1');
+    run.drop('AppendEntries', 'A', 'C');
+    run.settle();
+    run.timeout('B');
+    run.settle();
+  });
+  t.same(drawn.filter((each) => /^(BC|CB)/.test(each)).slice(1), [
+    'BC heartbeat',
+    'CB rejected',
+    'BC x=1',
+  ]);
+  t.end();
+});
+
+test('a lost message is drawn only if its loss is the point', (t) => {
+  const { drawn } = runOf((run) => {
+    run.timeout('A');
+    run.drop('RequestVote', 'A', 'B');
+    run.note('This was the last hope.');
+    run.drop('RequestVote', 'A', 'C');
+  });
+  t.same(drawn, ['AC vote for me lost']);
+  t.end();
+});
+
+test('a run without steps has a diagram, and a command stays text of a size that fits', (t) => {
+  t.match(diagramOf(runOf(() => {}).trace), /^<svg/);
+  const { trace } = runOf((run) => {
+    run.timeout('A');
+    run.settle();
+    run.request('A', `x=<b>${'long'.repeat(1000)}`);
+    run.settle();
+  });
+  t.match(diagramOf(trace), /x=&lt;b&gt;long/);
+  t.doesNotMatch(diagramOf(trace), /<b>|(long){12}/);
+  t.end();
+});
+
+test('a character that XML forbids is shown as text', (t) => {
+  const { trace } = runOf((run) => {
+    run.timeout('A');
+    run.settle();
+    for (const odd of ['\u0001', '\ud83d', '\uffff', '😀']) run.request('A', `x=${odd}`);
+    run.settle();
+  });
+  t.equal(widthOf('\u0001😀'), widthOf('\\u0001mm'), 'it gets the room that it needs');
+  const svg = diagramOf(trace);
+  t.doesNotMatch(svg, /(?!\n)[\p{Cc}\p{Cs}\uffff]/u);
+  for (const shown of ['\\u0001', '\\ud83d', '\\uffff', '😀'])
+    t.ok(svg.includes(`x=${shown}`), shown);
+  t.end();
+});
+
+test('no picture needs CSS variables, which librsvg paints black, and each has dark colors', (t) => {
+  const svg = diagramOf(runOf(() => {}).trace);
+  t.match(svg, /^\.panel\{fill:#ffffff;[^]*scheme:dark\)\{.*\.panel\{fill:#0f141b;/m);
+  const files = within('traces').filter((file) => file.endsWith('.svg'));
+  const isFaulty = (text: string) => text.includes('var(--') || !text.includes('scheme:dark');
+  t.ok(files.length > 0 && !isFaulty(svg));
+  t.same(
+    files.filter((file) => isFaulty(textOf(file))),
+    [],
+  );
+  t.end();
+});
+
+test('every change of a role, a term, or a log has a row, and no message goes back in time', (t) => {
+  for (const { trace, layout, arrows } of recorded) {
+    const shown = layout.rows.flatMap(({ steps }) => steps);
+    const missing = trace.steps
+      .slice(prologueOf(trace))
+      .filter(({ changed = {} }) => ['role', 'currentTerm', 'log'].some((each) => each in changed))
+      .filter((step) => !shown.includes(step));
+    const backward = arrows.filter(({ curve }) => curve.to.y <= curve.from.y);
+    t.same([...missing, ...backward], [], trace.header.scenario);
+  }
+  t.end();
+});
+
+test('no label in the diagram of any recorded run hides another or a mark, or is too small', (t) => {
+  for (const { trace, layout, marks, labels } of recorded) {
+    const { chapter, scenario, nodes } = trace.header;
+    if (nodes.length <= 5) t.ok(layout.width <= githubWidth, 'it keeps its size');
+    const hiding = labels.filter((label, place) =>
+      [...marks, ...labels.slice(0, place)].some((other) => overlap(label, other)),
+    );
+    t.same(hiding, [], `${chapter}/${scenario}`);
+  }
+  t.end();
+});

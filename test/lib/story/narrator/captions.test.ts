@@ -1,0 +1,157 @@
+// The captions of the stage, on real runs.
+
+import test from 'tape';
+import { persistence } from '../../../../chapters/08-persistence/persistence.ts';
+import { chapters } from '../../../../chapters/chapters.ts';
+import { Run } from '../../../../lib/cluster/run.ts';
+import { worldOf } from '../../../../lib/cluster/world.ts';
+import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
+import { Simulation } from '../../../../apps/website/browser/playground/simulation.ts';
+import { nextCaption } from '../../../../lib/story/narrator/caption.ts';
+import { sayConsequence, sayObstacle } from '../../../../lib/story/narrator/consequence.ts';
+import { isNo } from '../../../../lib/story/moment/happened.ts';
+import { tell } from '../../../../lib/story/narrator/narrator.ts';
+
+const told = chapters.flatMap((chapter) =>
+  chapter.scenarios.flatMap((scenario) => {
+    const played = play(asRecorded(chapter, scenario));
+    return played.trace.steps.map((record, place) => {
+      return { record, says: tell(played.moments[place + 1]).outcome };
+    });
+  }),
+);
+
+function fiveWithLeader() {
+  const simulation = new Simulation({ node: persistence, rules: persistence.rules, size: 5 });
+  simulation.advance(590);
+  const { states } = worldOf(simulation.run.cluster);
+  const leader = Object.values(states).find(({ role }) => role === 'leader').id;
+  return { simulation, leader, others: Object.keys(states).filter((id) => id !== leader) };
+}
+
+test('a field that belongs to another type of message rejects nothing', (t) => {
+  const unused = { success: false, voteGranted: false };
+  t.notOk(isNo({ ...unused, type: 'AppendEntriesReply', success: true }));
+  t.notOk(isNo({ ...unused, type: 'RequestVoteReply', voteGranted: true }));
+  t.notOk(isNo({ ...unused, type: 'AppendEntries' }));
+  t.ok(isNo({ ...unused, type: 'RequestVoteReply', success: true }));
+  t.end();
+});
+
+test('every rejection in a figure is called one, with its reason', (t) => {
+  const rejections = told.filter(({ record: { effects = [] } }) =>
+    effects.some((each) => each.type === 'send' && isNo(each.message)),
+  );
+  t.ok(rejections.length > 0);
+  t.deepEqual(
+    rejections
+      .map(({ says }) => says)
+      .filter((says) => !/(rejects|refuses|would not vote) [^.]+: /.test(says))
+      .slice(0, 5),
+    [],
+  );
+  t.notOk(told.some(({ says }) => /undefined|null|NaN/.test(says)));
+  t.end();
+});
+
+test('the figures tell of elections, commits, replaced entries, and old leaders', (t) => {
+  for (const sentence of [
+    /. becomes leader in term \d\. It has 3 of 5 votes, a majority\./,
+    /commits x=1 and answers the client “x=1 is done”\. Now x=1 is on 2 of 3 nodes, a majority\./,
+    /the joint configuration is on 1 of 3 old and 2 of 3 new voters\. It needs a majority of each/,
+    /conflicted with the leader's, and the leader's log wins/,
+    /It led term 1, and steps down because it has seen a newer term\./,
+    /rejects .'s entries: it has no entry \d+ of term \d\./,
+    /refuses to vote for .: it has already voted for . in term \d\./,
+    /but it is from an earlier term, so . does not commit it yet\./,
+  ])
+    t.ok(
+      told.some(({ says }) => sentence.test(says)),
+      String(sentence),
+    );
+  t.end();
+});
+
+test('a step is told truly, and without saying anything twice', (t) => {
+  const all = told.map(({ says }) => says).join('\n');
+  const right = {
+    'a joint configuration is committed by both of its groups':
+      /commits the joint configuration\. Now the joint configuration is on \d of 3 old and \d of 3 new/,
+    'a log that is discarded is no snapshot': /B discards the log up to entry 4\./,
+    'an entry keeps its name when a snapshot replaces it': /commits x=3, takes a snapshot/,
+    'two configurations are told apart': /appends the new configuration and commits entry 2\./,
+    'a restart tells what is forgotten': /has lost its vote for A\./,
+    'Paxos chooses a value': /learns that x=1 is chosen\./,
+  };
+  for (const [name, sentence] of Object.entries(right)) t.ok(sentence.test(all), name);
+  const wrong = [
+    /\b[01] of \d \w+ have\b|1 of 1/,
+    /(appends|deletes) ([^,.]+),? and (commits|appends) \2[,.]/,
+    /answers [^.]*answers /,
+    /^([A-Z]) (?!majority)[^.]*\. \1 (?!majority)/m,
+  ];
+  for (const sentence of wrong) t.equal(sentence.exec(all)?.[0], undefined);
+  t.end();
+});
+
+test('without the step before it, a consequence names the node and what it does', (t) => {
+  const run = new Run(chapters[3].node, { nodes: ['A', 'B', 'C'] });
+  const after = (act: () => void) => {
+    const before = worldOf(run.cluster);
+    act();
+    run.settle();
+    return sayConsequence(before, worldOf(run.cluster));
+  };
+  t.match(
+    after(() => run.timeout('A')),
+    /^A wins with \d of 3 votes, a majority\.$/,
+  );
+  t.equal(
+    after(() => run.request('A', 'x=1')),
+    'Now x=1 is on 3 of 3 nodes, a majority, so A commits it.',
+  );
+  t.end();
+});
+
+test('a running cluster says that the majority is gone for as long as it is', (t) => {
+  const { simulation, others } = fiveWithLeader();
+  let caption;
+  const look = () =>
+    (caption = nextCaption(caption, worldOf(simulation.run.cluster), simulation.news)).says;
+  look();
+  for (const node of others.slice(0, 2)) simulation.make(`crash ${node}`);
+  t.equal(look(), `${others[1]} crashes.`);
+  simulation.make(`crash ${others[2]}`);
+  const said = new Set([look()]);
+  for (let frame = 0; frame < 100; frame++) {
+    simulation.advance(10);
+    said.add(look());
+  }
+  t.deepEqual(
+    [...said],
+    ['Two of five is no majority. Raft needs a majority to elect a leader or commit an entry.'],
+  );
+  simulation.make(`restart ${others[0]}`);
+  t.match(look(), /^A majority can talk again/);
+  t.end();
+});
+
+test('a leader that is cut off is said to commit nothing', (t) => {
+  const { simulation, leader, others } = fiveWithLeader();
+  const before = worldOf(simulation.run.cluster);
+  simulation.run.act({ type: 'partition', groups: [[leader, others[0]], others.slice(1)] });
+  const after = worldOf(simulation.run.cluster);
+  t.equal(
+    sayConsequence(before, after),
+    `${leader} still thinks it leads, but it is down to 2 of 5 nodes, too few to commit an entry.`,
+  );
+  t.equal(sayConsequence(after, after), '', 'only once');
+  t.end();
+});
+
+test('nothing is said of a majority where nodes do not vote yet', (t) => {
+  const run = new Run(chapters[1].node, { nodes: ['A', 'B', 'C'], seed: 1 });
+  for (const node of ['A', 'B']) run.act({ type: 'crash', node });
+  t.equal(sayObstacle(worldOf(run.cluster)), '');
+  t.end();
+});

@@ -1,0 +1,226 @@
+// What the picture of a moment draws, and what it leaves out.
+
+import { SaxesParser } from 'saxes';
+import test from 'tape';
+import { chapters } from '../../../../chapters/chapters.ts';
+import { momentsOf } from '../../../../lib/story/moment/moment.ts';
+import { svgOf } from '../../../../lib/story/picture/file.ts';
+import { pictureOf } from '../../../../lib/story/picture/picture.ts';
+import { sceneAt, settingOf } from '../../../../lib/story/picture/recorded.ts';
+import { nodeOf, recordRun } from '../../../../lib/chapter/scenario.ts';
+import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
+import { endingOf } from '../../../../apps/website/browser/moves.ts';
+import { figureMarker } from '../../../../apps/website/browser/figure/marker.ts';
+import { Simulation } from '../../../../apps/website/browser/playground/simulation.ts';
+import { chapterNamed, runsOf } from '../../../support.ts';
+
+function sceneOf(chapter, trace, step = trace.steps.length) {
+  const moments = momentsOf(trace);
+  return sceneAt(settingOf(trace, moments, nodeOf(chapter, trace.header)), moments, [], step);
+}
+
+/** The texts of a file, which must be well formed. */
+function wordsIn(svg) {
+  const [parser, words] = [new SaxesParser(), []];
+  let tag;
+  parser.on('opentag', ({ name }) => (tag = name));
+  parser.on('text', (text) => tag === 'text' && text.trim() && words.push(text));
+  parser.write(svg).close();
+  return words;
+}
+
+function drawn(name, scenario, step?) {
+  const chapter = chapterNamed(name);
+  const { trace } = runsOf(chapter).find((each) => each.scenario.name === scenario);
+  return wordsIn(svgOf(sceneOf(chapter, trace, step), scenario));
+}
+
+function played(name, script, nodes = ['A', 'B', 'C']) {
+  const chapter = chapterNamed(name);
+  const about = {
+    chapter: name,
+    scenario: 'own',
+    title: '',
+    about: '',
+    outcome: { says: '', nodes: {} },
+  };
+  const { trace } = recordRun(about, chapter.node, { nodes }, (run) => {
+    run.timeout(nodes[0]);
+    run.settle();
+    script(run);
+  });
+  return wordsIn(svgOf(sceneOf(chapter, trace), 'own'));
+}
+
+const has = (t, words, ...wanted) =>
+  t.deepEqual(
+    wanted.filter((each) => !words.includes(each)),
+    [],
+  );
+
+test('joint consensus has two groups, each with its own count', (t) => {
+  has(
+    t,
+    drawn('11-membership', 'whole-new-cluster', 5),
+    'old voters',
+    'new voters',
+    '1 of 3, needs 2',
+    '2 of 3, a majority',
+  );
+  t.end();
+});
+
+test('each side of a partition names its voters, if the sides count by different ones', (t) => {
+  has(t, drawn('11-membership', 'changed-at-once'), 'a majority', 'of ABCDE', 'of ABC');
+  has(t, drawn('11-membership', 'no-own-entry-first', 1), 'no majority', 'of ABCD');
+  const joint = drawn('11-membership', 'joint-consensus', 14);
+  t.equal(joint[joint.indexOf('no majority') + 1], 'of ABC', 'only the group that is lacking');
+  t.notOk(drawn('11-membership', 'changed-at-once', 2).includes('of ABC'));
+  t.end();
+});
+
+test('two leaders that count by different lists each have their own group of voters', (t) => {
+  const chapter = chapterNamed('11-membership');
+  const scenario = chapter.scenarios.find(({ name }) => name === 'joint-consensus');
+  const { without } = figureMarker(
+    'joint-consensus | switch: Joint | without: change-one / one node is added or removed | ending: Two lead.',
+  ).rule;
+  const { live, step } = endingOf({ ...asRecorded(chapter, scenario), without });
+  const { setting, moments } = play(live);
+  const words = wordsIn(svgOf(sceneAt(setting, moments, [], step), 'own'));
+  has(t, words, 'A’s voters', 'B’s voters');
+  t.notOk(words.includes('no vote'));
+  t.end();
+});
+
+test('a tally promises no number of copies that would commit an entry from an old term', (t) => {
+  has(t, drawn('04-replication', 'never-catches-up', 1), '1 of 3');
+  t.end();
+});
+
+test('the consistency check shows the entry that a message names, and why it fails', (t) => {
+  has(t, drawn('04-replication', 'entry-before', 1), 'y=1 after index 3, term 2', 'compared');
+  has(t, drawn('04-replication', 'entry-before', 4), 'no: mine is of term 1');
+  t.end();
+});
+
+test('a read that a write has overtaken does not look like a stale read, but a stale read does', (t) => {
+  has(t, drawn('09-clients', 'read-by-lease', 43), 'read x earlier', 'x was 1');
+  t.notOk(drawn('09-clients', 'stale-read').includes('x was 1'));
+  t.end();
+});
+
+test('a node that has crashed knows of no committed entry', (t) => {
+  const key = 'filled: known to be committed';
+  has(t, drawn('08-persistence', 'whole-cluster', 2), key);
+  t.notOk(drawn('08-persistence', 'whole-cluster', 3).includes(key));
+  t.end();
+});
+
+test('a new leader holds its lease before it may use it', (t) => {
+  has(t, drawn('09-clients', 'no-lease-yet', 28), 'holds a lease');
+  t.notOk(drawn('09-clients', 'no-lease-yet', 27).includes('holds a lease'));
+  t.end();
+});
+
+test('an arrow without words has a key', (t) => {
+  const chapter = chapterNamed('05-conflict-backoff');
+  const { trace } = runsOf(chapter).find(({ scenario }) => scenario.name === 'figure-8');
+  for (const width of [340, 736]) {
+    const wrong = trace.steps.filter(({ step }) => {
+      const { shape, parcels } = pictureOf(sceneOf(chapter, trace, step), width);
+      const isBare = parcels.some(({ label, fate }) => !label && fate === 'flying');
+      return isBare !== JSON.stringify(shape).includes('message in flight');
+    });
+    t.deepEqual(
+      wrong.map(({ step }) => step),
+      [],
+      `${width} px`,
+    );
+  }
+  t.end();
+});
+
+test('a run about an election draws no logs, clients, or disks', (t) => {
+  const words = drawn('07-prevote', 'clean-pre-vote');
+  t.deepEqual(
+    words.filter((each) => /index|client|no-op|voted [A-E]$/.test(each)),
+    [],
+  );
+  t.end();
+});
+
+test('a stalled disk holds its messages back until one of them moves', (t) => {
+  const stall = (run) => {
+    run.stallDisk();
+    run.request('A', 'x=1');
+  };
+  has(t, played('08-persistence', stall), 'slow write', 'x=1 waits', 'not on disk', 'waiting');
+  const later = played('08-persistence', (run) => {
+    stall(run);
+    run.deliver('AppendEntries', 'A', 'B');
+  });
+  t.deepEqual(
+    later.filter((each) => /slow write|waits|not on disk/.test(each)),
+    [],
+  );
+  t.end();
+});
+
+test('a crash leaves the disk, unless that is destroyed or lost', (t) => {
+  const after = (last) =>
+    played('08-persistence', (run) => {
+      run.crash('C');
+      run.restart('C');
+      last(run);
+    });
+  const votes = (words) => words.filter((each) => each === 'voted A').length;
+  t.equal(votes(after((run) => run.crash('B'))), 3);
+  const destroyed = after((run) => run.destroy('B'));
+  has(t, destroyed, 'disk destroyed');
+  t.equal(votes(destroyed), 2);
+  has(
+    t,
+    after((run) => (run.crash('B'), run.restartEmpty('B'))),
+    'lost its old disk',
+    'empty',
+  );
+  t.end();
+});
+
+test('what users have named stays text, and is cut to fit', (t) => {
+  const words = played(
+    '04-replication',
+    (run) => run.request('<b>', `</text>&${'x'.repeat(5000)}`),
+    ['<b>', 'n2'],
+  );
+  has(t, words, '<b>');
+  t.ok(words.some((each) => each.startsWith('</') && each.endsWith('…')));
+  t.ok(words.every(({ length }) => length < 80));
+  t.end();
+});
+
+test('every node and every message in flight has a place, for any size of cluster and any width', (t) => {
+  for (const [place, { node }] of [...chapters.entries()].filter(([place]) => place % 3 === 1)) {
+    const size = 1 + (place % 7);
+    const simulation = new Simulation({
+      node,
+      rules: node.rules,
+      size,
+      cutsLinks: true,
+      losesDisks: true,
+    });
+    const faults = [];
+    for (let round = 0; round < 25; round++) {
+      simulation.advance(37);
+      simulation.make(simulation.run.random.pick(simulation.moves).name);
+      const { scene } = simulation;
+      const { shape, nodes, parcels } = pictureOf(scene, round % 2 ? 340 : 900);
+      const flying = new Set(parcels.flatMap(({ messages }) => messages)).size;
+      const isWhole = nodes.length === size && flying === scene.moment.world.inFlight.length;
+      if (!isWhole || /NaN|Infinity|undefined|null/.test(JSON.stringify(shape))) faults.push(round);
+    }
+    t.deepEqual(faults, [], `${size} nodes of chapter ${place + 1}`);
+  }
+  t.end();
+});

@@ -1,0 +1,269 @@
+// The walkthrough of a run: the book's own, and that of anybody's trace.
+
+import { spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import '../../../../bin/refresh.js';
+import { properties, record, solution, writeWalkthrough } from '../../../../apps/api/index.ts';
+import { within } from '../../../../apps/website/markdown/files.ts';
+import { chapters } from '../../../../chapters/chapters.ts';
+import { momentsOf, withViolation } from '../../../../lib/story/moment/moment.ts';
+import { root, textOf } from '../../../../lib/root.ts';
+import { readTrace } from '../../../../lib/trace/files.ts';
+import { finalState } from '../../../../lib/story/walkthrough/final-state.ts';
+import { emptyFolder } from '../../../apps/database/folders.ts';
+import { longTest } from '../../../tiers.ts';
+
+/** What GitHub shows before any fold is opened. */
+function unfolded(text: string): string {
+  let depth = 0;
+  const isShown = (line: string) => {
+    if (line === '<details>') depth++;
+    const isOutside = depth === 0;
+    if (line === '</details>') depth--;
+    return isOutside;
+  };
+  return text.split('\n').filter(isShown).join('\n');
+}
+
+const headingsIn = (text: string) =>
+  [...unfolded(text).matchAll(/^## (?:<a [^>]*><\/a>)*(.*)/gm)].map(([, heading]) => heading);
+
+const typed = (...args: string[]) =>
+  spawnSync(process.execPath, [join(root, 'bin/raft-notebook.js'), ...args], { encoding: 'utf8' });
+
+test('every page tells each step once in a fold, has its anchor outside, and folds no picture of the story', (t) => {
+  const traces = within('traces').filter((file) => file.endsWith('.trace.jsonl'));
+  const faulty = traces.filter((file) => {
+    const text = textOf(file.replace('.trace.jsonl', '.md'));
+    const { steps } = JSON.parse(textOf(file).split('\n', 1)[0]);
+    const all = Array.from({ length: steps }, (_, place) => place + 1).join();
+    const numbers = (some, pattern) => [...some.matchAll(pattern)].map(([, step]) => step).join();
+    const shown = unfolded(text);
+    return (
+      numbers(text, /^\*\*(\d+)\. /gm) !== all ||
+      numbers(shown, /<a id="step-(\d+)">/g) !== all ||
+      /^\*\*\d+\. |Question:/m.test(shown) ||
+      numbers(shown, /\.step-(\d+)\.svg/g) !== numbers(text, /\.step-(\d+)\.svg/g) ||
+      !/\.step-\d+\.svg/.test(shown)
+    );
+  });
+  t.ok(traces.length > 150);
+  t.deepEqual(faulty, []);
+  t.end();
+});
+
+test('the index of a chapter lists every run, and those that repeat another one last', (t) => {
+  for (const { name, scenarios } of chapters) {
+    const text = textOf(`traces/${name}/README.md`);
+    const listed = [...text.matchAll(/^(?:\d+\.|-) \*\*\[.*?\]\((.*?)\.md\)/gm)].map(
+      ([, run]) => run,
+    );
+    const expected = scenarios.toSorted((a, b) => Number('repeats' in a) - Number('repeats' in b));
+    t.deepEqual(
+      listed,
+      expected.map((each) => each.name),
+      name,
+    );
+  }
+  t.end();
+});
+
+test('the recorded runs and their pages take less than 25 MB', (t) => {
+  const bytes = within('traces').reduce((sum, file) => sum + statSync(join(root, file)).size, 0);
+  t.ok(bytes < 25_000_000, `${bytes} bytes`);
+  t.end();
+});
+
+const votesTwice = () =>
+  record(
+    solution(3).without('grant-vote', 'has not voted for another candidate this term'),
+    { nodes: ['A', 'B', 'C'], title: 'Two <b>leaders</b>', properties: properties(3), chapter: 3 },
+    (run) => {
+      run.timeout('A');
+      run.timeout('C');
+      run.roundTrip('RequestVote', 'A', 'B');
+      run.crash('A');
+      run.roundTrip('RequestVote', 'C', 'B');
+    },
+  );
+
+test('a run without an author gets its turning points from what happens in it', (t) => {
+  const file = join(emptyFolder(t), 'my report', 'run (1).md');
+  const files = writeWalkthrough(votesTwice(), file);
+  const text = readFileSync(file, 'utf8');
+  t.deepEqual(headingsIn(text), [
+    'How things stand',
+    '1. A leads term 1',
+    '2. A crashes',
+    '3. This breaks “A vote counts for one candidate”',
+    '4. Two leaders in term 1',
+    'What went wrong',
+  ]);
+  t.match(text, /^# Two \\<b\\>leaders/);
+  const pictures = [...text.matchAll(/^!\[.*\]\((.*)\)$/gm)].map(([, name]) =>
+    join(file, '..', decodeURIComponent(name)),
+  );
+  t.deepEqual(pictures.sort(), files.slice(1).sort());
+  t.ok(pictures.every(existsSync));
+  t.end();
+});
+
+/** The paragraphs between each heading and its picture. */
+const sectionsIn = (text: string) =>
+  [...text.matchAll(/^## (?:<a [^>]*><\/a>)*(.*)\n\n(?:(?!!\[)(.*)\n\n)?!\[/gm)].map(
+    ([, title, says = '']) => ({ title, says }),
+  );
+
+const pageOf = (t, trace) =>
+  readFileSync(writeWalkthrough(trace, join(emptyFolder(t), 'run.md'))[0], 'utf8');
+
+test('a run of harm names its mistake once, has words under each heading, and says no sentence twice', (t) => {
+  const pages = within('traces/harm').filter((file) => /\/[a-z][^/]*\.md$/.test(file));
+  t.ok(pages.length > 40);
+  const faulty = pages.filter((file) => {
+    const sections = sectionsIn(textOf(file));
+    const sentences = sections.flatMap(({ says }) => says.split(/(?<=\.) /).filter(Boolean));
+    return (
+      sections.filter(({ title }) => /the mistake/i.test(title)).length !== 1 ||
+      sections.slice(1).some(({ says }) => says === '') ||
+      new Set(sentences).size < sentences.length ||
+      sentences.some((each) => /\((Ann|Ben|somebody) \d\)|[{}]/.test(each))
+    );
+  });
+  t.deepEqual(faulty, []);
+  t.end();
+});
+
+test('a run of harm opens with how things stand, and ends with the repair, also in the stepper', (t) => {
+  const traces = within('traces/harm').filter((file) => file.endsWith('.trace.jsonl'));
+  t.ok(traces.length > 40);
+  const faulty = traces.filter((file) => {
+    const text = textOf(file.replace('.trace.jsonl', '.md'));
+    const opening = text.split('\n## ')[1];
+    return !(
+      /The nodes are [^.]*\. (. leads term \d|Nobody leads)\./.test(opening) &&
+      !/elects? |mistake/.test(sectionsIn(text)[0].says + sectionsIn(text)[0].title) &&
+      text.split('The nodes are').length === 2 &&
+      text.split('\n## ').at(-1).startsWith('The repair\n') &&
+      readTrace(join(root, file)).header.outcome.says.includes('The repair: ')
+    );
+  });
+  t.deepEqual(faulty, []);
+  t.end();
+});
+
+test('a picture shows no entry as deleted that a node has kept, and no snapshot that it lacks', (t) => {
+  const shown = (name: string) => textOf(`traces/harm/${name}.svg`);
+  t.match(
+    shown('a-snapshot-replaces-a-log-that-conflicts-with-it.step-35'),
+    /Log of A: a snapshot up to index 4, x=4 of term 1\./,
+  );
+  t.match(shown('the-snapshot-covers-what-the-log-lacks.step-16'), /Log of B: neither a snapshot/);
+  t.end();
+});
+
+test('an alarm points at the entries that are wrong, even if no two nodes have applied different ones', (t) => {
+  for (const [run, title, marked] of [
+    ['a-committed-entry-is-in-the-log', 'A missing entry was applied', 'A4,C4'],
+    ['only-a-leader-creates-entries', 'Same index and term, different commands', 'A1,B1'],
+    ['the-log-on-disk-is-in-order', 'An old entry follows a newer one', 'A4'],
+  ]) {
+    const trace = readTrace(join(root, `traces/harm/${run}.trace.jsonl`));
+    const { contradiction } = withViolation(momentsOf(trace), trace.header.violation).at(-1);
+    t.equal(contradiction.title, title);
+    t.equal(contradiction.marks.map(({ node, index }) => node + index).join(), marked);
+  }
+  t.end();
+});
+
+test('a run of thousands of steps gets a short page', (t) => {
+  const trace = record(solution(4), { nodes: ['A', 'B', 'C'], seed: 1, chapter: 4 }, (run) => {
+    for (let round = 0; round < 12; round++) {
+      run.partition(['ABC'[round % 3]], ['A', 'B', 'C'].toSpliced(round % 3, 1));
+      run.runFor(2500, { requestEveryMs: 500 });
+    }
+  });
+  const text = pageOf(t, trace);
+  t.ok(trace.steps.length > 2000, `${trace.steps.length} steps`);
+  t.ok(text.length < 100_000, `${text.length} characters`);
+  t.ok(sectionsIn(text).length <= 7);
+  t.match(sectionsIn(text)[1].says, /^\d+ steps lead up to this, with \d+ new leaders/);
+  t.end();
+});
+
+test('the order of the nodes in the header does not change the story', (t) => {
+  const { header, steps } = votesTwice();
+  const initial = Object.fromEntries(Object.entries(header.initial).reverse());
+  const summaries = (trace) => pageOf(t, trace).match(/<summary>.*/g);
+  t.ok(summaries({ header, steps }));
+  t.deepEqual(summaries({ header: { ...header, initial }, steps }), summaries({ header, steps }));
+  t.end();
+});
+
+test('the API does not explain the steps of a myth by our rules', (t) => {
+  const trace = readTrace(join(root, 'traces/myths/longest-log-leads.trace.jsonl'));
+  t.doesNotMatch(pageOf(t, trace), /`grant-vote`/);
+  t.end();
+});
+
+longTest('the page of a challenge tells the moves, and whether they win', (t) => {
+  const page = join(emptyFolder(t), 'run.md');
+  const after = (moves: string) => {
+    typed('run', '3', '--challenge', '--moves', moves, '--out', page);
+    return readFileSync(page, 'utf8');
+  };
+  t.match(after('timeout A'), /The moves are: timeout A\.[^]*not won yet/);
+  t.match(after('timeout A, timeout B, talk A C, talk B D, timeout A, talk A B C'), /is won/);
+  t.end();
+});
+
+longTest('the traces of all releases get a page, with the same bytes each time', (t) => {
+  const traces = within('test/released').filter((file) => file.endsWith('.trace.jsonl'));
+  t.ok(traces.length >= 4);
+  for (const file of traces) {
+    const [first, second] = [1, 2].map(() =>
+      writeWalkthrough(readTrace(join(root, file)), join(emptyFolder(t), 'run.md')).map((each) =>
+        readFileSync(each, 'utf8'),
+      ),
+    );
+    t.ok(first.length > 2 && first.join() === second.join(), file);
+  }
+  t.end();
+});
+
+longTest('run --out writes a page, or says why it cannot, and then writes nothing', (t) => {
+  const folder = emptyFolder(t);
+  const page = join(folder, 'run.md');
+  writeFileSync(join(folder, 'file'), '');
+  for (const [flags, says] of [
+    [['--out', join(folder, 'run.txt')], /ends in \.md/],
+    [['--out', page, '--print'], /leave out --print/],
+    [['--out', join(folder, 'file', 'run.md')], /Cannot write/],
+  ]) {
+    const { status, stderr } = typed('run', '3', ...flags);
+    t.equal(status, 2);
+    t.match(stderr, says);
+  }
+  t.deepEqual(readdirSync(folder), ['file']);
+  t.equal(typed('run', 'a-vote-stays-on-disk', '--out', page).status, 0);
+  t.ok(headingsIn(readFileSync(page, 'utf8')).some((each) => each.includes('Election Safety')));
+  t.end();
+});
+
+test('a picture draws no state machine for nodes that keep it outside of their state', (t) => {
+  t.doesNotMatch(textOf('traces/etcd/uncapped-heartbeat.step-14.svg'), />empty</);
+  t.end();
+});
+
+test('a bar or a line break in the name of a field stays in its cell of the table', (t) => {
+  const { name, node, scenarios } = chapters[0];
+  const trace = readTrace(join(root, 'traces', name, `${scenarios[0].name}.trace.jsonl`));
+  const last = trace.steps.findLast(({ changed }) => changed);
+  const odd = { ...last, changed: { ...last.changed, 'yes|no': 7, 'two\nlines': 7 } };
+  const steps = trace.steps.map((step) => (step === last ? odd : step));
+  const names = finalState({ ...trace, steps }, node).map((row) => row.split(/(?<!\\)\|/)[1]);
+  t.same(names.slice(-2), [' yes\\|no ', ' `two lines` ']);
+  t.end();
+});
