@@ -10,6 +10,7 @@ import { topicFile, traceFile } from '../../../lib/chapter/files.ts';
 import { runFiles } from './page.ts';
 import { indexPage } from './run-index.ts';
 import { protocolPage } from './protocol.ts';
+import { readmePicture } from './readme-picture.ts';
 import { whatBreaksPage } from './what-breaks.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import { record } from '../../../lib/chapter/scenario.ts';
@@ -62,6 +63,7 @@ export function walkthroughFiles(): Files {
     ...mythFiles(),
     ...etcdFiles(chapters),
     [challengesFile, challengesPage(chapters)],
+    ['traces/readme.svg', readmePicture()],
   ]);
   for (const file of staleFiles(all)) all.set(file, undefined);
   return all;

@@ -4,6 +4,7 @@ import { element, short, textElement } from '../diagram/svg.ts';
 import { talliesOf } from '../moment/tallies.ts';
 import { color, darkStyle } from './colors.ts';
 import { sayNode, sayScene } from './describe.ts';
+import type { Size } from './geometry.ts';
 import { boxFrom } from './geometry.ts';
 import { pictureOf } from './picture.ts';
 import type { Scene } from './scene.ts';
@@ -45,9 +46,23 @@ export function svgOf(
 ): string {
   const { height, shape } = pictureOf(trimmed(scene), width);
   const { world } = scene.moment;
-  const panel = rect(boxFrom(0, 0, width, height), 12, { fill: color('panel') });
-  const drawn = [panel, shape].map(textOf);
   const says = `${world.nodes.map((node) => `${sayNode(world, node)}.`).join(' ')} ${sayScene(scene)}`;
+  return svgFile({ title, says, width, height }, [shape]);
+}
+
+/** A whole file: a panel with these shapes on it. `says` describes them, and `style` adds to the style sheet. */
+export function svgFile(
+  {
+    title,
+    says,
+    width,
+    height,
+    style = '',
+  }: Size & { title: string; says: string; style?: string },
+  shapes: readonly Shape[],
+): string {
+  const panel = rect(boxFrom(0, 0, width, height), 12, { fill: color('panel') });
+  const drawn = [panel, ...shapes].map(textOf);
   const about = {
     xmlns: 'http://www.w3.org/2000/svg',
     viewBox: `0 0 ${width} ${height}`,
@@ -59,7 +74,7 @@ export function svgOf(
   const head = [
     textElement('title', {}, title),
     textElement('desc', {}, says.trim()),
-    element('style', {}, darkStyle(drawn.join(''))),
+    element('style', {}, darkStyle(drawn.join('')) + style),
   ];
   return `${element('svg', about, ...head, ...drawn)}\n`;
 }
