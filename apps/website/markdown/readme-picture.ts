@@ -3,9 +3,9 @@
 import { three } from '../../../chapters/tour/choices.ts';
 import { Play } from '../../../chapters/tour/play.ts';
 import { raft } from '../../../chapters/tour/rules.ts';
-import { svgFile } from '../../../lib/picture/file.ts';
-import { heightOf, pictureOf } from '../../../lib/picture/picture.ts';
-import { group, text } from '../../../lib/picture/shapes.ts';
+import { svgFile } from '../../../lib/story/picture/file.ts';
+import { heightOf, pictureOf } from '../../../lib/story/picture/picture.ts';
+import { group, text } from '../../../lib/story/picture/shapes.ts';
 import { plainScene } from '../browser/plain.ts';
 
 const width = 736;
