@@ -1,4 +1,4 @@
-// What each node owes its state machine and its clients.
+// Checks how a node applies committed entries to its state machine, and what it tells its clients.
 
 import { canonical } from '../node/canonical.ts';
 import type { NodeId, NodeState, CommandResult } from '../node/contract.ts';
@@ -11,12 +11,13 @@ import type { Property } from './property.ts';
 import { agreement, everyStep, ifCompleted } from './property.ts';
 import { isSame } from './quorums.ts';
 
+/** Invariant: a node never truncates its log at or below its commitIndex (§5.3, §5.4). Each change to the log is checked. */
 export const committedStays = everyStep({
   name: 'A committed entry stays',
   paper: '§5.3, §5.4',
   says: 'A node never deletes or changes an entry that it knows to be committed.',
   breaks({ node, state, restarted }, before) {
-    // A leader may commit what is not on its own disk yet, if a majority of the others has it (thesis §10.2.1).
+    // A restart is exempt: a leader may commit an entry before its own write is durable, if a majority has it (thesis §10.2.1).
     if (!before || restarted || before.state.log === state.log) return undefined;
     const { commitIndex = 0 } = before.state;
     const log = logOf(before.state);
@@ -27,6 +28,7 @@ export const committedStays = everyStep({
   },
 });
 
+/** Invariant: a state machine gets only committed entries, in log order, and once each since it last started (§5.3). */
 export const appliesInOrder = everyStep({
   name: 'Each entry is applied once, in order',
   paper: '§5.3, Fig. 2 All Servers 1',
@@ -37,11 +39,11 @@ export const appliesInOrder = everyStep({
       const state = lost ?? after;
       const log = logOf(state);
       const { lastApplied = 0 } = state;
-      // Another property compares a state machine in the state with the log. One outside sees only the effects.
-      const isInside = 'machine' in state;
-      // After a restart, that one starts from the snapshot, or empty.
+      // `machineFollowsLog` checks a state machine inside the node's state. An external one sees only the apply effects.
+      const hasMachine = 'machine' in state;
+      // After a restart, an external state machine starts from the snapshot, or empty.
       if (restarted || step === 0)
-        last.set(node, { step, index: restarted && !isInside ? coveredBy(state) : lastApplied });
+        last.set(node, { step, index: restarted && !hasMachine ? coveredBy(state) : lastApplied });
       for (const effect of effects) {
         if (effect.type !== 'apply') continue;
         const { index, command } = effect;
@@ -49,8 +51,8 @@ export const appliesInOrder = everyStep({
         last.set(node, { step, index });
         const entry = log.entryAt(index);
         const { commitIndex = 0 } = state;
-        // An entry that was discarded in the same step cannot be compared.
-        // The first entry of a new leader may have no command, and be applied under any name.
+        // An entry that was compacted in the same step can't be compared.
+        // A new leader's no-op may have no command, and be applied under any name.
         const isNoOp = entry !== undefined && !entry.command && keyOf(command) === undefined;
         const isWrong = index > log.lastIncludedIndex && entry?.command !== command && !isNoOp;
         if (isWrong || index > commitIndex) {
@@ -60,7 +62,7 @@ export const appliesInOrder = everyStep({
             `${node} applies ${command} at ${index}`,
           ];
         }
-        // A run may begin in the middle of a story.
+        // A run may begin with entries already applied.
         if (!before || index === nextToApply(log, before.index, index)) continue;
         return [
           { step: before.step, says: `${node} has applied ${before.index}` },
@@ -72,15 +74,15 @@ export const appliesInOrder = everyStep({
       if ((last.get(node)?.index ?? 0) < covered) last.set(node, { step, index: covered });
       const done = last.get(node)?.index ?? lastApplied;
       const skipped = nextToApply(log, done, lastApplied + 1);
-      if (isInside || lost || skipped > lastApplied) return undefined;
+      if (hasMachine || lost || skipped > lastApplied) return undefined;
       return [`${node} has not applied entry ${skipped}`, `${node} has lastApplied ${lastApplied}`];
     };
   },
 });
 
 /**
- * The index to apply after another one. A node may skip entries that change nothing: a no-op of any name, a read, and what a
- * client has sent twice. Linearizability says whether it skips too much of the latter.
+ * The next index that must be applied. A node may skip entries that change nothing: a no-op, a read, or a client's duplicate. Any
+ * entry with a client passes here; the linearizability check catches a node that skips one that was no duplicate.
  */
 function nextToApply(log: Log, applied: number, limit: number): number {
   let next = applied + 1;
@@ -92,14 +94,11 @@ function nextToApply(log: Log, applied: number, limit: number): number {
   return next;
 }
 
-/**
- * Whether an administrator may be told that an order is carried out. The entry of a change may have any command, and a change to
- * the present voters needs none. Neither does a transfer.
- */
-function isDoneOrder(command: string, state: NodeState): boolean {
-  const [order, ...voters] = command.split(' ');
+/** Whether a membership change or a leadership transfer may be reported as done. Only a change to other voters needs an entry. */
+function isAdminRequestDone(command: string, state: NodeState): boolean {
+  const [verb, ...voters] = command.split(' ');
   if (keyOf(command) !== undefined || !state.configuration) return false;
-  if (order !== 'voters') return order === 'leader';
+  if (verb !== 'voters') return verb === 'leader';
   const { commitIndex = 0, snapshot, configuration } = state;
   const log = logOf(state);
   const committed = log.upTo(commitIndex).entriesFrom(1);
@@ -108,7 +107,7 @@ function isDoneOrder(command: string, state: NodeState): boolean {
   return known.some((each) => each && isSame(each, [voters]));
 }
 
-/** Judges that a node answers a command only if it has applied it, or if its log has it up to some index. */
+/** Checks that a node reports success only for a command that it has applied, or that is in its log up to `limit`. */
 const answeredUpTo =
   (limit: 'commitIndex' | 'lastApplied', done: string): Property['watch'] =>
   () => {
@@ -128,7 +127,7 @@ const answeredUpTo =
         const log = logOf(state);
         const entries = log.upTo(state[limit] ?? 0).entriesFrom(1);
         if (entries.some((entry) => entry.command === command)) continue;
-        if (isDoneOrder(command, state)) continue;
+        if (isAdminRequestDone(command, state)) continue;
         return [
           `${node} has not ${done} ${command}`,
           `${node} answers that ${command} was applied`,
@@ -138,6 +137,7 @@ const answeredUpTo =
     };
   };
 
+/** Invariant: a client is told of success only after the commit (§5.3). Until then, a new leader may overwrite the entry. */
 export const answersAreTrue = everyStep({
   name: 'A client hears only of committed commands',
   paper: '§5.3, §8, Fig. 2 Leaders 2',
@@ -152,7 +152,7 @@ export const answersFollowApplying = everyStep({
   watch: answeredUpTo('lastApplied', 'applied'),
 });
 
-/** Whether the snapshot of a node stands for this command, or for a later one of its client. */
+/** Whether a node's snapshot covers this command, or a later one of the same client. */
 function isInSnapshot(
   state: NodeState,
   { command, client = '', sequence = Infinity }: CommandResult & { readonly command: string },
@@ -160,7 +160,7 @@ function isInSnapshot(
 ): boolean {
   for (let index = coveredBy(state); index > 0; index--) {
     const entry = committed.entryAt(state, index);
-    // Nobody saw what was discarded before the run began.
+    // Of entries that were compacted before the run began, only the sessions are left.
     if (!entry) return (state.snapshot?.sessions?.[client]?.sequence ?? 0) >= sequence;
     if (entry.command === command) return true;
     if (entry.client === client && (entry.sequence ?? 0) >= sequence) return true;
@@ -168,6 +168,7 @@ function isInSnapshot(
   return false;
 }
 
+/** Invariant: state machines are deterministic, so the same entries give the same state (§2). */
 export const machinesAgree = agreement({
   name: 'State machines agree',
   paper: '§5.4.3, §2',
@@ -175,7 +176,7 @@ export const machinesAgree = agreement({
   shows({ node, state }, before) {
     const { lastApplied = 0 } = state;
     if (!('machine' in state) || (before?.state.lastApplied ?? 0) === lastApplied) return [];
-    // An index and the term there determine all entries before it.
+    // By Log Matching, an index and its term identify all entries up to there.
     const term = logOf(state).termAt(lastApplied) ?? 0;
     const about = `state after entry ${lastApplied} of term ${term}`;
     const says = `${node} has applied ${lastApplied} and holds ${sayValue(state.machine)}`;
@@ -196,7 +197,7 @@ export const onlyOwnClientsAreAnswered = everyStep({
         asked.set(command, (asked.get(command) ?? new Set()).add(node));
       }
       for (const effect of effects) {
-        // Named clients number their commands, so they can take an answer from any node.
+        // A client with a session matches answers by sequence number, so any node may answer it.
         if (effect.type !== 'answer' || effect.client !== undefined) continue;
         const nodes = asked.get(effect.command);
         if (!nodes || nodes.has(node)) continue;

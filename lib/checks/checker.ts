@@ -1,16 +1,16 @@
-// Judges the steps of a run by several properties, and tells them what happened before.
+// Runs a list of properties over the steps of a run, and gives them the history that they need.
 
 import type { NodeEvent, NodeId, NodeState } from '../node/contract.ts';
 import { isFromLeader } from './steps.ts';
 import type { Contact, NodeStep, Property, Sent, Violation } from './property.ts';
 
-/** Judges one step after another; returns the first violation of each. */
+/** Checks one step after another, and returns each step's first violation. */
 export type Checker = (now: NodeStep) => Violation | undefined;
 
-/** `tell` hears of every violation, also if one step has several. With `onError`, a property that throws does not stop the others. */
+/** `report` gets every violation, even several in one step. With `onError`, a property that throws doesn't stop the others. */
 export function checkerOf(
   properties: readonly Property[],
-  tell?: (violation: Violation, property: Property) => void,
+  report?: (violation: Violation, property: Property) => void,
   onError?: (error: unknown, property: Property) => void,
 ): Checker {
   const watches = properties.map((property) => ({ property, watch: property.watch() }));
@@ -38,14 +38,14 @@ export function checkerOf(
       const fact = typeof earlier === 'string' ? { step: now.step, says: earlier } : earlier;
       const later = { step: now.step, says };
       const found = { property: name, paper, earlier: fact, later };
-      tell?.(found, property);
+      report?.(found, property);
       violation ??= found;
     }
     return violation;
   };
 }
 
-/** Adds to each step what earlier ones say about it. */
+/** Adds `received` and `contact` to each step, from the steps before it. */
 function historyAdder(): (step: NodeStep, before: NodeStep | undefined) => NodeStep {
   const messages = new Map<NodeEvent, Sent>();
   const contactOf = contacts();
@@ -64,11 +64,11 @@ function historyAdder(): (step: NodeStep, before: NodeStep | undefined) => NodeS
   };
 }
 
-/** What a node knows about leaders just before each of its steps. */
+/** Tracks from its messages and timers whether each node has recently heard from a leader, as of just before a step. */
 function contacts(): (now: NodeStep, before: NodeState, received: Sent | undefined) => Contact {
   /**
-   * The term of the leader. Undefined if the node may or may not think that it hears from one: after a restart, if its
-   * election timer runs out before its contact timer, or if the run does not begin with fresh nodes.
+   * The term of the leader that each node has heard from. Undefined if we can't tell whether it thinks so: after a restart, if
+   * its election timer fires before its contact timer, or if the run doesn't begin with fresh nodes.
    */
   const heard = new Map<NodeId, number | undefined>();
   /** The nodes that have heard from the leader again without restarting their contact timers. */
@@ -83,12 +83,12 @@ function contacts(): (now: NodeStep, before: NodeState, received: Sent | undefin
     const isLate = event?.type === 'ElectionTimeout' && isRunning?.('contact') === true;
     if (isLate && heard.has(node)) heard.set(node, undefined);
     else if (event?.type === 'ElectionTimeout') heard.delete(node);
-    // Such a timer was started too long ago to say that the leader is silent.
+    // A contact timer that began before the leader's latest message doesn't show that the leader is silent.
     else if (event?.type === 'ContactTimeout' && !heardAgain.delete(node)) heard.delete(node);
-    const isLeader = received && isFromLeader({ event, received });
-    const leaderTerm = isLeader ? (received.sender.currentTerm ?? 0) : -1;
+    const fromLeader = received && isFromLeader({ event, received });
+    const leaderTerm = fromLeader ? (received.sender.currentTerm ?? 0) : -1;
     if (leaderTerm >= term) {
-      // Of other messages, we do not know whether the node takes them for a sign of life.
+      // We can't tell whether the node counts any other message as a heartbeat.
       const isKnown = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
       heard.set(node, isKnown ? leaderTerm : undefined);
       if (isRunning?.('contact')) heardAgain.add(node);

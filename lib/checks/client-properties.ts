@@ -1,4 +1,4 @@
-// Properties about clients: each command is executed once, and the answers are linearizable.
+// Checks what clients can observe: answers are linearizable, a retried command is executed only once, and no read is stale.
 
 import type { Operation } from './linearizability/operation.ts';
 import { nameOf, requestIn, sayTold } from './linearizability/operation.ts';
@@ -16,6 +16,7 @@ import type { Fact } from './property.ts';
 import { everyStep } from './property.ts';
 import { isVote, Successors, termIn } from './steps.ts';
 
+/** Invariant: the history of requests and answers is linearizable (§8). Only an answer can break that, so each is checked. */
 export const linearizability = everyStep({
   name: 'Linearizability',
   paper: '§8, thesis §6.3, §6.4',
@@ -47,8 +48,8 @@ function latest(operations: readonly Operation[]): Fact {
   return facts.sort((a, b) => b.step - a.step)[0] ?? { step: 0, says: 'nothing is set' };
 }
 
-/** Executes a log, each command of a client only once. */
-class Executed {
+/** A reference model of the state machine. It executes a log and skips duplicates, as client sessions require (thesis §6.3). */
+class Model {
   index = 0;
   store: KeyValues = {};
   private readonly latest = new Map<string, number>();
@@ -59,7 +60,7 @@ class Executed {
     this.committed = committed;
   }
 
-  /** The next entry of a node. If it was discarded before the run began, this first continues from that snapshot. */
+  /** A node's next entry. If that was compacted before the run began, this first restores the snapshot that covers it. */
   entryOf(state: NodeState, upTo: number): Entry | undefined {
     const given = this.committed.given.find(
       ({ lastIncludedIndex: end }) => end > this.index && end <= logOf(state).lastIncludedIndex,
@@ -94,12 +95,13 @@ function machineOf(state: NodeState): Readonly<Record<string, unknown>> | undefi
   return isFlat ? { ...machine } : undefined;
 }
 
+/** Invariant: a state machine is the result of its log up to lastApplied, without duplicates (§8). We replay the log to compare. */
 export const machineFollowsLog = everyStep({
   name: 'The state machine follows the log',
   paper: '§2, §5.3, §8, thesis §6.3',
   says: "The state machine holds the result of the applied entries. A client's numbered command counts once, no matter how often it is in the log.",
   watch() {
-    const nodes = new Map<NodeId, Executed>();
+    const nodes = new Map<NodeId, Model>();
     const committed = new Committed();
     return (now, before) => {
       committed.see(now, before);
@@ -110,11 +112,11 @@ export const machineFollowsLog = everyStep({
       const known = nodes.get(node);
       const isSame = before && Reflect.get(before.state, 'machine') === state.machine;
       if (known?.index === lastApplied && isSame) return undefined;
-      const executed = known && known.index <= lastApplied ? known : new Executed(committed);
+      const executed = known && known.index <= lastApplied ? known : new Model(committed);
       nodes.set(node, executed);
       for (let entry; (entry = executed.entryOf(state, lastApplied));) executed.next(entry);
       const machine = machineOf(state);
-      // A node may keep numbers as numbers, and make something of a no-op.
+      // Compare as text, and only our keys: a node may store numbers as numbers, or store something for a no-op.
       const isRight = Object.entries(executed.store).every(
         ([key, value]) => !machine || sayValue(machine[key]) === value,
       );
@@ -128,26 +130,27 @@ export const machineFollowsLog = everyStep({
   },
 });
 
+/** Invariant: retries are idempotent. Every answer to a write has the result of its first execution (§8, thesis §6.3). */
 export const answersAreResults = everyStep({
   name: 'An answer is the result of the command',
   paper: '§8, thesis §6.3',
   says: 'A client gets the result that its command had when it was executed, no matter how late the answer is.',
   watch() {
     const results = new Map<string, { readonly result: string | null; readonly fact: Fact }>();
-    const nodes = new Map<NodeId, Executed>();
+    const nodes = new Map<NodeId, Model>();
     const committed = new Committed();
     return (now, before) => {
       committed.see(now, before);
       const { step, node, state: after, lost, restarted, effects = [] } = now;
       const state = lost ?? after;
       if (restarted) nodes.delete(node);
-      const executed = nodes.get(node) ?? new Executed(committed);
+      const executed = nodes.get(node) ?? new Model(committed);
       nodes.set(node, executed);
       const { lastApplied = 0 } = state;
       // If a step ended in a crash, only the effects before it happened. A cluster of one node may commit and apply at once.
-      const has = lost && new Set(effects.map((each) => each.type === 'apply' && each.index));
+      const applied = lost && new Set(effects.map((each) => each.type === 'apply' && each.index));
       for (let entry; (entry = executed.entryOf(state, lastApplied));) {
-        if (has && !has.has(executed.index + 1)) break;
+        if (applied && !applied.has(executed.index + 1)) break;
         const result = executed.next(entry);
         const name = nameIn(entry);
         if (name === undefined || result === undefined || results.has(name)) continue;
@@ -167,6 +170,7 @@ export const answersAreResults = everyStep({
   },
 });
 
+/** Invariant: no read is stale (§8). Its node has applied up to the highest commitIndex that any node had when the client asked. */
 export const readsAreFresh = everyStep({
   name: 'A read sees what was committed before it',
   paper: '§8, thesis §6.4',
@@ -181,10 +185,10 @@ export const readsAreFresh = everyStep({
       const { lastApplied = 0, commitIndex: index = 0 } = lost ?? after;
       for (const effect of effects) {
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
-        const before = asked.get(nameIn(effect) ?? '');
-        if (!before || lastApplied >= before.index) continue;
+        const required = asked.get(nameIn(effect) ?? '');
+        if (!required || lastApplied >= required.index) continue;
         const says = `${node} answers ${effect.command}, and has applied ${lastApplied}`;
-        return [before.fact, says];
+        return [required.fact, says];
       }
       if (!lost && index > committed.index) {
         committed = { index, fact: { step, says: `${node} has commitIndex ${index}` } };
@@ -194,6 +198,7 @@ export const readsAreFresh = everyStep({
   },
 });
 
+/** Invariant, for leases: after it answers a leader, a node votes in no later term until a timer fires (thesis §6.4.1). */
 export const votersKeepQuiet = everyStep({
   name: 'A node that hears from a leader does not vote',
   paper: 'thesis §4.2.3, §6.4.1',
@@ -208,11 +213,12 @@ export const votersKeepQuiet = everyStep({
       // A node may measure the time by any of its timers, and TimeoutNow stands for one.
       if (interrupted?.type.includes('Timeout')) promised.delete(node);
       for (const message of messagesIn(now.effects)) {
-        const [promise, term] = [promised.get(node), termIn(message, state)];
+        const promise = promised.get(node);
+        const term = termIn(message, state);
         // A late vote in the term of that leader elects nobody else.
         if (promise && isVote(message) && term !== promise.term) {
           const says = `${node} votes for ${message.to} in term ${term}`;
-          // A leader that hands over (chapter 11) releases its voters.
+          // A leadership transfer (chapter 11) releases the voters from that promise.
           if (![promise.term, term - 1].some((led) => successors.has(message.to, led)))
             return [{ step: promise.step, says: promise.says }, says];
           promised.delete(node);

@@ -1,4 +1,4 @@
-// Remembers the entries that a run has committed. So checks know what a snapshot stands for, whatever a node keeps in it.
+// Records every entry that a run commits, so that checks can still look it up after log compaction, in any snapshot format.
 
 import type { NodeState, Snapshot } from '../node/contract.ts';
 import type { Entry } from '../node/log.ts';
@@ -10,7 +10,7 @@ export const coveredBy = (state: NodeState): number =>
   Math.max(logOf(state).lastIncludedIndex, state.snapshot?.lastIncludedIndex ?? 0);
 
 export class Committed {
-  /** The snapshots with which the run begins. Nobody saw their entries, but they are of our own making. */
+  /** The snapshots with which the run begins. No step shows their entries, but we wrote them, so they are trusted. */
   readonly given: Snapshot[] = [];
   private readonly entries = new Map<number, Entry>();
 
@@ -22,14 +22,14 @@ export class Committed {
     const last = Math.min(commitIndex, log.lastIndex);
     for (let index = (before?.state.commitIndex ?? 0) + 1; index <= last; index++) {
       if (this.entries.has(index)) continue;
-      // A leader may discard an entry in the step that commits it, and the only voter even in the step that appends it.
-      const led = before?.state.role === 'leader' ? logOf(before.state) : undefined;
-      const entry = log.entryAt(index) ?? led?.entryAt(index) ?? writtenAt(index, effects);
+      // A leader may compact an entry in the step that commits it, and a sole voter even in the step that appends it.
+      const leaderLog = before?.state.role === 'leader' ? logOf(before.state) : undefined;
+      const entry = log.entryAt(index) ?? leaderLog?.entryAt(index) ?? writtenAt(index, effects);
       if (entry) this.entries.set(index, entry);
     }
   }
 
-  /** The entry of a node at an index, even if it has discarded it. Undefined if nobody saw it. */
+  /** A node's entry at an index, even if it is compacted. Undefined if no step has shown it. */
   entryAt(state: NodeState, index: number): Entry | undefined {
     const log = logOf(state);
     return index > log.lastIncludedIndex ? log.entryAt(index) : this.entries.get(index);

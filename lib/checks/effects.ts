@@ -1,4 +1,4 @@
-// What properties ask about messages and other effects.
+// Helpers with which checks read a step's effects: the messages sent, the timers reset, and what was durable at each send.
 
 import type { Effect, Message, NodeEvent, NodeState, Saved } from '../node/contract.ts';
 import { afterWrite } from '../node/disk.ts';
@@ -7,7 +7,7 @@ import { sayMessage } from '../trace/words.ts';
 import { nameOf } from './linearizability/operation.ts';
 import type { NodeStep, Watch } from './property.ts';
 
-/** The messages that a node sends, in their order. Several properties ask after every step, and a loop is the fastest. */
+/** The messages that a node sends, in order. This is a hot path, and a plain loop is fastest. */
 export function messagesIn(effects: readonly Effect[] = []): Message[] {
   const messages: Message[] = [];
   for (const effect of effects) if (effect.type === 'send') messages.push(effect.message);
@@ -17,10 +17,7 @@ export function messagesIn(effects: readonly Effect[] = []): Message[] {
 export const resetsElectionTimer = (effects: readonly Effect[] = []): boolean =>
   effects.some((effect) => effect.type === 'restartTimer' && effect.timer === 'election');
 
-/**
- * The term of a message, if it has begun. A pre-vote and a yes to it may name the next term, which nobody has started yet
- * (thesis §9.6).
- */
+/** A message's term, unless that may not have begun: a pre-vote request or grant may carry the next term (thesis §9.6). */
 export function startedTermOf(message: NodeEvent): number | undefined {
   if (!('term' in message) || typeof message.term !== 'number') return undefined;
   const isPreVote = 'preVote' in message && message.preVote === true;
@@ -31,8 +28,8 @@ export function startedTermOf(message: NodeEvent): number | undefined {
 }
 
 /**
- * Checks that whatever a message relies on is on disk when it is sent. `missing` says what is on disk instead; undefined
- * when nothing is missing.
+ * Checks that what a message relies on is durable before it is sent. It replays the step's effects in order, so a later or
+ * unsynced write doesn't count. `missing` describes what the disk holds instead, or returns undefined if all is there.
  */
 export const writtenBeforeSent =
   (missing: (message: Message, memory: NodeState, saved: Saved) => string | undefined): Watch =>
@@ -54,8 +51,8 @@ export const writtenBeforeSent =
   };
 
 /**
- * The commands of clients that went into a log by now, by name. Any node may repeat their results (thesis §6.3), and each keeps
- * them in fields of its own.
+ * Tracks the names of the client commands that have entered any log. Any node may answer a retry of one from its sessions (thesis
+ * §6.3), and we can't read those, because each node has its own fields for them.
  */
 export function loggedCommands(): (now: NodeStep, before?: NodeStep) => ReadonlySet<string> {
   const names = new Set<string>();

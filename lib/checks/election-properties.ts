@@ -1,5 +1,5 @@
-// The properties of elections: first those that keep two leaders out of a term, then what each node owes the others. Breaking
-// one of the latter may not do any harm yet, but it is the first sign of a mistake.
+// Checks of terms, votes, and election timers. Election Safety rests on the invariants among them. The others compare a node with
+// Figure 2 and §5.2; a violation may do no harm yet, or only to liveness, but it is the first sign of a mistake.
 
 import type { NodeId } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
@@ -8,6 +8,7 @@ import { agreement, everyStep, ifCompleted } from './property.ts';
 import { groupsOf, isMajority, sayShare } from './quorums.ts';
 import { field, inTerm, isPreVote, ledBefore, termOf, transfers } from './steps.ts';
 
+/** Invariant: currentTerm increases monotonically (Fig. 2). By induction, it is enough to compare consecutive steps. */
 export const termsNeverDecrease = everyStep({
   name: 'Terms never decrease',
   paper: '§5.1, Fig. 2 currentTerm',
@@ -22,7 +23,7 @@ export const termsNeverDecrease = everyStep({
   },
 });
 
-/** Figure 2 lets a node keep a term only in memory until it replies, so a crash may take it away. */
+/** The same invariant, except across a restart: Figure 2 requires a term on stable storage only before the node answers an RPC. */
 export const termIsKept = everyStep({
   ...termsNeverDecrease,
   watch() {
@@ -37,23 +38,27 @@ export const electionsStartTerms = everyStep({
   says: 'A node that stands for election starts a new term. A rejected message is no reason to stand.',
   needsHistory: true,
   breaks: ifCompleted(({ node, event, received, state, effects }, before) => {
-    const [is, was, seen] = [termOf(state), termOf(before), received?.sender];
+    const term = termOf(state);
+    const oldTerm = termOf(before);
+    const sender = received?.sender;
     // The thesis calls a node a candidate while it asks for pre-votes, too (§9.6).
     const stands =
       state.role === 'leader' ||
       (state.role === 'candidate' && !messagesIn(effects).some(isPreVote));
-    if (event?.type === 'ElectionTimeout' && before.role !== 'leader' && stands && is === was)
-      return [`${node} is in term ${was}`, `${node} stands for election in the same term`];
+    const timedOut = event?.type === 'ElectionTimeout' && before.role !== 'leader';
+    if (timedOut && stands && term === oldTerm)
+      return [`${node} is in term ${oldTerm}`, `${node} stands for election in the same term`];
     // A pre-candidate may get the same type of message before it starts its term.
     const isRefusal =
       event?.type === 'RequestVoteReply' && !isPreVote(event) && before.role === 'candidate';
-    if (!seen || !(isRefusal || event?.type.startsWith('AppendEntries'))) return undefined;
-    if (is <= Math.max(was, termOf(seen))) return undefined;
-    const hears = `${node} hears from ${seen.id} in term ${termOf(seen)}`;
-    return [hears, `${node} starts term ${is}`];
+    if (!sender || !(isRefusal || event?.type.startsWith('AppendEntries'))) return undefined;
+    if (term <= Math.max(oldTerm, termOf(sender))) return undefined;
+    const hears = `${node} hears from ${sender.id} in term ${termOf(sender)}`;
+    return [hears, `${node} starts term ${term}`];
   }),
 });
 
+/** Invariant: at most one leader per term (Fig. 3). Every win is remembered, so two leaders needn't overlap in time to be caught. */
 export const electionSafety = agreement({
   name: 'Election Safety',
   paper: '§5.2, Fig. 3',
@@ -65,6 +70,7 @@ export const electionSafety = agreement({
   },
 });
 
+/** Invariant: one vote per node and term (§5.2). Any two quorums intersect, so two candidates can't both win a term. */
 export const oneVotePerTerm = agreement({
   name: 'One vote per term',
   paper: '§5.2, Fig. 2 votedFor',
@@ -85,7 +91,7 @@ export const candidateVotesForItself = everyStep({
   paper: '§5.2, Fig. 2 Candidates 1',
   says: 'A candidate or a leader has voted for itself in its term.',
   watch() {
-    /** The term in which each node has last asked for pre-votes. That takes no vote, whatever it calls its role. */
+    /** The term in which each node last asked for pre-votes. That needs no vote, even if the node calls itself a candidate. */
     const asked = new Map<NodeId, number>();
     return ({ node, state: { role, votedFor, currentTerm: term = 0 }, effects }) => {
       if ((role !== 'candidate' && role !== 'leader') || votedFor === node) return undefined;
@@ -120,9 +126,9 @@ export const candidatesWait = everyStep({
     const refused = new Map<string, Set<NodeId>>();
     return ({ node, state, event }, before) => {
       const { role, currentTerm: term = 0, peers } = state;
-      const isAnswer = event?.type === 'RequestVoteReply' && isMessage(event);
-      const stood = before?.state.role === 'candidate' && termOf(before.state) === term;
-      if (!isAnswer || !stood || field(event, 'voteGranted') !== false) return undefined;
+      const isVoteReply = event?.type === 'RequestVoteReply' && isMessage(event);
+      const wasCandidate = before?.state.role === 'candidate' && termOf(before.state) === term;
+      if (!isVoteReply || !wasCandidate || field(event, 'voteGranted') !== false) return undefined;
       const key = `${node} ${term}`;
       const refusers = (refused.get(key) ?? new Set()).add(event.from);
       refused.set(key, refusers);
@@ -144,12 +150,12 @@ export const newerTermIsAdopted = everyStep({
     const isTransfer = transfers();
     return ifCompleted((now, before) => {
       const { node, state, event, effects = [], contact } = now;
-      const isWanted = isTransfer(now, { state: before });
+      const byTransfer = isTransfer(now, { state: before });
       const term = event && startedTermOf(event);
       if (!event || term === undefined || term <= termOf(state)) return undefined;
       // A node that leads or hears from a leader may ignore RequestVote, or refuse it in its own term (thesis §4.2.3).
-      const isLed = (contact?.hears || before.role === 'leader') && !isWanted;
-      if (event.type === 'RequestVote' && (isLed || effects.length === 0)) return undefined;
+      const hasLeader = (contact?.hears || before.role === 'leader') && !byTransfer;
+      if (event.type === 'RequestVote' && (hasLeader || effects.length === 0)) return undefined;
       return [
         `${node} receives a message from term ${term}`,
         `${node} is in term ${termOf(state)}`,
@@ -182,7 +188,7 @@ export const refusalKeepsTimer = everyStep({
     if (!before || before.state.currentTerm !== currentTerm || !isAsked) return undefined;
     if (isReply(event)) return undefined;
     const votes = event.type === 'RequestVote' && 'from' in event && votedFor === event.from;
-    // What a node may do when it says yes is up to other properties.
+    // Other checks cover what a node may do when it grants the request.
     const grants = messagesIn(effects).some((reply) => field(reply, 'voteGranted') === true);
     if (votes || grants || !resetsElectionTimer(effects)) return undefined;
     return [

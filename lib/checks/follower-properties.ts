@@ -1,4 +1,4 @@
-// What a follower owes its leader: its log and its commitIndex change only as the leader tells it to.
+// Checks that followers are passive: only a leader's RPCs extend or truncate a follower's log, or advance its commitIndex.
 
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
@@ -9,18 +9,19 @@ import type { Watch } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { isFromLeader, termOf } from './steps.ts';
 
+/** Invariant: a follower's commitIndex never passes the highest that it has heard of (§5.3). Only a leader decides what commits. */
 export const followersOnlyLearn = everyStep({
   name: 'A follower commits only what its leader has committed',
   paper: '§5.3, Fig. 2 AppendEntries 5',
   says: 'A node that does not lead raises its commitIndex no further than a leader whose message it has received.',
   needsHistory: true,
   watch() {
-    /** The most that each node has heard to be committed. It may act on that later. */
+    /** The highest commitIndex that each node has heard of. It may act on that in a later step. */
     const told = new Map<NodeId, number>();
     return ifCompleted(({ node, state: { role, commitIndex = 0 }, event, received }, before) => {
       const { role: was, commitIndex: known = 0 } = before;
       if (!event || (isMessage(event) && !received)) return undefined;
-      // The state of the sender tells whether its leaderCommit is true.
+      // Use the sender's real commitIndex, because the leaderCommit in its message may be wrong.
       const heard = Math.max(told.get(node) ?? 0, received?.sender.commitIndex ?? 0);
       told.set(node, heard);
       if (role === 'leader' || was === 'leader') return undefined;
@@ -31,7 +32,7 @@ export const followersOnlyLearn = everyStep({
   },
 });
 
-/** A node that has no vote may win an election and resign in the same step. */
+/** A node outside its own latest configuration may win an election and step down in the same step. */
 const hasResigned = (
   before: NodeState,
   { id, role, votedFor, currentTerm, configuration }: NodeState,
@@ -41,7 +42,7 @@ const hasResigned = (
   votedFor === id &&
   (before.role !== role || before.currentTerm !== currentTerm);
 
-/** A follower may keep entries aside and store them in a later step. Then its log ends with an entry that its leader has. */
+/** Excuses a follower that buffers entries and appends them in a later step. Its log is then a prefix of its leader's. */
 const unlessFromLeader = (judge: Watch) => (): Watch => {
   const leaders = new Map<number, Log>();
   return (now, before) => {
@@ -49,12 +50,14 @@ const unlessFromLeader = (judge: Watch) => (): Watch => {
     if (lost.role === 'leader') leaders.set(termOf(lost), logOf(lost));
     const found = judge(now, before);
     if (!found || !before || state.role === 'leader') return found;
-    const [log, leader] = [logOf(state), leaders.get(termOf(state))];
+    const log = logOf(state);
+    const leader = leaders.get(termOf(state));
     const hasNew = log.firstDifference(logOf(before.state)) <= log.lastIndex;
     return hasNew && leader && log.firstDifference(leader) > log.lastIndex ? undefined : found;
   };
 };
 
+/** Invariant: every entry is created by a leader (§5.3). Log Matching needs an index and a term to identify one entry. */
 export const onlyLeadersCreate = everyStep({
   name: 'Only a leader creates entries',
   paper: '§5.3, Fig. 2 Leaders 2',
@@ -75,6 +78,7 @@ export const onlyLeadersCreate = everyStep({
   }),
 });
 
+/** Invariant: only the elected leader of a term sends entries in that term. A follower can't verify who was elected. */
 export const entriesComeFromLeaders = everyStep({
   name: 'Entries come from the leader of their term',
   paper: '§5.1, §5.3',
@@ -113,6 +117,7 @@ export const onlyLeadersReplicate = everyStep({
   },
 });
 
+/** Invariant: a log is truncated only at a conflict with a leader's entries (§5.3). This checks the steps that no leader caused. */
 export const onlyConflictsDelete = everyStep({
   name: 'Only a conflict deletes entries',
   paper: '§5.3, Fig. 2 AppendEntries 3',
@@ -131,6 +136,10 @@ export const onlyConflictsDelete = everyStep({
   }),
 });
 
+/**
+ * Invariant: commitIndex is at most the last index of the log or the snapshot. Otherwise, whatever is appended next looks
+ * committed.
+ */
 export const commitIsInLog = everyStep({
   name: 'A committed entry is in the log',
   paper: '§5.3, Fig. 2 AppendEntries 5',

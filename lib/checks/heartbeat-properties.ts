@@ -1,4 +1,5 @@
-// What a follower makes of a message of its leader while their logs differ.
+// Checks that a follower whose log diverges from its leader's neither commits the divergent entries nor skips the consistency
+// check.
 
 import { isMessage } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
@@ -6,6 +7,7 @@ import { messagesIn } from './effects.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { field, isFromLeader, termOf } from './steps.ts';
 
+/** Invariant: a follower commits only entries that match its leader's log (§5.3). It is checked whenever commitIndex rises. */
 export const onlyMatchingEntriesCount = everyStep({
   name: 'Only entries that match the leader count',
   paper: '§5.3, Fig. 2 AppendEntries 2 and 5',
@@ -18,10 +20,11 @@ export const onlyMatchingEntriesCount = everyStep({
       return undefined;
     const { sender } = received;
     if (sender.role !== 'leader' || termOf(sender) < termOf(before)) return undefined;
-    const [log, other] = [logOf(state), logOf(sender)];
-    const index = log.firstDifference(other);
-    // Where one of the logs only ends, nothing differs: the leader may have sent more since this message.
-    if (index > Math.min(commitIndex, log.lastIndex, other.lastIndex)) return undefined;
+    const log = logOf(state);
+    const leaderLog = logOf(sender);
+    const index = log.firstDifference(leaderLog);
+    // A shorter log is no conflict: the leader may have sent more entries since this message.
+    if (index > Math.min(commitIndex, log.lastIndex, leaderLog.lastIndex)) return undefined;
     return [
       `the logs of ${node} and ${sender.id}, which leads term ${termOf(sender)}, differ at index ${index}`,
       `${node} commits up to index ${commitIndex}`,
@@ -29,7 +32,7 @@ export const onlyMatchingEntriesCount = everyStep({
   }),
 });
 
-/** The fields of Figure 2. With any other, a leader may tell its followers that a heartbeat needs no check. */
+/** Figure 2's fields, and ours. Any other field might tell a follower that a heartbeat needs no consistency check. */
 const usualFields = new Set(
   'type from to term leaderId prevLogIndex prevLogTerm entries leaderCommit round'.split(' '),
 );
@@ -42,7 +45,8 @@ export const heartbeatsAreChecked = everyStep({
     if (event?.type !== 'AppendEntries' || !isMessage(event)) return undefined;
     const entries = field(event, 'entries');
     if (!Array.isArray(entries) || entries.length > 0) return undefined;
-    const [index, term] = [field(event, 'prevLogIndex'), field(event, 'prevLogTerm')];
+    const index = field(event, 'prevLogIndex');
+    const term = field(event, 'prevLogTerm');
     if (typeof index !== 'number' || typeof term !== 'number') return undefined;
     if (logOf(before).mayHold(index, term)) return undefined;
     if (!Object.keys(event).every((name) => usualFields.has(name))) return undefined;

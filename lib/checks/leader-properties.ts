@@ -1,4 +1,4 @@
-// What a leader owes the others: what it knows about their logs is true, and it commits no more than that allows.
+// Checks a leader's replication state (nextIndex and matchIndex) and its commit rule.
 
 import type { Configuration } from '../node/log.ts';
 import type { NodeId, NodeState } from '../node/contract.ts';
@@ -8,34 +8,36 @@ import { everyStep, ifCompleted } from './property.ts';
 import { groupsOf, meetsMajorities, sayShare } from './quorums.ts';
 import { ledBefore, termOf } from './steps.ts';
 
+/** Invariant: within a term, a follower's log matches its leader's up to matchIndex (Fig. 2). Checked whenever either side changes. */
 export const matchIndexIsTrue = everyStep({
   name: 'matchIndex is true',
   paper: '§5.3, Fig. 2 matchIndex',
   says: 'A follower stores everything that its leader counts as stored by it.',
   watch() {
     const latest = new Map<NodeId, NodeStep>();
-    /** What each leader assumed when it was elected. Other properties judge that. */
-    const assumed = new Map<NodeId, NodeState['matchIndex']>();
+    /** Each leader's matchIndex when it was elected. `newLeaderKnowsNothing` and `matchIndexIsReset` check that. */
+    const initial = new Map<NodeId, NodeState['matchIndex']>();
     const overclaim = (
       leader: NodeStep,
       follower: NodeId,
-      hasDeleted = false,
+      hasTruncated = false,
     ): Contradiction | undefined => {
       const { state } = leader;
       const stored = state.matchIndex?.[follower] ?? 0;
-      if (stored === assumed.get(state.id)?.[follower]) return undefined;
+      if (stored === initial.get(state.id)?.[follower]) return undefined;
       const other = latest.get(follower);
-      // A follower in a newer term may have had to delete what it once stored.
+      // The leader of a newer term may have made the follower truncate its log.
       if (stored === 0 || !other || (other.state.currentTerm ?? 0) > (state.currentTerm ?? 0)) {
         return undefined;
       }
-      // With Log Matching, logs that agree at an index agree up to it, and so do their discarded parts.
-      const [mine, theirs] = [logOf(state), logOf(other.state)];
-      const isDiscarded =
+      // By Log Matching, comparing the terms at matchIndex covers all entries before it. A compacted index can't be compared.
+      const mine = logOf(state);
+      const theirs = logOf(other.state);
+      const isCompacted =
         stored < Math.max(mine.lastIncludedIndex, theirs.lastIncludedIndex) &&
         stored <= Math.min(mine.lastIndex, theirs.lastIndex);
       const term = theirs.termAt(stored);
-      if (isDiscarded || (term !== undefined && mine.termAt(stored) === term)) return undefined;
+      if (isCompacted || (term !== undefined && mine.termAt(stored) === term)) return undefined;
       const says = `${state.id} counts ${follower} as storing its log up to ${stored}`;
       const counts = { step: leader.step, says };
       const holds =
@@ -43,14 +45,14 @@ export const matchIndexIsTrue = everyStep({
           ? `the log of ${follower} ends at ${theirs.lastIndex}`
           : `${follower} stores an entry of term ${term} at ${stored}`;
       // Then the mistake is the follower's, although the property is about the leader.
-      const deletes = hasDeleted ? `${follower} deletes entries, so ` : '';
+      const deletes = hasTruncated ? `${follower} deletes entries, so ` : '';
       const stores = { step: other.step, says: deletes + holds };
       return leader.step <= other.step ? [counts, stores.says] : [stores, counts.says];
     };
     return (now, before) => {
       const { node, state } = now;
       latest.set(node, now);
-      if (before && !ledBefore(before.state, state)) assumed.set(node, state.matchIndex);
+      if (before && !ledBefore(before.state, state)) initial.set(node, state.matchIndex);
       const claims =
         state.role === 'leader' && before?.state.matchIndex !== state.matchIndex
           ? state.peers.map((peer) => [now, peer] as const)
@@ -101,15 +103,15 @@ export const acknowledgmentsMoveOn = everyStep({
   },
 });
 
-type IsWide = (storers: ReadonlySet<NodeId>) => boolean;
+type QuorumTest = (replicas: ReadonlySet<NodeId>) => boolean;
 type StoredBy = (index: number) => ReadonlySet<NodeId>;
 
-/** Watches which nodes ever stored an entry, and judges what leaders commit. */
+/** Tracks which nodes have ever stored each entry, and calls `judge` whenever a leader advances its commitIndex. */
 function commitWatch(
-  judge: (leader: NodeState, log: Log, storedBy: StoredBy, isWide: IsWide) => string | undefined,
+  judge: (leader: NodeState, log: Log, storedBy: StoredBy, meets: QuorumTest) => string | undefined,
 ): Watch {
   const logs = new Map<NodeId, Log>();
-  const storers = new Map<string, Set<NodeId>>();
+  const replicas = new Map<string, Set<NodeId>>();
   return ({ node, state }, before) => {
     const log = logOf(state);
     const earlier = logs.get(node) ?? Log.empty;
@@ -117,13 +119,13 @@ function commitWatch(
       logs.set(node, log);
       for (let index = earlier.firstDifference(log); index <= log.lastIndex; index++) {
         const key = `${index} ${log.termAt(index)}`;
-        storers.set(key, (storers.get(key) ?? new Set()).add(node));
+        replicas.set(key, (replicas.get(key) ?? new Set()).add(node));
       }
     }
     const { commitIndex = 0, role } = state;
     if (role !== 'leader' || commitIndex <= (before?.state.commitIndex ?? 0)) return undefined;
     const storedBy = (index: number) => {
-      const known = new Set(storers.get(`${index} ${log.termAt(index)}`));
+      const known = new Set(replicas.get(`${index} ${log.termAt(index)}`));
       for (const [id, other] of logs) if (other.lastIncludedIndex >= index) known.add(id);
       return known;
     };
@@ -136,32 +138,34 @@ function commitWatch(
   };
 }
 
+/** Invariant: each committed entry was stored by some node of every quorum (§5.3). By Log Matching, checking the last suffices. */
 export const commitNeedsMajority = everyStep({
   name: 'A committed entry is stored',
   paper: '§5.3, Fig. 2 Leaders 4',
   says: 'A leader commits an entry only when every quorum contains a node that has stored it.',
   watch: () =>
-    commitWatch((leader, log, storedBy, isWide) => {
+    commitWatch((leader, log, storedBy, meetsQuorums) => {
       const { commitIndex = 0 } = leader;
       const stored = storedBy(commitIndex);
-      if (isWide(stored)) return undefined;
+      if (meetsQuorums(stored)) return undefined;
       return `${sayShare(groupsOf(leader), 'nodes', stored)} ever stored the entry at ${commitIndex}`;
     }),
 });
 
+/** Invariant: no entry of an earlier term is committed just because a majority has it (§5.4.2). Figure 8 shows how it can be lost. */
 export const commitNeedsOwnTerm = everyStep({
   name: 'A leader commits by an entry of its own term',
   paper: '§5.4.2, Fig. 2 Leaders 4',
   says: 'Entries of older terms are committed only together with one of the current term.',
   watch: () =>
-    commitWatch((leader, log, storedBy, isWide) => {
+    commitWatch((leader, log, storedBy, meetsQuorums) => {
       const { commitIndex = 0, currentTerm } = leader;
       // Nothing can replace an entry that every node stores (§5.4.2).
       const stored = storedBy(commitIndex);
       if (groupsOf(leader).every((group) => group.every((id) => stored.has(id)))) return undefined;
       for (let index = log.lastIndex; index >= commitIndex; index--) {
         if (log.termAt(index) !== currentTerm) break;
-        if (isWide(storedBy(index))) return undefined;
+        if (meetsQuorums(storedBy(index))) return undefined;
       }
       return `no entry of term ${currentTerm} from ${commitIndex} on is on a majority`;
     }),
@@ -176,7 +180,8 @@ export const matchIndexOnlyGrows = everyStep({
   says: 'While it leads a term, a leader never forgets how much a follower stores.',
   breaks({ node, state }, before) {
     if (!before || state.role !== 'leader' || !ledBefore(before.state, state)) return undefined;
-    const [was, is] = [before.state.matchIndex ?? {}, state.matchIndex ?? {}];
+    const was = before.state.matchIndex ?? {};
+    const is = state.matchIndex ?? {};
     if (was === is) return undefined;
     // A node that joins the cluster starts from nothing, even if it was a member before.
     const peer = state.peers.find(
@@ -202,6 +207,7 @@ export const newLeaderKnowsNothing = everyStep({
   },
 });
 
+/** Invariant: no matchIndex carries over from an earlier term (Fig. 2). Only the step that wins an election needs checking. */
 export const matchIndexIsReset = everyStep({
   name: 'matchIndex starts over in each term',
   paper: 'Fig. 2 Volatile state on leaders',
@@ -217,6 +223,7 @@ export const matchIndexIsReset = everyStep({
   },
 });
 
+/** Invariant: a reply to an RPC of an earlier term never raises matchIndex. Either log may have been truncated since then. */
 export const oldRepliesCountForNothing = everyStep({
   name: 'A reply counts only in the term of its request',
   paper: '§5.1, §5.3, Fig. 2 matchIndex',
@@ -227,7 +234,8 @@ export const oldRepliesCountForNothing = everyStep({
     if (!asked || event?.type !== 'AppendEntriesReply' || termOf(asked) >= termOf(before))
       return undefined;
     const follower = received.sender.id;
-    const [was = 0, is = 0] = [before.matchIndex?.[follower], state.matchIndex?.[follower]];
+    const was = before.matchIndex?.[follower] ?? 0;
+    const is = state.matchIndex?.[follower] ?? 0;
     if (is <= was || state.role !== 'leader') return undefined;
     return [
       `${follower} replies to a message of term ${termOf(asked)}`,

@@ -1,5 +1,5 @@
-// The safety properties of the log (Fig. 3), judged against everything that was ever stored,
-// committed or applied. Each looks only at what a step changed, so its cost does not grow with the log.
+// Checks the safety properties of Figure 3 that concern the log, against everything that was ever stored, committed, or applied.
+// They look only at what a step changed, so the cost of a usual step doesn't grow with the log.
 
 import { Log, logOf } from '../node/log.ts';
 import type { Entry } from '../node/log.ts';
@@ -10,6 +10,7 @@ import { ledBefore } from './steps.ts';
 const sayEntry = ({ term, command }: Pick<Entry, 'term' | 'command'>) =>
   `${command} (term ${term})`;
 
+/** Invariant: a leader never truncates its log (Fig. 3). Compaction aside, each step must keep the old log as a prefix. */
 export const leaderAppendOnly = everyStep({
   name: 'Leader Append-Only',
   paper: '§5.3, Fig. 3',
@@ -30,11 +31,12 @@ export const leaderAppendOnly = everyStep({
   },
 });
 
+/** Invariant: an index and a term identify an entry and all entries before it (Fig. 3). */
 export const logMatching = agreement({
   name: 'Log Matching',
   paper: '§5.3, Fig. 3',
   says: 'If two logs have an entry with the same index and term, they are identical up to there.',
-  // By induction it is enough that an index and a term determine the command and the term before it.
+  // It suffices that they determine the command and the previous entry's term: the rest follows by induction on the index.
   shows({ node, state }, before) {
     const log = logOf(state);
     const earlier = before ? logOf(before.state) : Log.empty;
@@ -52,28 +54,33 @@ export const logMatching = agreement({
   },
 });
 
-/** What the leader of a term stores when it is elected, or the last entry that it has committed. */
+/** A claim about the leader of a term: its log when it was elected, or the last entry that it has committed. */
 interface Leadership extends Claim {
   readonly term: number;
-  /** The terms of its entries, beginning after the index up to which its log is discarded. */
+  /** The terms of its entries. Those up to the index `after` are compacted. */
   readonly elected?: { readonly after: number; readonly terms: readonly number[] };
   readonly committed?: { readonly index: number; readonly entryTerm: number };
 }
 
+/**
+ * Invariant: a leader has every entry that was committed in an earlier term (Fig. 3). By Leader Append-Only, it suffices to look
+ * at its log when it is elected. By Log Matching, it suffices to look for the last entry that each earlier leader committed.
+ */
 export const leaderCompleteness = agreement<Leadership>({
   name: 'Leader Completeness',
   paper: '§5.4, Fig. 3',
   says: 'If an entry is committed in a term, the leaders of all later terms have it.',
   shows({ node, state, restarted }, before) {
     const { role, currentTerm: term = 0, commitIndex: index = 0 } = state;
-    // A follower repeats what its leader has committed, so only the word of leaders counts.
+    // A follower only learns of commits from a leader, so the claims of leaders cover them all.
     if (role !== 'leader') return [];
     const log = logOf(state);
     const claims: Leadership[] = [];
     if (!ledBefore(before?.state, state)) {
       const terms = log.entriesFrom(1).map((entry) => entry.term);
       const elected = { after: log.lastIncludedIndex, terms };
-      const [about, says] = [`log of the leader of term ${term}`, `${node} leads term ${term}`];
+      const about = `log of the leader of term ${term}`;
+      const says = `${node} leads term ${term}`;
       claims.push({ about, is: terms.join(' '), says, term, elected });
     }
     const entryTerm = log.termAt(index);
@@ -101,6 +108,7 @@ function lacks({ elected, term }: Leadership, { committed, term: earlier }: Lead
   return elected.terms[committed.index - elected.after - 1] !== committed.entryTerm;
 }
 
+/** Invariant: all nodes apply the same entry at an index (Fig. 3). The first to apply it fixes its command and term for the run. */
 export const stateMachineSafety = agreement({
   name: 'State Machine Safety',
   paper: '§5.4.3, Fig. 3',
@@ -116,7 +124,7 @@ export const stateMachineSafety = agreement({
         claims.push({ about, is: 'none', says }, { about, is: 'some', says });
         continue;
       }
-      // An entry may be discarded in the step that applies it. One that a snapshot brought was applied elsewhere.
+      // An entry may be compacted in the step that applies it. One that arrived in a snapshot was applied on another node.
       const effect = effects.find((each) => each.type === 'apply' && each.index === index);
       const discarded = effect?.type === 'apply' ? effect.command : undefined;
       const command = log.entryAt(index)?.command ?? discarded;
@@ -133,6 +141,7 @@ export const stateMachineSafety = agreement({
   },
 });
 
+/** Invariant: commitIndex stays within the log, and increases monotonically (Fig. 2). It is volatile, so a restart may reset it. */
 export const commitIndexNeverDecreases = everyStep({
   name: 'commitIndex never decreases',
   paper: '§5.3, Fig. 2 commitIndex',
@@ -143,7 +152,6 @@ export const commitIndexNeverDecreases = everyStep({
     const says = `${node} has commitIndex ${commitIndex}`;
     if (commitIndex > lastIndex) return [`${node}'s log ends at index ${lastIndex}`, says];
     const was = before?.state.commitIndex ?? 0;
-    // commitIndex is volatile (Fig. 2), so a node that restarts begins to learn it again.
     if (!before || restarted || commitIndex >= was) return undefined;
     return [{ step: before.step, says: `${node} has commitIndex ${was}` }, says];
   },

@@ -1,4 +1,4 @@
-// What a node owes the others when the cluster changes its members.
+// Checks membership changes (§6, thesis §4), during which two disjoint quorums must never be able to decide independently.
 
 import type { Configuration } from '../node/log.ts';
 import type { NodeId, NodeState, Snapshot } from '../node/contract.ts';
@@ -10,7 +10,7 @@ import { everyStep, ifCompleted } from './property.ts';
 import { follows, isEnough, isMajority, isSame, sayVoters, tooFew } from './quorums.ts';
 import { ledBefore, Successors, termOf } from './steps.ts';
 
-/** The latest configuration in a log up to an index, or else that of the snapshot; and where. */
+/** The latest configuration in a log up to an index, or else the snapshot's, with its index. */
 function latest(log: Log, snapshot: Snapshot | null | undefined, upTo = log.lastIndex) {
   for (let index = upTo; index > log.lastIncludedIndex; index--) {
     const configuration = log.entryAt(index)?.configuration;
@@ -19,6 +19,7 @@ function latest(log: Log, snapshot: Snapshot | null | undefined, upTo = log.last
   return { index: log.lastIncludedIndex, configuration: snapshot?.configuration };
 }
 
+/** Invariant: a node uses the latest configuration in its log (§6). So it falls back to an earlier one if that entry is truncated. */
 export const configurationIsLatest = everyStep({
   name: 'The latest configuration is in force',
   paper: '§6, thesis §4.1',
@@ -44,7 +45,7 @@ export const configurationIsLatest = everyStep({
   },
 });
 
-/** Judges each configuration that a leader appends to its log: says what is wrong with it. */
+/** Calls `judge` for each configuration entry that a leader appends. It returns what is wrong with the entry, if anything. */
 const configurationsAppended =
   (
     judge: (
@@ -70,6 +71,10 @@ const configurationsAppended =
     return undefined;
   };
 
+/**
+ * Invariant: a leader begins a change only after the last one is committed (thesis §4.1). Quorums two changes apart may be
+ * disjoint.
+ */
 export const oneChangeAtATime = everyStep({
   name: 'One change at a time',
   paper: '§6, thesis §4.1; the correction of 2015',
@@ -79,13 +84,14 @@ export const oneChangeAtATime = everyStep({
     const committed = Math.min(commitIndex, index - 1);
     const before = latest(log, snapshot, index - 1);
     if (before.index > committed) return `${id} does not know that ${before.index} is committed`;
-    // Two joint configurations overlap, even if two leaders append them at the same time.
+    // Joint consensus needs no entry of the leader's term: two rival joint configurations both need a majority of the old voters.
     const isJoint = next.length > 1 || (before.configuration?.length ?? 0) > 1;
     if (isJoint || log.termAt(committed) === currentTerm) return undefined;
     return `${id} knows no committed entry of term ${currentTerm}`;
   }),
 });
 
+/** Invariant: the quorums of consecutive configurations intersect (§6, thesis §4.1), so they can't decide independently. */
 export const changesOverlap = everyStep({
   name: 'Old and new voters overlap',
   paper: '§6, thesis §4.1, §4.3, Fig. 4.2, Fig. 4.3',
@@ -110,9 +116,9 @@ export const leaderStaysUntilRemoved = everyStep({
       const stepsDown = state.role !== 'leader' && ledBefore(before?.state, state);
       if (!configuration || !stepsDown || !event || event.type === 'ElectionTimeout')
         return undefined;
-      // A leader that hears too few voters may notice that by any of its timers (thesis §6.2).
-      const isDeaf = !isMajority(configuration, new Set([...lately, ...earlier]));
-      if (isDeaf && event.type.endsWith('Timeout')) return undefined;
+      // A leader that has lost its quorum may step down (CheckQuorum, thesis §6.2), on any of its timers.
+      const lacksQuorum = !isMajority(configuration, new Set([...lately, ...earlier]));
+      if (lacksQuorum && event.type.endsWith('Timeout')) return undefined;
       const found = latest(logOf(state), state.snapshot);
       // A leader that is a voter may step down at any time.
       if (configuration.flat().includes(node) || found.index <= commitIndex) return undefined;
@@ -124,7 +130,7 @@ export const leaderStaysUntilRemoved = everyStep({
   },
 });
 
-/** Enough for a leader to hand over first (thesis §4.2.2). */
+/** A grace period, long enough for a leadership transfer (thesis §4.2.2). */
 const heartbeatsToLeave = 12;
 
 export const removedLeaderLeaves = everyStep({
@@ -149,6 +155,7 @@ export const removedLeaderLeaves = everyStep({
   },
 });
 
+/** Invariant: a snapshot holds the configuration as of its last index (§7). A later one may still be truncated from the log. */
 export const snapshotHoldsMembers = everyStep({
   name: 'A snapshot holds the members of the cluster',
   paper: '§7, thesis §5.1',
@@ -225,8 +232,8 @@ export const leaderIsLeftInPeace = everyStep({
       const { node, state, event, received } = now;
       const was = before?.state;
       if (!received || event?.type !== 'RequestVote') return undefined;
-      const isLed = was?.role === 'leader' || was?.hearsLeader === true;
-      if (!isLed || was.currentTerm === state.currentTerm) return undefined;
+      const hasLeader = was?.role === 'leader' || was?.hearsLeader === true;
+      if (!hasLeader || was.currentTerm === state.currentTerm) return undefined;
       if (successors.has(received.sender.id, termOf(received.sender) - 1)) return undefined;
       const does = was.role === 'leader' ? 'leads' : 'hears from the leader of';
       return [
@@ -237,6 +244,7 @@ export const leaderIsLeftInPeace = everyStep({
   },
 });
 
+/** Invariant: a commit needs a quorum, which in joint consensus is a majority of each group (§6). This counts by matchIndex. */
 export const everyGroupCommits = everyStep({
   name: 'Every group of voters commits',
   paper: '§6, thesis §4.1, §4.3',
@@ -246,7 +254,7 @@ export const everyGroupCommits = everyStep({
     const { role, commitIndex = 0, matchIndex } = state;
     if (role !== 'leader' || !matchIndex || commitIndex <= (before?.state.commitIndex ?? 0))
       return undefined;
-    // A list does not say whose index is whose.
+    // If matchIndex is an array, we can't tell which node each element belongs to.
     if (Array.isArray(matchIndex)) return undefined;
     const indexes = Object.entries({ ...before?.state.matchIndex, ...matchIndex });
     // A leader may count a reply and forget its sender in the same step. Then nothing shows how much that one stores.
@@ -254,7 +262,7 @@ export const everyGroupCommits = everyStep({
     if (event && isMessage(event) && !(event.from in matchIndex))
       indexes.push([event.from, Infinity]);
     const stored = (index: number) => `the entry at ${index}, as far as ${node} knows`;
-    const storersOf = (index: number) =>
+    const replicasOf = (index: number) =>
       new Set([
         ...indexes.flatMap(([id, upTo]) => (upTo >= index ? [id] : [])),
         ...(logOf(state).lastIndex >= index ? [node] : []),
@@ -263,11 +271,11 @@ export const everyGroupCommits = everyStep({
     const { configuration: was = [], commitIndex: known = 0, snapshot } = before.state;
     // The step that commits a joint configuration may also end it, but both groups have to store it first.
     const joint = was.length > 1 ? latest(logOf(before.state), snapshot).index : 0;
-    if (known < joint && joint <= commitIndex && !isMajority(was, storersOf(joint)))
-      return tooFew(storersOf(joint), before.state, stored(joint), `commits up to ${commitIndex}`);
-    const storers = storersOf(commitIndex);
-    return isEnough(storers, now, before)
+    if (known < joint && joint <= commitIndex && !isMajority(was, replicasOf(joint)))
+      return tooFew(replicasOf(joint), before.state, stored(joint), `commits up to ${commitIndex}`);
+    const replicas = replicasOf(commitIndex);
+    return isEnough(replicas, now, before)
       ? undefined
-      : tooFew(storers, state, stored(commitIndex), `commits up to ${commitIndex}`);
+      : tooFew(replicas, state, stored(commitIndex), `commits up to ${commitIndex}`);
   },
 });

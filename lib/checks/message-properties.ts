@@ -1,4 +1,5 @@
-// What a node does with the messages of an election, and when its election timer runs out.
+// Checks how a node handles RequestVote, AppendEntries, and election timeouts: whom it votes for, and which RPCs it rejects as
+// stale.
 
 import type { NodeId } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
@@ -17,6 +18,7 @@ import {
   termOf,
 } from './steps.ts';
 
+/** Invariant: the election restriction (§5.4.1), on which Leader Completeness rests. It is checked against the candidate's real log. */
 export const votesGoToGoodLogs = everyStep({
   name: 'Only an up-to-date candidate gets a vote',
   paper: '§5.4.1, Fig. 2 RequestVote 2',
@@ -99,17 +101,19 @@ export const votesAreNotRefused = everyStep({
   },
 });
 
+/** Invariant: an RPC from a stale term never changes a log (§5.1), so a deposed leader can't undo the work of a newer one. */
 export const staleEntriesAreRejected = everyStep({
   name: 'Entries from an older term are rejected',
   paper: '§5.1, §5.4.3, Fig. 2 AppendEntries 1',
   says: 'A leader whose term is over cannot change the log of a node that knows a newer term.',
   needsHistory: true,
   breaks: ifCompleted(({ event, received, state }, before) => {
-    // A leader appends by itself, with any event.
+    // A leader may append entries of its own while it handles any event.
     if (!received || event?.type !== 'AppendEntries' || state.role === 'leader') return undefined;
     const { sender } = received;
     if (termOf(sender) >= termOf(before)) return undefined;
-    const [log, old] = [logOf(state), logOf(before)];
+    const log = logOf(state);
+    const old = logOf(before);
     const index = log.firstDifference(old);
     if (index > Math.max(log.lastIndex, old.lastIndex)) return undefined;
     return [
@@ -125,14 +129,15 @@ export const staleLeadersChangeNothing = everyStep({
   says: 'A node rejects entries and heartbeats if their term is older than its own.',
   needsHistory: true,
   breaks: ifCompleted(({ event, received, effects, state }, before) => {
-    const isLeaders = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
-    if (!received || !isLeaders) return undefined;
+    const isLeaderRpc = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
+    if (!received || !isLeaderRpc) return undefined;
     const term = termOf(received.sender);
     if (term >= termOf(before)) return undefined;
-    const [log, old] = [logOf(state), logOf(before)];
-    const isOther = log.firstDifference(old) <= Math.max(log.lastIndex, old.lastIndex);
-    // A leader appends and commits by itself, with any event.
-    const obeys = before.role !== 'leader' && (isOther || state.commitIndex !== before.commitIndex);
+    const log = logOf(state);
+    const old = logOf(before);
+    const differs = log.firstDifference(old) <= Math.max(log.lastIndex, old.lastIndex);
+    // A leader may append and commit on its own while it handles any event.
+    const obeys = before.role !== 'leader' && (differs || state.commitIndex !== before.commitIndex);
     const changed = state.role !== before.role || obeys;
     if (!changed && !resetsElectionTimer(effects)) return undefined;
     const what = changed ? 'obeys' : 'restarts its election timer for';
@@ -167,18 +172,18 @@ export const timeoutsStartElections = everyStep({
   paper: '§5.2, Fig. 2 Followers 2, Candidates 1 and 4',
   says: 'A node whose election timer runs out asks all others for votes, in a new term, or for pre-votes.',
   breaks: ifCompleted(({ event, effects = [], state }, before) => {
-    // With a configuration (chapter 11), a node may have no vote, or not ask everybody.
+    // With a configuration (chapter 11), a node may not be a voter, or may ask only the voters.
     if (event?.type !== 'ElectionTimeout' || before.role === 'leader' || before.configuration)
       return undefined;
     const requests = messagesIn(effects).filter(
       (message) => message.type === 'RequestVote' || isPreVote(message),
     );
     const fact = `the election timer of ${before.id} runs out in term ${termOf(before)}`;
-    const isPre = requests.some(isPreVote) || state.role === 'pre-candidate';
+    const inPreVote = requests.some(isPreVote) || state.role === 'pre-candidate';
     const asked = new Set(requests.map(({ to }) => to)).size;
     if (asked < before.peers.length)
       return [fact, `${before.id} asks ${asked} of ${before.peers.length} other nodes`];
-    if (!isPre && termOf(state) !== termOf(before) + 1)
+    if (!inPreVote && termOf(state) !== termOf(before) + 1)
       return [fact, `${before.id} stands for election in term ${termOf(state)}`];
     return resetsElectionTimer(effects)
       ? undefined

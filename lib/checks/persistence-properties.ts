@@ -1,4 +1,5 @@
-// What each node owes its disk: it promises nothing that a crash could undo, and it restarts from what is on its disk.
+// Checks durability: what a node promises is on stable storage first, a crash between two writes is safe, and a restart recovers
+// it all.
 
 import type { Message, NodeId, NodeState, Saved, Write } from '../node/contract.ts';
 import { isReply } from '../node/contract.ts';
@@ -11,6 +12,10 @@ import { everyStep } from './property.ts';
 import { groupsOf, meetsMajorities, sayShare } from './quorums.ts';
 import { field, isPreVote, termOf } from './steps.ts';
 
+/**
+ * Invariant: the term, vote, and entries that a message vouches for are durable before it is sent (Fig. 2), so no crash undoes
+ * them.
+ */
 export const writtenBeforeSaid = everyStep({
   name: 'Nothing is promised before it is written',
   paper: '§5, Fig. 2 Persistent state',
@@ -38,7 +43,7 @@ export const ownVoteIsWrittenFirst = everyStep({
   ),
 });
 
-/** A refusal and a pre-vote bind nobody, and a candidacy ends with a crash. */
+/** Rejections and pre-votes promise nothing. Neither does a candidate's request, because a crash ends its candidacy. */
 const promisesNothing = (message: Message, { role }: NodeState): boolean =>
   role.endsWith('candidate') && !isReply(message)
     ? true
@@ -50,7 +55,7 @@ const promisesNothing = (message: Message, { role }: NodeState): boolean =>
 const missingTerm = (message: Message, { currentTerm = 0 }: Saved): string | undefined =>
   (startedTermOf(message) ?? 0) > currentTerm ? `term ${currentTerm}` : undefined;
 
-/** What is on disk instead of what a message of this node relies on. */
+/** Describes what the disk holds instead of the state that a message relies on. Undefined if that state is durable. */
 function missing(message: Message, memory: NodeState, saved: Saved): string | undefined {
   const { currentTerm = 0, votedFor = null } = saved;
   const term = missingTerm(message, saved);
@@ -61,16 +66,18 @@ function missing(message: Message, memory: NodeState, saved: Saved): string | un
   if (votes && votedFor !== (isOwn ? from : to)) {
     return `a vote for ${votedFor ?? 'nobody'} in term ${currentTerm}`;
   }
-  const isStored =
+  const acknowledges =
     (type === 'AppendEntriesReply' && field(message, 'success') === true) ||
     type === 'InstallSnapshotReply';
-  if (!isStored) return undefined;
-  const [inMemory, onDisk] = [logOf(memory), logOf(saved)];
-  // Two logs of one node that end with the same entry are the same.
+  if (!acknowledges) return undefined;
+  const inMemory = logOf(memory);
+  const onDisk = logOf(saved);
+  // By Log Matching, two logs that end with the same index and term are the same.
   const isSame = inMemory.lastIndex === onDisk.lastIndex && inMemory.lastTerm === onDisk.lastTerm;
   return isSame ? undefined : `a log that ends at ${onDisk.lastIndex} with term ${onDisk.lastTerm}`;
 }
 
+/** Invariant: every quorum has a node on which a committed entry is durable (thesis §3.8). Only synced writes count. */
 export const committedIsOnDisk = everyStep({
   name: 'A committed entry is on disk',
   paper: '§5.3, thesis §3.8, §10.2.1',
@@ -96,6 +103,7 @@ export const committedIsOnDisk = everyStep({
   },
 });
 
+/** Invariant: a restart recovers the persistent state of Figure 2. Writing it is useless unless the node reads it back. */
 export const startsFromDisk = everyStep({
   name: 'A node restarts from its disk',
   paper: '§5.2, Fig. 2 Persistent state, thesis §3.8',
@@ -113,7 +121,8 @@ export const startsFromDisk = everyStep({
       const vote = state.votedFor ?? 'nobody';
       return [`${holds} a vote for ${votedFor}`, `${node} restarts with a vote for ${vote}`];
     }
-    const [log, saved] = [logOf(state), logOf(synced)];
+    const log = logOf(state);
+    const saved = logOf(synced);
     const isSame = log.lastIndex === saved.lastIndex && log.firstDifference(saved) > log.lastIndex;
     // A node may have crashed after it wrote a snapshot, and before it discarded the log that this replaces.
     const isReplaced =
@@ -139,7 +148,7 @@ export const restartsAsFollower = everyStep({
     restarted && role !== 'follower' ? [`${node} restarts`, `${node} is ${role}`] : undefined,
 });
 
-/** The writes of a step that wait for the disk, and what a crash right after each of them would leave there. */
+/** A step's synced writes, each with what a crash right after it would leave. So one run checks all these crash points. */
 function* writesIn({
   effects = [],
   diskBefore,
@@ -152,6 +161,7 @@ function* writesIn({
   }
 }
 
+/** Invariant: an entry that a step keeps is durable throughout that step. The node may already have acknowledged it. */
 export const entriesStayOnDisk = everyStep({
   name: 'An entry stays on disk',
   paper: '§5.3, Fig. 2 Persistent state',
@@ -174,6 +184,7 @@ export const entriesStayOnDisk = everyStep({
   },
 });
 
+/** Invariant: a vote stays durable as long as its term is the one on disk. Otherwise, a crash lets the node vote twice in a term. */
 export const voteStaysOnDisk = everyStep({
   name: 'A vote stays on disk',
   paper: '§5.2, Fig. 2 Persistent state',
@@ -194,6 +205,7 @@ export const voteStaysOnDisk = everyStep({
   },
 });
 
+/** Invariant: a durable commitIndex covers only durable entries. Otherwise, a restarted node could apply stale ones. */
 export const commitIndexNeedsEntries = everyStep({
   name: 'commitIndex is not ahead of the disk',
   paper: '§5.3, Fig. 2 Persistent state',
@@ -213,6 +225,7 @@ export const commitIndexNeedsEntries = everyStep({
   },
 });
 
+/** Invariant: terms never decrease along the log on disk. A write can break that by overwriting entries without truncating the rest. */
 export const logOnDiskIsInOrder = everyStep({
   name: 'The log on disk is in order',
   paper: '§5.3, Fig. 2 Persistent state',
@@ -222,7 +235,8 @@ export const logOnDiskIsInOrder = everyStep({
       const { from = 0, entries = [] } = fields.log ?? {};
       const log = logOf(disk);
       const last = from + entries.length - 1;
-      const [term = 0, next = term] = [log.termAt(last), log.termAt(last + 1)];
+      const term = log.termAt(last) ?? 0;
+      const next = log.termAt(last + 1) ?? term;
       if (entries.length === 0 || next >= term) continue;
       return [
         `${now.node} writes an entry of term ${term} at ${last}`,

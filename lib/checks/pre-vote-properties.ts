@@ -1,4 +1,4 @@
-// What a node may do when it asks for a pre-vote, or is asked for one.
+// Checks PreVote (thesis §9.6), which keeps a node that can't win from disrupting a leader. It serves availability, not safety.
 
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
@@ -50,21 +50,21 @@ export const preVotesAreHonest = everyStep({
     const successors = new Successors();
     const judge = ifCompleted(({ event, received, effects, state, contact }, before) => {
       if (!received || !event || !isPreVote(event)) return undefined;
-      const said = answerTo(effects, `${event.type}Reply`);
+      const granted = answerTo(effects, `${event.type}Reply`);
       const { sender } = received;
-      // The election after such a yes is in no newer term than this node's, so it deposes nobody. `stalePreVotesAreRefused` notes it.
+      // Granting a stale pre-vote deposes nobody, since that election is in no newer term. `stalePreVotesAreRefused` reports it.
       if (termOf(sender) < termOf(before)) return undefined;
-      const says = `${before.id} says ${said ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
+      const says = `${before.id} says ${granted ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
       const isOver = termOf(state) > termOf(before) || successors.has(sender.id, termOf(sender));
-      if (said && !isOver && (contact?.follows || before.role === 'leader')) {
+      if (granted && !isOver && (contact?.follows || before.role === 'leader')) {
         const leader = before.role === 'leader' ? 'leads' : 'hears from the leader of';
         return [`${before.id} ${leader} term ${termOf(before)}`, says];
       }
-      if (said === undefined) return undefined;
+      if (granted === undefined) return undefined;
       if (!isUpToDate(sender, before))
-        return said ? [`${sayLog(sender)}, and ${sayLog(before)}`, says] : undefined;
+        return granted ? [`${sayLog(sender)}, and ${sayLog(before)}`, says] : undefined;
       const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
-      if (said || isBusy) return undefined;
+      if (granted || isBusy) return undefined;
       return [`${before.id} hears from no leader and could vote for ${sender.id}`, says];
     });
     return (now, before) => {
@@ -121,36 +121,36 @@ export const electionsNeedPreVotes = everyStep({
   says: 'A node starts an election only after a quorum has granted it a pre-vote in this term.',
   needsHistory: true,
   watch() {
-    /** For each node that is asking for pre-votes: who has said yes. */
-    const said = new Map<NodeId, Set<NodeId>>();
-    /** A node without PreVote misses the goal about it. That is not charged again here. */
-    let isUsed = false;
+    /** For each node that is asking for pre-votes: who has granted one. */
+    const grants = new Map<NodeId, Set<NodeId>>();
+    /** A node without PreVote already misses that goal, so it is not penalized again here. */
+    let usesPreVote = false;
     return ifCompleted(({ node, event, received, state, effects }, before) => {
-      isUsed ||= messagesIn(effects).some(isPreVote);
+      usesPreVote ||= messagesIn(effects).some(isPreVote);
       const term = termOf(before);
       // A node that follows a leader has given up.
       const hears =
         isFromLeader({ event, received }) && received && termOf(received.sender) >= term;
-      if (hears && state.role === 'follower') said.delete(node);
+      if (hears && state.role === 'follower') grants.delete(node);
       // A successor may ask for pre-votes, too.
       const asks = event?.type === 'TimeoutNow' && messagesIn(effects).some(isPreVote);
-      if (asks || event?.type === 'ElectionTimeout') said.set(node, new Set([node]));
-      const isYes =
+      if (asks || event?.type === 'ElectionTimeout') grants.set(node, new Set([node]));
+      const isGrant =
         event !== undefined &&
         isMessage(event) &&
         isReply(event) &&
         (event.type.endsWith('PreVoteReply') || isPreVote(event)) &&
         field(event, 'voteGranted') === true;
       const asked = received?.asked;
-      const yes = said.get(node) ?? new Set();
-      if (isYes && said.has(node) && asked && termOf(asked) === term) yes.add(event.from);
-      // A leader may ask a node to start an election at once (thesis §3.10).
-      const isOwnIdea = isYes || event?.type === 'ElectionTimeout';
-      if (!isOwnIdea || state.role !== 'candidate' || termOf(state) === term) return undefined;
+      const voters = grants.get(node) ?? new Set();
+      if (isGrant && grants.has(node) && asked && termOf(asked) === term) voters.add(event.from);
+      // An election that TimeoutNow starts (thesis §3.10) needs no pre-votes.
+      const needsPreVotes = isGrant || event?.type === 'ElectionTimeout';
+      if (!needsPreVotes || state.role !== 'candidate' || termOf(state) === term) return undefined;
       const groups = groupsOf(state);
-      if (!isUsed || isMajority(groups, yes)) return undefined;
+      if (!usesPreVote || isMajority(groups, voters)) return undefined;
       return [
-        `${sayShare(groups, 'nodes', yes)} said yes to ${node} in term ${term}`,
+        `${sayShare(groups, 'nodes', voters)} said yes to ${node} in term ${term}`,
         `${node} stands for election`,
       ];
     });
@@ -158,8 +158,8 @@ export const electionsNeedPreVotes = everyStep({
 });
 
 /**
- * Without pre-votes, a node may also ignore such a message, because the next election removes its sender. With them, a node in a
- * newer term could wait forever: it does not follow the leader or vote for the candidate, and the others refuse its pre-votes.
+ * Liveness. Without PreVote, a node may ignore a stale leader, because its own next election deposes that leader. With PreVote,
+ * it could be stuck in its newer term forever: it doesn't follow the leader, and the others refuse its pre-votes.
  */
 export const newerTermIsTold = everyStep({
   name: 'A node in an older term is told the newer one',

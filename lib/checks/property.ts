@@ -1,13 +1,14 @@
-// A safety property: something that must hold after every step of a run, judged against all that happened before.
+// Defines a property: a condition that is checked after every step of a run, given all earlier steps. Most state a safety
+// invariant, or a rule of the paper. Liveness itself is tested in lib/trials, as goals with deadlines.
 //
 // There are two ways to write one:
-// - `everyStep` judges each step as it comes. An exhaustive search starts it anew for each step of a node, so there it
+// - `everyStep` checks each step as it comes. An exhaustive search restarts it for each step of a node, so there it
 //   knows nothing of the rest of the run.
 // - `agreement` lists what each step claims, and no two claims may contradict each other. An exhaustive search remembers claims,
 //   so this is the way for a property that it must check across nodes or across a whole run.
 //
 // A property sees only steps that happened, and has no way to ask a node what it would do. If a mistake shows only in a rare
-// situation, a short run in lib/trials brings that about.
+// situation, a short run in lib/trials sets that situation up.
 
 import type { Effect, NodeEvent, NodeId, NodeState, TimerName } from '../node/contract.ts';
 import type { Disk } from '../node/disk.ts';
@@ -19,15 +20,15 @@ export interface NodeStep {
   readonly node: NodeId;
   /** The state of the node after the step. */
   readonly state: NodeState;
-  /** What the node handled; absent when it crashed during the step. */
+  /** The event that the node handled. Absent if it crashed during the step. */
   readonly event?: NodeEvent | undefined;
-  /** If the node handled a message whose sending was seen: what its sender knew. */
+  /** If the node handled a message that was sent during the run: the sender's state at that time. */
   readonly received?: Sent | undefined;
-  /** What the node knew about leaders before the step. */
+  /** Whether the node had recently heard from a leader, before the step. */
   readonly contact?: Contact | undefined;
-  /** What the node was handling when it crashed. */
+  /** The event that the node was handling when it crashed. */
   readonly interrupted?: NodeEvent | undefined;
-  /** What it did besides. If it crashed during the step, it did this before, so judge it by `lost ?? state`. */
+  /** If it crashed during the step, only the effects before the crash. Check them against `lost ?? state`. */
   readonly effects?: readonly Effect[] | undefined;
   /** The state that the node would have reached if it had not crashed during the step. */
   readonly lost?: NodeState | undefined;
@@ -40,10 +41,10 @@ export interface NodeStep {
   readonly isRunning?: ((timer: TimerName) => boolean) | undefined;
 }
 
-/** What the sender of a message knew, right after the step in which it sent the message. */
+/** Where a message came from: its sender's state right after the step that sent it. */
 export interface Sent {
   readonly sender: NodeState;
-  /** If the message is a reply, what the sender of the request knew when it asked. */
+  /** If the message is an RPC reply: the requester's state when it sent the request. */
   readonly asked?: NodeState;
   /** What the sender handled in that step, and its state before it. */
   readonly handled?: NodeEvent | undefined;
@@ -82,7 +83,7 @@ export interface Property {
   readonly says: string;
   /** Starts watching a run. */
   watch(): Watch;
-  /** True if it looks at `received` or `contact`. To remember every message takes time and memory. */
+  /** True if it reads `received` or `contact`. Tracking every message costs time and memory, so that is opt-in. */
   readonly needsHistory?: true;
   /**
    * What an exhaustive search must remember of earlier steps. Without it, the search judges each step only together with
@@ -97,7 +98,7 @@ export interface Claim {
   readonly about: string;
   /** `A` */
   readonly is: string;
-  /** The same for a person: `A leads term 2`. */
+  /** The claim as a sentence: `A leads term 2`. */
   readonly says: string;
 }
 
@@ -108,7 +109,7 @@ interface Conflict<F extends Claim = Claim> {
   readonly later?: string;
 }
 
-/** A property as claims that must not contradict each other. */
+/** An invariant over a whole run, stated as claims that must not contradict each other. */
 interface Memory<F extends Claim = Claim> {
   shows(now: NodeStep, before: NodeStep | undefined): readonly F[];
   /**
@@ -116,16 +117,13 @@ interface Memory<F extends Claim = Claim> {
    * subject contradict each other unless they say the same.
    */
   contradicted?(known: readonly F[], claim: F): Conflict<F> | undefined;
-  /**
-   * For claims that the state of a node shows until the node forgets them: whether they no longer matter then. A
-   * search needs to remember only the others, which saves most of its states.
-   */
+  /** True if the claims that this step erases from the node's state no longer matter. A search then drops them, saving most states. */
   forgets?(now: NodeStep, before: NodeStep): boolean;
 }
 
 type About = Pick<Property, 'name' | 'paper' | 'says'>;
 
-/** The property that everything shown about a subject agrees. */
+/** Makes a property that holds as long as no two claims of a run contradict each other. */
 export function agreement<F extends Claim>(definition: About & Memory<F>): Property {
   const { name, paper, says } = definition;
   return { name, paper, says, remembers: definition, watch: () => watchClaims(definition) };
@@ -133,7 +131,7 @@ export function agreement<F extends Claim>(definition: About & Memory<F>): Prope
 
 function watchClaims<F extends Claim>({ shows, contradicted }: Memory<F>): Watch {
   const known = new Map<string, { readonly step: number; readonly claim: F }>();
-  /** All that is known, listed only once between changes. */
+  /** The claims in `known`, cached until it changes. */
   let claims: readonly F[] | undefined;
   const conflict = (claim: F): Conflict<F> | undefined => {
     if (contradicted) {
@@ -159,12 +157,12 @@ function watchClaims<F extends Claim>({ shows, contradicted }: Memory<F>): Watch
   };
 }
 
-/** `breaks` judges a step. If that takes more than the previous step of the node, `watch` makes a new judge for each run. */
+/** `breaks` is stateless. A check that needs more than the node's previous step has `watch` make a closure for each run. */
 type Judging =
   | { readonly breaks: Watch; readonly watch?: never }
   | { readonly watch: () => Watch; readonly breaks?: never };
 
-/** The property that no step breaks. */
+/** Makes a property from a function that checks one step at a time. */
 export const everyStep = ({
   breaks,
   watch,
@@ -174,10 +172,7 @@ export const everyStep = ({
   watch: breaks ? () => breaks : watch,
 });
 
-/**
- * Judges only the steps in which a node has handled an event to the end or has restarted: neither the start of a run nor a crash.
- * So there always is a state before the step.
- */
+/** Checks only completed steps and restarts, not the start of a run or a crash, so there is always a previous state. */
 export const ifCompleted =
   (judge: (now: NodeStep, before: NodeState) => Contradiction | undefined): Watch =>
   (now, before) =>

@@ -1,30 +1,30 @@
-// What a majority is, for the checks: of every group of voters where the configuration is known, else of all nodes.
+// Quorum arithmetic for the checks. A quorum is a majority of the voters; during joint consensus, of each of the two groups.
 
 import type { Configuration } from '../node/log.ts';
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { list } from '../trace/words.ts';
 import type { Contradiction, NodeStep } from './property.ts';
 
-/** The groups of voters of a node that knows a configuration; else all nodes are one group. */
+/** The groups of voters in a node's configuration. Without a configuration, all nodes are one group. */
 export const groupsOf = ({ id, peers, configuration }: NodeState): Configuration =>
   configuration ?? [[id, ...peers]];
 
-const isIn = (group: readonly NodeId[], nodes: ReadonlySet<NodeId>) =>
+const count = (group: readonly NodeId[], nodes: ReadonlySet<NodeId>) =>
   group.filter((voter) => nodes.has(voter)).length;
 
-/** True when the nodes are more than half of every group. */
+/** True if the nodes are a quorum: more than half of every group. */
 export const isMajority = (groups: Configuration, nodes: ReadonlySet<NodeId>): boolean =>
-  groups.every((group) => 2 * isIn(group, nodes) > group.length);
+  groups.every((group) => 2 * count(group, nodes) > group.length);
 
-/** True when no majority of any group is without one of the nodes: of an even number, half are enough. */
+/** True if the nodes intersect every majority of each group. In a group of even size, half are enough for that. */
 export const meetsMajorities = (groups: Configuration, nodes: ReadonlySet<NodeId>): boolean =>
-  groups.every((group) => 2 * isIn(group, nodes) >= group.length);
+  groups.every((group) => 2 * count(group, nodes) >= group.length);
 
 /** `of 3 nodes, 1`; `of 3 nodes, 1 and of 5, 2` while two groups have a say. */
 export const sayShare = (groups: Configuration, what: string, nodes: ReadonlySet<NodeId>): string =>
   groups
     .map(
-      (group, place) => `of ${group.length}${place > 0 ? '' : ` ${what}`}, ${isIn(group, nodes)}`,
+      (group, place) => `of ${group.length}${place > 0 ? '' : ` ${what}`}, ${count(group, nodes)}`,
     )
     .join(' and ');
 
@@ -36,16 +36,21 @@ export const isSame = (one: Configuration, other: Configuration): boolean =>
   one.length === other.length &&
   one.every((group, place) => group.toSorted().join() === other[place]?.toSorted().join());
 
-/** True when a majority of one and a majority of the other always share a node. */
+/**
+ * True if `next` may directly follow `before`: it enters or leaves joint consensus, or adds or removes at most one voter. In each
+ * case, every old quorum intersects every new one (§6, thesis §4.1).
+ */
 export function follows(before: Configuration, next: Configuration): boolean {
   if (before.length > 1) return isSame(before.slice(-1), next);
   if (next.length > 1) return isSame(before, next.slice(0, 1));
-  const [was, is] = [before.flat(), next.flat()];
-  const isOnlyIn = (one: readonly string[]) => (id: string) => !one.includes(id);
-  return [...was.filter(isOnlyIn(is)), ...is.filter(isOnlyIn(was))].length <= 1;
+  const oldVoters = before.flat();
+  const newVoters = next.flat();
+  const removed = oldVoters.filter((id) => !newVoters.includes(id));
+  const added = newVoters.filter((id) => !oldVoters.includes(id));
+  return removed.length + added.length <= 1;
 }
 
-/** A majority by the configuration before or after a step, because the node may have counted before it changed it. */
+/** True for a quorum of the configuration before or after the step, since a node may count first and then change it. */
 export const isEnough = (
   nodes: ReadonlySet<NodeId>,
   { state }: NodeStep,

@@ -1,4 +1,4 @@
-// What a leader must have heard before it answers a read without the log.
+// Checks reads that bypass the log (ReadIndex and leases): a leader must confirm that it still leads before it answers one.
 
 import type { NodeId } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
@@ -8,19 +8,23 @@ import { nameOf, requestIn } from './linearizability/operation.ts';
 import { everyStep } from './property.ts';
 import { groupsOf, isEnough, tooFew } from './quorums.ts';
 
+/**
+ * Invariant: a ReadIndex read waits until a quorum has replied to a message sent after it arrived (thesis §6.4). That shows that
+ * no newer leader existed when it arrived. The check tracks causality, so it works however a node numbers its heartbeats.
+ */
 export const readsAreConfirmed = everyStep({
   name: 'A majority confirms a read',
   paper: '§8, thesis §6.4',
   says: 'A leader answers a read without the log or a lease only when a quorum has replied to something that it sent after the read arrived. During joint consensus, that is a majority of each group. Only a leader has a lease.',
   watch() {
-    /** For each message: when it was sent, and the latest message that its sender had got from its receiver by then. */
+    /** For each message: the step that sent it, and the step that sent the latest message that its sender had from its receiver. */
     const sent = new WeakMap<object, readonly [step: number, heard: number]>();
-    /** By receiver and sender: when the latest message that has arrived was sent, and which one it may reply to. */
+    /** By receiver and sender: the highest of each of those two steps among the messages that have arrived. */
     const heard = new Map<string, number>();
     const replied = new Map<string, number>();
     const raise = (steps: Map<string, number>, key: string, step: number) =>
       steps.set(key, Math.max(steps.get(key) ?? 0, step));
-    /** When a node was asked for a read, until enough voters have replied. */
+    /** The reads that still wait for a quorum, and the step at which each arrived. */
     const reads = new Map<string, { readonly node: NodeId; readonly since: number }>();
     const confirmed = new Set<string>();
     const logged = loggedCommands();
@@ -45,7 +49,7 @@ export const readsAreConfirmed = everyStep({
       for (const [name, { node: asker, since }] of reads) {
         if (asker !== node) continue;
         const nodes = confirming(since);
-        // A follower may ask its leader for the index to wait for (thesis §6.4).
+        // A follower may ask its leader for the read index (thesis §6.4), so it needs only one reply.
         if (before?.state.role === 'leader' ? !isEnough(nodes, now, before) : nodes.size < 2)
           continue;
         reads.delete(name);

@@ -1,4 +1,4 @@
-// What a leader makes of the replies of a follower, above all of late rejections.
+// Checks how a leader handles AppendEntries replies, above all stale rejections. What is at stake is liveness, not safety.
 
 import { sameContent } from '../node/canonical.ts';
 import type { NodeEvent, NodeState } from '../node/contract.ts';
@@ -8,7 +8,7 @@ import { messagesIn } from './effects.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { field, ledBefore, termOf } from './steps.ts';
 
-/** A node that counts its messages is never in the same state twice. This many round trips in vain stand for "forever". */
+/** A heuristic for livelock, since a node that counts its messages never repeats a state: this many round trips without progress. */
 const endlessRoundTrips = 30;
 
 /** An AppendEntries that a leader sent in answer to a reply. */
@@ -16,7 +16,7 @@ interface FollowUp {
   readonly step: number;
   /** The follower when it sent that reply. */
   readonly follower: NodeState;
-  /** How many round trips in a row have achieved nothing, and the step before the first of them. */
+  /** How many round trips in a row have made no progress, and the step before the first of them. */
   readonly inVain: number;
   readonly since: number;
 }
@@ -35,7 +35,7 @@ export const exchangesEnd = everyStep({
     const answers = new WeakMap<NodeEvent, FollowUp>();
     return ifCompleted(({ step, node, state, event, received, effects }, before) => {
       if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received) return undefined;
-      // A leader that is only ever rejected misses a goal, once the nodes have to repair their logs.
+      // Endless rejections are caught elsewhere: the leader misses a goal that needs log repair.
       if (field(event, 'success') === false) return undefined;
       const { sender: follower, senderBefore, asked, handled } = received;
       const message = messagesIn(effects).find(
@@ -51,7 +51,7 @@ export const exchangesEnd = everyStep({
       answers.set(message, { step, follower, inVain, since });
       if (!isInVain) return undefined;
       const answered = `${node} answers a reply of ${follower.id} with another AppendEntries`;
-      // Steps are pure, so a round trip that ends as it began can be repeated forever.
+      // Steps are deterministic, so a round trip that ends in the state in which it began is a livelock.
       const isCycle = sameContent(
         [message, before, state, follower],
         [handled, asked, asked, senderBefore],
@@ -71,7 +71,7 @@ export const exchangesEnd = everyStep({
   },
 });
 
-/** Some leaders find their way back from an index that no log has. They get this many round trips for it. */
+/** Some leaders recover from a nextIndex that is out of range. They get this many round trips to do so. */
 export const roundTripsToRecover = 10;
 
 export const nextIndexIsAnIndex = everyStep({

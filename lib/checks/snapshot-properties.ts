@@ -1,4 +1,4 @@
-// Properties about snapshots: a snapshot is the state after the entries that it replaces, and a node loses no other entry.
+// Checks log compaction and InstallSnapshot (§7): a snapshot equals the entries that it replaces, and no other entry is lost.
 
 import { canonical, sameContent } from '../node/canonical.ts';
 import type { NodeId, NodeState, Saved, Snapshot } from '../node/contract.ts';
@@ -13,6 +13,7 @@ import { agreement, everyStep, ifCompleted } from './property.ts';
 const sayEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm }: Snapshot) =>
   `${node} has a snapshot up to ${lastIncludedIndex} of term ${lastIncludedTerm}`;
 
+/** Invariant: there is no gap between the snapshot and the log (§7), in memory or on stable storage. */
 export const snapshotCoversLog = everyStep({
   name: 'The snapshot covers what the log lacks',
   paper: '§7, Fig. 12',
@@ -49,23 +50,24 @@ export const snapshotIsApplied = everyStep({
   },
 });
 
-const isTable = (value: unknown): value is Readonly<Record<string, unknown>> =>
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The machine and the sessions of a state or a snapshot, as far as they have our names and forms. Answers show the rest. */
-function* partsOf(holder: object): Generator<readonly [name: string, held: unknown]> {
+/** The state machine and the sessions in a state or a snapshot, if they are in our format. Otherwise, only answers reveal them. */
+function* replicatedState(holder: object): Generator<readonly [name: string, held: unknown]> {
   const { machine, sessions }: { machine?: unknown; sessions?: unknown } = holder;
-  if (isTable(machine) && !Object.values(machine).some((value) => value instanceof Object))
+  if (isRecord(machine) && !Object.values(machine).some((value) => value instanceof Object))
     yield ['machine', machine];
-  if (!isTable(sessions)) return;
+  if (!isRecord(sessions)) return;
   const known = Object.entries(sessions).flatMap(([client, each]) =>
-    isTable(each) && 'sequence' in each
+    isRecord(each) && 'sequence' in each
       ? [[client, { sequence: each.sequence, result: each.result ?? null }] as const]
       : [],
   );
   if (known.length === Object.keys(sessions).length) yield ['sessions', Object.fromEntries(known)];
 }
 
+/** Invariant: a snapshot equals the state after its last entry (§7). By Log Matching, an index and a term identify that state. */
 export const snapshotIsTrue = agreement({
   name: 'A snapshot is the state after its last entry',
   paper: '§7, §8, thesis §6.3',
@@ -75,7 +77,7 @@ export const snapshotIsTrue = agreement({
     const { snapshot, lastApplied = 0 } = state;
     const claims: Claim[] = [];
     const claim = (holder: object, index: number, term: number | undefined, has: string) => {
-      for (const [name, held] of partsOf(holder)) {
+      for (const [name, held] of replicatedState(holder)) {
         const about = `${name} after entry ${index} of term ${term}`;
         claims.push({ about, is: canonical(held), says: `${has} the ${name} ${sayValue(held)}` });
       }
@@ -94,13 +96,15 @@ export const snapshotIsTrue = agreement({
   },
 });
 
+/** Invariant: a snapshot of a prefix of the log leaves the rest in place (Fig. 13). The node may have acknowledged those entries. */
 export const snapshotKeepsWhatFollows = everyStep({
   name: 'A snapshot deletes no entry that follows it',
   paper: '§7, Fig. 13 InstallSnapshot 6',
   says: 'A node that has the last entry of a snapshot keeps the entries after it.',
   breaks({ node, state, event }, before) {
     if (!before || event?.type !== 'InstallSnapshot') return undefined;
-    const [log, old] = [logOf(state), logOf(before.state)];
+    const log = logOf(state);
+    const old = logOf(before.state);
     const holdsEnd = old.termAt(log.lastIncludedIndex) === log.lastIncludedTerm;
     if (log === old || !holdsEnd || log.lastIndex >= old.lastIndex) return undefined;
     const ended = { step: before.step, says: `the log of ${node} ends at ${old.lastIndex}` };
@@ -121,12 +125,14 @@ export const chunkIsSignOfLife = everyStep({
   },
 });
 
+/** Invariant: no entry survives a snapshot that conflicts with the log (Fig. 13). It would follow a different prefix than before. */
 export const snapshotsReplaceConflicts = everyStep({
   name: 'A snapshot replaces a log that conflicts with it',
   paper: '§7, Fig. 13 InstallSnapshot 7',
   says: 'A node that lacks the last entry of a snapshot discards its whole log when it gets the snapshot.',
   breaks: ifCompleted(({ event, state }, before) => {
-    const [log, old] = [logOf(state), logOf(before)];
+    const log = logOf(state);
+    const old = logOf(before);
     const { lastIndex, lastIncludedIndex: end, lastIncludedTerm } = log;
     const isInstalled = event?.type === 'InstallSnapshot' && end > old.lastIncludedIndex;
     if (!isInstalled || old.termAt(end) === lastIncludedTerm || lastIndex === end) return undefined;
@@ -142,7 +148,7 @@ export const oneStreamOfChunks = everyStep({
   paper: '§7, Fig. 13',
   says: 'A leader does not send a chunk once for each of two replies in a row that ask for it.',
   watch() {
-    /** For each link, the chunk that the latest reply has brought about. */
+    /** For each leader, follower, and term: the chunk that was sent in response to the latest reply. */
     const latest = new Map<string, { readonly step: number; readonly chunk: string }>();
     return ({ step, node, state, event, effects = [] }) => {
       if (event?.type !== 'InstallSnapshotReply') return undefined;
@@ -153,7 +159,7 @@ export const oneStreamOfChunks = everyStep({
         const link = `${node} ${message.to} ${state.currentTerm}`;
         const chunk = `the chunk at offset ${sayValue(message.offset)} of its snapshot up to ${sayValue(message.lastIncludedIndex)}`;
         const first = latest.get(link);
-        // The first chunk is also what a follower gets that has lost the others.
+        // The first chunk may repeat, because a follower that has lost the others starts over.
         if (first?.chunk === chunk && message.offset !== 0) {
           const sends = { step: first.step, says: `${node} sends ${message.to} ${chunk}` };
           return [sends, `after another reply, ${node} sends it again`];
@@ -165,12 +171,13 @@ export const oneStreamOfChunks = everyStep({
   },
 });
 
+/** Invariant: a stale or duplicate InstallSnapshot never rolls the state machine back behind lastApplied. */
 export const oldSnapshotsChangeNothing = everyStep({
   name: 'An old snapshot changes nothing',
   paper: '§7, Fig. 13 InstallSnapshot 6',
   says: 'A node that has applied more than a snapshot holds keeps the state of its state machine if the snapshot arrives again.',
   watch() {
-    /** What the nodes call the state of their state machine. */
+    /** The fields that hold the state machine, recognized by being equal to a snapshot that was just taken or installed. */
     let names: readonly string[] = [];
     return ifCompleted(({ node, event, state }, before) => {
       const { snapshot } = state;

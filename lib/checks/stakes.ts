@@ -1,11 +1,11 @@
-// What is at stake if a node breaks a property. That decides what it costs in a grade.
+// Defines a check: a property, plus what is at stake if a node violates it. The stake decides what that costs in a grade.
 
 import type { RaftNode } from '../node/contract.ts';
 import type { Property } from './property.ts';
 
 /**
- * - `guarantee`: breaking it is the harm itself (Fig. 3, linearizability). It costs the points for safety.
- * - `unsafe`: it costs them, too. A stored run in traces/harm shows how the mistake goes on to break a guarantee.
+ * - `guarantee`: a safety property itself (Fig. 3, linearizability). A violation costs the points for safety.
+ * - `unsafe`: an invariant that a guarantee rests on. It costs them, too. A run in traces/harm shows how the guarantee then breaks.
  * - `departure`: the node contradicts the paper or the dissertation, at the place that the property names. It costs a small test.
  * - `difference`: the node only differs from our lesson. It gets a note.
  */
@@ -15,7 +15,7 @@ export type Stake = 'guarantee' | 'unsafe' | 'departure' | 'difference';
 export interface Check {
   readonly property: Property;
   readonly stake: Stake;
-  /** What comes of breaking it, in one sentence. A verdict starts with it. */
+  /** The consequence of a violation, in one sentence. A verdict starts with it. */
   readonly harm: string;
   /** Only nodes for which this is true have to keep it. */
   readonly appliesTo?: (node: RaftNode) => boolean;
@@ -38,7 +38,7 @@ export const difference = checkOf('difference');
 export const isAboutSafety = ({ stake }: Pick<Check, 'stake'>): boolean =>
   stake === 'guarantee' || stake === 'unsafe';
 
-/** The name of the stored run that shows what comes of breaking a property. */
+/** The name of the stored run that shows the consequence of violating a property. */
 export const harmRunOf = ({ name }: Property): string =>
   name
     .toLowerCase()

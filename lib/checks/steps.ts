@@ -1,4 +1,4 @@
-// What properties ask about a step, and about the states and messages in it.
+// Helpers with which checks read a step: terms, votes, whose log is more up to date, and leadership transfers.
 
 import type { Effect, Message, NodeEvent, NodeId, NodeState } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
@@ -21,9 +21,10 @@ export const isFromLeader = ({ event, received }: Pick<NodeStep, 'event' | 'rece
   event?.type === 'InstallSnapshot' ||
   (event !== undefined && !isReply(event) && received?.sender.role === 'leader');
 
-/** Whether a log is at least as up to date as another (§5.4.1). */
+/** The election restriction (§5.4.1): whether the candidate's log is at least as up to date as the voter's. */
 export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
-  const [theirs, mine] = [logOf(candidate), logOf(voter)];
+  const theirs = logOf(candidate);
+  const mine = logOf(voter);
   return theirs.lastTerm === mine.lastTerm
     ? theirs.lastIndex >= mine.lastIndex
     : theirs.lastTerm > mine.lastTerm;
@@ -34,7 +35,7 @@ export const sayLog = (state: NodeState) =>
 
 export const field = (message: Message, name: string): unknown => Reflect.get(message, name);
 
-/** The answer to a request for a vote or a pre-vote; undefined if the node did not answer. */
+/** Whether the node granted a vote or a pre-vote; undefined if it did not reply. */
 export const answerTo = (effects: readonly Effect[] = [], type: string): boolean | undefined => {
   const found = effects.find((effect) => effect.type === 'send' && effect.message.type === type);
   return found?.type === 'send' ? field(found.message, 'voteGranted') === true : undefined;
@@ -54,8 +55,8 @@ export const termIn = (message: Message, sender: NodeState): number =>
   Number(field(message, 'term') ?? termOf(sender));
 
 /**
- * Who may be standing for election because a leader wants it (thesis §3.10). A successor may take any time and any number of
- * messages for that, so this is the way to excuse a voter. To demand something of one, use `transfers`.
+ * Tracks the nodes that may be campaigning because of a leadership transfer (thesis §3.10). A transfer may take any time and any
+ * number of messages, so this overapproximates: use it to excuse a voter. To demand something of one, use `transfers`.
  */
 export class Successors {
   private readonly chosen = new Set<string>();
@@ -76,7 +77,7 @@ export class Successors {
   }
 }
 
-/** Says of each step whether a candidate certainly asks for a vote because a leader has told it to stand: it began at once. */
+/** Tells whether a step handles a RequestVote that is certainly part of a leadership transfer: TimeoutNow began its term. */
 export function transfers(): (
   now: NodeStep,
   before: Pick<NodeStep, 'state'> | undefined,

@@ -1,4 +1,4 @@
-// What a node owes the others when a leader hands over leadership.
+// Checks leadership transfer (thesis §3.10), in which a leader brings its successor up to date and then sends it TimeoutNow.
 
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { isRead } from '../node/key-value.ts';
@@ -16,7 +16,7 @@ export const successorIsComplete = everyStep({
   says: 'A leader tells another node to start an election only when that node stores the whole log.',
   watch() {
     const latest = new Map<NodeId, NodeState>();
-    /** The nodes that each leader has told. It may tell them again, in case the message was lost. */
+    /** The nodes to which each leader has sent TimeoutNow. It may retransmit that, in case the message was lost. */
     const told = new Set<string>();
     return ({ node, state, lost, effects = [] }) => {
       const log = logOf(lost ?? state);
@@ -26,9 +26,9 @@ export const successorIsComplete = everyStep({
         const { to } = effect.message;
         const target = latest.get(to);
         const other = target ? logOf(target) : Log.empty;
-        // A newer leader may have deleted what this one knows to be stored.
+        // A newer leader may have truncated entries that this one knows to be replicated.
         const isNewer = target !== undefined && termOf(target) > termOf(lost ?? state);
-        // A leader that has removed itself goes either way (thesis §4.2.2), and may ask anybody to be faster than the rest.
+        // A removed leader steps down anyway (thesis §4.2.2), so it may give any node a head start.
         const isRemoved = state.configuration?.flat().includes(node) === false;
         const about = `${node} ${to} ${termOf(lost ?? state)}`;
         const isFine = isNewer || isRemoved || other.mayHold(log.lastIndex, log.lastTerm);
@@ -43,6 +43,7 @@ export const successorIsComplete = everyStep({
   },
 });
 
+/** Invariant: no lease read follows TimeoutNow in the same term. The successor can win before the lease expires (thesis §6.4.1). */
 export const noLeaseAfterTransfer = everyStep({
   name: 'A lease ends with a transfer',
   paper: 'thesis §3.10, §6.4.1',
@@ -99,14 +100,14 @@ export const successorGetsVotes = everyStep({
       const { node, state, received, effects } = now;
       if (!isTransfer(now, before) || !before || !received) return undefined;
       const { sender } = received;
-      // Its log has grown since it asked if it leads already.
-      const could =
+      // If the sender already leads, its log has grown since it asked for the vote.
+      const deservesVote =
         sender.role !== 'leader' &&
         termOf(sender) > termOf(before.state) &&
         isUpToDate(sender, before.state);
       const refuses =
         termOf(state) < termOf(sender) || answerTo(effects, 'RequestVoteReply') === false;
-      if (!could || !refuses) return undefined;
+      if (!deservesVote || !refuses) return undefined;
       return [
         `${sender.id} was told to start an election, and asks in term ${termOf(sender)}`,
         `${node} does not vote for it`,
@@ -120,7 +121,7 @@ export const successorIsVoter = everyStep({
   paper: 'thesis §3.10, §4.2.1',
   says: 'A leader that is asked to hand over to a node that is not a voter does not tell it to start an election.',
   watch() {
-    /** What a leader was asked for in a term; undefined for a successor that was a voter then. */
+    /** Each transfer request by leader, term, and target; undefined if the target was a voter then. */
     const asked = new Map<string, Fact | undefined>();
     return ({ step, node, state, event, effects = [] }, before) => {
       const voters = groupsOf(before?.state ?? state);
@@ -170,7 +171,8 @@ export const noChangeDuringTransfer = everyStep({
     return ({ step, node, state, event, effects = [] }, before) => {
       // A node may measure the time until it gives up by any of its timers.
       if (state.role !== 'leader' || event?.type.endsWith('Timeout')) told.delete(node);
-      const [fact, index] = [told.get(node), logOf(state).lastConfigurationIndex];
+      const fact = told.get(node);
+      const index = logOf(state).lastConfigurationIndex;
       if (fact && before && index > logOf(before.state).lastIndex)
         return [fact, `${node} appends a configuration at index ${index}`];
       for (const effect of effects) {

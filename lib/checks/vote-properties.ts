@@ -1,4 +1,4 @@
-// What keeps a second leader out of a term, judged by the votes that are sent, and not by what the nodes note.
+// Checks the two invariants behind Election Safety. They count the votes in messages, and don't trust a node's own tally.
 
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
@@ -8,6 +8,7 @@ import { everyStep } from './property.ts';
 import { groupsOf, isEnough, sayShare } from './quorums.ts';
 import { isPreVote, isVote, ledBefore, termIn, termOf } from './steps.ts';
 
+/** Invariant: every leader was elected by a quorum in its term (§5.2). It is checked in the step in which a node takes office. */
 export const leadersAreElected = everyStep({
   name: 'A leader has a majority',
   paper: '§5.2, §6, Fig. 2 Candidates 2',
@@ -43,7 +44,10 @@ interface Vote {
   readonly fact: Fact;
 }
 
-/** Unlike `oneVotePerTerm`, this lets a candidate take back its own vote if it gives up without having led. That does no harm. */
+/**
+ * Invariant: a node's vote counts for at most one candidate per term (§5.2). Unlike `oneVotePerTerm`, this lets a candidate that
+ * gives up without having led vote again. That is safe, because nobody else could have counted its vote for itself.
+ */
 export const voteCountsOnce = everyStep({
   name: 'A vote counts for one candidate',
   paper: '§5.2, Fig. 2 RequestVote 2',
@@ -55,9 +59,9 @@ export const voteCountsOnce = everyStep({
     /** The vote of a node that somebody can still count. */
     const counted = (state: NodeState, term: number): Vote | undefined => {
       const vote = votes.get(`${state.id} ${term}`);
-      const stands = state.role === 'candidate' && termOf(state) === term;
+      const isCandidate = state.role === 'candidate' && termOf(state) === term;
       const isTakenBack = vote?.candidate === state.id && !leaders.has(`${state.id} ${term}`);
-      return isTakenBack && !stands ? undefined : vote;
+      return isTakenBack && !isCandidate ? undefined : vote;
     };
     return ({ step, node, state: after, lost, effects }) => {
       const state = lost ?? after;
@@ -65,7 +69,8 @@ export const voteCountsOnce = everyStep({
       for (const message of messagesIn(effects)) {
         const asks = message.type === 'RequestVote' && !isPreVote(message);
         if (!asks && !isVote(message)) continue;
-        const [candidate, term] = [asks ? node : message.to, termIn(message, state)];
+        const candidate = asks ? node : message.to;
+        const term = termIn(message, state);
         const says = `${node} votes for ${candidate} in term ${term}`;
         const earlier = counted(state, term);
         // A vote for a node that has won already changes nothing.

@@ -1,4 +1,4 @@
-// The operations on one key, with an order that explains their answers so far.
+// The history of operations on one key, with a linearization of it: a sequential order that explains every answer so far.
 
 import type { KeyValues } from '../../node/key-value.ts';
 import { execute } from '../../node/key-value.ts';
@@ -8,19 +8,18 @@ import type { Budget } from './order.ts';
 import { explain, unlimited } from './order.ts';
 
 /**
- * Most answers fit behind the order found so far, which costs the same however long the run is. Only one that does not is
- * searched for again. What makes that slow is many operations without an answer: the question is NP-complete (Gibbons and
- * Korach 1997). So with a budget, a method may throw Undecided.
+ * Most answers just extend the current linearization. Only one that doesn't starts a new search, which is slow if many operations
+ * are pending: the problem is NP-complete (Gibbons and Korach 1997). So with a budget, a method may throw Undecided.
  */
 export class KeyHistory {
   /** By their names. */
   readonly operations = new Map<string, Operation>();
-  /** The state after the order. */
+  /** The state at the end of the linearization. */
   private state: KeyValues = {};
-  /** What the operations that are in it without an answer would be told. */
+  /** The results that the linearization assumes for the pending operations in it. */
   private assumed = new Map<string, string | null>();
 
-  /** `first` gave the key the value with which it begins. */
+  /** `first` is the write that gave the key its initial value. */
   constructor(first?: Operation) {
     if (!first) return;
     this.invoke(first);
@@ -31,7 +30,7 @@ export class KeyHistory {
     this.operations.set(nameOf(operation), operation);
   }
 
-  /** Adds the latest answer. False if no order explains it. */
+  /** Adds the latest answer. False if the history is no longer linearizable. */
   answer(operation: Required<Operation>, budget = unlimited): boolean {
     const name = nameOf(operation);
     this.operations.set(name, operation);
@@ -47,7 +46,7 @@ export class KeyHistory {
     return this.search(budget);
   }
 
-  /** Takes back an operation that has certainly not happened. False if no order explains the answers without it. */
+  /** Removes an operation that certainly never took effect. False if the history is not linearizable without it. */
   withdraw(operation: Operation, budget = unlimited): boolean {
     const name = nameOf(operation);
     this.operations.delete(name);

@@ -1,4 +1,4 @@
-// What clients saw, operation by operation, and how it is said.
+// An operation in a client history: its invocation, its response, and the words that describe it.
 
 import type { ClientCommand, NodeEvent } from '../../node/contract.ts';
 import { isRead, keyOf } from '../../node/key-value.ts';
@@ -6,25 +6,22 @@ import { isRead, keyOf } from '../../node/key-value.ts';
 /** One operation of a client. Times are positions in the run: its step numbers. */
 export interface Operation {
   readonly client: string;
-  /** Its place among the client's operations. */
+  /** The client's sequence number for it. */
   readonly sequence: number;
   readonly command: string;
   /** When the client first asked. */
   readonly invoked: number;
-  /** When it was first answered; without it the outcome is unknown: it may have happened at any time since, or never. */
+  /** When it was first answered. Absent if it is pending: it may take effect at any time after its invocation, or never. */
   readonly answered?: number;
-  /** What the client was told, null for no value; without it, only that it is done. */
+  /** The result, or null for no value. If absent, the client knows only that the operation is done. */
   readonly result?: string | null;
 }
 
-/**
- * True when one operation was over before the other began, so that every order must respect it. An answer and a request
- * at the same position are concurrent.
- */
+/** Real-time order: the first was answered before the second was invoked. At the same position, they are concurrent. */
 export const precedes = ({ answered }: Operation, { invoked }: Operation): boolean =>
   answered !== undefined && answered < invoked;
 
-/** An operation of which nobody has heard any more. */
+/** The same operation, but still pending. */
 export const unanswered = ({ client, sequence, command, invoked }: Operation): Operation => ({
   client,
   sequence,
@@ -50,6 +47,6 @@ export function sayTold(command: string, result: string | null): string {
   return `${told} ${result === 'no' ? 'refused' : 'done'}`;
 }
 
-/** The request that a node handled; undefined when it was none. */
+/** The client request in an event; undefined for any other event. */
 export const requestIn = (event: NodeEvent | undefined): ClientCommand | undefined =>
   event?.type === 'ClientRequest' && 'command' in event ? event : undefined;

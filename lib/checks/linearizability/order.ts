@@ -1,23 +1,23 @@
-// The search for an order of the operations on one key that explains every answer (Wing and Gong 1993, with Lowe's memory
-// of configurations, 2017): answer by answer, depth first, and no operation is put in order before an answer needs it.
+// Searches for a linearization of the operations on one key (Wing and Gong 1993, with Lowe's memoization, 2017). The search is
+// depth first and goes answer by answer; it linearizes an operation only when an answer needs it.
 
 import type { KeyValues } from '../../node/key-value.ts';
 import { execute, expectedBy } from '../../node/key-value.ts';
 import type { Operation } from './operation.ts';
 
-/** How far an order has come. Operations are numbers: the answered by their answers, then the unknown, then the free. */
+/** A partial linearization. Operations are numbered: first the answered ones, by time of answer, then the pending, then the free. */
 interface Configuration {
   /** How many answers it explains. */
   readonly explained: number;
   /** Its number in `States`. */
   readonly state: number;
-  /** The operations that are in the order already although their answers come later. */
+  /** The operations that are already linearized although their answers come later. */
   readonly early: readonly number[];
-  /** The operations of unknown outcome that are in the order. */
+  /** The pending operations that are assumed to have taken effect. */
   readonly assumed: readonly number[];
-  /** When the last of the operations in the order was invoked: it is no earlier than that. The free ones do not count. */
+  /** The latest invocation among the linearized operations, except free ones. Nothing can take effect before it any more. */
   readonly moment: number;
-  /** The operation that was put in order last. */
+  /** The operation that was linearized last. */
   readonly last: number;
   /** The next operation to try. */
   next: number;
@@ -30,12 +30,12 @@ export interface Budget {
 
 export const unlimited: Budget = { steps: Infinity };
 
-/** A search has used up its budget, so nobody knows whether there is an order. */
+/** The search ran out of budget, so it is unknown whether the history is linearizable. */
 export class Undecided extends Error {}
 
 /**
- * An order that explains the answers to operations on one key; undefined when there is none. The free operations may be in
- * it or not, any number of times, wherever they were in progress, and whatever they were told. Throws Undecided.
+ * A linearization of the operations on one key; undefined if there is none. A `free` operation may take effect any number of
+ * times, or never, while it is in progress, and its result is ignored. Throws Undecided.
  */
 export function explain(
   operations: readonly Operation[],
@@ -44,11 +44,11 @@ export function explain(
 ): readonly Operation[] | undefined {
   const answered = operations.filter((operation) => operation.answered !== undefined);
   answered.sort((a, b) => (a.answered ?? 0) - (b.answered ?? 0));
-  const unknown = operations.filter((operation) => operation.answered === undefined);
-  unknown.sort((a, b) => a.invoked - b.invoked);
-  const numbered = [...answered, ...unknown, ...free];
-  const firstFree = answered.length + unknown.length;
-  const candidates = candidatesOf(answered, unknown, free);
+  const pending = operations.filter((operation) => operation.answered === undefined);
+  pending.sort((a, b) => a.invoked - b.invoked);
+  const numbered = [...answered, ...pending, ...free];
+  const firstFree = answered.length + pending.length;
+  const candidates = candidatesOf(answered, pending, free);
   const twins = twinsOf(numbered, answered.length, firstFree);
   const states = new States(numbered, answered.length);
   const seen = new Map<string, (readonly number[])[]>();
@@ -67,7 +67,7 @@ export function explain(
     else if (isNew(next)) path.push(next);
   }
 
-  /** The configuration after the next operation that can be put in order here. */
+  /** The configuration after the next operation that can be linearized here. */
   function successor(here: Configuration): Configuration | undefined {
     const open = candidates[here.explained] ?? [];
     for (;;) {
@@ -82,7 +82,7 @@ export function explain(
       const state = states.after(here.state, number);
       if (state === undefined) continue;
       const isKnown = number < answered.length;
-      // What may be left out, and changes nothing, is left out.
+      // Prune an optional operation that changes nothing.
       if (!isKnown && state === here.state) continue;
       let { explained, early, assumed, moment } = here;
       if (isKnown) early = inserted(early, number);
@@ -98,10 +98,7 @@ export function explain(
     }
   }
 
-  /**
-   * True, once, for a configuration from which there may be a way that no earlier one had: one that has assumed less
-   * and is the same otherwise can do all that this one can.
-   */
+  /** Memoization. False if the search has seen the same configuration with a subset of these assumptions, which subsumes this one. */
   function isNew({ explained, early, state, assumed }: Configuration): boolean {
     const same = `${explained} ${state} ${early.join()}`;
     const others = seen.get(same);
@@ -113,13 +110,13 @@ export function explain(
   }
 }
 
-/** For each answer, the operations that may be put in order right before it: not those that began after it. */
+/** For each answer, the operations that may be linearized right before it: none that was invoked after it. */
 function candidatesOf(
   answered: readonly Operation[],
-  unknown: readonly Operation[],
+  pending: readonly Operation[],
   free: readonly Operation[],
 ): readonly (readonly number[])[] {
-  const known = [...answered, ...unknown].map((operation, number) => ({ operation, number }));
+  const known = [...answered, ...pending].map((operation, number) => ({ operation, number }));
   known.sort((a, b) => a.operation.invoked - b.operation.invoked);
   let begun = 0;
   let open: readonly number[] = [];
@@ -138,22 +135,22 @@ function candidatesOf(
   });
 }
 
-/** For each operation of unknown outcome, the one before it with the same command: it can be assumed instead. */
+/** Symmetry reduction: for each pending operation, the previous one with the same command, which can be assumed instead. */
 function twinsOf(
   numbered: readonly Operation[],
-  firstUnknown: number,
+  firstPending: number,
   firstFree: number,
 ): readonly (number | undefined)[] {
   const last = new Map<string, number>();
   return numbered.map(({ command }, number) => {
-    if (number < firstUnknown || number >= firstFree) return undefined;
+    if (number < firstPending || number >= firstFree) return undefined;
     const twin = last.get(command);
     last.set(command, number);
     return twin;
   });
 }
 
-/** The free operations that were in progress between two positions, but of those with one command the last to end. */
+/** The free operations in progress between two positions. Of those with the same command, only the one that ends last. */
 function inProgress(free: readonly Operation[], from: number, to: number): readonly number[] {
   const last = new Map<string, { readonly number: number; readonly end: number }>();
   for (const [number, { command, invoked, answered: end = Infinity }] of free.entries()) {
@@ -167,27 +164,26 @@ const inserted = (numbers: readonly number[], number: number): readonly number[]
   [...numbers, number].sort((a, b) => a - b);
 
 /**
- * The states of one key, as far as some operations can tell them apart. Each is found once, as it is reached, and known by a
- * number from 0; 0 is the initial one. There are finitely many, which ends a search in which a command may come again and
- * again.
+ * The states of one key, merged if the operations can't tell them apart, and numbered as they are reached; 0 is the initial
+ * state. There are finitely many, so a search terminates even though a free operation can repeat.
  */
 class States {
   private readonly operations: readonly Operation[];
-  private readonly heard: number;
-  /** Every value that an answer speaks of, or that a command compares with. */
+  private readonly answeredCount: number;
+  /** Every value that an answer returns, or that a compare-and-set expects. */
   private readonly values: readonly string[];
   private readonly states: KeyValues[] = [];
   /** By the value of the key; undefined if it has none, and null for every value that does not matter. */
   private readonly numbers = new Map<string | null | undefined, number>();
   private readonly successors = new Map<number, number | undefined>();
 
-  /** What the first `heard` of the operations were told counts; the others may have been told anything. */
-  constructor(operations: readonly Operation[], heard: number) {
+  /** Only the results of the first `answeredCount` operations must match; the others may have returned anything. */
+  constructor(operations: readonly Operation[], answeredCount: number) {
     this.operations = operations;
-    this.heard = heard;
+    this.answeredCount = answeredCount;
     const values = new Set<string>();
     for (const [at, { command, result }] of operations.entries()) {
-      if (at < heard && typeof result === 'string') values.add(result);
+      if (at < answeredCount && typeof result === 'string') values.add(result);
       const expected = expectedBy(command);
       if (expected !== undefined) values.add(expected);
     }
@@ -195,14 +191,14 @@ class States {
     this.numberOf({});
   }
 
-  /** The state after an operation; undefined when the operation was told something other than what it would be told here. */
+  /** The state after an operation; undefined if its recorded result is impossible in this state. */
   after(state: number, operation: number): number | undefined {
     const step = state * this.operations.length + operation;
     const known = this.successors.get(step);
     if (known !== undefined || this.successors.has(step)) return known;
     const { command = '', result: told } = this.operations[operation] ?? {};
     const { store, result } = execute(this.states[state] ?? {}, command);
-    const isOther = operation < this.heard && told !== undefined && told !== result;
+    const isOther = operation < this.answeredCount && told !== undefined && told !== result;
     const next = isOther ? undefined : this.numberOf(store);
     this.successors.set(step, next);
     return next;
@@ -212,7 +208,7 @@ class States {
     const [value] = Object.values(state);
     const known = this.numbers.get(value);
     if (known !== undefined) return known;
-    // A value with which no known value begins stays so until it is set again, so no answer tells it from another such value.
+    // Appending can't turn a value into a known one unless it is a prefix of one, so all other values are equivalent.
     const isOther = value !== undefined && !this.values.some((each) => each.startsWith(value));
     const name = isOther ? null : value;
     const number = this.numbers.get(name) ?? this.states.push(state) - 1;

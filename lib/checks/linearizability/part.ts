@@ -1,4 +1,4 @@
-// The smallest part of a history that contradicts itself: what a person has to look at to see that it is not linearizable.
+// Shrinks a history that is not linearizable to a minimal counterexample, which a person can check by eye.
 
 import type { Operation } from './operation.ts';
 import { keyIn, unanswered } from './operation.ts';
@@ -9,28 +9,26 @@ import { explain, unlimited } from './order.ts';
 
 export interface Part {
   readonly key: string;
-  /** The position of the first answer that no order explains, together with those before it. */
+  /** The position of the first answer with which the history is no longer linearizable. */
   readonly at: number;
   /** The operations in the order in which they were invoked, as they were known then: a later answer is left out. */
   readonly part: readonly Operation[];
-  /** Others with which each answer could be explained if any one operation of the part were not there: where values came from. */
+  /** Other operations that show where values came from. With them, the part is linearizable if any one of its own is taken away. */
   readonly context: readonly Operation[];
   /** The one of the part that was answered last, and whose result the others rule out. */
   readonly unexplained: Operation;
-  /** Why no order explains them, by their names. */
+  /** Why the part is not linearizable, in a sentence that names its operations. */
   readonly reason: string;
 }
 
 /**
- * A smallest contradicting part of a history of one key that is not linearizable; without any one of its operations it no
- * longer contradicts.
+ * A minimal counterexample in a nonlinearizable history of one key: without any one of its operations, it proves nothing.
  *
- * What came after the first answer that cannot be explained is left out: no later event undoes a contradiction. Leaving
- * out operations before it would be wrong: without a write, a read of its value seems to be at fault. A part therefore
- * keeps some operations as they are, and of the others only when they were in progress: each may have happened then any
- * number of times, or not at all. An order that explains the whole history explains every part of it too; a part that
- * contradicts proves that the whole does. The more a part keeps, the fewer orders explain it; so a part from which no
- * single operation can be taken has no smaller one within.
+ * Everything after the first unexplained answer is dropped, since no later event undoes a violation. Earlier operations can't
+ * just be dropped: without a write, a read of its value looks wrong. So those outside the part become free: each may take effect
+ * any number of times, or never, while it is in progress. A linearization of the whole history is then one of every part, so a
+ * part without one proves the violation. And keeping more only rules out more orders, so if no single operation can be removed,
+ * no subset is a counterexample.
  */
 export function smallestPart(operations: readonly Operation[], budget = unlimited): Part {
   const at = firstContradiction(operations, budget);
@@ -55,10 +53,11 @@ export function smallestPart(operations: readonly Operation[], budget = unlimite
   return { key, at, part, context, unexplained, reason: reasonOf(facts, unexplained) };
 }
 
-/** The position of the first answer up to which a history has no order that explains it. */
+/** Binary search for the first answer with which a history is no longer linearizable. */
 function firstContradiction(operations: readonly Operation[], budget: Budget): number {
   const answers = operations.flatMap(({ answered }) => answered ?? []).sort((a, b) => a - b);
-  let [low, high] = [0, answers.length - 1];
+  let low = 0;
+  let high = answers.length - 1;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (explain(until(operations, answers[middle] ?? 0), [], budget)) low = middle + 1;
@@ -80,14 +79,14 @@ const lastOf = ({ invoked, answered = invoked }: Operation) => answered;
 const without = (operations: readonly Operation[], some: readonly Operation[]) =>
   operations.filter((operation) => !some.includes(operation));
 
-/** True when no order explains these operations, whatever became of the others while they were in progress. */
+/** True if these operations are not linearizable, even with the others free. */
 export const contradictory = (
   operations: readonly Operation[],
   others: readonly Operation[],
   budget = unlimited,
 ): boolean => !explain(operations, others, budget);
 
-/** The candidates that are needed, with those that are kept, for something that more can only help (QuickXplain, Junker 2004). */
+/** A minimal subset of the candidates that is enough together with `kept`. `isEnough` must be monotonic (QuickXplain, Junker 2004). */
 function minimal(
   isEnough: (kept: readonly Operation[]) => boolean,
   kept: readonly Operation[],
@@ -97,7 +96,8 @@ function minimal(
   if (isNew && isEnough(kept)) return [];
   if (candidates.length <= 1) return candidates;
   const half = candidates.length >> 1;
-  const [first, second] = [candidates.slice(0, half), candidates.slice(half)];
+  const first = candidates.slice(0, half);
+  const second = candidates.slice(half);
   const needed = minimal(isEnough, [...kept, ...first], true, second);
   return [...minimal(isEnough, [...kept, ...needed], needed.length > 0, first), ...needed];
 }
@@ -119,7 +119,7 @@ function contextOf(
   return others.filter((other) => needed.includes(other));
 }
 
-/** What has to be known of each operation of a part for the contradiction: as little as possible. */
+/** For each operation of a part, the weakest fact about it that still gives the contradiction. */
 function factsOf(
   part: readonly Operation[],
   others: readonly Operation[],
@@ -137,7 +137,7 @@ function factsOf(
   return facts;
 }
 
-/** An operation with no more than what is needed of it. */
+/** An operation, reduced to what the fact says about it. */
 function atMost({ operation, known }: Fact): Operation {
   const { answered } = operation;
   const asked = unanswered(operation);

@@ -1,4 +1,4 @@
-// Says in words why a part of a history contradicts itself, and names its operations.
+// Explains in one sentence why a counterexample is not linearizable, and names its operations.
 
 import type { Operation } from './operation.ts';
 import { keyIn, nameOf, precedes, sayTold } from './operation.ts';

@@ -1,6 +1,5 @@
-// Watches what clients are told in a run, and finds the first answer that no order of their commands explains. A run without
-// one is linearizable (Herlihy and Wing 1990): every command can be thought of as executed at one moment between its request
-// and its answer.
+// Checks a run for linearizability as it goes, and finds the first answer that violates it. A history is linearizable if every
+// operation appears to take effect atomically, at some instant between its request and its answer (Herlihy and Wing 1990).
 
 import type { NodeStep } from '../property.ts';
 import type { NodeState, Snapshot } from '../../node/contract.ts';
@@ -11,15 +10,15 @@ import { keyIn, nameOf, requestIn } from './operation.ts';
 import type { Part } from './part.ts';
 import { smallestPart } from './part.ts';
 
-/** Each key is judged alone, since a history is linearizable when that of every key is. */
+/** Each key is checked separately, because linearizability is local: a history is linearizable if and only if that of each key is. */
 export class Watch {
   private readonly keys = new Map<string, KeyHistory>();
-  /** For each operation, what is known of its key. */
-  private readonly places = new Map<string, KeyHistory>();
+  /** The history that each operation belongs to, by the operation's name. */
+  private readonly histories = new Map<string, KeyHistory>();
   private unnamed = 0;
   private applied = 0;
 
-  /** What the nodes have when the run starts comes from operations that nobody saw. */
+  /** Accounts for a node's initial state, which comes from operations before the run. */
   start(state: NodeState): void {
     const { lastApplied = 0 } = state;
     if (lastApplied > this.applied) {
@@ -30,14 +29,14 @@ export class Watch {
         const set = { client: 'before', sequence: 1, command, invoked: 0, answered: 0 };
         this.keys.set(key, new KeyHistory({ ...set, result: value }));
       }
-      // A client may ask again. It gets the same answer as before.
+      // A retry of a command from before the run is no new operation.
       for (const [client, { sequence }] of Object.entries(sessions)) {
-        this.places.set(nameOf({ client, sequence }), this.knownOf(''));
+        this.histories.set(nameOf({ client, sequence }), this.historyOf(''));
       }
     }
     for (const entry of logOf(state).entriesFrom(lastApplied + 1)) {
       const { client, sequence, command } = entry;
-      if (client === undefined || sequence === undefined || this.places.has(nameOf(entry)))
+      if (client === undefined || sequence === undefined || this.histories.has(nameOf(entry)))
         continue;
       this.invoke({ client, sequence, command, invoked: 0 });
     }
@@ -55,11 +54,11 @@ export class Watch {
       // A command for which no client is named is an operation of its own, and never answered.
       const { command, client = 'somebody', sequence = ++this.unnamed } = request;
       const operation = { client, sequence, command, invoked: step };
-      if (!this.places.has(nameOf(operation))) this.invoke(operation);
+      if (!this.histories.has(nameOf(operation))) this.invoke(operation);
     }
     for (const effect of effects) {
       if (effect.type !== 'answer' || !effect.applied || effect.result === undefined) continue;
-      const known = this.places.get(nameOf(effect));
+      const known = this.histories.get(nameOf(effect));
       const operation = known?.operations.get(nameOf(effect));
       // Only the first answer counts.
       if (!known || !operation || operation.answered !== undefined) continue;
@@ -69,15 +68,15 @@ export class Watch {
     return undefined;
   }
 
-  private knownOf(key: string): KeyHistory {
+  private historyOf(key: string): KeyHistory {
     const known = this.keys.get(key) ?? new KeyHistory();
     this.keys.set(key, known);
     return known;
   }
 
   private invoke(operation: Operation): void {
-    const known = this.knownOf(keyIn(operation.command));
-    this.places.set(nameOf(operation), known);
+    const known = this.historyOf(keyIn(operation.command));
+    this.histories.set(nameOf(operation), known);
     known.invoke(operation);
   }
 }
