@@ -1,4 +1,4 @@
-// Simulated clients: each asks for one thing at a time, goes where it is sent, and asks again when it hears nothing.
+// Simulated clients. Each has one request outstanding at a time, follows redirects to the leader, and retries after a timeout.
 
 import type { Cluster } from './cluster.ts';
 import type { Random } from './random.ts';
@@ -6,7 +6,7 @@ import type { Act, Step } from './step.ts';
 import { keyOf } from '../node/key-value.ts';
 import type { ClientAnswer, ClientCommand, NodeId } from '../node/contract.ts';
 
-/** All times are virtual milliseconds. */
+/** The workload of a client. All times are virtual milliseconds. */
 export interface Habits {
   /** The keys that it reads and writes. */
   readonly keys: readonly string[];
@@ -14,19 +14,19 @@ export interface Habits {
   readonly reads: readonly ('index' | 'lease')[];
   /** The longest pause between an answer and its next command. */
   readonly pause: number;
-  /** The longest that it waits for an answer before it asks again; at least a third of that. */
+  /** The longest timeout before a retry. Each timeout is drawn between a third of this and all of it. */
   readonly patience: number;
-  /** How long it waits before it goes where it is sent. */
+  /** How long it waits before it follows a redirect. */
   readonly redirect: number;
   /** The chance, from 0 to 1, that an answer is lost on its way to it. */
   readonly deaf: number;
-  /** The chance that before a command, an old one arrives again that the network has held up. */
+  /** The chance that a delayed duplicate of an old command arrives before a request. */
   readonly late: number;
-  /** If true, it only sets keys, and says neither its name nor a number, as before chapter 9. */
+  /** If true, it only sets keys, and sends no client name or sequence number, as before chapter 9. */
   readonly isAnonymous: boolean;
 }
 
-const usual: Habits = {
+const defaultHabits: Habits = {
   keys: ['x', 'y'],
   reads: ['index', 'lease'],
   pause: 40,
@@ -41,21 +41,21 @@ class Client {
   readonly name: string;
   /** When it asks next, unless it is answered before. */
   dueAt: number;
-  /** When it last heard what came of a command. */
+  /** When it last got the result of a command. */
   answeredAt = 0;
-  /** True once no answer is lost any longer. */
+  /** True once its answers are no longer dropped. */
   hearsAll = false;
   private readonly random: Random;
   private readonly habits: Habits;
   private sequence = 0;
-  /** What it waits for. */
+  /** Its outstanding request. */
   private waiting: ClientCommand;
   /** Its latest commands that were answered. */
   private done: readonly ClientCommand[] = [];
-  /** Where it was sent, or was answered last. */
+  /** Its guess at the leader: the node that it was redirected to, or that answered last. */
   private leader: NodeId | null = null;
-  /** What it last heard that a key holds. */
-  private readonly heard = new Map<string, string>();
+  /** The last value that it saw for each key, which a compare-and-set then expects. */
+  private readonly lastSeen = new Map<string, string>();
 
   constructor(name: string, random: Random, habits: Habits) {
     this.name = name;
@@ -109,13 +109,13 @@ class Client {
   private hear({ applied, leaderId, result }: ClientAnswer, node: NodeId, time: number): void {
     this.leader = applied ? node : leaderId;
     if (!applied) {
-      // Who knows no leader may know one a little later.
+      // Back off if the node knows no leader: an election may be under way.
       this.dueAt = time + (leaderId === null ? this.random.between(10, 50) : this.habits.redirect);
       return;
     }
     const { command } = this.waiting;
     if (typeof result === 'string' && !command.includes(' if ')) {
-      this.heard.set(keyOf(command) ?? '', result);
+      this.lastSeen.set(keyOf(command) ?? '', result);
     }
     this.answeredAt = time;
     this.done = [...this.done.slice(-1), this.waiting];
@@ -132,7 +132,7 @@ class Client {
     const kind = random.between(1, 10);
     if (kind <= 2) return { command: `${key}=${value}`, client, sequence };
     if (kind <= 5) return { command: `${key}+=${value}`, client, sequence };
-    const expected = this.heard.get(key);
+    const expected = this.lastSeen.get(key);
     if (kind === 6 && expected !== undefined) {
       return { command: `${key}=${value} if ${key}=${expected}`, client, sequence };
     }
@@ -141,12 +141,12 @@ class Client {
   }
 }
 
-/** All clients of a run. They draw what they do from the chance that they are given. */
+/** All clients of a run. Their random choices come from the given generator. */
 export class Clients {
   private readonly clients: readonly Client[];
 
   constructor(names: readonly string[], random: Random, habits: Partial<Habits> = {}) {
-    this.clients = names.map((name) => new Client(name, random, { ...usual, ...habits }));
+    this.clients = names.map((name) => new Client(name, random, { ...defaultHabits, ...habits }));
   }
 
   /** When one of them asks next, in virtual milliseconds. */

@@ -1,5 +1,5 @@
-// The simulated world: nodes, their disks, messages in flight, timers, a virtual clock, and every fault.
-// It does nothing on its own: its caller decides what happens next, one act at a time.
+// A deterministic simulation of a cluster: nodes, their disks, messages in flight, timers, a virtual clock, and every fault. It
+// does nothing on its own: its caller decides what happens next, one act at a time.
 
 import type {
   Effect,
@@ -206,7 +206,7 @@ export class Cluster {
 
   private readonly peersOf = (id: NodeId) => this.nodes.filter((other) => other !== id);
 
-  /** Stops a node. Only what is safely on its disk survives. */
+  /** Stops a node. Only what is durable survives: unsynced writes are lost. */
   private crash(server: Server): void {
     server.up = false;
     server.timers.clear();
@@ -225,7 +225,7 @@ export class Cluster {
       const saved = act.disk === 'forced' ? asOnlyVoter(id, disk.synced) : disk.synced;
       server.state =
         act.disk === 'lost'
-          ? { ...this.node.init(id, this.peersOf(id)), ...foundersIn(id, this.start[id]) }
+          ? { ...this.node.init(id, this.peersOf(id)), ...bootstrapState(id, this.start[id]) }
           : this.node.init(id, this.peersOf(id), saved);
       if (act.disk) server.disk = diskOf(server.state);
       server.up = true;
@@ -274,7 +274,7 @@ export class Cluster {
       effects,
       sent,
     };
-    // Absent fields are not spread in, because this is the busiest place of the project.
+    // Assigned instead of spread, because this is the project's hottest path.
     if (envelope) step.envelope = envelope;
     if (fired) step.fired = fired;
     if (crashes) step.lost = state;
@@ -282,7 +282,7 @@ export class Cluster {
     return step;
   }
 
-  /** Checks and trials tell messages apart by identity, but a node that remembers its answers sends the same object again. */
+  /** Copies a message that was sent before. Checks and trials tell messages apart by identity, but a node may resend a cached reply. */
   private readonly withOwnMessage = (effect: Effect): Effect => {
     if (effect.type !== 'send') return effect;
     if (this.sentObjects.has(effect.message)) return { ...effect, message: { ...effect.message } };
@@ -331,14 +331,14 @@ export class Cluster {
   }
 }
 
-/** The voters with which the cluster was founded, if a start tells them. Like a node's name, they outlast its disk. */
-function foundersIn(id: NodeId, { snapshot }: Partial<NodeState> = {}): Partial<NodeState> {
+/** The cluster's bootstrap configuration, if the start has one. Like a node's name, it survives the loss of the disk. */
+function bootstrapState(id: NodeId, { snapshot }: Partial<NodeState> = {}): Partial<NodeState> {
   if (snapshot?.lastIncludedIndex !== 0 || !snapshot.configuration) return {};
   const { configuration } = snapshot;
   return { snapshot, configuration, peers: configuration.flat().filter((other) => other !== id) };
 }
 
-/** What the code of a node threw, in words; undefined when it did not. */
+/** The message of the error that a node's code throws; undefined if it doesn't throw. */
 function errorIn(attempt: () => void): string | undefined {
   try {
     attempt();

@@ -1,4 +1,4 @@
-// What somebody who plays the network can do next. Each move has a short name, by which solutions and links refer to it.
+// The moves of a player who controls the network and the faults. Each has a short name, by which solutions and links refer to it.
 
 import type { ClientCommand, NodeId, RaftNode } from '../node/contract.ts';
 import { timerNames } from '../node/contract.ts';
@@ -36,7 +36,7 @@ export interface Move {
   readonly name: string;
   /** The node, or the id of the message, that it happens to. Undefined for the whole network. */
   readonly on: NodeId | number | undefined;
-  /** Its words at that place: `Crash`, `Deliver`. */
+  /** The text that offers it on that node or message: `Crash`, `Deliver`. */
   readonly label: string;
   readonly act: Act;
 }
@@ -162,8 +162,8 @@ export const nextAmong = (world: World, among: readonly NodeId[]): Flying | unde
       canArrive(world, flying),
   );
 
-/** Nodes that lack a rule may never be quiet. */
-const longestTalk = 200;
+/** Bounds a `talk` move, because nodes that lack a rule may exchange messages forever. */
+const maxTalkSteps = 200;
 
 /** Makes the move of that name. False if it is not possible now. */
 export function makeMove(run: Run, powers: Powers, name: string): boolean {
@@ -173,7 +173,7 @@ export function makeMove(run: Run, powers: Powers, name: string): boolean {
     const move = movesIn(worldOf(run.cluster), powers).find((each) => each.name === name);
     return move !== undefined && run.attempt(move.act) !== undefined;
   }
-  while (run.steps < before + longestTalk) {
+  while (run.steps < before + maxTalkSteps) {
     const world = worldOf(run.cluster);
     const next = nextAmong(world, among);
     const [deliver] = next ? messageMoves(world, {}, next) : [];

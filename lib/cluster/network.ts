@@ -1,9 +1,9 @@
-// The network of a simulated world: messages in flight, and the links that are cut.
+// The simulated network: the messages in flight, and the links that are cut.
 
 import type { Effect, Message, NodeId } from '../node/contract.ts';
 import type { Address, Envelope } from './step.ts';
 
-/** An act that the world cannot do now. Its message says what there is instead. */
+/** Thrown for an act that is impossible in the current state. Its message says why. */
 export class ImpossibleAct extends Error {}
 
 export class Network {

@@ -1,4 +1,5 @@
-// The choices of a question to the reader, the order in which they are shown, and ways to read the right one from a run.
+// Multiple-choice questions for the reader: their choices, the order in which those are shown, and how a run confirms the right
+// one.
 
 import type { NodeId, NodeState } from '../node/contract.ts';
 
@@ -17,7 +18,7 @@ export function yesOrNo(answer: string): readonly string[] {
   return /^No[.,]/.test(answer) ? no : [];
 }
 
-/** Where a reader expects them, whatever the alphabet says. */
+/** These come last and in this order, not alphabetically. */
 const lastChoices = [...yes, 'Both', 'Neither', noNode];
 
 /** An order that says nothing about which choice is right. */

@@ -1,4 +1,4 @@
-// Chance and time in a simulated world: seeded random numbers, the same on every machine, and how long things take.
+// Randomness and timing for the simulation: a seeded generator that is deterministic on every machine, latencies, and timeouts.
 
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
@@ -37,7 +37,7 @@ export interface Timing {
   contact(): number;
 }
 
-/** How fast the clocks of nodes run: at rate 0.5, a timer takes twice as long. A node that is not named has rate 1. */
+/** Clock drift: at rate 0.5, a node's timers take twice as long. A node that is not named has rate 1. */
 export type ClockRates = Readonly<Record<NodeId, number>>;
 
 /** The election timeouts that the paper suggests (§5.2, §9.3). */

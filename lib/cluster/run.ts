@@ -20,7 +20,7 @@ import type { Act, Address, Envelope, Narration, Step } from './step.ts';
 
 export interface RunOptions extends ClusterOptions {
   readonly properties?: readonly Property[];
-  /** What everything random in the run is drawn from. Without a seed, everything takes the shortest time. */
+  /** Determines every random choice of the run. Without a seed, everything takes the shortest time. */
   readonly seed?: number;
   /** How long things take, if not the usual times. */
   readonly timing?: (random: Random, seed: number) => Timing;
@@ -45,7 +45,7 @@ export class Run {
   private readonly check: Checker;
   private crashNext: number | undefined;
   private narration: Narration = {};
-  /** Comments that wait for what they tell. */
+  /** Notes that wait until the nodes reach the states that they describe. */
   private notes: { readonly note: string; readonly once: Fields }[] = [];
   /** Confirms the right choice of the question about the next step. */
   private reading: Reading | undefined;
@@ -77,7 +77,7 @@ export class Run {
     const step: Step = Object.assign(this.cluster.act(this.withCrash(act)), this.narration);
     if (this.inPrologue) Object.assign(step, { prologue: true });
     this.narration = {};
-    if (this.notes.length > 0) this.tell(step);
+    if (this.notes.length > 0) this.attachNotes(step);
     if (this.reading) this.confirm(step, this.reading);
     this.acts.push(step.act);
     this.violation ??= this.violationIn(step);
@@ -232,7 +232,7 @@ export class Run {
     return this.act({ type: 'restart', node, disk: 'lost' });
   }
 
-  /** A crashed node comes back as the only voter, without asking anybody. */
+  /** Restarts a crashed node as the only voter, bypassing consensus. This is unsafe: committed entries can be lost. */
   forceNewCluster(node: NodeId): Step {
     return this.act({ type: 'restart', node, disk: 'forced' });
   }
@@ -248,7 +248,7 @@ export class Run {
     return this.crash(node);
   }
 
-  /** The write of the next step takes long. A script shows that by letting neither the node nor its new messages move. */
+  /** Marks the next step's write as slow. The script itself must hold back the node and its new messages. */
   stallDisk(): void {
     this.narration = { ...this.narration, disk: 'stalls' };
   }
@@ -295,7 +295,7 @@ export class Run {
     }
   }
 
-  private tell(step: Step): void {
+  private attachNotes(step: Step): void {
     const isTrue = (once: Fields) =>
       Object.entries(once).every(([id, is]) => differences(is, this.stateOf(id)).length === 0);
     const now = this.notes.filter(({ once }) => isTrue(once));
@@ -339,7 +339,7 @@ export class Run {
 export function nodeStepOf(number: number, step: Step, cluster?: Cluster): NodeStep | undefined {
   const { act, node, event, after, effects, lost, diskBefore, diskAfter } = step;
   if (node === undefined || !after) return undefined;
-  // All have the same fields, because properties read them more often than anything else.
+  // Always the same fields, so that the JIT sees one object shape: properties read these on the hot path.
   return {
     step: number,
     node,

@@ -1,5 +1,5 @@
-// The random schedule: on the virtual clock, whatever is due next happens, and faults come by chance. The same seed
-// gives the same run on every machine.
+// The random scheduler, a discrete-event simulation: whatever is due next on the virtual clock happens, and faults are injected
+// at random. It is deterministic, so a seed gives the same run on every machine.
 
 import type { Violation } from '../checks/property.ts';
 import type { NodeId } from '../node/contract.ts';
@@ -9,7 +9,7 @@ import type { Cluster } from './cluster.ts';
 import type { Random } from './random.ts';
 import type { Act, Envelope, NodeAct, Step } from './step.ts';
 
-/** What goes wrong. Probabilities are from 0 to 1, and intervals are averages. */
+/** The faults to inject. Probabilities are from 0 to 1, and intervals are averages. */
 export interface Faults {
   /** For each message: the chance that it is lost. */
   readonly drop?: number;
@@ -40,13 +40,13 @@ export interface Load {
 /** A node that crashes during a step has carried out at most this many effects. */
 const maxEffectsBeforeCrash = 6;
 
-/** With more messages in flight, the network loses some. So nodes that answer every message with two more do no harm. */
+/** Beyond this many messages in flight, the network drops them. That bounds a message storm from a faulty node. */
 const networkCapacity = 300;
 
 /** The keys that seeded clients write to. */
 const keys = ['x', 'y', 'z'];
 
-/** Something that happens again and again. */
+/** A fault or a request that recurs at random intervals. */
 interface Recurring {
   readonly everyMs: number;
   readonly act: () => Act | undefined;
@@ -189,7 +189,7 @@ function withCrash(cluster: Cluster, random: Random, act: Act, crashWithin = 0):
   return { ...act, crashAfter: random.between(0, maxEffectsBeforeCrash) };
 }
 
-/** True when a majority stays up without one more node. */
+/** True if a majority of all nodes would still be up after one more crash. */
 function mayCrash(cluster: Cluster): boolean {
   const up = cluster.nodes.filter((node) => cluster.isUp(node)).length;
   return 2 * (up - 1) > cluster.nodes.length;
@@ -197,7 +197,8 @@ function mayCrash(cluster: Cluster): boolean {
 
 function splitAtRandom(nodes: readonly NodeId[], random: Random): Act {
   if (random.chance(0.3)) return { type: 'heal' };
-  const [from, to] = [random.pick(nodes), random.pick(nodes)];
+  const from = random.pick(nodes);
+  const to = random.pick(nodes);
   if (random.chance(0.3) && from !== to) return { type: 'cut', from, to };
   const left = nodes.filter(() => random.chance(0.5));
   return { type: 'partition', groups: [left, nodes.filter((node) => !left.includes(node))] };

@@ -1,4 +1,4 @@
-// What the simulated world can be told to do, and what it reports back: every act is one observable step.
+// The input and the output of the simulation: an act tells it what to do, and a step records what happened.
 
 import type {
   Effect,

@@ -1,4 +1,4 @@
-// The simulated world at one moment, as plain data that stays the same when the run goes on.
+// The simulated cluster at one moment, as immutable plain data that later steps don't change.
 
 import type { Message, NodeId, NodeState, Saved, TimerName } from '../node/contract.ts';
 import { timerNames } from '../node/contract.ts';
@@ -20,7 +20,7 @@ export interface World {
   readonly cut: ReadonlySet<string>;
   /** When the running timers of each node run out, in virtual milliseconds. */
   readonly due: Readonly<Record<NodeId, Readonly<Partial<Record<TimerName, number>>>>>;
-  /** What is safe on the disks. Absent if nobody can see them. */
+  /** What is durable on each disk. Absent if the disks can't be observed. */
   readonly disks?: Readonly<Record<NodeId, Saved>>;
   /** Oldest first. */
   readonly inFlight: readonly Flying[];
@@ -49,7 +49,7 @@ export function worldOf(cluster: Cluster): World {
   };
 }
 
-/** The groups of nodes between which no message passes, in the order of their first nodes. */
+/** The sides of a partition: the connected components of the network, in the order of their first nodes. */
 export function islandsOf({ nodes, cut }: Pick<World, 'nodes' | 'cut'>): NodeId[][] {
   const islands: NodeId[][] = [];
   for (const first of nodes) {

@@ -1,4 +1,4 @@
-// Compares plain values by their content. The order of fields does not matter.
+// Deep equality and canonical keys for plain values. The order of fields does not matter.
 
 import { Log } from './log.ts';
 

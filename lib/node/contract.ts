@@ -1,5 +1,5 @@
-// What a Raft node is: the events that it handles, and what it can do in return. Every node in this notebook, written with
-// rules or without, is a RaftNode.
+// The interface of a Raft node: a deterministic function from a state and an event to a new state and effects. Every node in this
+// notebook, written with rules or without, is a RaftNode.
 
 import type { KeyValues } from './key-value.ts';
 import type { Configuration, Entry, Log, PlainLog } from './log.ts';
@@ -129,8 +129,8 @@ export interface ClientCommand {
 export type Effect =
   | { readonly type: 'send'; readonly message: Message }
   /**
-   * Writes to the disk. The effects after it happen only when the data is safe there. A lazy write does not wait: a crash
-   * can undo it until the next write that waits.
+   * Writes to stable storage. Later effects wait until the data is durable, as after an fsync. A lazy write doesn't wait: a crash
+   * can undo it until the next write that does.
    */
   | { readonly type: 'persist'; readonly fields: Write; readonly lazily?: true }
   | { readonly type: 'restartTimer'; readonly timer: TimerName }
@@ -156,8 +156,8 @@ export interface CommandResult {
 }
 
 /**
- * The node starts its timers, and its surroundings choose how long they run. A timer runs out once, whatever the role of the
- * node is by then, unless the node starts it again or stops it. The contact timer (chapter 7) runs for the shortest election timeout.
+ * The node starts its timers, and whatever runs it chooses their durations. A timer fires once, even if the role has changed,
+ * unless the node restarts or stops it. The contact timer (chapter 7) runs for the minimum election timeout.
  */
 export type TimerName = 'election' | 'heartbeat' | 'contact';
 
@@ -170,7 +170,7 @@ export const timeoutEvent: Readonly<Record<TimerName, LocalEvent>> = {
   contact: { type: 'ContactTimeout' },
 };
 
-/** The fields of its state that a node has on its disk. In Raft these are currentTerm, votedFor, log, and snapshot. */
+/** A node's persistent state, as it is on stable storage. In Raft, that is currentTerm, votedFor, log, and snapshot. */
 export type Saved<State extends NodeState = NodeState> = Readonly<Partial<Omit<State, 'log'>>> & {
   readonly log?: Log;
 };
@@ -180,9 +180,9 @@ export type Write<State extends NodeState = NodeState> = Readonly<Partial<Omit<S
   readonly log?: LogWrite;
 };
 
-/** Changes the log on the disk. What is given happens in this order. */
+/** Changes the log on the disk: truncates it, compacts it, and writes entries, in this order. Each part is optional. */
 export interface LogWrite {
-  /** Deletes all entries after this index. */
+  /** Truncates the log: deletes all entries after this index. */
   readonly upTo?: number;
   /** Discards all entries up to this index, because a snapshot has replaced them, and notes the term there. */
   readonly lastIncludedIndex?: number;
@@ -194,5 +194,5 @@ export interface LogWrite {
 
 export const isMessage = (event: NodeEvent): event is Message => 'from' in event;
 
-/** True for a message that answers another one. By convention, its type ends with Reply. */
+/** True for the response of an RPC. By convention, its type ends with Reply. */
 export const isReply = ({ type }: Pick<Message, 'type'>): boolean => type.endsWith('Reply');

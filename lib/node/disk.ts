@@ -1,12 +1,12 @@
-// The simulated disk of a node: what a write changes, and what a crash leaves.
+// A node's simulated stable storage: what a write changes, and what survives a crash. Each write is atomic.
 
 import { Log } from './log.ts';
 import type { Effect, LogWrite, NodeId, NodeState, Saved, Write } from './contract.ts';
 
 export interface Disk {
-  /** What survives a crash. */
+  /** What is durable, and so survives a crash. */
   readonly synced: Saved;
-  /** The same, with the lazy writes since then. */
+  /** The same, plus the lazy writes since the last sync. */
   readonly latest: Saved;
 }
 
@@ -53,8 +53,8 @@ export function asOnlyVoter(id: NodeId, saved: Saved): Saved {
 }
 
 /**
- * What is left of a node that crashed during a step: its state before the step, but with what it has written since. If it has
- * written only a new term, it has not voted in it.
+ * The state to show for a node that crashed during a step: its state before the step, plus what it made durable since. If it
+ * wrote a new term but no vote, it has not voted in that term.
  */
 export function leftByCrash(
   before: NodeState,
@@ -85,20 +85,20 @@ const overwritten = (saved: Saved, { log, ...fields }: Write): Saved => ({
 function overwrittenLog(log: Log, write: LogWrite): Log {
   const { upTo, lastIncludedIndex, lastIncludedTerm = 0, from, entries = [] } = write;
   // A program in another language may write null for a part that it leaves out.
-  const cut = typeof upTo === 'number' ? log.upTo(upTo) : log;
+  const truncated = typeof upTo === 'number' ? log.upTo(upTo) : log;
   const rest =
     typeof lastIncludedIndex === 'number'
-      ? cut.compactedTo(lastIncludedIndex, lastIncludedTerm)
-      : cut;
+      ? truncated.compactedTo(lastIncludedIndex, lastIncludedTerm)
+      : truncated;
   if (from === undefined || entries.length === 0) return rest;
   const first = rest.lastIncludedIndex + 1;
   if (from < first || from > rest.lastIndex + 1) {
     const expected = `expected entries to be written at an index from ${first} to ${rest.lastIndex + 1}`;
     throw new Error(`${expected}, since the log on disk ends at ${rest.lastIndex}; found ${from}`);
   }
-  const beyond = rest.entriesFrom(from + entries.length);
+  const suffix = rest.entriesFrom(from + entries.length);
   return rest
     .upTo(from - 1)
     .append(entries)
-    .append(beyond);
+    .append(suffix);
 }

@@ -1,5 +1,5 @@
-// The state machine of this notebook, a small key-value store. Its commands are `x?` (read x), `x=1` (set x), `x+=1` (append 1
-// to x), and `x=2 if x=1` (compare and set: set x to 2 if it is 1).
+// The replicated state machine of this notebook: a small, deterministic key-value store. Its commands are `x?` (read x), `x=1`
+// (set x), `x+=1` (append 1 to x), and `x=2 if x=1` (compare and set: set x to 2 if it is 1).
 
 import { withValue } from './table.ts';
 
@@ -60,6 +60,6 @@ function halves(text: string, separator: string): readonly [before: string, afte
 export const applyCommand = (store: KeyValues, command: string): KeyValues =>
   execute(store, command).store;
 
-/** The value of a key, which may be called `constructor` like a property that every object has. */
+/** The value of a key. Inherited properties don't count, because a key may be named `constructor`. */
 const valueOf = (store: KeyValues, key: string): string | undefined =>
   Object.hasOwn(store, key) ? store[key] : undefined;

@@ -1,5 +1,5 @@
-// An immutable log. Appending, cutting, and compacting return a new log. Logs share chunks of entries, so that the cost does
-// not grow with the length.
+// The Raft log, as an immutable value. Appending, truncating, and compacting return a new log, which shares chunks of entries
+// with the old one instead of copying them.
 
 /**
  * A configuration: the members of a cluster, as one group of voters (thesis §4.1). While the cluster changes from one group
@@ -33,12 +33,12 @@ const chunkSize = 128;
 
 type Chunk = readonly Entry[];
 
-/** Takes the place of a discarded entry in a chunk. */
+/** A placeholder for a compacted entry in a chunk. */
 const discarded: Entry = { term: 0, command: '' };
 
 export class Log {
   static readonly empty = new Log([], 0, 0, 0);
-  /** Every chunk but the last is full. The first may begin with discarded entries. */
+  /** Invariant: every chunk but the last is full. The first may begin with placeholders. */
   private readonly chunks: readonly Chunk[];
   /** The index of the last entry, or 0 if there has never been one. If all were discarded, it is lastIncludedIndex. */
   readonly lastIndex: number;
@@ -105,9 +105,10 @@ export class Log {
     return this.termAt(index) === term ? index : 0;
   }
 
-  /** The first index with this term or a later one, or the index after the last entry. Terms never decrease in a log. */
+  /** The first index with this term or a later one, or lastIndex + 1. Binary search works because terms never decrease in a log. */
   private firstIndexFrom(term: number): number {
-    let [low, high] = [this.lastIncludedIndex + 1, this.lastIndex + 1];
+    let low = this.lastIncludedIndex + 1;
+    let high = this.lastIndex + 1;
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
       if ((this.termAt(middle) ?? 0) < term) low = middle + 1;
@@ -134,7 +135,7 @@ export class Log {
     const last = chunks.at(-1);
     let open: Entry[] = last && last.length < chunkSize ? [...last] : [];
     if (open.length > 0) chunks.pop();
-    else if (chunks.length === 0) open = gapOf(this.lastIncludedIndex % chunkSize);
+    else if (chunks.length === 0) open = placeholders(this.lastIncludedIndex % chunkSize);
     for (const entry of entries) {
       open.push(entry);
       if (open.length === chunkSize) {
@@ -166,7 +167,7 @@ export class Log {
     const whole = Math.floor((lastIncludedIndex - this.firstPlace) / chunkSize);
     const [first = [], ...chunks] = this.chunks.slice(whole);
     const gap = lastIncludedIndex % chunkSize;
-    const opened = [...gapOf(gap), ...first.slice(gap)];
+    const opened = [...placeholders(gap), ...first.slice(gap)];
     const { lastIndex, lastConfigurationIndex: latest } = this;
     return new Log([opened, ...chunks], lastIndex, lastIncludedIndex, lastIncludedTerm, latest);
   }
@@ -206,7 +207,8 @@ export class Log {
     }
     const start = shared * chunkSize + this.firstPlace;
     for (let index = Math.max(from, start) + 1; index <= end; index++) {
-      const [mine, theirs] = [this.entryAt(index), other.entryAt(index)];
+      const mine = this.entryAt(index);
+      const theirs = other.entryAt(index);
       if (mine !== theirs && (mine?.term !== theirs?.term || mine?.command !== theirs?.command)) {
         return index;
       }
@@ -214,7 +216,7 @@ export class Log {
     return end + 1;
   }
 
-  /** False if the log lacks an entry of that term at that index. A discarded entry was committed, so it counts. */
+  /** False if the log lacks an entry of that term at that index. A compacted entry was committed, so it is assumed to match. */
   mayHold(index: number, term: number | undefined): boolean {
     return index < this.lastIncludedIndex || this.termAt(index) === term;
   }
@@ -227,7 +229,7 @@ export class Log {
   }
 }
 
-/** A node may keep its log as plain data. It becomes a Log only once, however often it is read. */
+/** Caches the conversion for nodes that keep their log as plain data. */
 const logs = new WeakMap<PlainLog, Log>();
 
 /** The log of any node, in memory or on disk. It is empty if the node keeps none. */
@@ -239,4 +241,4 @@ export function logOf({ log }: { readonly log?: Log | PlainLog }): Log {
   return known;
 }
 
-const gapOf = (length: number): Entry[] => Array.from({ length }, () => discarded);
+const placeholders = (length: number): Entry[] => Array.from({ length }, () => discarded);

@@ -1,4 +1,4 @@
-// A node's rules one at a time, so that they can be explained or mixed with other rules. The node may be in a sandbox.
+// Runs a node's rules one at a time, so that they can be explained or mixed with other rules. The node may be in a sandbox.
 
 import type { NodeEvent, NodeState, RaftNode, StepResult } from '../node/contract.ts';
 import { Log } from '../node/log.ts';

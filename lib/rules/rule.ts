@@ -1,4 +1,4 @@
-// A rule: when an event of some type arrives and every condition holds, the node does something. A chapter writes its
+// Defines a rule: when an event of some type arrives and every condition holds, the node does something. A chapter writes its
 // rules with `rule`, and changes rules of earlier chapters with `refine`.
 
 import type {
@@ -241,8 +241,8 @@ const conditionsOf = <P extends Protocol, On>(
   }));
 
 /**
- * Forgets for which event an action was written, so that rules for different events fit into one list. This is safe
- * because a rule sees only the events that it listens to (`listenersTo` in step.ts).
+ * Erases an action's event type, so that rules for different events fit into one list. The cast is safe because a rule sees only
+ * the events that it listens to (`listenersTo` in step.ts).
  */
 const forAnyEvent =
   <P extends Protocol, On>(action: Action<P, On>): Rule<P>['then'] =>
