@@ -1,4 +1,5 @@
 // Chapter 1: three roles and two timers. The first node that times out becomes leader, without asking anyone.
+// That is unsafe on purpose: several nodes can lead at once. Chapter 2 adds terms, and chapter 3 adds votes.
 
 import type { NodeState } from '../../lib/node/contract.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';

@@ -1,4 +1,7 @@
 // Step 2 of chapter 4: the leader commits what a majority has stored, and every node applies it.
+//
+// advanceCommitIndex is unsafe on purpose: a quorum of copies does not commit an entry from an older term (Figure 8). The safe
+// rule is in 06-partitions/partitions.ts, and its final form is in 11-membership/majorities.ts.
 
 import { applyCommand, noOp } from '../../lib/node/key-value.ts';
 import type { Entry } from '../../lib/node/log.ts';
@@ -9,7 +12,7 @@ import { lastIndexOf } from './state.ts';
 
 const { rule } = rulesFor<Replication>();
 
-/** On a leader: the last index that a majority is known to store, itself included. 0 on other nodes. */
+/** On a leader: the highest index that a quorum is known to store, counting its own log. 0 on other nodes. */
 export function majorityIndex(me: ReplicationState): number {
   if (me.role !== 'leader') return 0;
   const stored = me.peers.map((peer) => me.matchIndex[peer] ?? 0);
@@ -30,7 +33,7 @@ export const advanceCommitIndex = rule({
   },
 });
 
-/** Takes the place of an entry that a faulty node applies, but does not have. */
+/** A placeholder for a committed entry that is missing from the log. A correct node never needs it. */
 const noEntry: Entry = { term: 0, command: '' };
 
 export const applyCommitted = rule({
@@ -47,8 +50,8 @@ export const applyCommitted = rule({
       const { term, command } = me.log.entryAt(me.lastApplied) ?? noEntry;
       me.machine = applyCommand(me.machine, command);
       act.apply(me.lastApplied, command);
-      const waiting = me.role === 'leader' && term === me.currentTerm && command !== noOp;
-      if (waiting) act.answer(command, true, me.id);
+      const clientWaits = me.role === 'leader' && term === me.currentTerm && command !== noOp;
+      if (clientWaits) act.answer(command, true, me.id);
     } while (me.lastApplied < me.commitIndex);
   },
 });
@@ -63,6 +66,7 @@ export const learnCommitIndex = rule({
       Math.min(append.leaderCommit, lastIndexOf(append)) > me.commitIndex,
   },
   then(me, append) {
+    // The log is known to match only up to the last entry of this RPC. Any later ones may be from an old leader.
     me.commitIndex = Math.min(append.leaderCommit, lastIndexOf(append));
   },
 });

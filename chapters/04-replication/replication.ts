@@ -1,5 +1,7 @@
 // Chapter 4: replication. The leader appends commands to its log and copies it to the others. An entry that a majority has
 // stored is committed, and every node applies it (chapter 6 is stricter).
+//
+// Until chapter 8, a node has no disk, so the invariants in these files hold only as long as no node restarts.
 
 import { Log } from '../../lib/node/log.ts';
 import { nodeFromRules } from '../../lib/rules/node.ts';

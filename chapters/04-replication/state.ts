@@ -13,13 +13,16 @@ export interface ReplicationState extends VotingState {
   log: Log;
   /** The index of the last entry that is known to be committed (Fig. 2). */
   commitIndex: number;
-  /** The index of the last entry that this node has applied (Fig. 2). */
+  /** The index of the last entry that this node has applied (Fig. 2). It never exceeds commitIndex. */
   lastApplied: number;
   /** The state machine after lastApplied. */
   machine: KeyValues;
   /** On a leader, for each peer: the index of the next entry to send. It is a guess until the peer replies. */
   nextIndex: Record<NodeId, number>;
-  /** On a leader, for each peer: the index of the last entry that the peer is known to store. */
+  /**
+   * On a leader, for each peer: the index of the last entry that the peer is known to store. It is a lower bound, because a
+   * reply may be lost or still on its way.
+   */
   matchIndex: Record<NodeId, number>;
 }
 

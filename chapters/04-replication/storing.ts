@@ -1,4 +1,5 @@
 // Step 1 of chapter 4: the leader appends commands to its log, and copies them to the other nodes.
+// A follower never truncates its log yet: chapter 5 replaces refuseConflict with truncateConflict.
 
 import { rulesFor } from '../../lib/rules/rule.ts';
 import * as chapter2 from '../02-terms/terms.ts';
@@ -87,6 +88,8 @@ export const appendEntries = rule({
       lastIndexOf(append) > me.log.lastIndex,
   },
   then(me, append) {
+    // The log has passed the consistency check, and no entry conflicts. By Log Matching, any entry that this overwrites
+    // stays the same. So the log only grows, and the RPC is idempotent.
     me.log = me.log.upTo(append.prevLogIndex).append(append.entries);
   },
 });
@@ -97,6 +100,7 @@ export const acknowledge = rule({
   says: 'Tell the leader how far this log matches its own.',
   on: 'AppendEntries',
   then(me, append, act) {
+    // The log may go on after lastIndex, but this RPC has not checked the rest.
     act.reply({
       type: 'AppendEntriesReply',
       term: me.currentTerm,
@@ -119,6 +123,7 @@ export const countAcknowledgment = rule({
       reply.lastIndex > (me.matchIndex[reply.from] ?? 0),
   },
   then(me, reply) {
+    // A stale reply does not get here, so replies that arrive out of order never lower matchIndex.
     me.matchIndex = { ...me.matchIndex, [reply.from]: reply.lastIndex };
     me.nextIndex = { ...me.nextIndex, [reply.from]: reply.lastIndex + 1 };
   },

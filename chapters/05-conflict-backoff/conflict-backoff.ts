@@ -1,5 +1,8 @@
-// Chapter 5: conflict backoff. A follower deletes entries that conflict, and the leader goes back until the logs match: one
-// index at a time, or one term at a time with a hint.
+// Chapter 5: conflict backoff. A follower truncates its log at the first conflict, and the leader lowers nextIndex until the
+// logs match: one index at a time, or one term at a time with a hint.
+//
+// truncateConflict decides a truncation; chapter 8 only adds the write to disk. It needs a real conflict, so a stale RPC never
+// deletes entries that the follower has acknowledged to the current leader. The commit rule is still unsafe (chapter 6).
 
 import type { MessageOf } from '../../lib/rules/rule.ts';
 import { nodeFromRules } from '../../lib/rules/node.ts';
@@ -62,6 +65,8 @@ export const truncateConflict = rule({
       me.log.firstConflict(append.prevLogIndex + 1, append.entries) !== undefined,
   },
   then(me, append) {
+    // By Log Matching, the leader has none of this log's entries from the first conflict on. So none of them was committed in
+    // an earlier term (Leader Completeness, which needs the commit rule of chapter 6).
     const conflict = me.log.firstConflict(append.prevLogIndex + 1, append.entries);
     me.log = me.log.upTo((conflict ?? append.prevLogIndex + 1) - 1);
   },
@@ -104,6 +109,7 @@ export const jumpBack = rule({
   when: refusedInTime,
   then(me, reply) {
     const { conflictTerm, conflictIndex, prevLogIndex, from } = reply;
+    // If the leader has entries of conflictTerm, too, the logs can match up to the last of them.
     const lastOfTerm = conflictTerm === 0 ? 0 : me.log.lastIndexOf(conflictTerm);
     const target = lastOfTerm > 0 ? lastOfTerm + 1 : conflictIndex;
     // Go back by at least one index, but not before the first one.

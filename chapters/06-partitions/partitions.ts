@@ -1,5 +1,7 @@
-// Chapter 6: partitions. A leader counts only entries from its own term when it commits, begins its term with such an entry, and
-// steps down when it no longer hears from a majority.
+// Chapter 6: partitions. A leader counts copies only of entries from its own term, begins its term with such an entry (a no-op),
+// and steps down when it no longer hears from a quorum (CheckQuorum).
+//
+// advanceCommitIndex decides a commit. Its final form, for a cluster whose members change, is in 11-membership/majorities.ts.
 
 import { noOp } from '../../lib/node/key-value.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
@@ -14,7 +16,7 @@ import type { ConflictBackoff } from '../05-conflict-backoff/conflict-backoff.ts
 import * as chapter5 from '../05-conflict-backoff/conflict-backoff.ts';
 
 export interface PartitionsState extends ReplicationState {
-  /** On a leader: the followers that have replied since the last check, in alphabetical order. */
+  /** On a leader: the followers that have replied since it last checked for a quorum, in alphabetical order. */
   heardFrom: readonly NodeId[];
 }
 
@@ -37,6 +39,7 @@ export const becomeLeader = refine(chapter4.becomeLeader, {
   then(me, event, act) {
     startLeading(me);
     me.heardFrom = [];
+    // Entries from older terms are committed only along with one from this term, so don't wait for a client to send one.
     me.log = me.log.append([{ term: me.currentTerm, command: noOp }]);
     for (const peer of me.peers) sendEntries(me, peer, act);
     act.restartHeartbeatTimer();
@@ -46,6 +49,7 @@ export const becomeLeader = refine(chapter4.becomeLeader, {
 
 export const countAcknowledgment = refine(chapter4.countAcknowledgment, {
   when: {
+    // A leader that steps down for lack of a quorum stays in its term, so checking the reply's term is no longer enough.
     'is the leader': (me) => me.role === 'leader',
   },
 });
@@ -61,6 +65,9 @@ export const advanceCommitIndex = rule({
       majorityIndex(me) > me.commitIndex && me.log.termAt(majorityIndex(me)) === me.currentTerm,
   },
   then(me) {
+    // Invariant (Leader Completeness): every later leader has this entry and all before it. The quorum that elects it shares
+    // a node with the quorum that stored the entry, and that node enforces the election restriction. This assumes that no
+    // node loses its state in a restart (chapter 8).
     me.commitIndex = majorityIndex(me);
   },
 });
@@ -90,6 +97,7 @@ export const stepDown = rule({
     'has not heard from a majority': (me) => me.heardFrom.length + 1 < chapter3.majority(me),
   },
   then(me) {
+    // The term stays, so the vote must stay, too. Otherwise this node could vote twice in one term.
     me.role = 'follower';
     stopLeading(me);
   },

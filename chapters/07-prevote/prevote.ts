@@ -81,6 +81,7 @@ export const grantPreVote = rule({
     "the candidate's log is at least as up to date": (me, request) => isUpToDate(request, me.log),
   },
   then(me, { nextTerm }, act) {
+    // A pre-vote promises nothing and changes no state, so a node may grant several. Election Safety rests on the real votes.
     act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm, voteGranted: true });
   },
   otherwise(me, { nextTerm }, act) {

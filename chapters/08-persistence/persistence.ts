@@ -1,5 +1,7 @@
-// Chapter 8: persistence. A node writes its term, vote, and log to disk before it sends a message that depends on them. After a
+// Chapter 8: persistence. A node makes its term, vote, and log durable before it sends a message that depends on them. After a
 // crash, it continues with what is on its disk.
+//
+// The order within a step matters: whatever follows act.persist happens only once the write is on stable storage.
 
 import { noOp } from '../../lib/node/key-value.ts';
 import { nodeFromRules } from '../../lib/rules/node.ts';
@@ -21,6 +23,7 @@ export const adoptNewerTerm = refine(chapter7.adoptNewerTerm, {
   paper: '§5.1, Fig. 2 All Servers 2, Persistent state',
   says: 'A node that sees a newer term adopts it, writes it to disk, becomes a follower, and may vote again.',
   also(me, message, act) {
+    // One atomic write. If a crash left the old term without its vote, this node could vote twice in that term.
     act.persist({ currentTerm: me.currentTerm, votedFor: me.votedFor });
   },
 });
@@ -49,6 +52,8 @@ export const grantVote = refine(chapter4.grantVote, {
   paper: '§5.2, §5.4.1, Fig. 2 RequestVote 2, Persistent state',
   says: 'Vote for the first candidate whose log is up to date, and write the vote to disk before you reply.',
   then(me, request, act) {
+    // Invariant: a node votes for at most one candidate per term, even across restarts. Any two quorums share a node, so a
+    // term has at most one leader (Election Safety).
     me.votedFor = request.from;
     act.persist({ votedFor: me.votedFor });
     act.restartElectionTimer();
@@ -75,6 +80,7 @@ export const appendCommand = refine(chapter4.appendCommand, {
   paper: '§5.3, §8, Fig. 2 Leaders 2, Persistent state',
   says: 'The leader appends a command to its log, writes it to disk, and sends it. Other nodes tell clients who leads.',
   then(me, request, act) {
+    // The leader counts itself toward the quorum, so its own copy must be durable, too.
     const entry = { term: me.currentTerm, command: request.command };
     me.log = me.log.append([entry]);
     act.persist({ log: { from: me.log.lastIndex, entries: [entry] } });
@@ -86,6 +92,7 @@ export const truncateConflict = refine(chapter5.truncateConflict, {
   paper: '§5.3, Fig. 2 AppendEntries 3, Persistent state',
   says: 'Delete any entry that conflicts with a new one, and everything after it, on disk as well.',
   also(me, append, act) {
+    // Overwriting is not enough: old entries beyond the new ones would come back after a crash.
     act.persist({ log: { upTo: me.log.lastIndex } });
   },
 });
@@ -94,6 +101,7 @@ export const appendEntries = refine(chapter4.appendEntries, {
   paper: '§5.3, Fig. 2 AppendEntries 4, Persistent state',
   says: 'Append the entries that are not in the log yet, and write them to disk. Delete nothing.',
   also(me, { prevLogIndex, entries }, act) {
+    // The acknowledgment comes from a later rule, so the entries are durable before the leader counts them.
     act.persist({ log: { from: prevLogIndex + 1, entries } });
   },
 });

@@ -1,5 +1,5 @@
 // Chapter 12: Paxos for one value, in Raft's words. Any node may lead, but first it asks a majority which value it
-// may propose.
+// may propose. A term is Paxos's proposal number, or ballot, and every node is a proposer, an acceptor, and a learner.
 
 import { nodeFromRules } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
@@ -62,6 +62,7 @@ export const promise = rule({
   says: 'Reply with the highest term promised, and with the value accepted last.',
   on: 'Prepare',
   then(me, request, act) {
+    // The promise is durable already (adopt-newer-term). To a stale Prepare, the newer term in the reply means no.
     act.reply({ type: 'PrepareReply', term: me.currentTerm, accepted: me.accepted });
   },
 });
@@ -90,6 +91,8 @@ export const propose = rule({
     'has promises from a majority': (me) => Object.keys(me.promises).length >= majority(me),
   },
   then(me, event, act) {
+    // Invariant: if a value is chosen in one term, every later term proposes that value. The quorum that has promised shares
+    // a node with the quorum that accepted it, so the promises report it.
     const accepted = Object.values(me.promises).filter((entry) => entry !== null);
     const [latest] = accepted.sort((one, other) => other.term - one.term);
     const value = latest?.command ?? me.wanted ?? '';

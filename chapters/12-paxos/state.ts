@@ -4,7 +4,7 @@ import type { NodeId } from '../../lib/node/contract.ts';
 import type { Entry } from '../../lib/node/log.ts';
 import type { TermsState } from '../02-terms/terms.ts';
 
-/** currentTerm is the highest term that this node has promised. It is on disk, and so is `accepted`. */
+/** currentTerm is the highest term that this node has promised. It is durable, and so is `accepted`. */
 export interface PaxosState extends TermsState {
   /** The latest term that this node has started or promised. It never decreases. */
   currentTerm: number;

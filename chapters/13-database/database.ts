@@ -1,5 +1,5 @@
-// Chapter 13: a real database. The rules stay the same, but the leader sends fewer and larger messages, so that many clients can
-// write at the same time.
+// Chapter 13: a real database. The rules stay the same, but the leader sends fewer and larger messages (batching), so that many
+// clients can write at the same time.
 
 import { rulesFor } from '../../lib/rules/rule.ts';
 import { inserting, replacing } from '../../lib/rules/node.ts';
@@ -36,6 +36,8 @@ export const appendCommand = refine(chapter11.appendCommand, {
       // The others get it after their next reply.
       if (me.nextIndex[peer] === me.log.lastIndex) sendNext(me, peer, act);
     }
+    // Sending first is safe: whatever follows this write waits until it is durable. So nobody hears of a commit that counts a
+    // copy which the leader could still lose.
     act.persist({ log: { from: me.log.lastIndex, entries: [entry] } });
   },
 });
