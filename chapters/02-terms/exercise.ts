@@ -141,6 +141,7 @@ export const sendHeartbeats = refine(chapter1.sendHeartbeats, {
   },
 });
 
+// Invariant: a heartbeat that gets past the first two rules has this node's current term.
 export const terms = nodeFromRules<Terms>({
   init: (id, peers) => ({ id, peers, role: 'follower', currentTerm: 0 }),
   rules: [

@@ -37,7 +37,7 @@ export interface Voting {
 
 const { rule, refine } = rulesFor<Voting>();
 
-/** More than half of the cluster: 2 of 3 nodes, 3 of 5. */
+/** The size of a quorum, which is more than half of the cluster: 2 of 3 nodes, 3 of 5. */
 export const majority = ({ peers }: NodeState): number => Math.floor(peers.length / 2) + 1;
 
 export const countVote = rule({

@@ -14,7 +14,7 @@ import type { Replication, ReplicationState } from './state.ts';
 
 const { rule } = rulesFor<Replication>();
 
-/** On a leader: the last index that a majority is known to store, itself included. 0 on other nodes. */
+/** On a leader: the highest index that a quorum is known to store, counting its own log. 0 on other nodes. */
 export function majorityIndex(me: ReplicationState): number {
   if (me.role !== 'leader') return 0;
   const stored = me.peers.map((peer) => me.nextIndex[peer] ?? 0);
@@ -45,6 +45,7 @@ export const learnCommitIndex = rule({
       Math.min(append.leaderCommit, lastIndexOf(append)) > me.commitIndex,
   },
   then(me, append) {
+    // The log is known to match only up to the last entry of this RPC. Any later ones may be from an old leader.
     me.commitIndex = Math.min(append.leaderCommit, lastIndexOf(append));
   },
 });

@@ -214,17 +214,17 @@ export const countAcknowledgment = rule({
 // ===== Step 2 of 3: A write is committed and applied =====
 // A commits x=1 and answers the client. After its next heartbeat, B and C have applied it, too.
 
-/** On a leader: the last index that a majority is known to store, itself included. 0 on other nodes. */
+/** On a leader: the highest index that a quorum is known to store, counting its own log. 0 on other nodes. */
 export function majorityIndex(me: ReplicationState): number {
   todo('advance-commit-index');
 }
 
 // You can use:
 //   majority(me): number
-//       More than half of the cluster: 2 of 3 nodes, 3 of 5.
+//       The size of a quorum, which is more than half of the cluster: 2 of 3 nodes, 3 of 5.
 //   majorityIndex(me): number
-//       On a leader: the last index that a majority is known to store, itself included. 0 on other
-//       nodes. You write this function, too.
+//       On a leader: the highest index that a quorum is known to store, counting its own log. 0 on
+//       other nodes. You write this function, too.
 //   me.commitIndex: number
 //       The index of the last entry that is known to be committed (Fig. 2).
 //   me.log.lastIndex: number
@@ -250,7 +250,7 @@ export const advanceCommitIndex = rule({
   },
 });
 
-/** Takes the place of an entry that a faulty node applies, but does not have. */
+/** A placeholder for a committed entry that is missing from the log. A correct node never needs it. */
 const noEntry: Entry = { term: 0, command: '' };
 
 // A leader answers only for entries of its own term, and not for a no-op. Other nodes apply entries
@@ -277,7 +277,7 @@ const noEntry: Entry = { term: 0, command: '' };
 //   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 //       What this node is right now, such as a follower or the leader.
 //   noEntry: Entry
-//       Takes the place of an entry that a faulty node applies, but does not have.
+//       A placeholder for a committed entry that is missing from the log.
 //   noOp: string
 //       A command that changes nothing.
 // Hints: npm run hint -- 4 apply-committed

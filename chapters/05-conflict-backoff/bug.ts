@@ -56,6 +56,8 @@ export const truncateConflict = rule({
     'an entry conflicts with the log': (me, append) => me.log.lastIndex > append.prevLogIndex,
   },
   then(me, append) {
+    // By Log Matching, the leader has none of this log's entries from the first conflict on. So none of them was committed in
+    // an earlier term (Leader Completeness, which needs the commit rule of chapter 6).
     const conflict = me.log.firstConflict(append.prevLogIndex + 1, append.entries);
     me.log = me.log.upTo((conflict ?? append.prevLogIndex + 1) - 1);
   },

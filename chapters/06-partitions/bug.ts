@@ -17,7 +17,7 @@ import type { ReplicationState } from '../04-replication/state.ts';
 import type { ConflictBackoff } from '../05-conflict-backoff/conflict-backoff.ts';
 
 export interface PartitionsState extends ReplicationState {
-  /** On a leader: the followers that have replied since the last check, in alphabetical order. */
+  /** On a leader: the followers that have replied since it last checked for a quorum, in alphabetical order. */
   heardFrom: readonly NodeId[];
 }
 
@@ -34,6 +34,7 @@ export const becomeLeader = refine(chapter4.becomeLeader, {
   then(me, event, act) {
     startLeading(me);
     me.heardFrom = [];
+    // Entries from older terms are committed only along with one from this term, so don't wait for a client to send one.
     me.log = me.log.append([{ term: me.currentTerm, command: noOp }]);
     for (const peer of me.peers) sendEntries(me, peer, act);
     act.restartHeartbeatTimer();
@@ -52,6 +53,9 @@ export const advanceCommitIndex = rule({
       majorityIndex(me) > me.commitIndex && me.log.lastTerm === me.currentTerm,
   },
   then(me) {
+    // Invariant (Leader Completeness): every later leader has this entry and all before it. The quorum that elects it shares
+    // a node with the quorum that stored the entry, and that node enforces the election restriction. This assumes that no
+    // node loses its state in a restart (chapter 8).
     me.commitIndex = majorityIndex(me);
   },
 });

@@ -31,7 +31,7 @@ import type { ConflictBackoff } from '../05-conflict-backoff/conflict-backoff.ts
 import * as finished from './finished.ts';
 
 export interface PartitionsState extends ReplicationState {
-  /** On a leader: the followers that have replied since the last check, in alphabetical order. */
+  /** On a leader: the followers that have replied since it last checked for a quorum, in alphabetical order. */
   heardFrom: readonly NodeId[];
 }
 
@@ -59,7 +59,8 @@ const { rule, refine } = rulesFor<Partitions>();
 //   me.currentTerm: number
 //       The latest term that this node has seen.
 //   me.heardFrom: readonly NodeId[]
-//       On a leader: the followers that have replied since the last check, in alphabetical order.
+//       On a leader: the followers that have replied since it last checked for a quorum, in
+//       alphabetical order.
 //   me.log: Log
 //       The entries that this node has stored.
 //   me.peers: readonly NodeId[]
@@ -86,8 +87,8 @@ export const becomeLeader = refine(chapter4.becomeLeader, {
 
 // You can use:
 //   majorityIndex(me): number
-//       On a leader: the last index that a majority is known to store, itself included. 0 on other
-//       nodes.
+//       On a leader: the highest index that a quorum is known to store, counting its own log. 0 on
+//       other nodes.
 //   me.log.termAt(index: number): number | undefined
 //       The term of the entry at an index, or undefined if there is none.
 //   me.commitIndex: number
@@ -114,7 +115,8 @@ export const advanceCommitIndex = rule({
 //   me.currentTerm: number
 //       The latest term that this node has seen.
 //   me.heardFrom: readonly NodeId[]
-//       On a leader: the followers that have replied since the last check, in alphabetical order.
+//       On a leader: the followers that have replied since it last checked for a quorum, in
+//       alphabetical order.
 //   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 //       What this node is right now, such as a follower or the leader.
 //   reply.from: NodeId
@@ -138,11 +140,12 @@ export const noteContact = rule({
 
 // You can use:
 //   chapter3.majority(me): number
-//       More than half of the cluster: 2 of 3 nodes, 3 of 5.
+//       The size of a quorum, which is more than half of the cluster: 2 of 3 nodes, 3 of 5.
 //   stopLeading(me)
 //       Resets the fields that only a leader uses.
 //   me.heardFrom: readonly NodeId[]
-//       On a leader: the followers that have replied since the last check, in alphabetical order.
+//       On a leader: the followers that have replied since it last checked for a quorum, in
+//       alphabetical order.
 //   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 //       What this node is right now, such as a follower or the leader.
 // Hints: npm run hint -- 6 step-down
@@ -164,7 +167,8 @@ export const stepDown = rule({
 //   act.restartElectionTimer()
 //       Starts the election timer from the beginning.
 //   me.heardFrom: readonly NodeId[]
-//       On a leader: the followers that have replied since the last check, in alphabetical order.
+//       On a leader: the followers that have replied since it last checked for a quorum, in
+//       alphabetical order.
 // Hints: npm run hint -- 6 restart-election-timer
 export const restartElectionTimer = rule({
   name: 'restart-election-timer',

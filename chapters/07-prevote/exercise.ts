@@ -163,7 +163,7 @@ export const countPreVote = rule({
 //   act.restartElectionTimer()
 //       Starts the election timer from the beginning.
 //   chapter3.majority(me): number
-//       More than half of the cluster: 2 of 3 nodes, 3 of 5.
+//       The size of a quorum, which is more than half of the cluster: 2 of 3 nodes, 3 of 5.
 //   me.currentTerm: number
 //       The latest term that this node has seen.
 //   me.id: NodeId

@@ -21,6 +21,7 @@ export const adoptNewerTerm = refine(chapter7.adoptNewerTerm, {
   paper: '§5.1, Fig. 2 All Servers 2, Persistent state',
   says: 'A node that sees a newer term adopts it, writes it to disk, becomes a follower, and may vote again.',
   also(me, message, act) {
+    // One atomic write. If a crash left the old term without its vote, this node could vote twice in that term.
     act.persist({ currentTerm: me.currentTerm, votedFor: me.votedFor });
   },
 });
@@ -29,6 +30,8 @@ export const grantVote = refine(chapter4.grantVote, {
   paper: '§5.2, §5.4.1, Fig. 2 RequestVote 2, Persistent state',
   says: 'Vote for the first candidate whose log is up to date, and write the vote to disk before you reply.',
   then(me, request, act) {
+    // Invariant: a node votes for at most one candidate per term, even across restarts. Any two quorums share a node, so a
+    // term has at most one leader (Election Safety).
     act.persist({ votedFor: me.votedFor });
     me.votedFor = request.from;
     act.restartElectionTimer();
@@ -40,6 +43,7 @@ export const appendEntries = refine(chapter4.appendEntries, {
   paper: '§5.3, Fig. 2 AppendEntries 4, Persistent state',
   says: 'Append the entries that are not in the log yet, and write them to disk. Delete nothing.',
   also(me, { prevLogIndex, entries }, act) {
+    // The acknowledgment comes from a later rule, so the entries are durable before the leader counts them.
     act.persist({ log: { from: prevLogIndex + 1, entries } });
   },
 });

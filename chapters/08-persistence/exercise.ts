@@ -147,7 +147,8 @@ export const grantVote = refine(chapter4.grantVote, {
 //   me.currentTerm: number
 //       The latest term that this node has seen.
 //   me.heardFrom: readonly NodeId[]
-//       On a leader: the followers that have replied since the last check, in alphabetical order.
+//       On a leader: the followers that have replied since it last checked for a quorum, in
+//       alphabetical order.
 //   me.log.lastIndex: number
 //       The index of the last entry, or 0 if there has never been one.
 //   me.log: Log

@@ -142,8 +142,8 @@ export const applyCommitted = refine(chapter4.applyCommitted, {
     //   const { term, command } = me.log.entryAt(me.lastApplied) ?? noEntry;
     //   me.machine = applyCommand(me.machine, command);
     //   act.apply(me.lastApplied, command);
-    //   const waiting = me.role === 'leader' && term === me.currentTerm && command !== noOp;
-    //   if (waiting) act.answer(command, true, me.id);
+    //   const clientWaits = me.role === 'leader' && term === me.currentTerm && command !== noOp;
+    //   if (clientWaits) act.answer(command, true, me.id);
     // } while (me.lastApplied < me.commitIndex);
 
     // Above is the earlier action. Rewrite what is commented out, and delete the next line.

@@ -19,6 +19,7 @@ export const promise = rule({
   says: 'Reply with the highest term promised, and with the value accepted last.',
   on: 'Prepare',
   then(me, request, act) {
+    // The promise is durable already (adopt-newer-term). To a stale Prepare, the newer term in the reply means no.
     act.reply({ type: 'PrepareReply', term: me.currentTerm, accepted: me.accepted });
   },
 });
@@ -33,6 +34,8 @@ export const propose = rule({
     'has promises from a majority': (me) => Object.keys(me.promises).length >= majority(me),
   },
   then(me, event, act) {
+    // Invariant: if a value is chosen in one term, every later term proposes that value. The quorum that has promised shares
+    // a node with the quorum that accepted it, so the promises report it.
     const accepted = Object.values(me.promises).filter((entry) => entry !== null);
     const [latest] = accepted.sort((one, other) => one.term - other.term);
     const value = latest?.command ?? me.wanted ?? '';

@@ -165,7 +165,7 @@ export const countPromise = rule({
 //       Writes fields to the disk, such as { votedFor }, and of the log only what changes: { log: {
 //       from, entries } } or { log: { upTo } }.
 //   majority(me): number
-//       More than half of the cluster: 2 of 3 nodes, 3 of 5.
+//       The size of a quorum, which is more than half of the cluster: 2 of 3 nodes, 3 of 5.
 //   me.accepted: Entry | null
 //       The value that this node accepted last, and the term in which it did.
 //   me.acceptedBy: readonly NodeId[]
@@ -262,7 +262,7 @@ export const countAcceptance = rule({
 //   act.broadcast({ type: 'Chosen', term, value })
 //       Sends the same message to every peer.
 //   majority(me): number
-//       More than half of the cluster: 2 of 3 nodes, 3 of 5.
+//       The size of a quorum, which is more than half of the cluster: 2 of 3 nodes, 3 of 5.
 //   me.accepted: Entry | null
 //       The value that this node accepted last, and the term in which it did.
 //   me.acceptedBy: readonly NodeId[]
