@@ -16,7 +16,7 @@ import found10 from '../traces/10-snapshots/what-breaks.json';
 import found11 from '../traces/11-membership/what-breaks.json';
 import found12 from '../traces/12-paxos/what-breaks.json';
 import found13 from '../traces/13-database/what-breaks.json';
-import { milestones } from './capstone/milestones.ts';
+import { milestones } from './capstone/teaching/milestones.ts';
 import { gradedChapters as chapters } from './chapters.ts';
 import { exercisePlans } from './exercise-plans.ts';
 import { isFeatureName, withFeatures } from './features.ts';

@@ -1,5 +1,5 @@
 // What each exercise leaves out, and what it adds, beyond the gaps that follow from the rules of its chapter. The rules that come
-// finished are in a chapter's finished.ts, and the steps of a long exercise in its steps.ts.
+// finished are in a chapter's finished.ts, and the steps of a long exercise in its teaching/steps.ts.
 
 export interface ExercisePlan {
   /** By rule, the condition that a student has to discover. Without it, the grade must fail. */

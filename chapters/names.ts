@@ -11,7 +11,7 @@ export const featureNames = [
 
 export type FeatureName = (typeof featureNames)[number];
 
-/** In the order of capstone/milestones.ts. */
+/** In the order of capstone/teaching/milestones.ts. */
 export const milestoneNames: readonly string[] = [
   'elect',
   'replicate',

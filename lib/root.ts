@@ -1,7 +1,8 @@
 // Where the package is, so that its commands work from any folder.
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join, relative } from 'node:path';
 
 /** The folder with package.json. This file runs either from the sources, or compiled, from dist/. */
 export const root = join(__dirname, __filename.endsWith('.ts') ? '..' : '../..');
@@ -14,3 +15,14 @@ export const runningFile = (source: string): string =>
 
 /** The text of a file of the package, by its path from the root. */
 export const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
+
+/** The source that an import of a path from the root means. If no file is there, `exports` in package.json may lead to one. */
+export function sourceMeant(file: string): string {
+  if (existsSync(join(root, file))) return file;
+  try {
+    const compiled = createRequire(join(root, 'package.json')).resolve(`raft-notebook/${file}`);
+    return relative(join(root, 'dist'), compiled).replaceAll('\\', '/').replace(/\.js$/, '.ts');
+  } catch {
+    return file;
+  }
+}

@@ -7,19 +7,19 @@ import { underTest } from 'raft-notebook';
 const { missed, broken } = underTest(12);
 
 // Messages are lost, late, and duplicated, links are cut, and nodes crash and restart. When the faults stop, every node learns which value is chosen. (Paxos Made Simple §2.1, §2.4, §2.5)
-// Its code is in chapters/12-paxos/trials.ts.
+// Its code is in chapters/12-paxos/teaching/trials.ts.
 test("Goal: Chooses one value in storms", async (t) => {
   t.equal(missed('paxos-storms'), undefined);
 });
 
 // No two nodes learn that different values are chosen. (Paxos Made Simple §2.1)
-// Its code is in chapters/12-paxos/properties.ts.
+// Its code is in chapters/12-paxos/teaching/properties.ts.
 test("Safety: One value is chosen", async (t) => {
   t.equal(broken('One value is chosen'), undefined);
 });
 
 // A node learns that a value is chosen only after a majority has accepted it in one term. (Paxos Made Simple §2.2, §2.3)
-// Its code is in chapters/12-paxos/properties.ts.
+// Its code is in chapters/12-paxos/teaching/properties.ts.
 test("Safety: What is learned is chosen", async (t) => {
   t.equal(broken('What is learned is chosen'), undefined);
 });
@@ -37,7 +37,7 @@ test("Safety: Terms never decrease", async (t) => {
 });
 
 // A node says that it has accepted a value only after it has written that value to its disk. (Paxos Made Simple §2.5)
-// Its code is in chapters/12-paxos/properties.ts.
+// Its code is in chapters/12-paxos/teaching/properties.ts.
 test("Safety: An accepted value is on disk", async (t) => {
   t.equal(broken('An accepted value is on disk'), undefined);
 });

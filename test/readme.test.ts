@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import { chapter as voting } from '../chapters/03-voting/chapter.ts';
+import { chapter as voting } from '../chapters/03-voting/teaching/chapter.ts';
 import { root } from '../lib/root.ts';
 import { solutionText } from './apps/cli/solutions.ts';
 import { longTest } from './tiers.ts';

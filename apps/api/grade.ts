@@ -1,8 +1,8 @@
 // Judges a node or a file from a program, by a chapter or by features.
 
 import { assignmentNamed } from '../../chapters/assignments.ts';
-import { milestones } from '../../chapters/capstone/milestones.ts';
-import { inStages, isReached } from '../../chapters/capstone/reached.ts';
+import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
+import { inStages, isReached } from '../../chapters/capstone/teaching/reached.ts';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { isFeatureName } from '../../chapters/features.ts';
 import { featureNames } from '../../chapters/names.ts';

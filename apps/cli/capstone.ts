@@ -3,8 +3,8 @@
 import { randomInt } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
-import { milestones } from '../../chapters/capstone/milestones.ts';
-import { isFlawless, isReached, nextOf } from '../../chapters/capstone/reached.ts';
+import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
+import { isFlawless, isReached, nextOf } from '../../chapters/capstone/teaching/reached.ts';
 import { begunIn, gradeStages, stagesWith } from '../grader/capstone.ts';
 import { courseAt } from '../grader/course.ts';
 import type { ProgramFlags } from '../grader/programs.ts';

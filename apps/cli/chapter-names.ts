@@ -5,20 +5,20 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { nearestTo, UsageError } from '../../lib/terminal/flags.ts';
 
 const loaders = {
-  '01-roles': () => import('../../chapters/01-roles/chapter.ts'),
-  '02-terms': () => import('../../chapters/02-terms/chapter.ts'),
-  '03-voting': () => import('../../chapters/03-voting/chapter.ts'),
-  '04-replication': () => import('../../chapters/04-replication/chapter.ts'),
-  '05-conflict-backoff': () => import('../../chapters/05-conflict-backoff/chapter.ts'),
-  '06-partitions': () => import('../../chapters/06-partitions/chapter.ts'),
-  '07-prevote': () => import('../../chapters/07-prevote/chapter.ts'),
-  '08-persistence': () => import('../../chapters/08-persistence/chapter.ts'),
-  '09-clients': () => import('../../chapters/09-clients/chapter.ts'),
-  '10-snapshots': () => import('../../chapters/10-snapshots/chapter.ts'),
-  '11-membership': () => import('../../chapters/11-membership/chapter.ts'),
-  '12-paxos': () => import('../../chapters/12-paxos/chapter.ts'),
-  '13-database': () => import('../../chapters/13-database/chapter.ts'),
-  '14-operations': () => import('../../chapters/14-operations/chapter.ts'),
+  '01-roles': () => import('../../chapters/01-roles/teaching/chapter.ts'),
+  '02-terms': () => import('../../chapters/02-terms/teaching/chapter.ts'),
+  '03-voting': () => import('../../chapters/03-voting/teaching/chapter.ts'),
+  '04-replication': () => import('../../chapters/04-replication/teaching/chapter.ts'),
+  '05-conflict-backoff': () => import('../../chapters/05-conflict-backoff/teaching/chapter.ts'),
+  '06-partitions': () => import('../../chapters/06-partitions/teaching/chapter.ts'),
+  '07-prevote': () => import('../../chapters/07-prevote/teaching/chapter.ts'),
+  '08-persistence': () => import('../../chapters/08-persistence/teaching/chapter.ts'),
+  '09-clients': () => import('../../chapters/09-clients/teaching/chapter.ts'),
+  '10-snapshots': () => import('../../chapters/10-snapshots/teaching/chapter.ts'),
+  '11-membership': () => import('../../chapters/11-membership/teaching/chapter.ts'),
+  '12-paxos': () => import('../../chapters/12-paxos/teaching/chapter.ts'),
+  '13-database': () => import('../../chapters/13-database/teaching/chapter.ts'),
+  '14-operations': () => import('../../chapters/14-operations/teaching/chapter.ts'),
 };
 
 type ChapterName = keyof typeof loaders;

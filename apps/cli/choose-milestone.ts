@@ -1,7 +1,7 @@
 // A milestone of the capstone as an argument of a command.
 
 import { existsSync } from 'node:fs';
-import { milestones } from '../../chapters/capstone/milestones.ts';
+import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
 import { milestoneNames } from '../../chapters/names.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';

@@ -1,7 +1,7 @@
 // What `raft-notebook init --course` writes: a folder for a course's seed, points, and tests.
 
 import { randomInt } from 'node:crypto';
-import { milestones } from '../../chapters/capstone/milestones.ts';
+import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
 import { settingsFile } from '../grader/course.ts';
 import { pointsFor } from '../grader/points.ts';
 

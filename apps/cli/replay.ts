@@ -1,8 +1,8 @@
 // `raft-notebook replay`: replays a real cluster's run on the pure rules, checks every property, and opens the run in the stepper.
 
 import { join } from 'node:path';
-import { chapter as persistence } from '../../chapters/08-persistence/chapter.ts';
-import { chapter } from '../../chapters/13-database/chapter.ts';
+import { chapter as persistence } from '../../chapters/08-persistence/teaching/chapter.ts';
+import { chapter } from '../../chapters/13-database/teaching/chapter.ts';
 import { foundedBy } from '../../chapters/11-membership/state.ts';
 import { isAdapted } from '../database/adapter.ts';
 import { readCluster } from '../database/cluster-file.ts';

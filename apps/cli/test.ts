@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { assignmentNamed } from '../../chapters/assignments.ts';
-import { milestones } from '../../chapters/capstone/milestones.ts';
+import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
 import { isFeatureName } from '../../chapters/features.ts';
 import { suiteError } from '../grader/course.ts';
 import { namedBy } from '../grader/intake/choose.ts';

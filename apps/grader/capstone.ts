@@ -2,8 +2,8 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
-import { milestones } from '../../chapters/capstone/milestones.ts';
-import { inStages, isReached } from '../../chapters/capstone/reached.ts';
+import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
+import { inStages, isReached } from '../../chapters/capstone/teaching/reached.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';

@@ -6,7 +6,7 @@ import { rulesFor } from '../../lib/rules/rule.ts';
 import { grantPreVote } from '../../chapters/07-prevote/prevote.ts';
 import * as chapter10 from '../../chapters/10-snapshots/snapshots.ts';
 import * as chapter11 from '../../chapters/11-membership/membership.ts';
-import { changesAtOnce } from '../../chapters/11-membership/mistakes.ts';
+import { changesAtOnce } from '../../chapters/11-membership/scenarios/mistakes.ts';
 import type { Membership, MembershipState } from '../../chapters/11-membership/state.ts';
 import {
   becomeCandidate,

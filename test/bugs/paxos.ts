@@ -1,6 +1,6 @@
 // Mistakes in Paxos: promises that are not asked for, not kept, or not listened to.
 
-import { promiseNotWritten, withoutPromises } from '../../chapters/12-paxos/mistakes.ts';
+import { promiseNotWritten, withoutPromises } from '../../chapters/12-paxos/scenarios/mistakes.ts';
 import * as chapter12 from '../../chapters/12-paxos/paxos.ts';
 import type { Paxos, PaxosState } from '../../chapters/12-paxos/state.ts';
 import { replacing } from '../../lib/rules/node.ts';

@@ -6,7 +6,7 @@ import * as chapter4 from '../../chapters/04-replication/replication.ts';
 import { lastIndexOf } from '../../chapters/04-replication/state.ts';
 import * as chapter5 from '../../chapters/05-conflict-backoff/conflict-backoff.ts';
 import * as chapter7 from '../../chapters/07-prevote/prevote.ts';
-import { replyBeforeWrite } from '../../chapters/08-persistence/mistakes.ts';
+import { replyBeforeWrite } from '../../chapters/08-persistence/scenarios/mistakes.ts';
 import type { Persistence } from '../../chapters/08-persistence/persistence.ts';
 import * as chapter8 from '../../chapters/08-persistence/persistence.ts';
 import type { Bug } from './bug.ts';

@@ -4,7 +4,7 @@ import { confirmedRound, replyTo, whose } from '../../chapters/09-clients/state.
 import type { Clients, ClientsState } from '../../chapters/09-clients/state.ts';
 import * as chapter8 from '../../chapters/08-persistence/persistence.ts';
 import * as chapter9 from '../../chapters/09-clients/clients.ts';
-import { readsAtOnce, readsTooEarly } from '../../chapters/09-clients/mistakes.ts';
+import { readsAtOnce, readsTooEarly } from '../../chapters/09-clients/scenarios/mistakes.ts';
 import { execute } from '../../lib/node/key-value.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { replacing, nodeFromRules } from '../../lib/rules/node.ts';

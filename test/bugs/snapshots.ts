@@ -4,7 +4,7 @@ import { inserting, replacing, nodeFromRules } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import * as chapter7 from '../../chapters/07-prevote/prevote.ts';
 import * as chapter9 from '../../chapters/09-clients/clients.ts';
-import { logBeforeSnapshot } from '../../chapters/10-snapshots/mistakes.ts';
+import { logBeforeSnapshot } from '../../chapters/10-snapshots/scenarios/mistakes.ts';
 import * as chapter10 from '../../chapters/10-snapshots/snapshots.ts';
 import type { Snapshots, SnapshotsState } from '../../chapters/10-snapshots/state.ts';
 import { installed, restore, snapshotOf } from '../../chapters/10-snapshots/state.ts';

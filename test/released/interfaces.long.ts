@@ -38,6 +38,16 @@ test('every public import path exports all that it did', (t) => {
   t.end();
 });
 
+test('the other files at the top of a chapter can be imported from where they were', (t) => {
+  const files = Object.entries(filesOf('f3cd4f9e').storedJson('chapter-files.json'));
+  const lacking = files.flatMap(([path, names]) =>
+    names.filter((name) => require(path)[name] === undefined).map((name) => `${name} in ${path}`),
+  );
+  t.ok(files.length > 60);
+  t.deepEqual(lacking, []);
+  t.end();
+});
+
 test('every subcommand and every npm script is there, with all of its flags', async (t) => {
   const released = ['6ed37a5d', ...latest].map((each) => filesOf(each).storedJson('commands.json'));
   const now = JSON.parse(textOf('package.json')).scripts;

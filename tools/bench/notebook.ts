@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
-import { chapter as voting } from '../../chapters/03-voting/chapter.ts';
+import { chapter as voting } from '../../chapters/03-voting/teaching/chapter.ts';
 import { startBrowser } from '../browser.ts';
 import { fillingOf } from '../../apps/grader/exercises.ts';
 import { serve } from '../../apps/cli/notebook.ts';

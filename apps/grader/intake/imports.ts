@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
-import { root, textOf } from '../../../lib/root.ts';
+import { root, sourceMeant, textOf } from '../../../lib/root.ts';
 import type { OwnFile, Submitted } from '../../../lib/grader/sandbox/submitted.ts';
 import { placeMeant } from '../../../lib/grader/sandbox/submitted.ts';
 import { finishedFile, stateFile, topicFile } from '../../../lib/chapter/files.ts';
@@ -21,7 +21,7 @@ const known = new Map<string, ReadonlySet<string>>();
 
 /** Our files of a chapter. In a checkout, its folder may also have a student's helpers, or a course's tests. */
 function ourFilesOf({ name }: Chapter): ReadonlySet<string> {
-  const files = new Set(known.get(name) ?? [`chapters/${name}/chapter.ts`]);
+  const files = new Set(known.get(name) ?? [`chapters/${name}/teaching/chapter.ts`]);
   if (known.has(name)) return files;
   for (const file of files) {
     for (const [, path = ''] of textOf(file).matchAll(/ from '(\..*\.ts)';$/gm)) {
@@ -37,7 +37,7 @@ function ourFilesOf({ name }: Chapter): ReadonlySet<string> {
 function isOurs(place: string): boolean {
   const chapter = chapters.find(({ name }) => place.startsWith(`chapters/${name}/`));
   return chapter
-    ? ourFilesOf(chapter).has(`${place}.ts`)
+    ? ourFilesOf(chapter).has(sourceMeant(`${place}.ts`))
     : /^(api\/node$|lib\/[^/]+\/)/.test(place);
 }
 

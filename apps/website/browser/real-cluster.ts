@@ -1,6 +1,6 @@
 // Shows what the cluster of `npm run cluster` does at the moment. The notebook only reads from it.
 
-import { chapter } from '../../../chapters/13-database/chapter.ts';
+import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { forReaders } from '../../database/commands.ts';
 import type { NodeId, NodeState } from '../../../lib/node/contract.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';

@@ -7,7 +7,7 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 /** The chapter with the runs that it shows. An old link may name one that only the tests have now. */
 export async function withRuns(chapter: Chapter, wanted: string | null): Promise<Chapter> {
   const { name } = chapter;
-  const { scenarios } = (await import(`../../../chapters/${name}/scenarios.ts`)) as Chapter;
+  const { scenarios } = (await import(`../../../chapters/${name}/scenarios/index.ts`)) as Chapter;
   const isShown = wanted === null || scenarios.some((each) => each.name === wanted);
   if (isShown || !chapter.testScenarios) return { ...chapter, scenarios };
   const rare = (await import(`../../../chapters/${name}/scenarios/for-tests.ts`)) as Chapter;
@@ -15,6 +15,8 @@ export async function withRuns(chapter: Chapter, wanted: string | null): Promise
 }
 
 export async function challengesIn({ name }: Chapter): Promise<readonly Challenge[]> {
-  const { challenges = [] } = (await import(`../../../chapters/${name}/challenges.ts`)) as Chapter;
+  const { challenges = [] } = (await import(
+    `../../../chapters/${name}/scenarios/challenges.ts`
+  )) as Chapter;
   return challenges;
 }

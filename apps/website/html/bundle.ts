@@ -11,13 +11,15 @@ import { filesUnder } from '../markdown/files.ts';
 const withoutRuns: Plugin = {
   name: 'without-runs',
   setup(builder) {
-    const filter = /^\.\/(scenarios|scenarios\/for-tests|challenges|hints|steps)\.ts$/;
+    const filter = /^(\.\.\/scenarios\/(index|challenges)|\.\/(for-tests|hints|steps))\.ts$/;
     builder.onResolve({ filter }, ({ importer }) =>
-      importer.endsWith('chapter.ts') ? { path: 'nothing', namespace: 'left-out' } : undefined,
+      /\b(chapter|index)\.ts$/.test(importer)
+        ? { path: 'nothing', namespace: 'left-out' }
+        : undefined,
     );
     builder.onLoad({ filter: /./, namespace: 'left-out' }, () => ({
       contents:
-        'export const scenarios = [], testScenarios = [], challenges = [], hints = {}, steps = [];',
+        'export const scenarios = [], testScenarios = [], replications = [], challenges = [], hints = {}, steps = [];',
     }));
   },
 };

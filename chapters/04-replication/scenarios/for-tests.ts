@@ -1,7 +1,7 @@
 // The runs of chapter 4 that no page shows. Only the tests and the grader play them.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
-import { elections } from '../../03-voting/elections.ts';
+import { elections } from '../../03-voting/scenarios/elections.ts';
 import { redirect } from './entries.ts';
 import { lateAcknowledgment, staleRequest } from './leaders.ts';
 

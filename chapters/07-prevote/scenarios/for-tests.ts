@@ -1,7 +1,7 @@
 // The runs of chapter 7 that no page shows. Only the tests and the grader play them.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
-import { elections } from '../../03-voting/elections.ts';
+import { elections } from '../../03-voting/scenarios/elections.ts';
 import { overtaken, redirect } from '../../04-replication/scenarios/entries.ts';
 import { lateRefusal } from '../../05-conflict-backoff/scenarios/repairs.ts';
 import { lateAnswer, leaderStepsDown } from '../../06-partitions/scenarios/quorum.ts';

@@ -1,7 +1,7 @@
 // The runs of chapter 9 that no page shows. Only the tests and the grader play them.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
-import { scenarios as shownBefore } from '../../08-persistence/scenarios.ts';
+import { scenarios as shownBefore } from '../../08-persistence/scenarios/index.ts';
 import { testScenarios as testedBefore } from '../../08-persistence/scenarios/for-tests.ts';
 import { slowAnswer } from './leases.ts';
 import { leadsAgain } from './new-leader.ts';

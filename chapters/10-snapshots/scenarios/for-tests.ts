@@ -1,7 +1,7 @@
 // The runs of chapter 10 that no page shows. Only the tests and the grader play them.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
-import { scenarios as shownBefore } from '../../09-clients/scenarios.ts';
+import { scenarios as shownBefore } from '../../09-clients/scenarios/index.ts';
 import { testScenarios as testedBefore } from '../../09-clients/scenarios/for-tests.ts';
 import { formerTerm, steppedDown } from './leaders.ts';
 import { roundForAll } from './sending.ts';

@@ -1,6 +1,6 @@
 // The runs of chapter 11 that no page shows. Only the tests and the grader play them.
 
-import { scenarios as shownBefore } from '../../10-snapshots/scenarios.ts';
+import { scenarios as shownBefore } from '../../10-snapshots/scenarios/index.ts';
 import { testScenarios as testedBefore } from '../../10-snapshots/scenarios/for-tests.ts';
 import { changeWaits } from './transfer.ts';
 

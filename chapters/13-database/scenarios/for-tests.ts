@@ -1,7 +1,7 @@
 // The runs of chapter 13 that no page shows. Only the tests and the grader play them.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
-import { scenarios as shownBefore } from '../../11-membership/scenarios.ts';
+import { scenarios as shownBefore } from '../../11-membership/scenarios/index.ts';
 import { testScenarios as testedBefore } from '../../11-membership/scenarios/for-tests.ts';
 import {
   discardedEntries,
@@ -10,7 +10,7 @@ import {
   largeChunks,
   slowNewcomer,
   writeBetweenReads,
-} from '../test-scenarios.ts';
+} from './rare.ts';
 
 /** Runs of earlier chapters that exercise the rules which no run in this chapter is about. */
 const earlier = [...shownBefore, ...testedBefore].filter(({ name }) =>

@@ -3,6 +3,7 @@
 
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { sourceMeant } from '../../root.ts';
 import { ProgramError } from './errors.ts';
 
 /** A file of a submission. */
@@ -68,7 +69,7 @@ export function resolveImport(
   }
   const own = [place, `${place}/index`].find((each) => files.has(each));
   if (own !== undefined) return { own };
-  const file = `${place}.ts`;
+  const file = sourceMeant(`${place}.ts`);
   if (place.startsWith('..') || !existsSync(join(root, file)))
     throw new ProgramError(`there is no file '${path}' in this submission`);
   if (allowed.some((each) => (each.endsWith('/') ? file.startsWith(each) : file === each)))

@@ -6,7 +6,7 @@ import { createRequire, Module } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import type { Plugin } from 'esbuild';
 import { build } from 'esbuild';
-import { root, runningFile, textOf } from '../../root.ts';
+import { root, runningFile, sourceMeant } from '../../root.ts';
 import { savedText, unfenced } from '../../saved-text.ts';
 import { ProgramError } from './errors.ts';
 import { asProgramError } from './program.ts';
@@ -52,16 +52,6 @@ export async function compileTrusted(
   };
 }
 
-/** The source behind an import path that package.json exports by name. It need not be where that path says. */
-function exportedSource(path: string): string | undefined {
-  if (inPackage(path) === undefined) return undefined;
-  const manifest = JSON.parse(textOf('package.json')) as {
-    exports: Record<string, { default?: string }>;
-  };
-  const compiled = manifest.exports[path.replace('raft-notebook', '.')]?.default;
-  return compiled?.replace(/^\.\/dist\/(.*)\.js$/, '$1.ts');
-}
-
 /** The file gets the very modules that this process uses, so that both mean the same class by `Log`. */
 const sharing: Plugin = {
   name: 'sharing',
@@ -75,9 +65,9 @@ const sharing: Plugin = {
     });
     builder.onResolve({ filter: /.*/ }, ({ path, resolveDir, kind }) => {
       if (kind === 'entry-point') return undefined;
-      const named = exportedSource(path) ?? inPackage(path);
+      const named = path === 'raft-notebook' ? 'apps/api/index.ts' : inPackage(path);
       if (named === undefined && !path.startsWith('.')) return { path, external: true };
-      const ours = named ?? relative(root, join(resolveDir, path));
+      const ours = sourceMeant(named ?? relative(root, join(resolveDir, path)));
       const isShared =
         !ours.startsWith('..') &&
         !/(exercise|course)\.ts$/.test(ours) &&

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import test from 'tape';
 import type { Command } from 'commander';
-import { milestones } from '../../../chapters/capstone/milestones.ts';
+import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { run, UsageError } from '../../../lib/terminal/flags.ts';
 import { stepper } from '../../../lib/stepper/open.ts';
 import { bench } from '../../../tools/bench.ts';

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
-import { chapter } from '../../../chapters/13-database/chapter.ts';
+import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { Processes } from '../../../apps/database/processes.ts';
 import { replayBehavior } from '../../../lib/chapter/replay.ts';
 import { Client } from '../../../apps/database/client.ts';

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { piecesOf } from '../../../chapters/10-snapshots/state.ts';
-import { chapter } from '../../../chapters/13-database/chapter.ts';
+import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { limitedDatabase, maxMessageBytes } from '../../../apps/database/limits.ts';
 import { earlierMaxSessions } from '../../../apps/database/store.ts';
 import { Run } from '../../../lib/cluster/run.ts';

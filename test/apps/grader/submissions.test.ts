@@ -94,6 +94,16 @@ test('a path says of which chapter it is, and a folder counts for all', async (t
   t.match(await messageOf(seen('mine.ts')), /say of which chapter it is/);
 });
 
+test('a file of an earlier chapter that has moved is still ours under its old path', async (t) => {
+  for (const path of ['../02-terms/hints.ts', 'raft-notebook/chapters/02-terms/hints.ts']) {
+    const submission = await inClass({
+      'ada/chapters/03-voting/exercise.ts': `import { hints } from '${path}';\nhints.valueOf();\n${solution}`,
+      'ada/chapters/02-terms/hints.ts': "throw new Error('a copy of the notebook');",
+    });
+    t.equal(await outcomeOf(submission), 'candidate', path);
+  }
+});
+
 test('imports with any ending, and debugging code, change nothing', async (t) => {
   const debugging = (code, imports = '') =>
     imports + solution.replace('me.votedFor = me.id;', `$& ${code}`);

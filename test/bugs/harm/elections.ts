@@ -3,7 +3,7 @@
 import type { Voting } from '../../../chapters/03-voting/voting.ts';
 import * as chapter3 from '../../../chapters/03-voting/voting.ts';
 import * as chapter12 from '../../../chapters/12-paxos/paxos.ts';
-import { acceptedIsOnDisk } from '../../../chapters/12-paxos/properties.ts';
+import { acceptedIsOnDisk } from '../../../chapters/12-paxos/teaching/properties.ts';
 import type { Paxos } from '../../../chapters/12-paxos/state.ts';
 import { termIsKept } from '../../../lib/checks/election-properties.ts';
 import { votesGoToGoodLogs } from '../../../lib/checks/message-properties.ts';

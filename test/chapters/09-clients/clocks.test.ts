@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { lead } from '../../../chapters/08-persistence/scenarios/lead.ts';
-import { chapter } from '../../../chapters/09-clients/chapter.ts';
+import { chapter } from '../../../chapters/09-clients/teaching/chapter.ts';
 import { leaseRounds } from '../../../chapters/09-clients/clients.ts';
 import { linearizability, readsAreFresh } from '../../../lib/checks/client-properties.ts';
 import { Run } from '../../../lib/cluster/run.ts';

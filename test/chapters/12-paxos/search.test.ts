@@ -1,8 +1,8 @@
 // A search of every interleaving says what each safeguard of Paxos is for.
 
 import test from 'tape';
-import { chapter as paxos } from '../../../chapters/12-paxos/chapter.ts';
-import { oneValueIsChosen } from '../../../chapters/12-paxos/properties.ts';
+import { chapter as paxos } from '../../../chapters/12-paxos/teaching/chapter.ts';
+import { oneValueIsChosen } from '../../../chapters/12-paxos/teaching/properties.ts';
 import type { RuleNode } from '../../../lib/rules/node.ts';
 import { nodeOf } from '../../../lib/chapter/scenario.ts';
 import { explore } from '../../../lib/search/exhaustive/search.ts';

@@ -3,9 +3,9 @@
 import test from 'tape';
 import { grade } from '../../../apps/api/grade.ts';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { milestones } from '../../../chapters/capstone/milestones.ts';
+import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { withFeatures } from '../../../chapters/features.ts';
-import { isReached } from '../../../chapters/capstone/reached.ts';
+import { isReached } from '../../../chapters/capstone/teaching/reached.ts';
 import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { play } from '../../../lib/grader/play.ts';

@@ -2,8 +2,8 @@
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
-import { milestones } from '../../../chapters/capstone/milestones.ts';
-import { plainRules } from '../../../chapters/capstone/plain-rules.ts';
+import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
+import { plainRules } from '../../../chapters/capstone/teaching/plain-rules.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { judgeJob } from '../../../apps/grader/judge-job.ts';
 import { harmRunOf } from '../../../lib/checks/stakes.ts';

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { milestones } from '../../../chapters/capstone/milestones.ts';
+import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { featureNames } from '../../../chapters/names.ts';
 import { isNightly } from '../../tiers.ts';

@@ -1,10 +1,10 @@
 // An exhaustive search visits exactly the states that there are, and judges each step as the properties do.
 
 import test from 'tape';
-import { chapter as terms } from '../../../chapters/02-terms/chapter.ts';
-import { chapter as voting } from '../../../chapters/03-voting/chapter.ts';
-import { chapter as persistence } from '../../../chapters/08-persistence/chapter.ts';
-import { chapter as membership } from '../../../chapters/11-membership/chapter.ts';
+import { chapter as terms } from '../../../chapters/02-terms/teaching/chapter.ts';
+import { chapter as voting } from '../../../chapters/03-voting/teaching/chapter.ts';
+import { chapter as persistence } from '../../../chapters/08-persistence/teaching/chapter.ts';
+import { chapter as membership } from '../../../chapters/11-membership/teaching/chapter.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import type { Effect, RaftNode } from '../../../lib/node/contract.ts';
 import { isMessage } from '../../../lib/node/contract.ts';

@@ -1,10 +1,10 @@
 // A random search finds mistakes, and none where there is none.
 
 import test from 'tape';
-import { chapter as persistence } from '../../../chapters/08-persistence/chapter.ts';
-import { chapter as clients } from '../../../chapters/09-clients/chapter.ts';
-import { chapter as snapshots } from '../../../chapters/10-snapshots/chapter.ts';
-import { chapter as membership } from '../../../chapters/11-membership/chapter.ts';
+import { chapter as persistence } from '../../../chapters/08-persistence/teaching/chapter.ts';
+import { chapter as clients } from '../../../chapters/09-clients/teaching/chapter.ts';
+import { chapter as snapshots } from '../../../chapters/10-snapshots/teaching/chapter.ts';
+import { chapter as membership } from '../../../chapters/11-membership/teaching/chapter.ts';
 import { nodeError } from '../../../lib/cluster/run.ts';
 import type { Act } from '../../../lib/cluster/step.ts';
 import { mustHold } from '../../../lib/chapter/scenario.ts';

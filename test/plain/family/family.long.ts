@@ -1,7 +1,7 @@
 // A few members of the family of correct nodes. test/plain/family/all-members.long.ts has 400.
 
 import test from 'tape';
-import { milestones } from '../../../chapters/capstone/milestones.ts';
+import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { designOf, features, firstWithFeatures, slownessOf, switches } from './design.ts';
 import { failuresOf } from './marks.ts';
 

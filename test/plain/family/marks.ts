@@ -1,6 +1,6 @@
 // Grades a member of the family.
 
-import { chapter as chapter11 } from '../../../chapters/11-membership/chapter.ts';
+import { chapter as chapter11 } from '../../../chapters/11-membership/teaching/chapter.ts';
 import { withFeatures } from '../../../chapters/features.ts';
 import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { resultsOf, safetyTest } from '../../../lib/grader/results.ts';

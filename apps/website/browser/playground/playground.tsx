@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'preact/hooks';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { chapter as persistence } from '../../../../chapters/08-persistence/chapter.ts';
+import { chapter as persistence } from '../../../../chapters/08-persistence/teaching/chapter.ts';
 import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import { sizes } from '../fresh.ts';
 import { SimulationView } from './simulation-view.tsx';

@@ -1,7 +1,7 @@
 // A worker that judges an exercise as the grader does: in the same sandbox, with the same checks, in the same words.
 
 import { assignmentNamed } from '../../../../chapters/assignments.ts';
-import { isReached } from '../../../../chapters/capstone/reached.ts';
+import { isReached } from '../../../../chapters/capstone/teaching/reached.ts';
 import type { Violation } from '../../../../lib/checks/property.ts';
 import { harmPageOf } from '../../../../lib/checks/stakes.ts';
 import { Run } from '../../../../lib/cluster/run.ts';

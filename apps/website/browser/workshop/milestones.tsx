@@ -1,6 +1,6 @@
 // The task of the capstone: its milestones, and how far the student has come.
 
-import { milestones } from '../../../../chapters/capstone/milestones.ts';
+import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import type { Tried } from './checker.ts';
 
 interface Props {

@@ -1,7 +1,7 @@
 // Starts the workshop in the page of an exercise.
 
 import { render } from 'preact';
-import { milestones } from '../../../../chapters/capstone/milestones.ts';
+import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { capstoneStarter, exerciseFile } from '../../../../lib/chapter/files.ts';
 import { Workshop } from './workshop.tsx';

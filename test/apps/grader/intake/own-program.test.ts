@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { milestones } from '../../../../chapters/capstone/milestones.ts';
+import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { withFeatures } from '../../../../chapters/features.ts';
 import { blankFiles, isBlank } from '../../../../apps/grader/intake/own-program.ts';
 import { submissionAt } from '../../../../apps/grader/submissions.ts';

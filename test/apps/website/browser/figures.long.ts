@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { chapter as voting } from '../../../../chapters/03-voting/chapter.ts';
+import { chapter as voting } from '../../../../chapters/03-voting/teaching/chapter.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { database } from '../../../../chapters/13-database/database.ts';
 import { traceText } from '../../../../lib/trace/format.ts';

@@ -2,7 +2,7 @@
 
 import { gzipSync } from 'node:zlib';
 import test from 'tape';
-import { chapter } from '../../../../chapters/03-voting/chapter.ts';
+import { chapter } from '../../../../chapters/03-voting/teaching/chapter.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { VotingState } from '../../../../chapters/03-voting/voting.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';

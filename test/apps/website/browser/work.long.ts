@@ -3,9 +3,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chapter as roles } from '../../../../chapters/01-roles/chapter.ts';
-import { chapter as voting } from '../../../../chapters/03-voting/chapter.ts';
-import { chapter as replication } from '../../../../chapters/04-replication/chapter.ts';
+import { chapter as roles } from '../../../../chapters/01-roles/teaching/chapter.ts';
+import { chapter as voting } from '../../../../chapters/03-voting/teaching/chapter.ts';
+import { chapter as replication } from '../../../../chapters/04-replication/teaching/chapter.ts';
 import { graded, solutionText } from '../../cli/solutions.ts';
 import { visit } from './in-browser.ts';
 

@@ -4,17 +4,19 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { Client } from '../../../../apps/database/client.ts';
+import { start } from '../../../../chapters/12-paxos/scenarios/start.ts';
 import { Log } from '../../../../lib/node/log.ts';
 import { loadTrusted } from '../../../../lib/grader/sandbox/trusted.ts';
 import { scratchFolder } from '../../../apps/stress/command.ts';
 
-test('each kind of public import path gives a trusted file the class that we use', async (t) => {
+test('each kind of public import path gives a trusted file the value that we use', async (t) => {
   const file = join(scratchFolder(t), 'own.ts');
   for (const [path, ours] of [
     ['raft-notebook', Log],
     ['raft-notebook/lib/node/log.ts', Log],
     ['raft-notebook/host/client.ts', Client],
     ['raft-notebook/tools/client.ts', Client],
+    ['raft-notebook/chapters/12-paxos/start.ts', start],
   ]) {
     writeFileSync(file, `export { ${ours.name} as theirs } from '${path}';`);
     t.equal((await loadTrusted(file)).theirs, ours, path);

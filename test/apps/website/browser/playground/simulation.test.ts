@@ -1,7 +1,7 @@
 // A run of the playground can be rewound and shared.
 
 import test from 'tape';
-import { chapter } from '../../../../../chapters/08-persistence/chapter.ts';
+import { chapter } from '../../../../../chapters/08-persistence/teaching/chapter.ts';
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { randomFrom } from '../../../../../lib/cluster/random.ts';
 import { worldOf } from '../../../../../lib/cluster/world.ts';

@@ -1,0 +1,24 @@
+// Chapter 1 as the tools see it.
+
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { addedTo } from '../../revisions.ts';
+import { roles } from '../roles.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
+import { scenarios } from '../scenarios/index.ts';
+
+export const chapter: Chapter = {
+  name: '01-roles',
+  title: 'Roles',
+  adds: 'Pick a leader. When the leader goes silent, the first server to notice takes over.',
+  stillBroken: 'Split brain: two nodes can lead at once.',
+  node: roles,
+  properties: [],
+  ...gradedBy(rubric),
+  scenarios,
+  added: addedTo(roles),
+  challenges,
+  hints,
+};

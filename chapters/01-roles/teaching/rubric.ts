@@ -1,0 +1,24 @@
+// How chapter 1 is graded. It guarantees nothing yet, so a node earns the points for safety by replacing a leader that crashes.
+
+import { someTimerRuns } from '../../../lib/checks/election-properties.ts';
+import { needlessElections } from '../../../lib/checks/harms.ts';
+import { leadersAreFollowed, leadersSpeakAtOnce } from '../../../lib/checks/message-properties.ts';
+import { departure } from '../../../lib/checks/stakes.ts';
+import type { Feature } from '../../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { leaderCrashes } from '../../../lib/trials/elections.ts';
+import { rough } from '../../../lib/trials/rough.ts';
+import { recovery, roundsOfFive, roundsOfThree } from '../../../lib/trials/rounds.ts';
+
+const roles: Feature = {
+  messages: { AppendEntries: [] },
+  checks: [
+    departure(someTimerRuns, 'A node can wait forever.'),
+    departure(leadersAreFollowed, needlessElections),
+    departure(leadersSpeakAtOnce, 'Others may start an election before they hear of a new leader.'),
+  ],
+  goals: [recovery],
+  shortRuns: [roundsOfThree, roundsOfFive, rough],
+};
+
+export const rubric = rubricOf([roles], { idea: [leaderCrashes] });

@@ -1,0 +1,25 @@
+// Chapter 2 as the tools see it.
+
+import { termsNeverDecrease } from '../../../lib/checks/election-properties.ts';
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { addedTo } from '../../revisions.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
+import { scenarios } from '../scenarios/index.ts';
+import { terms } from '../terms.ts';
+
+export const chapter: Chapter = {
+  name: '02-terms',
+  title: 'Terms',
+  adds: 'Tell a new leader from an old one. Every election gets a number, and the higher number wins.',
+  stillBroken: 'Two nodes can lead the same term.',
+  node: terms,
+  properties: [termsNeverDecrease],
+  ...gradedBy(rubric),
+  scenarios,
+  added: addedTo(terms),
+  challenges,
+  hints,
+};

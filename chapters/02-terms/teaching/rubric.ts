@@ -1,0 +1,41 @@
+// How chapter 2 is graded.
+
+import {
+  electionsStartTerms,
+  newerTermIsAdopted,
+  termIsKept,
+} from '../../../lib/checks/election-properties.ts';
+import { lingeringLeader, needlessElections, slowElections } from '../../../lib/checks/harms.ts';
+import {
+  repliesTellTheTerm,
+  staleLeadersChangeNothing,
+} from '../../../lib/checks/message-properties.ts';
+import { newerTermIsTold } from '../../../lib/checks/pre-vote-properties.ts';
+import { oldRepliesDoNoHarm } from '../../../lib/checks/reply-properties.ts';
+import { departure, unsafe } from '../../../lib/checks/stakes.ts';
+import type { Feature } from '../../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { leaderCrashes, oldLeader, scatteredTerms } from '../../../lib/trials/elections.ts';
+import { lateHeartbeats } from '../../../lib/trials/late-rejections.ts';
+import { rubric as before } from '../../01-roles/teaching/rubric.ts';
+
+const terms: Feature = {
+  messages: { AppendEntries: ['term'], AppendEntriesReply: ['term', 'success'] },
+  checks: [
+    unsafe(termIsKept, 'A node can take part in a term that is over.'),
+    departure(electionsStartTerms, slowElections),
+    departure(newerTermIsAdopted, 'A node stays in a term that is over.'),
+    departure(oldRepliesDoNoHarm, needlessElections),
+    departure(repliesTellTheTerm, lingeringLeader),
+    departure(staleLeadersChangeNothing, 'A leader whose term is over is still obeyed.'),
+  ],
+  goals: [scatteredTerms],
+  shortRuns: [lateHeartbeats],
+};
+
+export const rubric = rubricOf([...before.features, terms], {
+  idea: [oldLeader],
+  goals: [leaderCrashes],
+  // From chapter 3 on, the next election removes a leader that is not told.
+  checks: [departure(newerTermIsTold, lingeringLeader)],
+});

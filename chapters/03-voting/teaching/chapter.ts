@@ -1,0 +1,27 @@
+// Chapter 3 as the tools see it.
+
+import { electionSafety, oneVotePerTerm } from '../../../lib/checks/election-properties.ts';
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { addedTo } from '../../revisions.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import { hints } from './hints.ts';
+import { chapter as terms } from '../../02-terms/teaching/chapter.ts';
+import { rubric } from './rubric.ts';
+import { scenarios, testScenarios } from '../scenarios/index.ts';
+import { voting } from '../voting.ts';
+
+export const chapter: Chapter = {
+  name: '03-voting',
+  title: 'Voting',
+  adds: 'Hold a vote. Each server votes once in an election, and the winner needs more than half of them.',
+  stillBroken: 'The leader stores nothing.',
+  node: voting,
+  properties: [...terms.properties, electionSafety, oneVotePerTerm],
+  ...gradedBy(rubric),
+  scenarios,
+  testScenarios,
+  added: addedTo(voting),
+  challenges,
+  hints,
+};

@@ -1,0 +1,49 @@
+// How chapter 3 is graded.
+
+import {
+  candidatesWait,
+  candidateVotesForItself,
+  electionSafety,
+  oneVotePerTerm,
+  refusalKeepsTimer,
+  voteIsKept,
+  voterResetsTimer,
+} from '../../../lib/checks/election-properties.ts';
+import { slowElections, twoLeaders } from '../../../lib/checks/harms.ts';
+import {
+  timeoutsStartElections,
+  votesAreNotRefused,
+  votesGoToCurrentTerms,
+} from '../../../lib/checks/message-properties.ts';
+import { departure, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
+import { leadersAreElected, voteCountsOnce } from '../../../lib/checks/vote-properties.ts';
+import type { Feature } from '../../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { evenSplit, majorityElects } from '../../../lib/trials/elections.ts';
+import { rivals } from '../../../lib/trials/rivals.ts';
+import { steadyLeader } from '../../../lib/trials/steady.ts';
+import { rubric as before } from '../../02-terms/teaching/rubric.ts';
+
+const forgottenVote = 'A node loses track of its vote.';
+
+const voting: Feature = {
+  messages: { RequestVote: ['term'], RequestVoteReply: ['term', 'voteGranted'] },
+  checks: [
+    guarantee(electionSafety, twoLeaders),
+    unsafe(leadersAreElected, twoLeaders),
+    unsafe(voteCountsOnce, twoLeaders),
+    departure(oneVotePerTerm, forgottenVote),
+    departure(candidateVotesForItself, forgottenVote),
+    departure(voteIsKept, forgottenVote),
+    departure(candidatesWait, slowElections),
+    departure(voterResetsTimer, 'A voter may start an election against its own candidate.'),
+    departure(refusalKeepsTimer, 'A candidate that cannot win keeps the others from trying.'),
+    departure(timeoutsStartElections, slowElections),
+    departure(votesAreNotRefused, slowElections),
+    departure(votesGoToCurrentTerms, 'A vote goes to a candidate that cannot use it.'),
+  ],
+  goals: [steadyLeader, evenSplit],
+  shortRuns: [rivals],
+};
+
+export const rubric = rubricOf([...before.features, voting], { idea: [majorityElects] });

@@ -1,0 +1,44 @@
+// Chapter 4 as the tools see it.
+
+import {
+  commitIndexNeverDecreases,
+  leaderAppendOnly,
+  leaderCompleteness,
+  logMatching,
+  stateMachineSafety,
+} from '../../../lib/checks/log-properties.ts';
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { chapter as voting } from '../../03-voting/teaching/chapter.ts';
+import { addedTo } from '../../revisions.ts';
+import { replication } from '../replication.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import * as finished from '../finished.ts';
+import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
+import { scenarios, testScenarios } from '../scenarios/index.ts';
+import { steps } from './steps.ts';
+
+export const chapter: Chapter = {
+  name: '04-replication',
+  title: 'Replication',
+  adds: 'Copy the data. The leader sends every write to the others, and all carry them out in the same order.',
+  stillBroken: 'A follower that lacks an entry may never catch up.',
+  node: replication,
+  properties: [
+    ...voting.properties,
+    leaderAppendOnly,
+    logMatching,
+    leaderCompleteness,
+    stateMachineSafety,
+    commitIndexNeverDecreases,
+  ],
+  ...gradedBy(rubric),
+  scenarios,
+  testScenarios,
+  added: addedTo(replication),
+  challenges,
+  hints,
+  steps,
+  finished: Object.values(finished),
+};

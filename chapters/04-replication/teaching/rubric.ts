@@ -1,0 +1,124 @@
+// How chapter 4 is graded.
+
+import {
+  answersAreTrue,
+  answersFollowApplying,
+  appliesInOrder,
+  clientsAreSentToLeaders,
+  committedStays,
+  machinesAgree,
+  onlyOwnClientsAreAnswered,
+} from '../../../lib/checks/apply-properties.ts';
+import { machineFollowsLog } from '../../../lib/checks/client-properties.ts';
+import { newerTermKeepsTimer } from '../../../lib/checks/election-properties.ts';
+import {
+  commitIndexOnlyGrows,
+  commitIsInLog,
+  entriesComeFromLeaders,
+  followersOnlyLearn,
+  onlyConflictsDelete,
+  onlyLeadersCreate,
+  onlyLeadersReplicate,
+} from '../../../lib/checks/follower-properties.ts';
+import {
+  differentCommands,
+  differentLogs,
+  lostEntry,
+  wastedMessages,
+  wrongAnswer,
+} from '../../../lib/checks/harms.ts';
+import {
+  acknowledgmentsMoveOn,
+  commitNeedsMajority,
+  commitNeedsOwnTerm,
+  matchIndexIsReset,
+  matchIndexIsTrue,
+  matchIndexOnlyGrows,
+  newLeaderKnowsNothing,
+  nextIndexAfterMatchIndex,
+  oldRepliesCountForNothing,
+} from '../../../lib/checks/leader-properties.ts';
+import {
+  leaderAppendOnly,
+  leaderCompleteness,
+  logMatching,
+  stateMachineSafety,
+} from '../../../lib/checks/log-properties.ts';
+import {
+  staleEntriesAreRejected,
+  votesGoToGoodLogs,
+} from '../../../lib/checks/message-properties.ts';
+import {
+  heartbeatsAreChecked,
+  onlyMatchingEntriesCount,
+} from '../../../lib/checks/heartbeat-properties.ts';
+import { exchangesEnd, nextIndexIsAnIndex } from '../../../lib/checks/reply-properties.ts';
+import { departure, difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
+import type { Feature } from '../../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { lateRejections, sentTooFarBack } from '../../../lib/trials/late-rejections.ts';
+import { longerButOlder, replicates, successor } from '../../../lib/trials/logs.ts';
+import { oldTail } from '../../../lib/trials/old-tail.ts';
+import { smallCommits, smallVotes } from '../../../lib/trials/small-cases.ts';
+import { rubric as before } from '../../03-voting/teaching/rubric.ts';
+
+const wrongState = 'A state machine can end up with the wrong values.';
+
+const replication: Feature = {
+  abilities: { commands: true },
+  checks: [
+    guarantee(leaderAppendOnly, 'A leader overwrites its own entries.'),
+    guarantee(logMatching, differentLogs),
+    guarantee(leaderCompleteness, lostEntry),
+    guarantee(stateMachineSafety, differentCommands),
+    unsafe(votesGoToGoodLogs, lostEntry),
+    unsafe(staleEntriesAreRejected, lostEntry),
+    unsafe(matchIndexIsReset, lostEntry),
+    unsafe(matchIndexIsTrue, lostEntry),
+    unsafe(oldRepliesCountForNothing, lostEntry),
+    unsafe(commitNeedsMajority, lostEntry),
+    unsafe(onlyConflictsDelete, lostEntry),
+    unsafe(committedStays, lostEntry),
+    unsafe(onlyLeadersCreate, differentLogs),
+    unsafe(entriesComeFromLeaders, lostEntry),
+    unsafe(followersOnlyLearn, differentCommands),
+    unsafe(commitIsInLog, differentCommands),
+    unsafe(onlyMatchingEntriesCount, differentCommands),
+    unsafe(appliesInOrder, wrongState),
+    unsafe(machineFollowsLog, wrongState),
+    unsafe(machinesAgree, wrongState),
+    unsafe(answersAreTrue, wrongAnswer),
+    departure(
+      heartbeatsAreChecked,
+      'A follower tells its leader that their logs match, and they do not.',
+    ),
+    departure(onlyLeadersReplicate, 'A node that does not lead acts as if it did.'),
+    departure(newLeaderKnowsNothing, 'A new leader assumes what it cannot know.'),
+    departure(matchIndexOnlyGrows, wastedMessages),
+    departure(acknowledgmentsMoveOn, wastedMessages),
+    departure(exchangesEnd, wastedMessages),
+    departure(nextIndexIsAnIndex, 'A leader can lose its place in the log of a follower.'),
+    departure(commitIndexOnlyGrows, 'A node forgets that an entry is committed.'),
+    departure(answersFollowApplying, 'A client is answered too early.'),
+    departure(clientsAreSentToLeaders, 'A client is not told where the leader is.'),
+    // Figure 2 lets a late rejection lower nextIndex.
+    difference(nextIndexAfterMatchIndex, 'The leader sends some entries twice.'),
+    difference(
+      newerTermKeepsTimer,
+      'A candidate whose log is too old to win can keep the others from trying, so an election can take long.',
+    ),
+    difference(onlyOwnClientsAreAnswered, 'A node answers a client that has not asked it.'),
+  ],
+  goals: [longerButOlder],
+  smallCases: [smallCommits],
+  shortRuns: [oldTail, lateRejections, sentTooFarBack],
+};
+
+export const rubric = rubricOf([...before.features, replication], {
+  idea: [replicates],
+  goals: [successor],
+  // From chapter 5 on, these runs go on to the repair.
+  smallCases: [smallVotes],
+  // Until chapter 6, the protocol itself can lose a committed entry (Fig. 8).
+  tolerates: commitNeedsOwnTerm,
+});

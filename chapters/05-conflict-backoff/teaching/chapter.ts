@@ -1,0 +1,32 @@
+// Chapter 5 as the tools see it.
+
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { chapter as replication } from '../../04-replication/teaching/chapter.ts';
+import { addedTo } from '../../revisions.ts';
+import { conflictBackoff, oneByOne } from '../conflict-backoff.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import * as finished from '../finished.ts';
+import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
+import { scenarios, testScenarios } from '../scenarios/index.ts';
+import { steps } from './steps.ts';
+
+export const chapter: Chapter = {
+  name: '05-conflict-backoff',
+  title: 'Conflict backoff',
+  adds: 'Repair a copy. The leader finds where a server’s writes differ from its own, and replaces the rest.',
+  stillBroken:
+    'An applied entry can be overwritten (Figure 8), and a leader does not notice that it is cut off.',
+  node: conflictBackoff,
+  variants: { 'one-by-one': oneByOne },
+  properties: replication.properties,
+  ...gradedBy(rubric),
+  scenarios,
+  testScenarios,
+  added: addedTo(conflictBackoff),
+  challenges,
+  hints,
+  finished: Object.values(finished),
+  steps,
+};

@@ -1,0 +1,21 @@
+// How chapter 5 is graded.
+
+import { commitNeedsOwnTerm } from '../../../lib/checks/leader-properties.ts';
+import type { Feature } from '../../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { bursts } from '../../../lib/trials/bursts.ts';
+import { repairsLogs } from '../../../lib/trials/logs.ts';
+import { smallRepairs } from '../../../lib/trials/small-cases.ts';
+import { rubric as before } from '../../04-replication/teaching/rubric.ts';
+
+const repair: Feature = {
+  abilities: { repairs: true },
+  smallCases: [smallRepairs],
+  heavyRuns: [bursts],
+};
+
+export const rubric = rubricOf([...before.features, repair], {
+  idea: [repairsLogs],
+  // Until chapter 6, the protocol itself can lose a committed entry (Fig. 8).
+  tolerates: commitNeedsOwnTerm,
+});

@@ -1,0 +1,29 @@
+// Chapter 6 as the tools see it.
+
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { chapter as conflictBackoff } from '../../05-conflict-backoff/teaching/chapter.ts';
+import { addedTo } from '../../revisions.ts';
+import { partitions } from '../partitions.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import * as finished from '../finished.ts';
+import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
+import { scenarios, testScenarios } from '../scenarios/index.ts';
+
+export const chapter: Chapter = {
+  name: '06-partitions',
+  title: 'Partitions',
+  adds: 'Survive a broken network. A leader that is cut off gives up, and a new one first gets a write of its own onto most servers.',
+  stillBroken:
+    'A node that was cut off comes back with a newer term, and a healthy leader has to step down.',
+  node: partitions,
+  properties: conflictBackoff.properties,
+  ...gradedBy(rubric),
+  scenarios,
+  testScenarios,
+  added: addedTo(partitions),
+  challenges,
+  hints,
+  finished: Object.values(finished),
+};

@@ -1,0 +1,19 @@
+// How chapter 6 is graded. Figure 2 has no no-op, so only this chapter, which teaches it, has a goal for it.
+
+import { lostEntry } from '../../../lib/checks/harms.ts';
+import { commitNeedsOwnTerm } from '../../../lib/checks/leader-properties.ts';
+import { unsafe } from '../../../lib/checks/stakes.ts';
+import type { Feature } from '../../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { deafLeader } from '../../../lib/trials/cut-off.ts';
+import { inheritedEntries } from '../../../lib/trials/logs.ts';
+import { rubric as before } from '../../05-conflict-backoff/teaching/rubric.ts';
+
+export const commitRule: Feature = { checks: [unsafe(commitNeedsOwnTerm, lostEntry)] };
+
+export const checkQuorum: Feature = { goals: [deafLeader] };
+
+export const rubric = rubricOf([...before.features, commitRule, checkQuorum], {
+  idea: [deafLeader],
+  goals: [inheritedEntries],
+});

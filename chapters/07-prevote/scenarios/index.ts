@@ -1,0 +1,19 @@
+// The recorded runs of chapter 7.
+
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { behind } from './out-of-date.ts';
+import { cleanPreVote, outvoted, wonAndLost } from './pre-votes.ts';
+import { forgottenVote, returnsInPeace, stalled, unstalled } from './stickiness.ts';
+
+export const scenarios: readonly Scenario[] = [
+  cleanPreVote,
+  returnsInPeace,
+  outvoted,
+  wonAndLost,
+  behind,
+  stalled,
+  unstalled,
+  forgottenVote,
+];
+
+export { testScenarios } from './for-tests.ts';

@@ -1,0 +1,29 @@
+// Chapter 7 as the tools see it.
+
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { chapter as partitions } from '../../06-partitions/teaching/chapter.ts';
+import { addedTo } from '../../revisions.ts';
+import { preVote } from '../prevote.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import * as finished from '../finished.ts';
+import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
+import { scenarios, testScenarios } from '../scenarios/index.ts';
+
+export const chapter: Chapter = {
+  name: '07-prevote',
+  title: 'PreVote',
+  adds: 'Avoid needless elections. Before a server starts one, it asks the others whether it could win.',
+  stillBroken: 'A node that restarts has forgotten its vote.',
+  node: preVote,
+  variants: { 'without-check-quorum': preVote.without('step-down') },
+  properties: partitions.properties,
+  ...gradedBy(rubric),
+  scenarios,
+  testScenarios,
+  added: addedTo(preVote),
+  challenges,
+  hints,
+  finished: Object.values(finished),
+};

@@ -1,0 +1,37 @@
+// How chapter 7 is graded.
+
+import { lingeringLeader, needlessElections } from '../../../lib/checks/harms.ts';
+import {
+  electionsNeedPreVotes,
+  newerTermIsTold,
+  preVotesAreHonest,
+  preVotesChangeNothing,
+  refusalsEndWithContactTimer,
+  stalePreVotesAreRefused,
+} from '../../../lib/checks/pre-vote-properties.ts';
+import { departure, difference } from '../../../lib/checks/stakes.ts';
+import type { Feature } from '../../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { quietReturn } from '../../../lib/trials/cut-off.ts';
+import { rubric as before } from '../../06-partitions/teaching/rubric.ts';
+
+export const preVote: Feature = {
+  checks: [
+    departure(preVotesChangeNothing, 'A node disturbs the others just by asking for a pre-vote.'),
+    departure(preVotesAreHonest, 'A pre-vote does not tell a node whether it could win.'),
+    departure(electionsNeedPreVotes, needlessElections),
+    departure(newerTermIsTold, lingeringLeader),
+    difference(stalePreVotesAreRefused, 'A node in an older term learns of the newer one later.'),
+  ],
+  goals: [quietReturn],
+};
+
+export const rubric = rubricOf([...before.features, preVote], {
+  idea: [quietReturn],
+  checks: [
+    difference(
+      refusalsEndWithContactTimer,
+      'Without a contact timer, it takes longer to replace a leader that has crashed.',
+    ),
+  ],
+});

@@ -1,0 +1,28 @@
+// Chapter 8 as the tools see it.
+
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { chapter as preVote } from '../../07-prevote/teaching/chapter.ts';
+import { addedTo } from '../../revisions.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import { hints } from './hints.ts';
+import { replyBeforeWrite } from '../scenarios/mistakes.ts';
+import { persistence } from '../persistence.ts';
+import { rubric } from './rubric.ts';
+import { scenarios, testScenarios } from '../scenarios/index.ts';
+
+export const chapter: Chapter = {
+  name: '08-persistence',
+  title: 'Persistence',
+  adds: 'Survive a restart. A server saves its vote and its writes to disk before it tells anybody about them.',
+  stillBroken: 'A client that gets no reply asks again, and its command is executed twice.',
+  node: persistence,
+  variants: { 'reply-before-write': replyBeforeWrite },
+  properties: preVote.properties,
+  ...gradedBy(rubric),
+  scenarios,
+  testScenarios,
+  added: addedTo(persistence),
+  challenges,
+  hints,
+};

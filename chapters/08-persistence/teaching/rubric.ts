@@ -1,0 +1,53 @@
+// How chapter 8 is graded.
+
+import {
+  differentCommands,
+  differentLogs,
+  lostEntry,
+  twoLeaders,
+} from '../../../lib/checks/harms.ts';
+import {
+  commitIndexNeedsEntries,
+  committedIsOnDisk,
+  entriesStayOnDisk,
+  logOnDiskIsInOrder,
+  ownVoteIsWrittenFirst,
+  restartsAsFollower,
+  startsFromDisk,
+  termIsWrittenFirst,
+  voteStaysOnDisk,
+  writtenBeforeSaid,
+} from '../../../lib/checks/persistence-properties.ts';
+import { departure, unsafe } from '../../../lib/checks/stakes.ts';
+import type { Feature } from '../../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { powerFailure } from '../../../lib/trials/restarts.ts';
+import { stormsWithRestarts } from '../../../lib/trials/survive-storms.ts';
+import { rubric as before } from '../../07-prevote/teaching/rubric.ts';
+
+/** Also for Paxos. */
+export const promisesOnDisk = [
+  unsafe(writtenBeforeSaid, 'After a crash, a node can break a promise.'),
+  unsafe(startsFromDisk, 'After a crash, a node can break a promise.'),
+  departure(termIsWrittenFirst, 'After a crash, a node forgets a term that others have heard of.'),
+  departure(restartsAsFollower, 'A node goes on in a role that has ended with its crash.'),
+];
+
+export const persistence: Feature = {
+  abilities: { restarts: true },
+  checks: [
+    ...promisesOnDisk,
+    departure(ownVoteIsWrittenFirst, 'After a crash, a candidate forgets that it has voted.'),
+    unsafe(committedIsOnDisk, lostEntry),
+    unsafe(entriesStayOnDisk, lostEntry),
+    unsafe(voteStaysOnDisk, twoLeaders),
+    unsafe(commitIndexNeedsEntries, differentCommands),
+    unsafe(logOnDiskIsInOrder, differentLogs),
+  ],
+  goals: [powerFailure],
+};
+
+export const rubric = rubricOf([...before.features, persistence], {
+  idea: [powerFailure],
+  goals: [stormsWithRestarts],
+});

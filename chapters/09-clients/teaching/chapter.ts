@@ -1,0 +1,33 @@
+// Chapter 9 as the tools see it.
+
+import { linearizability } from '../../../lib/checks/client-properties.ts';
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { chapter as persistence } from '../../08-persistence/teaching/chapter.ts';
+import { addedTo } from '../../revisions.ts';
+import { clients } from '../clients.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import * as finished from '../finished.ts';
+import { hints } from './hints.ts';
+import { readsAtOnce, readsTooEarly } from '../scenarios/mistakes.ts';
+import { rubric } from './rubric.ts';
+import { scenarios, testScenarios } from '../scenarios/index.ts';
+import { steps } from './steps.ts';
+
+export const chapter: Chapter = {
+  name: '09-clients',
+  title: 'Clients',
+  adds: 'Give the right answer. A request that is sent twice counts once, and a read never returns old data.',
+  stillBroken: 'The log grows forever, and a node that restarts executes all of it again.',
+  node: clients,
+  variants: { 'reads-at-once': readsAtOnce, 'reads-too-early': readsTooEarly },
+  properties: [...persistence.properties, linearizability],
+  ...gradedBy(rubric),
+  scenarios,
+  testScenarios,
+  added: addedTo(clients),
+  challenges,
+  hints,
+  steps,
+  finished: Object.values(finished),
+};

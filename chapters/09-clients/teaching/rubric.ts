@@ -1,0 +1,35 @@
+// How chapter 9 is graded. A node may send every read through its log. If it does not, its reads must be linearizable.
+
+import {
+  answersAreResults,
+  linearizability,
+  readsAreFresh,
+  votersKeepQuiet,
+} from '../../../lib/checks/client-properties.ts';
+import { staleRead, wrongAnswer } from '../../../lib/checks/harms.ts';
+import { readsAreConfirmed } from '../../../lib/checks/read-properties.ts';
+import { guarantee, unsafe } from '../../../lib/checks/stakes.ts';
+import type { Feature } from '../../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { exactlyOnce, readsAtOldLeader, retries, usesLeases } from '../../../lib/trials/clients.ts';
+import { readsAfterElection } from '../../../lib/trials/re-election.ts';
+import { stormsWithClients } from '../../../lib/trials/survive-storms.ts';
+import { rubric as before } from '../../08-persistence/teaching/rubric.ts';
+
+export const sessions: Feature = {
+  abilities: { clients: true },
+  checks: [
+    guarantee(linearizability, wrongAnswer),
+    unsafe(answersAreResults, wrongAnswer),
+    unsafe(readsAreFresh, staleRead),
+    unsafe(readsAreConfirmed, staleRead),
+    unsafe(votersKeepQuiet, staleRead, usesLeases),
+  ],
+  goals: [retries],
+  shortRuns: [readsAfterElection, readsAtOldLeader],
+};
+
+export const rubric = rubricOf([...before.features, sessions], {
+  idea: [exactlyOnce],
+  goals: [stormsWithClients],
+});

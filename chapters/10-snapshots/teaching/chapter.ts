@@ -1,0 +1,33 @@
+// Chapter 10 as the tools see it.
+
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { chapter as clients } from '../../09-clients/teaching/chapter.ts';
+import { addedTo } from '../../revisions.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import * as finished from '../finished.ts';
+import { hints } from './hints.ts';
+import { logBeforeSnapshot } from '../scenarios/mistakes.ts';
+import { rubric } from './rubric.ts';
+import { scenarios, testScenarios } from '../scenarios/index.ts';
+import { snapshots } from '../snapshots.ts';
+import { steps } from './steps.ts';
+
+export const chapter: Chapter = {
+  name: '10-snapshots',
+  title: 'Snapshots',
+  adds: 'Keep the disk from filling up. A server saves its data as it is now, and throws away the old writes.',
+  stillBroken: 'The members of the cluster are fixed, so a broken machine cannot be replaced.',
+  node: snapshots,
+  variants: { 'log-before-snapshot': logBeforeSnapshot },
+  properties: clients.properties,
+  ...gradedBy(rubric),
+  scenarios,
+  testScenarios,
+  corrected: { 'send-more': 2 },
+  added: addedTo(snapshots),
+  challenges,
+  hints,
+  steps,
+  finished: Object.values(finished),
+};

@@ -1,0 +1,44 @@
+// How chapter 10 is graded.
+
+import { differentLogs, lostEntry, wrongAnswer } from '../../../lib/checks/harms.ts';
+import {
+  chunkIsSignOfLife,
+  oldSnapshotsChangeNothing,
+  oneStreamOfChunks,
+  snapshotCoversLog,
+  snapshotIsApplied,
+  snapshotIsTrue,
+  snapshotKeepsWhatFollows,
+  snapshotsReplaceConflicts,
+} from '../../../lib/checks/snapshot-properties.ts';
+import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
+import type { Feature } from '../../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { interrupted, leftBehind, shortLogs, unheard } from '../../../lib/trials/falling-behind.ts';
+import {
+  lateSnapshots,
+  snapshotAgain,
+  voteAfterSnapshot,
+} from '../../../lib/trials/late-snapshots.ts';
+import { stormsWithClients } from '../../../lib/trials/survive-storms.ts';
+import { rubric as before } from '../../09-clients/teaching/rubric.ts';
+
+export const snapshots: Feature = {
+  checks: [
+    unsafe(snapshotCoversLog, lostEntry),
+    unsafe(snapshotIsTrue, wrongAnswer),
+    unsafe(snapshotKeepsWhatFollows, lostEntry),
+    unsafe(snapshotsReplaceConflicts, differentLogs),
+    unsafe(oldSnapshotsChangeNothing, wrongAnswer),
+    departure(snapshotIsApplied, 'A node does not use the snapshot that it has.'),
+    departure(chunkIsSignOfLife, 'A node may start an election while it receives a snapshot.'),
+    difference(oneStreamOfChunks, 'Each heartbeat starts one more stream of chunks.'),
+  ],
+  goals: [leftBehind, unheard, interrupted],
+  shortRuns: [lateSnapshots, snapshotAgain, voteAfterSnapshot],
+};
+
+export const rubric = rubricOf([...before.features, snapshots], {
+  idea: [shortLogs, leftBehind],
+  goals: [stormsWithClients],
+});

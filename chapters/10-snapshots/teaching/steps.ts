@@ -1,0 +1,101 @@
+// The steps of chapter 10's exercise.
+
+import type { Run } from '../../../lib/cluster/run.ts';
+import { electA, sends, timeOut } from '../../../lib/exercise/step-runs.ts';
+import { logOf } from '../../../lib/node/log.ts';
+import type { ExerciseStep } from '../../../lib/chapter/scenario.ts';
+
+const nodes = ['A', 'B', 'C'];
+
+/** With the no-op, these are four entries. Their snapshot needs two chunks. */
+function writeThreeKeys(run: Run): void {
+  for (const command of ['x=1', 'y=2', 'z=3']) {
+    run.request('A', command);
+    run.settle();
+  }
+}
+
+/** C is back after A has compacted its log, and the first chunk is on its way. */
+function leaveBehind(run: Run): void {
+  electA(run);
+  run.partition(['A', 'B'], ['C']);
+  writeThreeKeys(run);
+  run.heal();
+  run.timeout('A', 'heartbeat');
+  run.settle('A', 'B');
+}
+
+export const steps: readonly ExerciseStep[] = [
+  {
+    goal: 'A snapshot replaces the log',
+    rules: ['compact-log'],
+    about:
+      'A applies four entries and discards them. After a crash, it has x, y, and z back from its snapshot.',
+    nodes,
+    works(run) {
+      electA(run);
+      writeThreeKeys(run);
+      run.crash('A');
+      run.restart('A');
+      const a = run.stateOf('A');
+      return logOf(a).lastIncludedIndex === 4 && a.snapshot?.machine.z === '3';
+    },
+  },
+  {
+    goal: 'A snapshot travels in chunks',
+    rules: ['begin-snapshot', 'store-chunk', 'ask-for-chunk'],
+    about:
+      'C needs entries that A has discarded. It stores the first chunk of the snapshot, and A sends the second.',
+    nodes,
+    works(run) {
+      leaveBehind(run);
+      return sends(run.roundTrip('InstallSnapshot', 'A', 'C'), {
+        type: 'InstallSnapshot',
+        offset: 2,
+      });
+    },
+  },
+  {
+    goal: 'A follower catches up from a snapshot',
+    rules: ['discard-log', 'install-snapshot', 'count-snapshot'],
+    about: 'C installs the snapshot. A goes on with the entry after it, and C applies that, too.',
+    nodes,
+    works(run) {
+      leaveBehind(run);
+      run.settle();
+      const isKnown = run.stateOf('A').matchIndex?.C === 4;
+      run.request('A', 'x=4');
+      run.settle();
+      timeOut(run, 'A', 'heartbeat');
+      const c = run.stateOf('C');
+      return isKnown && c.snapshot?.machine.z === '3' && c.lastApplied === 5;
+    },
+  },
+  {
+    goal: 'Late messages do no harm',
+    rules: ['skip-old-snapshot', 'skip-discarded'],
+    about:
+      'After C has caught up, an old chunk arrives, and then a heartbeat from before the snapshot. Both times, C replies that it has everything up to index 4.',
+    nodes,
+    works(run) {
+      electA(run);
+      // A heartbeat from before the snapshot is held up, and all else to C is lost.
+      run.timeout('A', 'heartbeat');
+      for (const command of ['x=1', 'y=2', 'z=3']) {
+        run.request('A', command);
+        run.settle('A', 'B');
+        run.drop('AppendEntries', 'A', 'C', 2);
+      }
+      run.timeout('A', 'heartbeat');
+      run.settle('A', 'B');
+      run.duplicate('InstallSnapshot', 'A', 'C');
+      run.roundTrip('InstallSnapshot', 'A', 'C');
+      run.deliver('InstallSnapshot', 'A', 'C', 2);
+      run.deliver('InstallSnapshotReply', 'C', 'A');
+      return (
+        sends(run.deliver('InstallSnapshot', 'A', 'C'), { installed: true }) &&
+        sends(run.deliver('AppendEntries', 'A', 'C'), { success: true, lastIndex: 4 })
+      );
+    },
+  },
+];

@@ -1,0 +1,38 @@
+// Chapter 11 as the tools see it.
+
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { chapter as snapshots } from '../../10-snapshots/teaching/chapter.ts';
+import { addedTo } from '../../revisions.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import * as finished from '../finished.ts';
+import { hints } from './hints.ts';
+import { membership } from '../membership.ts';
+import { changesAtOnce, noOwnEntryFirst, preVoteAlone } from '../scenarios/mistakes.ts';
+import { rubric } from './rubric.ts';
+import { scenarios, testScenarios } from '../scenarios/index.ts';
+import { steps } from './steps.ts';
+
+export const chapter: Chapter = {
+  name: '11-membership',
+  title: 'Membership',
+  adds: 'Add and remove servers. The group can change, and the leader can hand over, while it keeps working.',
+  stillBroken:
+    'Nothing that Raft promises. What we left out mostly makes it faster or saves space.',
+  node: membership,
+  variants: {
+    'changes-at-once': changesAtOnce,
+    'no-own-entry-first': noOwnEntryFirst,
+    'pre-vote-alone': preVoteAlone,
+  },
+  properties: snapshots.properties,
+  ...gradedBy(rubric),
+  scenarios,
+  testScenarios,
+  corrected: { 'send-more': 2, 'transfer-leadership': 2, 'note-slow-round': 3 },
+  added: addedTo(membership),
+  challenges,
+  hints,
+  steps,
+  finished: Object.values(finished),
+};

@@ -1,0 +1,82 @@
+// The steps of chapter 11's exercise.
+
+import type { Run } from '../../../lib/cluster/run.ts';
+import { electA, timeOut } from '../../../lib/exercise/step-runs.ts';
+import type { NodeId } from '../../../lib/node/contract.ts';
+import type { ExerciseStep } from '../../../lib/chapter/scenario.ts';
+import { foundedBy } from '../state.ts';
+
+const founders = ['A', 'B', 'C'];
+
+/** A, B, and C are the voters, and these nodes stand by. */
+function beside(...others: NodeId[]) {
+  const nodes = [...founders, ...others];
+  return { nodes, start: foundedBy(founders, nodes) };
+}
+
+/** A is asked to make these the voters. Returns whether they all know in the end that they are. */
+function changesTo(run: Run, ...voters: NodeId[]): boolean {
+  electA(run);
+  run.change('A', ...voters);
+  run.settle();
+  return voters.every((id) => {
+    const [group, joint] = run.stateOf(id).configuration ?? [];
+    return joint === undefined && group?.join() === voters.join();
+  });
+}
+
+/** These nodes lose contact with their leader, and the first of them asks for votes. Returns whether it wins. */
+function wins(run: Run, candidate: NodeId, ...others: NodeId[]): boolean {
+  for (const id of [candidate, ...others])
+    run.attempt({ type: 'timeout', node: id, timer: 'contact' });
+  timeOut(run, candidate);
+  return run.stateOf(candidate).role === 'leader';
+}
+
+export const steps: readonly ExerciseStep[] = [
+  {
+    goal: 'A new node joins the cluster',
+    rules: ['begin-change', 'change-one', 'use-configuration'],
+    about:
+      'An administrator asks A to add D. D catches up, and then all four nodes count it as a voter.',
+    ...beside('D'),
+    works: (run) => changesTo(run, 'A', 'B', 'C', 'D'),
+  },
+  {
+    goal: 'Several nodes change at once',
+    rules: ['enter-joint', 'leave-joint', 'become-leader'],
+    about:
+      'D and E replace B and C, through a joint configuration. Then A is cut off, and the new voters elect D.',
+    ...beside('D', 'E'),
+    works(run) {
+      if (!changesTo(run, 'A', 'D', 'E')) return false;
+      run.partition(['A', 'B', 'C'], ['D', 'E']);
+      return wins(run, 'D', 'E');
+    },
+  },
+  {
+    goal: 'A removed leader leaves quietly',
+    rules: ['resign', 'start-pre-vote', 'disregard-candidate'],
+    about:
+      'A removes itself and steps down. When its election timer runs out, it asks nobody for a vote. B takes over.',
+    ...beside(),
+    works(run) {
+      if (!changesTo(run, 'B', 'C') || run.stateOf('A').role !== 'follower') return false;
+      const { sent = [] } = run.timeout('A');
+      return sent.length === 0 && wins(run, 'B', 'C');
+    },
+  },
+  {
+    goal: 'The leader hands over',
+    rules: ['transfer-leadership', 'send-timeout-now', 'obey-timeout-now'],
+    about:
+      'An administrator asks A to hand over to B. B leads the next term, and no election timer had to run out.',
+    ...beside(),
+    works(run) {
+      electA(run);
+      run.transfer('A', 'B');
+      run.settle();
+      return run.stateOf('B').role === 'leader';
+    },
+  },
+];

@@ -1,0 +1,32 @@
+// Chapter 12 as the tools see it.
+
+import { electionSafety, termsNeverDecrease } from '../../../lib/checks/election-properties.ts';
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { addedTo } from '../../revisions.ts';
+import { hints } from './hints.ts';
+import { promiseNotWritten, withoutPromises } from '../scenarios/mistakes.ts';
+import { paxos } from '../paxos.ts';
+import { learnedIsChosen, oneValueIsChosen } from './properties.ts';
+import { rubric } from './rubric.ts';
+import { scenarios } from '../scenarios/index.ts';
+import { steps } from './steps.ts';
+
+export const chapter: Chapter = {
+  name: '12-paxos',
+  title: 'Paxos beside Raft',
+  adds: 'Compare Raft with its predecessor. An older method solves the same problem, and lets any server lead.',
+  stillBroken: 'Nothing. Both protocols are safe.',
+  beside: true,
+  node: paxos,
+  variants: {
+    'without-promises': withoutPromises,
+    'promise-not-written': promiseNotWritten,
+  },
+  properties: [oneValueIsChosen, learnedIsChosen, electionSafety, termsNeverDecrease],
+  ...gradedBy(rubric),
+  scenarios,
+  added: addedTo(paxos),
+  hints,
+  steps,
+};

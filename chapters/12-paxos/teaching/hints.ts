@@ -1,0 +1,56 @@
+// Help with the exercise of chapter 12: for each rule three hints, from a question to nearly the answer.
+
+import type { Hints } from '../../../lib/chapter/scenario.ts';
+
+export const hints: Hints = {
+  'note-request': [
+    'The nodes choose one value. What should a node do if its client asks for a second one?',
+    'me.wanted is null until a client asks.',
+    'If me.wanted is null, set it to request.command.',
+  ],
+  prepare: [
+    'The election timer of every node runs out now and then. Which nodes have a reason to start a term?',
+    'A node has a reason if me.wanted is not null and me.chosen still is. nextTerm(me) returns its next term.',
+    'Become a candidate in nextTerm(me), with one promise: { [me.id]: me.accepted }. Persist currentTerm, restart the election timer, and broadcast a Prepare. Otherwise only restart the timer.',
+  ],
+  'adopt-newer-term': [
+    'In Raft, a node that sees a newer term adopts it. Which promise does it make by that here, and what if it crashes?',
+    'Two fields change, currentTerm and role. One of them must be on disk before any reply leaves.',
+    'Set me.currentTerm to message.term and the role to follower. Persist currentTerm, and restart the election timer, which gives the candidate time to get its value chosen.',
+  ],
+  promise: [
+    'When this rule sees the request, adopt-newer-term has already made the promise. What does the candidate need to know?',
+    'Reply with two fields of your state.',
+    'Reply with a PrepareReply with me.currentTerm and me.accepted. If you have promised a newer term, the reply says so.',
+  ],
+  'count-promise': [
+    'A promise may arrive late. Does it still matter then?',
+    'Check the role. What exactly did the sender promise, and what may this node have done since it asked?',
+    'Add a condition: reply.term must equal me.currentTerm. Then copy me.promises and add reply.accepted under reply.from.',
+  ],
+  propose: [
+    'Which value may already have been chosen in an older term, and which of the promises would tell you?',
+    'me.promises holds what each node had accepted, or null. Only the entry with the highest term counts. If there is none, you are free to propose me.wanted.',
+    'If you are a candidate with majority(me) promises, take the command of the entry with the highest term, or else me.wanted. Become leader, accept that value yourself in currentTerm, set acceptedBy to [me.id], persist accepted, and broadcast an Accept.',
+  ],
+  accept: [
+    'A node may accept a value in a term that it never promised. When must it refuse?',
+    'Compare request.term with me.currentTerm. The accepted value must be on disk before the reply leaves.',
+    'If the term is at least me.currentTerm, set me.accepted to that term and value, persist it, restart the election timer, and reply with success true. Otherwise reply with me.currentTerm and success false.',
+  ],
+  'count-acceptance': [
+    'A value is chosen by a majority in one term. Which replies say nothing about your current term?',
+    'Compare reply.term with me.currentTerm, and look at reply.success.',
+    'If the terms are equal and reply.success is true, add reply.from to me.acceptedBy. Each node counts once, in alphabetical order.',
+  ],
+  choose: [
+    'When is a value chosen, and who needs to know?',
+    'Count me.acceptedBy, which includes yourself. The value is in me.accepted.',
+    'If you are the leader and acceptedBy has majority(me) members, become a follower, set me.chosen to the command in me.accepted, and broadcast a Chosen.',
+  ],
+  learn: [
+    'What is left to do for a candidate or a leader that hears which value is chosen?',
+    'Two fields change: chosen and role.',
+    'Set me.chosen to the value in the message, and become a follower.',
+  ],
+};

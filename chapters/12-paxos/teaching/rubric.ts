@@ -1,0 +1,35 @@
+// How chapter 12 is graded.
+
+import { electionSafety, termIsKept } from '../../../lib/checks/election-properties.ts';
+import { twoLeaders } from '../../../lib/checks/harms.ts';
+import { guarantee, unsafe } from '../../../lib/checks/stakes.ts';
+import type { Feature } from '../../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { rough } from '../../../lib/trials/rough.ts';
+import { roundsOfFive, roundsOfThree } from '../../../lib/trials/rounds.ts';
+import { promisesOnDisk } from '../../08-persistence/teaching/rubric.ts';
+import { acceptedIsOnDisk, learnedIsChosen, oneValueIsChosen } from './properties.ts';
+import { paxosStorms, rivalProposals } from './trials.ts';
+
+const twoValues = 'Two different values can be chosen.';
+
+const paxos: Feature = {
+  abilities: { commands: true, restarts: true },
+  messages: {
+    Prepare: ['term'],
+    PrepareReply: ['term'],
+    Accept: ['term'],
+    AcceptReply: ['term', 'success'],
+  },
+  checks: [
+    guarantee(oneValueIsChosen, twoValues),
+    guarantee(learnedIsChosen, 'A node can learn a value that is not chosen.'),
+    guarantee(electionSafety, twoLeaders),
+    unsafe(termIsKept, twoValues),
+    unsafe(acceptedIsOnDisk, twoValues),
+    ...promisesOnDisk,
+  ],
+  shortRuns: [rivalProposals, roundsOfThree, roundsOfFive, rough],
+};
+
+export const rubric = rubricOf([paxos], { idea: [paxosStorms] });

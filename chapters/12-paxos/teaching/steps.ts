@@ -1,0 +1,31 @@
+// The steps of chapter 12's exercise.
+
+import { sends, timeOut } from '../../../lib/exercise/step-runs.ts';
+import type { ExerciseStep } from '../../../lib/chapter/scenario.ts';
+
+const nodes = ['A', 'B', 'C'];
+
+export const steps: readonly ExerciseStep[] = [
+  {
+    goal: 'A majority promises, and a value is proposed',
+    rules: ['note-request', 'prepare', 'adopt-newer-term', 'promise', 'count-promise', 'propose'],
+    about: 'A wants x=1 and starts a term. With the promise of B, it proposes that value.',
+    nodes,
+    works(run) {
+      run.request('A', 'x=1');
+      run.timeout('A');
+      return sends(run.roundTrip('Prepare', 'A', 'B'), { type: 'Accept', value: 'x=1' });
+    },
+  },
+  {
+    goal: 'A value is chosen',
+    rules: ['accept', 'count-acceptance', 'choose', 'learn'],
+    about: 'B and C accept x=1, and all three nodes learn that it is chosen.',
+    nodes,
+    works(run) {
+      run.request('A', 'x=1');
+      timeOut(run, 'A');
+      return nodes.every((id) => Reflect.get(run.stateOf(id), 'chosen') === 'x=1');
+    },
+  },
+];

@@ -1,0 +1,230 @@
+// The recorded runs of chapter 13.
+
+import { no } from '../../../lib/cluster/questions.ts';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { startAfter } from '../../../lib/chapter/start.ts';
+import { elect } from '../../08-persistence/scenarios/lead.ts';
+import { database } from '../database.ts';
+
+/** A leads term 1, and its first entry is committed everywhere. */
+const ledByA = startAfter(database, ['A', 'B', 'C'], (run) => {
+  elect(run, 'A', 'B', 'C');
+  run.settle();
+  run.timeout('A', 'heartbeat');
+  run.settle();
+});
+
+const sentTogether: Scenario = {
+  name: 'sent-together',
+  title: 'Commands that arrive in the meantime',
+  about: 'Three clients write at almost the same time.',
+  story: {
+    stake:
+      'A message and a disk write cost about the same whether they hold one small entry or many. A leader that sends each write by itself wastes most of that effort when it is busy. This one sends a follower whatever has piled up while it waited for the last reply.',
+    teaches:
+      "Batching needs no timer and no tuning if the leader keeps one message in flight to each follower. A lone write goes out at once, and under load the batches grow by themselves (thesis §10.2.2). The price is that a write may wait up to a round trip before it is sent. Pipelining, which sends more without waiting for the reply, would avoid that, but these nodes don't do it.",
+  },
+  ...ledByA,
+  script(run) {
+    run.request('A', 'x=1');
+    run.turningPoint(
+      'A sends the first of three writes',
+      'A appends x=1 to its log, and sends it to B and C. Two more clients are about to write, before either follower has replied.',
+    );
+    run.ask(
+      'Another client writes y=2. When does A send it to B?',
+      "A sends it after B's reply, together with everything that arrives until then. A message to each follower is still in flight.",
+      ['Once B has replied', 'Right away', 'Once both B and C have replied'],
+    );
+    run.request('A', 'y=2');
+    run.request('A', 'z=3');
+    run.turningPoint(
+      "Two more writes wait in A's log",
+      "A keeps only one message in flight to each follower. So it appends y=2 and z=3, but doesn't send them yet.",
+    );
+    run.deliver('AppendEntries', 'A', 'B');
+    run.note('B has x=1, so x=1 is committed. The next message takes both y=2 and z=3.');
+    run.deliver('AppendEntriesReply', 'B', 'A');
+    run.mainPoint(
+      'One message carries both writes',
+      "B's reply commits x=1, and A sends B everything that has arrived in the meantime. This is batching: the busier the cluster, the more entries share a message and a disk write.",
+    );
+    run.deliver('AppendEntries', 'A', 'B');
+    run.note('One reply commits two commands.');
+    run.deliver('AppendEntriesReply', 'B', 'A');
+    run.turningPoint(
+      'One reply commits both',
+      'A and B are a quorum, so A answers both clients. Three writes took only two messages to B. C will get its batch once it has replied.',
+    );
+  },
+  outcome: {
+    says: 'Three commands took two messages to B.',
+    nodes: { A: { commitIndex: 4, lastApplied: 4 } },
+  },
+};
+
+const sentBeforeWritten: Scenario = {
+  name: 'sent-before-written',
+  title: 'A leader that crashes before its own write',
+  about:
+    'A sends x=1 to the others while its own disk is still busy. Then it crashes, and x=1 never reaches its disk.',
+  story: {
+    stake:
+      "If a leader writes an entry to its disk before it sends it, every client waits for two disk writes in a row: the leader's, and then a follower's. This leader does both at the same time. So it can crash and forget an entry that its followers already have, and this run shows why that does no harm.",
+    teaches:
+      "An entry is committed, and so permanent, only once it is durable on a quorum, and the leader doesn't have to be the first of them. It just must not count its own copy before that is durable (thesis §10.2.1). Nor can it put another entry in the place of the forgotten one under the same term, because after a restart, it can only lead a newer term.",
+  },
+  ...ledByA,
+  script(run) {
+    run.note('A has sent x=1 to B and C, but it crashes before the entry is on its own disk.');
+    run.crashAfter(2);
+    run.request('A', 'x=1');
+    run.mainPoint(
+      'A sends x=1, and crashes before writing it',
+      "To save time, this leader sends an entry while its own disk is still writing it. The messages have left, but x=1 never reaches A's disk.",
+    );
+    run.deliver('AppendEntries', 'A', 'B');
+    run.deliver('AppendEntries', 'A', 'C');
+    run.ask(
+      'A restarts, and its log lacks x=1. Was it wrong to send it so early?',
+      'It was safe. A counts itself only once its own write is done, so nobody was told that x=1 is committed.',
+      no,
+    );
+    run.restart('A');
+    run.turningPoint(
+      "The followers have x=1, but A doesn't",
+      'A restarts without the entry that it sent. That is safe: a leader counts its own copy only once it is durable, and no client was told that x=1 is committed.',
+    );
+    run.prologue(() => {
+      run.note('B is elected. It has x=1 in its log.', { B: { role: 'leader' } });
+      run.dropAll();
+      run.timeout('B', 'contact');
+      run.timeout('C', 'contact');
+      run.timeout('B');
+      run.settle('B', 'C');
+      run.dropAll();
+    });
+    run.turningPoint(
+      'B is elected, and commits x=1',
+      "B times out, and wins with C's vote. Like every new leader, it appends an empty entry, a no-op. Committing that also commits x=1, which comes before it in the log.",
+    );
+    run.timeout('B', 'heartbeat');
+    run.note('A gets its own entry back.', { A: { machine: { x: '1' } } });
+    run.settle();
+    run.turningPoint(
+      'A gets its own entry back',
+      'A follows B now, and catches up like any other follower. All three nodes have x=1, although its client never got an answer.',
+    );
+  },
+  outcome: {
+    says: 'All nodes have x=1.',
+    nodes: { A: { role: 'follower', currentTerm: 2 }, B: { role: 'leader', machine: { x: '1' } } },
+  },
+};
+
+const readTogether: Scenario = {
+  name: 'read-together',
+  title: 'Three reads at almost the same time',
+  about: 'Ann reads x, and while A checks that it still leads, Ben and Cleo read x, too.',
+  story: {
+    stake:
+      'A leader may have been replaced without knowing it, and would then answer reads with stale data. So before it answers, it sends a round of heartbeats, and waits for a majority to confirm that it still leads. A round for every read would be expensive, so here, reads share one.',
+    teaches:
+      "A round shows that no newer leader had been elected when it began. That holds for every read that had arrived by then, however many there are, but not for one that came later (thesis §6.4). So under load, a read waits for up to two rounds, and the traffic between the nodes doesn't grow with the number of readers.",
+  },
+  ...ledByA,
+  shows: { stores: false },
+  script(run) {
+    const read = (client: string) =>
+      ({ command: 'x?', client, sequence: 1, read: 'index' }) as const;
+    run.request('A', read('Ann'));
+    run.turningPoint(
+      'A checks that it still leads before it answers',
+      "Ann reads x. Another node might have been elected without A's knowledge, so A first sends a round of heartbeats, and waits for a quorum to reply.",
+    );
+    run.ask(
+      "Ben's read arrives while Ann's round is under way. Which round lets A answer him?",
+      "Ben waits for the next round. A reply in Ann's round could have been sent before he asked, and would prove nothing about the time after that.",
+      ['The next round', "Ann's round", 'He needs no round'],
+    );
+    run.request('A', read('Ben'));
+    run.request('A', read('Cleo'));
+    run.turningPoint(
+      'Ben and Cleo wait for the next round',
+      "A sends nothing for their reads yet. Ann's round can't serve them: a reply to it might have been sent before they asked, and proves nothing about the time after that.",
+    );
+    run.deliver('AppendEntries', 'A', 'B');
+    run.note('A answers Ann, and starts one round for both of the others.');
+    run.deliver('AppendEntriesReply', 'B', 'A');
+    run.mainPoint(
+      'A answers Ann, and starts one round for two',
+      "B's reply makes a quorum for Ann's round. The next round starts after both Ben and Cleo have asked, so it can serve them both.",
+    );
+    run.deliver('AppendEntries', 'A', 'B');
+    run.note('A answers Ben and Cleo.');
+    run.deliver('AppendEntriesReply', 'B', 'A');
+    run.turningPoint(
+      'One reply answers Ben and Cleo',
+      'B has confirmed again that A leads. Three reads took two rounds, and many more readers could have shared the second one.',
+    );
+  },
+  outcome: { says: 'Three reads took two rounds.', nodes: { A: { waitingReads: [] } } },
+};
+
+const replyToOlderRound: Scenario = {
+  name: 'reply-to-an-older-round',
+  title: 'A heartbeat before the reply',
+  about: 'B is slow, and A sends a heartbeat before B has replied.',
+  story: {
+    stake:
+      'To send writes in batches, this leader keeps one message in flight to each follower, and sends the next when the reply comes. But heartbeats, which tell the followers that it is alive, go out on a timer, whether or not a reply is due. Then two replies come back, and only one of them should set off another message.',
+    teaches:
+      'If every reply set off a new message, each heartbeat would start one more chain of messages and replies, and under steady load none of them would end. So the leader numbers its rounds of heartbeats, and sends more only after a reply to the latest. Raft would be just as safe without this, but batching depends on few messages being in flight (thesis §10.2.2).',
+  },
+  repeats: 'sent-together',
+  ...ledByA,
+  script(run) {
+    run.request('A', 'x=1');
+    run.request('A', 'y=2');
+    run.note(
+      'The heartbeat repeats what B has not acknowledged. Now two messages are on their way to B.',
+    );
+    run.timeout('A', 'heartbeat');
+    run.request('A', 'z=3');
+    run.deliver('AppendEntries', 'A', 'B');
+    run.turningPoint(
+      "A heartbeat goes out before B's reply is back",
+      'B is only now replying to the message with x=1. In the meantime, a heartbeat was due, which carries x=1 again, and y=2. A third write, z=3, has not been sent yet.',
+    );
+    run.ask(
+      "B's reply to the first message arrives, and B still lacks entries. How many messages does A send it now?",
+      'A sends none, because the heartbeat is still in flight. If A sent more after each reply, every heartbeat would leave one more message in flight.',
+      ['0', '1', '2'],
+    );
+    run.deliver('AppendEntriesReply', 'B', 'A');
+    run.mainPoint(
+      "B's first reply makes A send nothing",
+      'The reply commits x=1, and B still lacks entries. But the heartbeat is still in flight. If A sent more after every reply, each heartbeat would leave one more message in flight.',
+    );
+    run.roundTrip('AppendEntries', 'A', 'B');
+    run.turningPoint(
+      'After the second reply, A sends z=3',
+      "This reply is for A's latest message, so nothing else is on its way to B. A commits y=2, and sends what has arrived since.",
+    );
+    run.roundTrip('AppendEntries', 'A', 'B');
+    run.turningPoint(
+      'All three writes are committed',
+      'B has every entry, and A and B are a quorum. The heartbeat cost one extra message, and after it A was back to one at a time.',
+    );
+  },
+  outcome: { says: 'B has all entries.', nodes: { A: { commitIndex: 4 } } },
+};
+
+export const scenarios: readonly Scenario[] = [
+  sentTogether,
+  sentBeforeWritten,
+  readTogether,
+  replyToOlderRound,
+];
+
+export { testScenarios } from './for-tests.ts';

@@ -1,0 +1,28 @@
+// Chapter 13 as the tools see it.
+
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { chapter as membership } from '../../11-membership/teaching/chapter.ts';
+import { addedTo } from '../../revisions.ts';
+import { database } from '../database.ts';
+import * as finished from '../finished.ts';
+import { hints } from './hints.ts';
+import { rubric } from './rubric.ts';
+import { scenarios, testScenarios } from '../scenarios/index.ts';
+
+export const chapter: Chapter = {
+  name: '13-database',
+  title: 'A real database',
+  adds: 'Run a real database. The same rules get real disks and a real network.',
+  stillBroken:
+    'Nothing, as long as the disks and the clocks keep their promises. Chapter 14 is about disks that fail.',
+  node: database,
+  properties: membership.properties,
+  ...gradedBy(rubric),
+  scenarios,
+  testScenarios,
+  corrected: { 'send-more': 2, 'transfer-leadership': 2, 'note-slow-round': 3 },
+  added: addedTo(database),
+  hints,
+  finished: Object.values(finished),
+};

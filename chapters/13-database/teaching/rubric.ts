@@ -1,0 +1,11 @@
+// How chapter 13 is graded: like chapter 11, and by the number of messages. A database takes snapshots less often, so its logs
+// need not be short.
+
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { batchedReads, batchedWrites, largeMessages } from '../../../lib/trials/batches.ts';
+import { rubric as before } from '../../11-membership/teaching/rubric.ts';
+
+export const rubric = rubricOf(before.features, {
+  idea: [batchedWrites],
+  goals: [batchedReads, largeMessages],
+});

@@ -1,0 +1,26 @@
+// Chapter 14 as the tools see it.
+
+import { gradedBy } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { chapter as membership } from '../../11-membership/teaching/chapter.ts';
+import { addedTo } from '../../revisions.ts';
+import { challenges } from '../scenarios/challenges.ts';
+import { scenarios } from '../scenarios/index.ts';
+import { withoutPreVote } from '../scenarios/without-pre-vote.ts';
+
+export const chapter: Chapter = {
+  name: '14-operations',
+  title: 'Operating Raft',
+  adds: 'Keep it running. What to do when a disk is lost or slow, a connection breaks, or most servers are gone for good.',
+  stillBroken: 'No rule can bring back a write once every copy of it is gone. Keep backups.',
+  rulesFrom: membership,
+  node: membership.node,
+  variants: { 'without-pre-vote': withoutPreVote },
+  properties: membership.properties,
+  ...gradedBy(membership.rubric),
+  scenarios,
+  // Links of revision 3 to this chapter name no revision, so the earlier additions are not listed.
+  added: addedTo(membership.node, 3),
+  challenges,
+  hints: {},
+};

@@ -1,0 +1,62 @@
+// The first four milestones, in which no node restarts. A node that is graded by Figure 2 goes through their runs, too.
+
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { gradedBy, rubricOf } from '../../../lib/chapter/rubric.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { majorityElects } from '../../../lib/trials/elections.ts';
+import { repairsLogs, replicates, successor } from '../../../lib/trials/logs.ts';
+import { chapter as voting } from '../../03-voting/teaching/chapter.ts';
+import { chapter as replication } from '../../04-replication/teaching/chapter.ts';
+import { chapter as backoff } from '../../05-conflict-backoff/teaching/chapter.ts';
+import { chapter as partitions } from '../../06-partitions/teaching/chapter.ts';
+import { commitRule } from '../../06-partitions/teaching/rubric.ts';
+import { plainRules } from './plain-rules.ts';
+
+/** Judged like a chapter, but without its exercise. */
+const like = (chapter: Chapter): Assignment => ({
+  ...chapter,
+  hints: {},
+  standsIn: chapter,
+  scenariosFrom: [chapter],
+});
+
+/** In order. `adds` says what the student has to write for each. */
+export const milestonesWithoutDisk: readonly Assignment[] = [
+  {
+    ...like(voting),
+    name: 'capstone-elect',
+    title: 'Elect',
+    comparedWith: plainRules.elect,
+    adds: 'Terms, votes, and heartbeats: a majority elects one leader, and replaces it if it crashes (§5.1, §5.2).',
+  },
+  {
+    ...like(replication),
+    name: 'capstone-replicate',
+    title: 'Replicate',
+    comparedWith: plainRules.replicate,
+    adds: 'The log: append, check, commit, apply, and answer. Only an up-to-date candidate gets a vote (§5.3, §5.4.1).',
+  },
+  {
+    ...like(backoff),
+    name: 'capstone-repair',
+    title: 'Repair',
+    comparedWith: plainRules.repair,
+    adds: 'A leader goes back to where the logs match, and a follower deletes entries that conflict (§5.3).',
+  },
+  {
+    ...like(partitions),
+    name: 'capstone-commit-safely',
+    title: 'Commit safely',
+    comparedWith: plainRules.commitSafely,
+    adds: 'A leader counts replicas only for an entry of its own term (§5.4.2, Figure 8).',
+    // Figure 2 has no leader that steps down by itself.
+    node: partitions.node.without('step-down'),
+    ...gradedBy(
+      rubricOf([...backoff.rubric.features, commitRule], {
+        idea: [replicates],
+        goals: [majorityElects, successor, repairsLogs],
+      }),
+    ),
+    scenariosFrom: [partitions],
+  },
+];
