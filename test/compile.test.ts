@@ -6,7 +6,7 @@ import { within } from '../apps/website/markdown/files.ts';
 import { root, textOf } from '../lib/root.ts';
 
 test('no file exports a variable, because its importers would keep its first value', (t) => {
-  const folders = ['apps', 'chapters', 'lib', 'myths'];
+  const folders = ['apps', 'chapters', 'compat', 'lib', 'myths'];
   const files = folders.flatMap((folder) => within(folder)).filter((file) => file.endsWith('.ts'));
   t.deepEqual(
     files.filter((file) => /^export (let|var) /m.test(textOf(file))),

@@ -6,7 +6,7 @@ const { threadId } = require('node:worker_threads');
 const { transform } = require('./transform.js');
 
 const root = join(__dirname, '..');
-const folders = ['apps', 'chapters', 'lib', 'myths'];
+const folders = ['apps', 'chapters', 'compat', 'lib', 'myths'];
 
 /** What students and courses write is read when it is graded, and what runs in a browser is bundled with the website. */
 const isCompiled = (file) =>

@@ -134,3 +134,11 @@ function isUnfinished(bytes: Buffer, start: number): boolean {
   // A block may end right after the line's first byte. Elsewhere, a single zero is damage, such as a flipped bit in a space.
   return isLast && (end < 0 || bytes[start] === 0 || bytes.includes('\0\0', start));
 }
+
+/** A disk without a header, after a change to what it holds. Any other disk stays as it is. */
+export function migrated(contents: Contents, change: (saved: Saved) => Saved): Contents {
+  const { header, last } = contents;
+  if (header || !contents.saved) return contents;
+  const saved = change(contents.saved);
+  return { ...contents, saved, first: last, body: Buffer.from(lineOf([last, wholeOf(saved)])) };
+}

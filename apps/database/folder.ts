@@ -4,12 +4,12 @@
 import { createHash } from 'node:crypto';
 import { existsSync, openSync, readdirSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { NodeId } from '../../lib/node/contract.ts';
+import type { NodeId, Saved } from '../../lib/node/contract.ts';
 import { savedText } from '../../lib/saved-text.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import type { Contents, Owner } from './disk-format.ts';
-import { Damage, expectKnown, readDisk, version } from './disk-format.ts';
+import { Damage, expectKnown, migrated, readDisk, version } from './disk-format.ts';
 import { DiskFile } from './disk.ts';
 import { bytesOf, makeFolder, replaceFile, writeAll } from './files.ts';
 import type { Unlock } from './lock.ts';
@@ -49,17 +49,18 @@ export async function lockFolder(data: string, node: NodeId): Promise<Unlock> {
   };
 }
 
-/** Throws UsageError, and changes nothing, if the node must not start with this folder. `migrate` may change what was read. */
+/** Throws UsageError, and changes nothing, if the node must not start with this folder. `migrate` changes what a disk without a header holds. */
 export function openFolder(
   data: string,
   owner: Owner,
   losesUnsynced = false,
-  migrate = (contents: Contents) => contents,
+  migrate?: (saved: Saved) => Saved,
 ): DiskFile {
   const { node } = owner;
   const { disk, receipt } = pathsOf(data, node);
   try {
-    const contents = migrate(checked(data, owner));
+    const read = checked(data, owner);
+    const contents = migrate ? migrated(read, migrate) : read;
     return new DiskFile(disk, owner, { contents, losesUnsynced, onSafe: receipts(receipt, owner) });
   } catch (error) {
     if (!(error instanceof Damage)) throw error;

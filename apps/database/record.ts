@@ -2,7 +2,7 @@
 
 import { fstatSync, openSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { latestRevision } from '../../chapters/revisions.ts';
+import { latestRevision } from '../../compat/revisions.ts';
 import type { NodeEvent, NodeState } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
 import type { Owner } from './disk-format.ts';

@@ -1,6 +1,6 @@
 // Replays what a real cluster did on the pure rules. If the rules would have done anything else, it says so.
 
-import { latestRevision } from '../../chapters/revisions.ts';
+import { latestRevision } from '../../compat/revisions.ts';
 import { ImpossibleAct } from '../../lib/cluster/network.ts';
 import type { Timing } from '../../lib/cluster/random.ts';
 import type { Run } from '../../lib/cluster/run.ts';

@@ -16,7 +16,7 @@ import { limitedDatabase } from './limits.ts';
 import { LostEntries } from './lost-entries.ts';
 import { Peers } from './peers.ts';
 import { Recorder } from './record.ts';
-import { withSessionsKept } from './unlimited-sessions.ts';
+import { withSessionsKept } from '../../compat/unlimited-sessions.ts';
 import { applyVersion } from './versions.ts';
 
 export interface Settings {

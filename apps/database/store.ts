@@ -1,6 +1,7 @@
 // Executes entries as chapter 9 does, but keeps the store and the sessions within their limits. Every decision depends only on the
 // entries so far, so all nodes make the same one.
 
+import { keepsAllSessions } from '../../compat/unlimited-sessions.ts';
 import { createHash } from 'node:crypto';
 import { whose } from '../../chapters/09-clients/state.ts';
 import type { ClientCommand, CommandResult, NodeState, Snapshot } from '../../lib/node/contract.ts';
@@ -32,9 +33,6 @@ const maxResultBytes = 64;
 
 /** The session that shows, also in a snapshot, that `useLimits` was applied. No client can have this name. */
 const limitsInUse = '<limits>';
-
-/** While this session exists, no other is forgotten before `useLimits`. It marks what the first release wrote. */
-export const keepsAllSessions = '<unlimited>';
 
 const unused = { sequence: 0, result: null };
 

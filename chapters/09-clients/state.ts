@@ -106,11 +106,4 @@ export const whose = ({ client, sequence }: ClientCommand): Pick<Entry, 'client'
   ...(sequence !== undefined && { sequence }),
 });
 
-/** The session of the client, if this is its latest command. Exercises of earlier releases import it. */
-export function sessionOf(
-  me: ClientsState,
-  { client, sequence }: ClientCommand,
-): Session | undefined {
-  const session = client === undefined ? undefined : me.sessions[client];
-  return session?.sequence === sequence ? session : undefined;
-}
+export { sessionOf } from '../../compat/exercise-helpers.ts';

@@ -203,12 +203,6 @@ type Install = MessageOf<Snapshots, 'InstallSnapshot'>;
 export const belongs = ({ receiving }: Readonly<SnapshotsState>, install: Install): boolean =>
   receiving?.term === install.term && receiving.lastIncludedIndex === install.lastIncludedIndex;
 
-/** True if the snapshot is complete with this chunk. Exercises of earlier releases import it. */
-export const isComplete = (me: Readonly<SnapshotsState>, install: Install): boolean =>
-  install.done &&
-  belongs(me, install) &&
-  install.offset + install.data.length === me.receiving?.data.length;
-
 /** The reply while chunks are missing: how much has arrived so far. */
 export const progress = ({ currentTerm, receiving }: SnapshotsState, install: Install) =>
   ({
@@ -237,3 +231,5 @@ export function restore(me: SnapshotsState, snapshot: Snapshot): void {
   me.commitIndex = snapshot.lastIncludedIndex;
   me.lastApplied = snapshot.lastIncludedIndex;
 }
+
+export { isComplete } from '../../compat/exercise-helpers.ts';

@@ -3,7 +3,6 @@
 import type { Configuration } from '../../lib/node/log.ts';
 import type { NodeId, Snapshot } from '../../lib/node/contract.ts';
 import type { ActionsOf } from '../../lib/rules/rule.ts';
-import { nodeLacks } from '../../lib/rules/step.ts';
 import { leaseRounds } from '../09-clients/clients.ts';
 import type { Snapshots, SnapshotsState } from '../10-snapshots/state.ts';
 
@@ -158,10 +157,7 @@ const isRoundOver = (me: Readonly<MembershipState>, { voters, upTo }: Change) =>
 
 /** Each sign of a slow round can mislead: reads start rounds of messages, too, and the timer may have been about to run out. */
 const isInTime = ({ round }: MembershipState, { began, timedOut }: Change) =>
-  round - began < roundsPerTimeout || !(timedOut ?? countsOnlyRounds());
-
-/** An exercise of version 0.1.0 has neither of these rules, so it never notes the timer. */
-const countsOnlyRounds = () => nodeLacks('note-slow-round', 'read-alone');
+  round - began < roundsPerTimeout || !timedOut;
 
 /** True if the new nodes have finished the catch-up round, but it took too long. */
 export const tookTooLong = (me: Readonly<MembershipState>): boolean =>

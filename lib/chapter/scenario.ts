@@ -1,6 +1,7 @@
 // A scenario is a run worth recording, and a chapter is its rules, its scenarios and its properties. Records a scenario, or a
 // list of acts, as a trace.
 
+import { currentNameOf } from '../../compat/former-names.ts';
 import type { RunOptions } from '../cluster/run.ts';
 import { Run } from '../cluster/run.ts';
 import type { Act, Step } from '../cluster/step.ts';
@@ -46,7 +47,7 @@ export interface Scenario extends ClusterOptions {
 /** From a question to think about, through the fields to look at, to nearly the answer. */
 export type Hint = readonly [question: string, fields: string, nearlyTheAnswer: string];
 
-/** The hints of one chapter, for each rule that it writes. An exercise from an earlier release may ask for any of them. */
+/** The hints of one chapter, for each rule that it writes. That includes those that come finished. */
 export type Hints = Readonly<Record<string, Hint>>;
 
 /** A few rules of an exercise, and a run that works once they and those of the earlier steps are written. */
@@ -55,8 +56,6 @@ export interface ExerciseStep extends ClusterOptions {
   readonly goal: string;
   /** In the order in which to write them. */
   readonly rules: readonly string[];
-  /** A condition that the run needs, and that earlier releases did not ask for. Their exercises don't have this step. */
-  readonly newerCondition?: string;
   /** What happens in the run if it works, in a sentence or two. */
   readonly about: string;
   /** Plays the run, and returns whether it has worked. It must not depend on the order in which a rule sends its messages. */
@@ -94,10 +93,6 @@ export interface Chapter {
   readonly challenges?: readonly Challenge[];
   /** The goals of the rubric. */
   readonly trials: readonly Trial[];
-  /** By rule, the revision of links since which it acts as it does now. An older link may lead to another run. */
-  readonly corrected?: Readonly<Record<string, number>>;
-  /** By the name of a rule or a condition (`partName`), the revision of links that added it. Without it, an older link leads to the same run as before. */
-  readonly added?: Readonly<Record<string, number>>;
   /** Help with the chapter's exercise, by rule. */
   readonly hints: Hints;
   /** The rules that its exercise imports from `finished.ts`, and does not ask for. */
@@ -119,17 +114,6 @@ export const faultsOf = (chapter: Chapter): readonly Property[] =>
       (check) => check.property !== property || check.stake !== 'difference',
     ),
   );
-
-/** Scripts and stored traces may use these names of properties. */
-const formerNames = new Map([
-  ['A client hears only of applied commands', 'A client hears only of committed commands'],
-  ['A command is executed once', 'The state machine follows the log'],
-  ['A node follows the leader of its term', 'A node follows the leader'],
-  ['Every group of voters elects', 'A leader has a majority'],
-  ['Nothing is sent before it is written', 'Nothing is promised before it is written'],
-]);
-
-export const currentNameOf = (property: string): string => formerNames.get(property) ?? property;
 
 /** The property of that name, which may hold only from a later chapter on. Throws if no chapter has it. */
 export function propertyNamed(name: string, chapters: readonly Chapter[]): Property {

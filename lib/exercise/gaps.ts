@@ -1,5 +1,6 @@
 // The gaps of a chapter's exercise: which rules a student writes, and which of them still hold a todo.
 
+import { isLaterRule } from '../../compat/revisions.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import type { Chapter, Hint } from '../chapter/scenario.ts';
 
@@ -30,14 +31,12 @@ export const listsRules = (text: string): boolean => /\brules: \[/.test(text);
  * asks for the rules that now come finished, and lacks the rules that are newer.
  */
 export function gapsOf(chapter: Chapter, written?: string): Gap[] {
-  const { finished = [], added, corrected } = chapter;
+  const { finished = [] } = chapter;
   const all = rulesWrittenIn(chapter);
   const unfinished = all.filter(({ rule }) => !finished.includes(rule));
   if (written === undefined) return unfinished;
   const isNewerThanFile = (name: string) =>
-    name in { ...added, ...corrected } &&
-    listsRules(written) &&
-    declarationOf(name, written) === undefined;
+    isLaterRule(name, chapter) && listsRules(written) && declarationOf(name, written) === undefined;
   return (importsFinished(written) ? unfinished : all).filter(
     ({ rule }) => !isNewerThanFile(rule.name),
   );

@@ -1,5 +1,6 @@
 // How far an exercise has come: which of its steps are written, and whether their runs work with the student's rules.
 
+import { lacksStep } from '../../compat/revisions.ts';
 import { Run } from '../cluster/run.ts';
 import type { Act } from '../cluster/step.ts';
 import type { RaftNode } from '../node/contract.ts';
@@ -38,9 +39,10 @@ export function playStep(
 }
 
 /** The steps that this file has. A node that is not a list of rules has none. */
-function stepsOf({ steps = [] }: Chapter, text: string): readonly ExerciseStep[] {
-  const isAsked = ({ newerCondition }: ExerciseStep) =>
-    newerCondition === undefined || importsFinished(text) || text.includes(newerCondition);
+function stepsOf(chapter: Chapter, text: string): readonly ExerciseStep[] {
+  const { steps = [] } = chapter;
+  const isAsked = ({ rules }: ExerciseStep) =>
+    importsFinished(text) || !lacksStep(chapter, rules, text);
   return listsRules(text) ? steps.filter(isAsked) : [];
 }
 

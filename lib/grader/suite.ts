@@ -2,6 +2,7 @@
 
 import { inspect } from 'node:util';
 import type { Test } from 'tape';
+import { formerIdWords } from '../../compat/former-names.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Unscored } from './report/manifest.ts';
 import type { Assignment } from '../chapter/assignment.ts';
@@ -83,7 +84,7 @@ export async function runSuite(
   return all.map((test, place) => {
     const { name: title, code, failed } = test;
     const name = idOf(title);
-    const formerId = `${assignment.name}/${formerIdOf(title)}`;
+    const formerId = `${assignment.name}/${hyphenated(formerIdWords(title))}`;
     const result = { ...passed(assignment, { name, title }), code, formerId };
     if (!failed) return result;
     const said = sayFailed(failed, file);
@@ -113,12 +114,6 @@ const idOf = (title: string): string =>
       .normalize()
       .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu),
   );
-
-/** Earlier versions dropped all other letters from a title that has some of ASCII. */
-function formerIdOf(title: string): string {
-  const lower = title.toLowerCase();
-  return hyphenated(lower.match(/[a-z0-9]+/g) ?? lower.match(/[\p{L}\p{N}]+/gu));
-}
 
 /** A test that neither plans, nor ends, nor returns a promise, is over when it returns. */
 function endingByItself(play: (t: Test) => void | Promise<void>) {

@@ -1,10 +1,11 @@
 // Runs a node's rules one at a time, so that they can be explained or mixed with other rules. The node may be in a sandbox.
 
+import { asPartOf } from '../../compat/running-node.ts';
 import type { NodeEvent, NodeState, RaftNode, StepResult } from '../node/contract.ts';
 import { Log } from '../node/log.ts';
 import type { Protocol, Rule, RuleInfo } from './rule.ts';
 import type { ConditionExplanation } from './step.ts';
-import { asPartOf, explainCondition, runRules } from './step.ts';
+import { explainCondition, runRules } from './step.ts';
 
 export interface ByRule {
   /** In the order in which they see an event. */

@@ -1,6 +1,7 @@
 // A node made of rules. It steps like any other node, and it can also explain a step. Mistakes and variants are small
 // changes to its list of rules.
 
+import { asPartOf } from '../../compat/running-node.ts';
 import type {
   NodeEvent,
   NodeId,
@@ -12,7 +13,7 @@ import type {
 import { Log } from '../node/log.ts';
 import type { Protocol, Rule, RuleInfo } from './rule.ts';
 import type { RuleExplanation } from './step.ts';
-import { asPartOf, explain, listenersTo, runRules } from './step.ts';
+import { explain, listenersTo, runRules } from './step.ts';
 
 /** How a node starts, and the rules that it follows, in order. */
 interface RuleList<P extends Protocol> {

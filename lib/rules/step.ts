@@ -25,33 +25,6 @@ export function listenersTo<R extends Pick<RuleInfo, 'on'>>(
   return rules.filter(({ on }) => heard.includes(on));
 }
 
-/** All rules of the node whose step is being computed. */
-let running: readonly Pick<RuleInfo, 'name'>[] | undefined;
-
-/** Runs or explains a part of the node that has these rules. */
-export function asPartOf<Part, State, Result>(
-  rules: typeof running,
-  run: (part: Part, state: State, event: NodeEvent) => Result,
-  part: Part,
-  state: State,
-  event: NodeEvent,
-): Result {
-  const outer = running;
-  running = rules;
-  try {
-    return run(part, state, event);
-  } finally {
-    running = outer;
-  }
-}
-
-/**
- * True if the calling rule belongs to a node that has none of these rules. A function that released exercises import can tell
- * from that which release they were written for. Their states don't show it.
- */
-export const nodeLacks = (...names: readonly string[]): boolean =>
-  running !== undefined && !running.some(({ name }) => names.includes(name));
-
 /**
  * Gives the event to rules that listen to it. A rule sees what the rules before it have changed. The given state stays as
  * it is, and is returned if nothing changes.
@@ -259,3 +232,5 @@ function watched<T extends object>(target: T, prefix: string, seen: Map<string, 
     },
   });
 }
+
+export { asPartOf, nodeLacks } from '../../compat/running-node.ts';

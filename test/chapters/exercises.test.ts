@@ -175,12 +175,11 @@ test("today's exercise is not asked for a rule that a later release adds", (t) =
   const today = chapterNamed('07-prevote');
   const later = {
     ...today,
-    node: { rules: [...today.node.rules, { name: 'new-rule' }] },
-    hints: { ...today.hints, 'new-rule': today.hints['lose-contact'] },
-    added: { 'new-rule': 99 },
+    node: { rules: [...today.node.rules, { name: 'read-alone' }] },
+    hints: { ...today.hints, 'read-alone': today.hints['lose-contact'] },
   };
   const names = (gaps) => gaps.map(({ rule }) => rule.name);
-  t.ok(names(gapsOf(later)).includes('new-rule'));
+  t.ok(names(gapsOf(later)).includes('read-alone'));
   t.deepEqual(names(gapsOf(later, textOf(today))), names(gapsOf(today)));
   t.end();
 });

@@ -1,9 +1,8 @@
 // Each chapter lists its rules anew, because their order matters. These tests notice what such a list, that of revisions, or a lesson leaves out.
 
 import test from 'tape';
-import { partsSince } from '../../apps/website/browser/address.ts';
 import { chapters, gradedChapters } from '../../chapters/chapters.ts';
-import { latestRevision } from '../../chapters/revisions.ts';
+import { correctedSince, latestRevision, partsSince } from '../../compat/revisions.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { textOf } from '../../lib/root.ts';
 import { lacking, partName, partsOf } from '../../lib/rules/node.ts';
@@ -33,7 +32,7 @@ test('each chapter of Raft has every rule of the one before, as it is or refined
   t.end();
 });
 
-test('chapters/revisions.ts lists every rule and condition that the release of revision 3 lacked', (t) => {
+test('compat/revisions.ts lists every rule and condition that the release of revision 3 lacked', (t) => {
   for (const [name, released] of Object.entries(filesOf('41a1adc4').storedJson('parts.json'))) {
     const chapter = chapters.find((each) => each.name === name);
     const then = partsOf(partsSince(3, chapter).reduceRight(lacking, chapter.node)).map(partName);
@@ -45,10 +44,10 @@ test('chapters/revisions.ts lists every rule and condition that the release of r
 });
 
 test('latestRevision is that of the last addition or correction', (t) => {
-  const named = chapters.flatMap(({ added = {}, corrected = {} }) =>
-    [added, corrected].flatMap(Object.values),
-  );
-  t.equal(latestRevision, Math.max(...named));
+  const since = (revision) =>
+    chapters.flatMap((each) => [...partsSince(revision, each), ...correctedSince(revision, each)]);
+  t.notDeepEqual(since(latestRevision - 1), []);
+  t.deepEqual(since(latestRevision), []);
   t.end();
 });
 

@@ -28,7 +28,7 @@ const node = (args: string[], cwd = root) =>
 test("an exercise gets full marks with a course's own test and its points, in the course's copy of the notebook", async (t) => {
   const copy = mkdtempSync(join(tmpdir(), 'raft-released-'));
   t.teardown(() => rmSync(copy, { recursive: true }));
-  for (const part of ['apps/api', 'bin', 'chapters', 'dist', 'lib', 'package.json']) {
+  for (const part of ['apps/api', 'bin', 'chapters', 'compat', 'dist', 'lib', 'package.json']) {
     cpSync(join(root, part), join(copy, part), {
       recursive: true,
       filter: (path) => !/dist.site|\.\d+$/.test(path),

@@ -1,9 +1,14 @@
 // Puts a moment of a live run into the address of the page, and finds it there again.
 
-import { latestRevision } from '../../../chapters/revisions.ts';
+import {
+  correctedSince,
+  hasRevisions,
+  latestRevision,
+  partsSince,
+} from '../../../compat/revisions.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
 import type { Part } from '../../../lib/rules/node.ts';
-import { partName, partsOf } from '../../../lib/rules/node.ts';
+import { partName } from '../../../lib/rules/node.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { scenarioNamed } from './fresh.ts';
 import type { LiveRun, ReaderMove } from './live-run.ts';
@@ -24,8 +29,7 @@ export function addressOf({ live, step }: Place, namesChapter = false): string {
   if (upTo !== undefined) fields.set('up-to', String(upTo));
   if (moves.length > 0) fields.set('moves', JSON.stringify(moves));
   if (without.length > 0) fields.set('without', JSON.stringify(without));
-  const hasChanged = Object.keys({ ...live.chapter.corrected, ...live.chapter.added }).length > 0;
-  if (hasChanged) fields.set('rules', String(latestRevision));
+  if (hasRevisions(live.chapter)) fields.set('rules', String(latestRevision));
   return fields.toString();
 }
 
@@ -64,17 +68,10 @@ export function placeIn(address: string, chapter: Chapter): Place | undefined {
   };
   const revision = countIn(fields.get('rules')) ?? 1;
   const newer = partsSince(revision, chapter);
-  if (newer.length + rulesSince(revision, chapter.corrected).length === 0) return { step, live };
+  if (newer.length + correctedSince(revision, chapter).length === 0) return { step, live };
   const lacking = (parts: readonly Part[]) => ({ ...live, without: [...live.without, ...parts] });
   return { step, revision, live: runAsShared(newer, lacking, stepsOf) };
 }
-
-/** The rules and conditions that are newer than a revision. */
-export const partsSince = (revision: number, { node, added = {} }: Chapter): Part[] =>
-  partsOf(node).filter((part) => (added[partName(part)] ?? 0) > revision);
-
-export const rulesSince = (revision: number, revisions: Chapter['corrected'] = {}): string[] =>
-  Object.entries(revisions).flatMap(([rule, since]) => (since > revision ? rule : []));
 
 /** The first time that one of these rules fires. */
 function firstFiring(live: LiveRun, rules: readonly string[]) {
@@ -107,7 +104,7 @@ const stepsOf = (live: LiveRun) =>
 
 /** What a reader should know if an old link leads through a rule that has been corrected or added since. */
 export function correctionIn({ live, revision = latestRevision }: Place): string | undefined {
-  const differs = firstFiring(live, rulesSince(revision, live.chapter.corrected));
+  const differs = firstFiring(live, correctedSince(revision, live.chapter));
   if (differs)
     return `The rule ${differs.rule} has been corrected since this link was made. From step ${differs.step} on, the run may differ from the one that was shared.`;
   const newer = partsSince(revision, live.chapter).map(partName);

@@ -6,7 +6,9 @@ import { root } from '../../../lib/root.ts';
 
 /** The README, the lessons, the starters, the docs and the generated pages. */
 export function pageFiles(): string[] {
-  const top = ['README.md', 'CONTRIBUTING.md'].filter((file) => existsSync(join(root, file)));
+  const top = ['README.md', 'CONTRIBUTING.md', 'compat/README.md'].filter((file) =>
+    existsSync(join(root, file)),
+  );
   const lessons = [...within('chapters'), ...within('starters')].filter((file) =>
     file.endsWith('/README.md'),
   );

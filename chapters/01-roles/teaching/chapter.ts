@@ -2,7 +2,6 @@
 
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { addedTo } from '../../revisions.ts';
 import { roles } from '../roles.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import { hints } from './hints.ts';
@@ -18,7 +17,6 @@ export const chapter: Chapter = {
   properties: [],
   ...gradedBy(rubric),
   scenarios,
-  added: addedTo(roles),
   challenges,
   hints,
 };

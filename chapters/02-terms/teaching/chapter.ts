@@ -3,7 +3,6 @@
 import { termsNeverDecrease } from '../../../lib/checks/election-properties.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { addedTo } from '../../revisions.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
@@ -19,7 +18,6 @@ export const chapter: Chapter = {
   properties: [termsNeverDecrease],
   ...gradedBy(rubric),
   scenarios,
-  added: addedTo(terms),
   challenges,
   hints,
 };

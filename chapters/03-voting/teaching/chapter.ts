@@ -3,7 +3,6 @@
 import { electionSafety, oneVotePerTerm } from '../../../lib/checks/election-properties.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { addedTo } from '../../revisions.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import { hints } from './hints.ts';
 import { chapter as terms } from '../../02-terms/teaching/chapter.ts';
@@ -21,7 +20,6 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  added: addedTo(voting),
   challenges,
   hints,
 };

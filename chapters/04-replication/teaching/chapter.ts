@@ -10,7 +10,6 @@ import {
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as voting } from '../../03-voting/teaching/chapter.ts';
-import { addedTo } from '../../revisions.ts';
 import { replication } from '../replication.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
@@ -36,7 +35,6 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  added: addedTo(replication),
   challenges,
   hints,
   steps,

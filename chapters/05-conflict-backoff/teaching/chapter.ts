@@ -3,7 +3,6 @@
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as replication } from '../../04-replication/teaching/chapter.ts';
-import { addedTo } from '../../revisions.ts';
 import { conflictBackoff, oneByOne } from '../conflict-backoff.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
@@ -24,7 +23,6 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  added: addedTo(conflictBackoff),
   challenges,
   hints,
   finished: Object.values(finished),

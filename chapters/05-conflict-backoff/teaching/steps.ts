@@ -95,7 +95,6 @@ export const steps: readonly ExerciseStep[] = [
   {
     goal: 'A follower catches up without waiting for heartbeats',
     rules: ['catch-up'],
-    newerCondition: 'it would not repeat a rejected attempt',
     about:
       "B rejects one heartbeat, and gets its four missing entries before the next. Then A sends it a new entry, and a late copy of the rejection arrives. A doesn't send that entry again, because it would be the very attempt that the copy rejects.",
     ...withLogs({ A: leader, B: tooShort, C: leader }),

@@ -3,7 +3,6 @@
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as conflictBackoff } from '../../05-conflict-backoff/teaching/chapter.ts';
-import { addedTo } from '../../revisions.ts';
 import { partitions } from '../partitions.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
@@ -22,7 +21,6 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  added: addedTo(partitions),
   challenges,
   hints,
   finished: Object.values(finished),

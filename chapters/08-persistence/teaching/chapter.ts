@@ -3,7 +3,6 @@
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as preVote } from '../../07-prevote/teaching/chapter.ts';
-import { addedTo } from '../../revisions.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import { hints } from './hints.ts';
 import { replyBeforeWrite } from '../scenarios/mistakes.ts';
@@ -22,7 +21,6 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  added: addedTo(persistence),
   challenges,
   hints,
 };

@@ -4,7 +4,6 @@ import { linearizability } from '../../../lib/checks/client-properties.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as persistence } from '../../08-persistence/teaching/chapter.ts';
-import { addedTo } from '../../revisions.ts';
 import { clients } from '../clients.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
@@ -25,7 +24,6 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  added: addedTo(clients),
   challenges,
   hints,
   steps,

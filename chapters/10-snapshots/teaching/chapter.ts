@@ -3,7 +3,6 @@
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as clients } from '../../09-clients/teaching/chapter.ts';
-import { addedTo } from '../../revisions.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
 import { hints } from './hints.ts';
@@ -24,8 +23,6 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  corrected: { 'send-more': 2 },
-  added: addedTo(snapshots),
   challenges,
   hints,
   steps,

@@ -3,7 +3,6 @@
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as snapshots } from '../../10-snapshots/teaching/chapter.ts';
-import { addedTo } from '../../revisions.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
 import { hints } from './hints.ts';
@@ -29,8 +28,6 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  corrected: { 'send-more': 2, 'transfer-leadership': 2, 'note-slow-round': 3 },
-  added: addedTo(membership),
   challenges,
   hints,
   steps,

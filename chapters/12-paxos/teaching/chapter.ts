@@ -3,7 +3,6 @@
 import { electionSafety, termsNeverDecrease } from '../../../lib/checks/election-properties.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { addedTo } from '../../revisions.ts';
 import { hints } from './hints.ts';
 import { promiseNotWritten, withoutPromises } from '../scenarios/mistakes.ts';
 import { paxos } from '../paxos.ts';
@@ -26,7 +25,6 @@ export const chapter: Chapter = {
   properties: [oneValueIsChosen, learnedIsChosen, electionSafety, termsNeverDecrease],
   ...gradedBy(rubric),
   scenarios,
-  added: addedTo(paxos),
   hints,
   steps,
 };

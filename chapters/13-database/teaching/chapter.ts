@@ -3,7 +3,6 @@
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as membership } from '../../11-membership/teaching/chapter.ts';
-import { addedTo } from '../../revisions.ts';
 import { database } from '../database.ts';
 import * as finished from '../finished.ts';
 import { hints } from './hints.ts';
@@ -21,8 +20,6 @@ export const chapter: Chapter = {
   ...gradedBy(rubric),
   scenarios,
   testScenarios,
-  corrected: { 'send-more': 2, 'transfer-leadership': 2, 'note-slow-round': 3 },
-  added: addedTo(database),
   hints,
   finished: Object.values(finished),
 };

@@ -3,7 +3,6 @@
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as membership } from '../../11-membership/teaching/chapter.ts';
-import { addedTo } from '../../revisions.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import { scenarios } from '../scenarios/index.ts';
 import { withoutPreVote } from '../scenarios/without-pre-vote.ts';
@@ -19,8 +18,6 @@ export const chapter: Chapter = {
   properties: membership.properties,
   ...gradedBy(membership.rubric),
   scenarios,
-  // Links of revision 3 to this chapter name no revision, so the earlier additions are not listed.
-  added: addedTo(membership.node, 3),
   challenges,
   hints: {},
 };

@@ -28,8 +28,8 @@ export const globalsFile = (root: string): string =>
 /** A mistake may quote what a file says, so a submission must not make us read any but ours and the compiler's own library. */
 export const mayRead = (path: string, root: string, library: string): boolean =>
   /(?<!\/course)\.ts$/.test(path) &&
-  [...['apps/api', 'lib', 'chapters'].map((folder) => join(root, folder)), library].some((folder) =>
-    path.startsWith(`${slashed(folder)}/`),
+  [...['apps/api', 'lib', 'chapters', 'compat'].map((folder) => join(root, folder)), library].some(
+    (folder) => path.startsWith(`${slashed(folder)}/`),
   );
 
 /** The file that a submission means by an import, if it may import it. `seenAs` gives the path of one of its own places. */

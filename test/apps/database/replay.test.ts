@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { latestRevision } from '../../../chapters/revisions.ts';
+import { latestRevision } from '../../../compat/revisions.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
 import { maxRecordBytes, Recorder } from '../../../apps/database/record.ts';

@@ -9,7 +9,7 @@ import test from 'tape';
 import { deleted, register, useLimits } from '../../../apps/database/commands.ts';
 import { Front } from '../../../apps/database/http.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
-import { keepsAllSessions } from '../../../apps/database/store.ts';
+import { keepsAllSessions } from '../../../compat/unlimited-sessions.ts';
 import { applyVersion } from '../../../apps/database/versions.ts';
 import { root } from '../../../lib/root.ts';
 
@@ -17,7 +17,7 @@ import { root } from '../../../lib/root.ts';
 const outcomes = { 1: '23c90f6368978f61' };
 
 /** The code of the store, when somebody last decided whether it needs a new version. */
-const reviewedCode = 'ade08df0aa9d69da';
+const reviewedCode = 'a5651996012f5d78';
 
 const hashOf = (text) => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
@@ -69,6 +69,7 @@ test('a version always makes the same of the same entries', (t) => {
 test('somebody has decided whether the code of the store needs a new version', (t) => {
   const code = [
     'apps/database/store.ts',
+    'compat/unlimited-sessions.ts',
     'apps/database/session-table.ts',
     'apps/database/commands.ts',
     'lib/node/key-value.ts',

@@ -5,8 +5,9 @@ import type { Snapshots } from '../../../chapters/10-snapshots/state.ts';
 import { sendNext } from '../../../chapters/10-snapshots/state.ts';
 import { membership } from '../../../chapters/11-membership/membership.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import { partsAddedTo } from '../../../compat/revisions.ts';
 import type { RuleNode } from '../../../lib/rules/node.ts';
-import { lacking, partName, partsOf, replacing } from '../../../lib/rules/node.ts';
+import { lacking, replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import type { Variant } from '../bug.ts';
 
@@ -21,14 +22,12 @@ const duringTransfers = (...rules: string[]) =>
 /** Each chapter without the rules that keep it going under load. */
 const beforeLoad = chapters
   .filter(({ name }) => /^(05|08|10|11)/.test(name))
-  .map(({ name, node, added = {} }) => ({
+  .map(({ name, node }) => ({
     name: 'for-light-load',
     chapter: name,
     allowed: 'Under heavy load, messages multiply, and a follower gets one snapshot after another.',
     origin: 'our lesson at commit 6ed37a5d',
-    node: partsOf(node)
-      .filter((part) => partName(part) in added)
-      .reduce(lacking, node),
+    node: partsAddedTo(node, 1).reduce(lacking, node),
   }));
 
 export const released: readonly Variant[] = [

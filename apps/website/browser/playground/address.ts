@@ -1,19 +1,11 @@
 // Puts a moment of the playground into the address of the page, and finds it there again.
 
-import { latestRevision } from '../../../../chapters/revisions.ts';
+import { correctedSince, latestRevision, partsSince } from '../../../../compat/revisions.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { Part } from '../../../../lib/rules/node.ts';
 import { partName } from '../../../../lib/rules/node.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import {
-  countIn,
-  damagedLink,
-  isPartOf,
-  listIn,
-  partsSince,
-  rulesSince,
-  runAsShared,
-} from '../address.ts';
+import { countIn, damagedLink, isPartOf, listIn, runAsShared } from '../address.ts';
 import { sizes } from '../fresh.ts';
 import { lackingAll } from '../live-run.ts';
 import type { Made, Setup } from './simulation.ts';
@@ -89,7 +81,7 @@ export function open(address: string): Opened {
   const { cluster } = simulation.run;
   if (simulation.steps < step || cluster.now > timeMs) return damaged;
   cluster.advanceTo(timeMs);
-  const [corrected] = rulesSince(revision, chapter.corrected);
+  const [corrected] = correctedSince(revision, chapter);
   return {
     shared: { options, simulation },
     ...(corrected && {

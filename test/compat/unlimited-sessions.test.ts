@@ -3,13 +3,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { executeOnce } from '../../../chapters/09-clients/clients.ts';
-import { useLimits } from '../../../apps/database/commands.ts';
-import { lineOf, readDisk, version } from '../../../apps/database/disk-format.ts';
-import { Store } from '../../../apps/database/store.ts';
-import { withSessionsKept } from '../../../apps/database/unlimited-sessions.ts';
-import { withCluster } from './clusters.ts';
-import { emptyFolder } from './folders.ts';
+import { executeOnce } from '../../chapters/09-clients/clients.ts';
+import { useLimits } from '../../apps/database/commands.ts';
+import { lineOf, migrated, readDisk, version } from '../../apps/database/disk-format.ts';
+import { Store } from '../../apps/database/store.ts';
+import { withSessionsKept } from '../../compat/unlimited-sessions.ts';
+import { withCluster } from '../apps/database/clusters.ts';
+import { emptyFolder } from '../apps/database/folders.ts';
 
 const entries = [
   { command: 'no-op' },
@@ -33,7 +33,7 @@ function diskCompactedAt(index) {
 }
 
 const header = lineOf({ version, node: 'A', cluster: 'ours', first: 1 });
-const migrated = (text) => withSessionsKept(readDisk(Buffer.from(text), 'disk.log'));
+const opened = (text) => migrated(readDisk(Buffer.from(text), 'disk.log'), withSessionsKept);
 
 function stateFrom({ saved: { snapshot, log } }) {
   const store = new Store(snapshot ?? { machine: {}, sessions: {} });
@@ -43,15 +43,15 @@ function stateFrom({ saved: { snapshot, log } }) {
 }
 
 test('a late copy that the first release skipped is skipped by all nodes, also after a restart', (t) => {
-  const first = [0, 3, 1000, entries.length].map((index) => migrated(diskCompactedAt(index)));
-  const states = [...first, ...first.map(({ body }) => migrated(header + body))].map(stateFrom);
+  const first = [0, 3, 1000, entries.length].map((index) => opened(diskCompactedAt(index)));
+  const states = [...first, ...first.map(({ body }) => opened(header + body))].map(stateFrom);
   t.deepEqual([...new Set(states.map(({ x }) => x))], ['acknowledged']);
   t.equal(new Set(states.map(({ sessions }) => sessions)).size, 1, 'they forget in the same order');
   t.end();
 });
 
 test('a node that joins before the first compaction makes the same of the entries', (t) => {
-  const { saved } = migrated(diskCompactedAt(0));
+  const { saved } = opened(diskCompactedAt(0));
   const joined = stateFrom({ saved: { snapshot: undefined, log: saved?.log } });
   t.equal(joined.x, 'acknowledged');
   t.ok(joined.sessions === stateFrom({ saved }).sessions, 'it has the same sessions');
@@ -59,7 +59,7 @@ test('a node that joins before the first compaction makes the same of the entrie
 });
 
 test('the second release executed that copy, so it still counts there', (t) => {
-  t.equal(stateFrom(migrated(header + diskCompactedAt(0))).x, 'first');
+  t.equal(stateFrom(opened(header + diskCompactedAt(0))).x, 'first');
   t.end();
 });
 

@@ -1,0 +1,75 @@
+// What our rules have gained since 0.1.0. A share link and the record of a real cluster name their revision, and are replayed
+// without what came later.
+
+/** A link that names none has revision 1. */
+export const latestRevision = 4;
+
+/** By the name of a rule, or `rule / condition`, the revision that added it to every chapter that has it. */
+const additions: Readonly<Record<string, number>> = {
+  'skip-old-acknowledgment': 3,
+  'read-alone': 3,
+  'postpone-compaction': 3,
+  'catch-up / it would not repeat a rejected attempt': 4,
+};
+
+const sinceMembership = { 'send-more': 2, 'transfer-leadership': 2, 'note-slow-round': 3 };
+
+/** By chapter and rule, the revision since which the rule acts as it does now. An older link may lead to another run. */
+const corrections: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+  '10-snapshots': { 'send-more': 2 },
+  '11-membership': sinceMembership,
+  '13-database': sinceMembership,
+};
+
+/** The revision in which a chapter first appeared, if that is not 1. Its links of that revision name none. */
+const firstRevisions: Readonly<Record<string, number>> = { '14-operations': 3 };
+
+interface Named {
+  readonly name: string;
+}
+
+interface Node {
+  readonly rules: readonly (Named & { readonly conditions: readonly Named[] })[];
+}
+
+interface Chapter extends Named {
+  readonly node: Node;
+}
+
+/** The rules and conditions of a node that are newer than a revision. */
+export function partsAddedTo(
+  { rules }: Node,
+  revision: number,
+): { readonly rule: string; readonly condition?: string }[] {
+  const isNewer = (name: string) => (additions[name] ?? 1) > revision;
+  return rules.flatMap(({ name: rule, conditions }) => [
+    ...(isNewer(rule) ? [{ rule }] : []),
+    ...conditions
+      .filter(({ name }) => isNewer(`${rule} / ${name}`))
+      .map(({ name: condition }) => ({ rule, condition })),
+  ]);
+}
+
+/** The same for a chapter. Without them, an older link leads to the same run as before. */
+export const partsSince = (revision: number, { name, node }: Chapter) =>
+  partsAddedTo(node, Math.max(revision, firstRevisions[name] ?? 1));
+
+/** The rules of a chapter that have been corrected since a revision. */
+export const correctedSince = (revision: number, { name }: Named): string[] =>
+  Object.entries(corrections[name] ?? {}).flatMap(([rule, since]) =>
+    since > revision ? rule : [],
+  );
+
+/** True if a link to this chapter has to name its revision. */
+export const hasRevisions = (chapter: Chapter): boolean =>
+  partsSince(1, chapter).length + correctedSince(1, chapter).length > 0;
+
+/** True if the exercise of some release did not ask for this rule. */
+export const isLaterRule = (rule: string, chapter: Named): boolean =>
+  Object.hasOwn(additions, rule) || correctedSince(1, chapter).includes(rule);
+
+/** True if the step with these rules needs a condition that this exercise from before 0.3.0 was not asked for. */
+export const lacksStep = ({ name }: Named, rules: readonly string[], text: string): boolean =>
+  name === '05-conflict-backoff' &&
+  rules.includes('catch-up') &&
+  !text.includes('it would not repeat a rejected attempt');
