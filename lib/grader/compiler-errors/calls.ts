@@ -2,6 +2,7 @@
 
 import ts from 'typescript';
 import { stateFile } from '../../chapter/files.ts';
+import { errorCode } from './error-codes.ts';
 import type { Code, Fixer, Show } from './fix.ts';
 import { isOurs, methodCall, parametersAround, partsOf } from './fix.ts';
 import { fieldIn, fieldMeant, isUnknown } from './names.ts';
@@ -22,7 +23,8 @@ export function exportsFor(code: Code): Export[] {
   const { program, checker } = code;
   const own = chapterOf(code.file);
   const found = program.getSourceFiles().flatMap((file) => {
-    const [path, module] = [pathOf(file), checker.getSymbolAtLocation(file)];
+    const path = pathOf(file);
+    const module = checker.getSymbolAtLocation(file);
     if (path === undefined || !module || !isOurs(file, code)) return [];
     // The other files of the student's own chapter are its solution.
     if (path.startsWith(`chapters/${own}/`) && path !== stateFile(own)) return [];
@@ -127,7 +129,9 @@ const calls: Fixer = (node, code) => {
   const parameters = parametersOf(signature, code);
   const isMiscounted =
     given.length > parameters.length || parameters[given.length]?.isOptional === false;
-  const isRefused = missing !== undefined || given.some((each) => errorAt(each)?.code === 2345);
+  const isRefused =
+    missing !== undefined ||
+    given.some((each) => errorAt(each)?.code === errorCode.argumentNotAssignable);
   if ((!isMiscounted && !isRefused) || given.some(ts.isSpreadElement)) return undefined;
   const all = argumentsFor(signature, given, node, code);
   // An argument that is wrong in itself fits anywhere, so it has to be fixed first.

@@ -34,8 +34,10 @@ export function mistakesIn(program: ts.Program, file: ts.SourceFile): Mistake[] 
   const mistakes: Mistake[] = [];
   const said = new Set<number>();
   for (const nodes of byLines([...fixes.keys()], file)) {
-    const [from, to] = [nodes[0].getStart(), nodes.at(-1)?.end ?? 0];
-    const [line, last] = [lineAt(from, file), lineAt(to, file)];
+    const from = nodes[0].getStart();
+    const to = nodes.at(-1)?.end ?? 0;
+    const line = lineAt(from, file);
+    const last = lineAt(to, file);
     for (let each = line; each <= last; each++) said.add(each);
     mistakes.push({ from, to, line, message: rewritten(line, last, fixes, file) });
   }
@@ -116,7 +118,8 @@ function rewritten(
 ): string {
   const used = new Set<Fix>();
   const between = (start: number, end: number, outer?: ts.Node): string => {
-    let [text, at] = ['', start];
+    let text = '';
+    let at = start;
     for (const node of fixes.keys()) {
       if (node === outer || node.getStart() < at || node.end > end) continue;
       text += file.text.slice(at, node.getStart()) + show(node);

@@ -1,6 +1,7 @@
 // Fixes names: those that the paper or other Rafts have for our fields, those that lack their `me.`, and values such as roles.
 
 import ts from 'typescript';
+import { errorCode } from './error-codes.ts';
 import type { Code, Fixer } from './fix.ts';
 import { assignment, isEquality, methodCall, parametersAround, partsOf } from './fix.ts';
 import { orZero } from './log.ts';
@@ -37,8 +38,14 @@ const synonyms = new Map(
 
 export const synonymsOf = (name: string): readonly string[] => synonyms.get(name) ?? [];
 
-const unknownName = [2304, 2552];
-const unknownField = [2339, 2551];
+const unknownName = [errorCode.unknownName, errorCode.misspelledName];
+const unknownField = [errorCode.unknownProperty, errorCode.misspelledProperty];
+const wrongType = [
+  errorCode.notAssignable,
+  errorCode.argumentNotAssignable,
+  errorCode.namePossiblyUndefined,
+  errorCode.objectPossiblyUndefined,
+];
 
 export const isUnknown = (node: ts.Node, { errorAt }: Code): node is ts.Identifier =>
   ts.isIdentifier(node) && unknownName.includes(errorAt(node)?.code ?? 0);
@@ -132,9 +139,7 @@ const values: Fixer = (node, code) => {
     ((ts.isPropertyAssignment(parent) || ts.isVariableDeclaration(parent)) &&
       parent.initializer === node);
   const error = errorAt(isGiven ? parent.getChildAt(0) : node);
-  const wanted = [2322, 2345, 18048, 2532].includes(error?.code ?? 0)
-    ? wantedAt(node, code)
-    : undefined;
+  const wanted = wrongType.includes(error?.code ?? 0) ? wantedAt(node, code) : undefined;
   if (!wanted) return undefined;
   const type = typeOf(node);
   const fits = (each: ts.Type | undefined) => each && checker.isTypeAssignableTo(each, wanted);

@@ -1,6 +1,7 @@
 // Puts a complaint of the compiler into plain words, without the names of our types. Code in them stands between backticks.
 
 import ts from 'typescript';
+import { errorCode } from './error-codes.ts';
 import type { Code } from './fix.ts';
 import { isOurs } from './fix.ts';
 
@@ -32,57 +33,57 @@ export function inPlainWords(diagnostic: ts.Diagnostic, code: Code): string {
   if (missing !== undefined)
     return `Something is missing here: ${missing.replace(/\b(?!and|more|\d)\w+/g, '`$&`').replace(/\.$/, '')}.`;
   switch (diagnostic.code) {
-    case 1003:
+    case errorCode.identifierExpected:
       return 'A name is missing here.';
-    case 1005:
+    case errorCode.tokenExpected:
       return `A ${quoted(first)} is missing here, or there is a mistake just before.`;
-    case 1109:
+    case errorCode.expressionExpected:
       return 'A value is missing here.';
-    case 2304:
-    case 2552:
+    case errorCode.unknownName:
+    case errorCode.misspelledName:
       return (
         unknownName(node, isCondition !== undefined) ??
         `Nothing here is called \`${name}\`.${guess}`
       );
-    case 2339:
-    case 2551:
+    case errorCode.unknownProperty:
+    case errorCode.misspelledProperty:
       if (owner === 'act' && name === 'reply')
         return 'This rule does not always have a message to reply to. Use `act.send` or `act.broadcast`.';
       return `\`${owner}\` has no \`${name}\`.${guess || itHas(access && code.typeOf(access.expression))}`;
-    case 2540:
+    case errorCode.readOnlyProperty:
       return isCondition
         ? 'A condition cannot change anything. To compare, write `===`.'
         : `\`${owner}.${name}\` is read-only.`;
-    case 2542: {
+    case errorCode.readOnlyIndex: {
       const record = ts.findAncestor(node, ts.isElementAccessExpression)?.expression.getText();
       return `\`${record}\` is read-only. Replace it with a copy that has the change.`;
     }
-    case 2353:
-    case 2561:
+    case errorCode.excessProperty:
+    case errorCode.misspelledExcessProperty:
       return `There is no field \`${name}\` here.${guess}`;
-    case 2367:
+    case errorCode.noOverlap:
       return `These can never be equal: one is ${kindOf(first)}, and the other is ${kindOf(second)}.`;
-    case 2322:
-    case 2345:
-    case 2820:
+    case errorCode.notAssignable:
+    case errorCode.argumentNotAssignable:
+    case errorCode.misspelledValue:
       if (isCondition && /type 'boolean'/.test(raw))
         return 'A condition must return `true` or `false`.';
       if (kindOf(first) === kindOf(second))
         return `This is ${kindOf(first)}, but not of the kind that is needed here.`;
       return `This is ${kindOf(first)}, but it must be ${kindOf(second)}.${guess}`;
-    case 2554:
+    case errorCode.wrongArgumentCount:
       return raw.replace(
         /Expected (\S+) arguments, but got (\d+)/,
         (_, wanted: string, got: string) =>
           `This function takes ${wanted} argument${wanted === '1' ? '' : 's'}, not ${got}`,
       );
-    case 18047:
-    case 18048:
+    case errorCode.namePossiblyNull:
+    case errorCode.namePossiblyUndefined:
       return `\`${first}\` may be \`${second}\`. Check for that first.`;
-    case 2349:
+    case errorCode.notCallable:
       return 'This is no function, so it cannot be called.';
-    case 2531:
-    case 2532:
+    case errorCode.objectPossiblyNull:
+    case errorCode.objectPossiblyUndefined:
       return `This may be \`${first}\`. Check for that first.`;
     default:
       // The lines after the first one follow the mistake into our types.

@@ -1,0 +1,25 @@
+// The numbers of the TypeScript errors that we put into other words.
+
+export const errorCode = {
+  identifierExpected: 1003,
+  tokenExpected: 1005,
+  expressionExpected: 1109,
+  unknownName: 2304,
+  notAssignable: 2322,
+  unknownProperty: 2339,
+  argumentNotAssignable: 2345,
+  notCallable: 2349,
+  excessProperty: 2353,
+  noOverlap: 2367,
+  objectPossiblyNull: 2531,
+  objectPossiblyUndefined: 2532,
+  readOnlyProperty: 2540,
+  readOnlyIndex: 2542,
+  misspelledProperty: 2551,
+  misspelledName: 2552,
+  wrongArgumentCount: 2554,
+  misspelledExcessProperty: 2561,
+  misspelledValue: 2820,
+  namePossiblyNull: 18047,
+  namePossiblyUndefined: 18048,
+};
