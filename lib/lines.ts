@@ -31,7 +31,9 @@ export async function* linesOf(
   name = 'the log',
 ): AsyncGenerator<readonly string[]> {
   // The line that has begun is never searched again, and a CR waits for the LF that may follow it.
-  let [rest, held, count] = ['', '', 0];
+  let rest = '';
+  let held = '';
+  let count = 0;
   try {
     for await (const decoded of textOf(bytes)) {
       const text = held + decoded;

@@ -39,7 +39,8 @@ export async function exerciseFiles(): Promise<Files> {
     } else {
       files.set(file, text);
     }
-    const [bug, planted] = [bugFile(chapter), await bugHuntOf(chapter)];
+    const bug = bugFile(chapter);
+    const planted = await bugHuntOf(chapter);
     if (existsSync(posix.join(root, bug)) && textOf(bug) !== planted) {
       console.log(`${bug} has changed, so it stays as it is. To start over, delete it first.`);
     } else {

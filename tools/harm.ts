@@ -178,7 +178,8 @@ function sayWhen(
   { check, guarantee }: Pick<HarmRun, 'check' | 'guarantee'>,
   sayStep: (step: number) => string,
 ): string {
-  const [first, then] = [stepOf(check), stepOf(guarantee)];
+  const first = stepOf(check);
+  const then = stepOf(guarantee);
   const { name } = guarantee.property;
   return first === then
     ? `${sayStep(first)} breaks both the check and the guarantee “${name}”.`

@@ -10,7 +10,8 @@ export const site = command(
   'npm run site --',
   'Builds the pages as a website in the folder site/.',
 ).action(async () => {
-  const [finished, unfinished] = [join(root, 'site'), join(root, 'site.part')];
+  const finished = join(root, 'site');
+  const unfinished = join(root, 'site.part');
   // GitHub sets both where it builds the website.
   const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: name } = process.env;
   await buildSite(unfinished, server && name && `${server}/${name}`);

@@ -87,7 +87,8 @@ const runProcess = (
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
     });
     child.on('message', () => child.send(waiting.shift() ?? ''));
-    let [tap, printed] = ['', 0];
+    let tap = '';
+    let printed = 0;
     const printUpTo = (end: number) => {
       const text = tap.slice(printed, end);
       print(text.replace(/^(ok|TAP|1\.\.|# (next file|tests|pass|fail|ok)\b).*\n|^\n/gm, ''));

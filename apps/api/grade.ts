@@ -102,10 +102,8 @@ export async function gradeFile(
     import('../grader/workers.ts'),
   ]);
   const asked = { chapters: stagesOf(against), isCapstone: against === capstone };
-  const [course, submission] = [
-    await courseAt(folder, asked.chapters, seed),
-    await submissionAt(path, asked),
-  ];
+  const course = await courseAt(folder, asked.chapters, seed);
+  const submission = await submissionAt(path, asked);
   const workers = new Workers();
   const options = { course, workers, seed: course.seed ?? 1, skipTypes: false };
   return gradeOf(

@@ -57,7 +57,8 @@ export const checkLogs = (given: readonly string[], wantsSteps = false): Promise
 async function checkFiles(given: readonly string[], wantsSteps: boolean): Promise<Result> {
   const files = [...new Map(given.map((file) => [resolve(file), file])).values()];
   const isShort = new Set(files.map((file) => basename(file))).size === files.length;
-  const [traces, ordinary]: [Source[], Source[]] = [[], []];
+  const traces: Source[] = [];
+  const ordinary: Source[] = [];
   const quiet: string[] = [];
   for (const file of files) {
     const name = file === '-' ? 'standard input' : isShort ? basename(file) : file;

@@ -137,7 +137,8 @@ async function gradeCapstone(
   workers: Workers,
 ): Promise<Outcome> {
   const { out, runs = join(usualRuns(flags), capstone), skipTypes = false } = flags;
-  const [work, stages] = [{ ...flags, path, offersDebugger: isReadHere(flags) }, asked.chapters];
+  const work = { ...flags, path, offersDebugger: isReadHere(flags) };
+  const stages = asked.chapters;
   mustLoseNothing(out, runs, path);
   const course = await courseFor(flags, stages);
   if (out !== undefined) mustBeWritable(out);

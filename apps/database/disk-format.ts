@@ -88,7 +88,10 @@ export function readDisk(file: Buffer, path: string): Contents {
   const bytes = file.subarray(0, file.findLastIndex((byte) => byte !== 0) + 1);
   let disk: Disk = { synced: {}, latest: {} };
   let header: Header | undefined;
-  let [first, last, begin, size] = [1, 0, 0, 0];
+  let first = 1;
+  let last = 0;
+  let begin = 0;
+  let size = 0;
   for (let row = 1; size < bytes.length; row++) {
     const damage = (what: string) => new Damage(`${path}:${row}: ${what}, so the disk is damaged.`);
     const found = bytes.indexOf(newline, size);

@@ -23,7 +23,8 @@ export function toStored(write: Write, before: Snapshot | null | undefined): Sto
   const values = before && snapshot && changesSince(before.machine, snapshot.machine);
   if (!values) return write;
   const { machine: _, sessions, ...rest } = snapshot;
-  const [earlier, table] = [SessionTable.of(before.sessions), SessionTable.of(sessions)];
+  const earlier = SessionTable.of(before.sessions);
+  const table = SessionTable.of(sessions);
   const clients = table
     .since(earlier)
     .map(([client, session]) =>

@@ -137,11 +137,13 @@ export class DiskFile {
 
   /** Replaces the file by one with a single write, and the lines that are added meanwhile. It pauses after each slice. */
   private *compact(): Generator<void, void> {
-    const [header, begin] = [this.headerFor(this.lines), this.size];
+    const header = this.headerFor(this.lines);
+    const begin = this.size;
     const file = openReplacement(this.path);
     // The checksum comes first in the line, but is known last.
     writeAll(file, Buffer.concat([header, Buffer.from(`${inHex(0)} `)]));
-    let [slice, sum] = ['', 0];
+    let slice = '';
+    let sum = 0;
     for (const part of jsonInParts([this.lines, wholeOf(this.held.synced)])) {
       slice += part;
       if (slice.length < sliceBytes) continue;

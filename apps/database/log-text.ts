@@ -67,7 +67,8 @@ export class LogText {
 
 /** The place of the bracket that closes the list in which `from` is. */
 function endOfList(text: string, from: number): number | undefined {
-  let [depth, isInString] = [1, false];
+  let depth = 1;
+  let isInString = false;
   for (let place = from; place < text.length; place++) {
     const character = text[place];
     if (character === '\\') place++;

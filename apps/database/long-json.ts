@@ -20,7 +20,8 @@ export function parseLong(json: Buffer, maxBytes: number = constants.MAX_STRING_
 /** The items of a list, or the names and values of an object in turns. */
 function partsOf(json: Buffer): Buffer[] {
   const parts: Buffer[] = [];
-  let [depth, begin] = [0, 1];
+  let depth = 0;
+  let begin = 1;
   for (let place = 1; place < json.length - 1; place++) {
     const byte = json[place];
     if (byte === quote) place = endOfString(json, place);

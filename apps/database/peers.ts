@@ -205,7 +205,8 @@ const lineOf = (value: unknown) => `${JSON.stringify(value)}\n`;
 
 /** Compares secrets in a time that says nothing about where they differ. */
 function same(left: string, right: string): boolean {
-  const [one, other] = [Buffer.from(left), Buffer.from(right)];
+  const one = Buffer.from(left);
+  const other = Buffer.from(right);
   return one.length === other.length && timingSafeEqual(one, other);
 }
 

@@ -16,7 +16,8 @@ export function lazyPiecesOf(snapshot: Snapshot): readonly Piece[] {
     if (typeof name !== 'string') return undefined;
     const { keys, clients } = (parts ??= partsOf(snapshot));
     if (name === 'length') return keys.length + clients.length;
-    const [key, pair] = [keys[Number(name)], clients[Number(name) - keys.length]];
+    const key = keys[Number(name)];
+    const pair = clients[Number(name) - keys.length];
     if (key !== undefined) return { key, value: snapshot.machine[key] ?? '' };
     return pair && { client: pair[0], ...pair[1] };
   };

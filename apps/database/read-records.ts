@@ -106,7 +106,11 @@ function sourceOf(node: NodeId, path: string, limit: number, clocks: Map<string,
 }
 
 function* happenings({ node, path, size, isFull, starts }: Source): Generator<Happening, void> {
-  let [lives, clockMs, at, safe, written] = [0, 0, 0, 0, 0];
+  let lives = 0;
+  let clockMs = 0;
+  let at = 0;
+  let safe = 0;
+  let written = 0;
   let hasCrashed = false;
   for (const line of linesOf(path, size)) {
     const record = parse(line);

@@ -82,7 +82,8 @@ export function commandOf(method: string, key: string, value: string, parameters
 /** The name of the client and the number of its command, if it has given them. */
 export function numberIn(parameters: URLSearchParams) {
   if (!parameters.has('client') && !parameters.has('sequence')) return undefined;
-  const [client, sequence] = [parameters.get('client') ?? '', Number(parameters.get('sequence'))];
+  const client = parameters.get('client') ?? '';
+  const sequence = Number(parameters.get('sequence'));
   const isName = /^[a-z][a-zA-Z0-9]{0,63}$/.test(client) || isRegistered(client);
   if (isName && Number.isSafeInteger(sequence) && sequence > 0) {
     return { client, sequence };

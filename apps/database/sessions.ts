@@ -22,7 +22,8 @@ export class UsedNumbers {
 
   /** Notes the commands that a new snapshot has replaced. */
   keep(before: State, after: State): void {
-    const [log, { snapshot }] = [logOf(before), after];
+    const log = logOf(before);
+    const { snapshot } = after;
     // With a snapshot from the leader, the entries that were here may never have been committed.
     if (!snapshot) return;
     const isOwn = log.termAt(snapshot.lastIncludedIndex) === snapshot.lastIncludedTerm;

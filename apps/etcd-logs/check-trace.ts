@@ -45,14 +45,18 @@ export async function judge(
   const watches = allLogChecks.map(({ property, watch }) => ({ property, watch: watch() }));
   const violations = new Map<string, Violation>();
   const latest = new Map<NodeId, { readonly now: Observation; readonly gaps: number }>();
-  const [leaders, logs] = [new Leaders(), new LogTerms()];
+  const leaders = new Leaders();
+  const logs = new LogTerms();
   const seen = { leaders, logs };
   const firstLines = new Map<NodeId, number>();
   /** Who has received a message of a node before the first event of that node. */
   const early = new Map<NodeId, NodeId>();
   const unreadable: Unreadable[] = [];
   const mentioned = new Set<NodeId>();
-  let [line, events, gaps, unreadableCount] = [0, 0, 0, 0];
+  let line = 0;
+  let events = 0;
+  let gaps = 0;
+  let unreadableCount = 0;
 
   for await (const some of lines) {
     for (const text of some) {

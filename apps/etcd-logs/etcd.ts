@@ -78,7 +78,8 @@ export function etcdReader(nameOf = nodeNames()): LineReader {
 
   function observe(event: TracingEvent, line: number, isSkipped: boolean) {
     const { name, nid, state, log, conf, msg } = event;
-    const [role, kind] = [roles[event.role], kindOf(name)];
+    const role = roles[event.role];
+    const kind = kindOf(name);
     if (!role || !kind) {
       const expected = role
         ? `an event of the library, found ${name}`

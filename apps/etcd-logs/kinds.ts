@@ -41,8 +41,12 @@ const etcd = /\b(?:etcdserver|etcdmain|rafthttp)[:/]|"local-member-id"|\betcd\[\
 /** A trace can share its file with ordinary lines, and shows more than they do. So only a trace ends the search. */
 export async function kindOf(source: Source): Promise<Kind> {
   const read = etcdReader();
-  let [isOrdinary, isEtcd, isEmpty, line] = [false, false, true, 0];
-  let [isClient, isMember] = [false, false];
+  let isOrdinary = false;
+  let isEtcd = false;
+  let isEmpty = true;
+  let line = 0;
+  let isClient = false;
+  let isMember = false;
   let system: string | undefined;
   let damaged = '';
   for await (const some of source.lines()) {

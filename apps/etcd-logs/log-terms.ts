@@ -27,7 +27,8 @@ export function replacedFrom(
 ): number | undefined {
   if (!before || !now || before.parts === now.parts) return undefined;
   return differences(before.parts, now.parts).find((from) => {
-    const [old, next] = [termAt(before, from), termAt(now, from)];
+    const old = termAt(before, from);
+    const next = termAt(now, from);
     return old !== undefined && next !== undefined && old !== next;
   });
 }

@@ -81,7 +81,9 @@ function piecesOf(name: string, entries: readonly Entry[]): Piece[] {
   const last = new Map<NodeId, number>();
   entries.forEach(({ found }, index) => 'node' in found && last.set(found.node, index));
   const pieces: Piece[] = [];
-  let [from, upTo, nodes] = [0, -1, new Set<NodeId>()];
+  let from = 0;
+  let upTo = -1;
+  let nodes = new Set<NodeId>();
   const cut = (end: number) => {
     pieces.push({ name, entries: entries.slice(from, end), nodes, next: 0 });
     [from, nodes] = [end, new Set()];
@@ -128,7 +130,8 @@ function readyAmong(pieces: readonly Piece[]): Piece[] {
 function merged(pieces: readonly Piece[], hasTimes: boolean) {
   const add = (counts: Map<string, number>, key: string, count: number) =>
     counts.set(key, (counts.get(key) ?? 0) + count);
-  const [unsent, onTheWay] = [new Map<string, number>(), new Map<string, number>()];
+  const unsent = new Map<string, number>();
+  const onTheWay = new Map<string, number>();
   const isSent = ({ found }: Entry) => 'event' in found && found.event === 'send';
   for (const { entries } of pieces)
     for (const each of entries)

@@ -48,7 +48,8 @@ export function joined(head: Part, upTo: number, tail: Part, lastIndex: number):
 /** The indexes at which a part begins that only one of two logs has, lowest first. Where one knows nothing, that is just 1. */
 export function differences(one: Part, other: Part): number[] {
   const found: number[] = [];
-  let [a, b]: (Part | undefined)[] = [one, other];
+  let a: Part | undefined = one;
+  let b: Part | undefined = other;
   while (a && b && a !== b) {
     const from = Math.max(a.from, b.from);
     if (a === unknown || b === unknown) {

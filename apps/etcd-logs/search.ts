@@ -2,7 +2,8 @@
 
 /** The index of the first item that passes a test, or else the length. All items after that one must pass it too. */
 export function firstWhere<Item>(items: readonly Item[], passes: (item: Item) => boolean): number {
-  let [low, high] = [0, items.length];
+  let low = 0;
+  let high = items.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (passes(items[middle] as Item)) high = middle;

@@ -165,7 +165,8 @@ export class Timeline {
   /** Why a leader took over from the one before it. */
   why({ leader, cause }: Reign): string | undefined {
     if (!cause) return undefined;
-    const [{ node }, at] = [leader, this.placeOf];
+    const { node } = leader;
+    const at = this.placeOf;
     const { line, former, heardAt, unheard, lastSeen, next, start } = cause;
     if (former === undefined) {
       if (!start) return `unknown, because the log does not show what ${node} had heard before`;

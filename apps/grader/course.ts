@@ -68,10 +68,8 @@ export async function courseAt(
     const results =
       file === undefined ? [] : await triedOnSolution(assignment, file, seed ?? settings.seed ?? 1);
     const current = (id: string) => currentId(id, results);
-    const [hidden, solutionFails] = [
-      settings.hidden.map(current),
-      settings.solutionFails.map(current),
-    ];
+    const hidden = settings.hidden.map(current);
+    const solutionFails = settings.solutionFails.map(current);
     settings = { ...settings, hidden, solutionFails };
     points = renamed(points, current);
     checkPoints(assignment, results, points, pointsFile);
@@ -201,10 +199,8 @@ function checkPoints(
   points: Manifest,
   pointsFile: string,
 ): void {
-  const [ours, own] = [
-    testsOf(assignment).map(({ name }) => name),
-    results.map(({ id }) => nameIn(id)),
-  ];
+  const ours = testsOf(assignment).map(({ name }) => name);
+  const own = results.map(({ id }) => nameIn(id));
   const all = [...ours, ...own];
   const twice = all.find((name, place) => all.indexOf(name) < place);
   if (twice !== undefined)

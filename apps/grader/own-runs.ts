@@ -87,10 +87,8 @@ async function sandboxOf(
   submission: Submission,
   file: string,
 ): Promise<RaftNode> {
-  const [submitted, written] = [
-    submission.exercises.get(chapter)?.submitted,
-    textIn(submission, chapter),
-  ];
+  const submitted = submission.exercises.get(chapter)?.submitted;
+  const written = textIn(submission, chapter);
   if (!submitted || 'command' in submitted || todosIn(written).size === 0)
     return namedNode(submitted, file);
   const { filledInExercise } = await import('./exercises.ts');

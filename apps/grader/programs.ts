@@ -46,7 +46,8 @@ export async function programAt(
   commands: Commands,
   scratch: string,
 ): Promise<Submission> {
-  const [title, item] = [shownPath(path), existsSync(path) ? itemAt(path) : undefined];
+  const title = shownPath(path);
+  const item = existsSync(path) ? itemAt(path) : undefined;
   if (item?.kind === 'folder') return submissionOf(title, path, asked, commands);
   if (!item || !isZip(item)) throw new UsageError(`There is no folder ${title}.`);
   return programIn(title, folderOf('', [item]), asked, commands, scratch);
@@ -80,7 +81,8 @@ export async function programIn(
   rmSync(scratch, { recursive: true, force: true });
   mkdirSync(scratch, { recursive: true });
   for (const { file, path } of wanted) {
-    const [target, bytes] = [join(scratch, ...path.slice(top)), await file.read()];
+    const target = join(scratch, ...path.slice(top));
+    const bytes = await file.read();
     try {
       mkdirSync(dirname(target), { recursive: true });
       writeFileSync(target, bytes, { mode: 0o755 });

@@ -124,7 +124,8 @@ const folderAt = (path: string): Folder[] =>
 
 /** The rest of a student's project around `chapters/03-voting`, so that it imports at home what it does when it is handed in. */
 function foldersAround(path: string): Folder[] {
-  const [name, above] = [basename(resolve(path)), dirname(resolve(path))];
+  const name = basename(resolve(path));
+  const above = dirname(resolve(path));
   if (name === 'chapters') return folderAt(above);
   if (namedBy([name])?.name !== name) return [];
   return [...(basename(above) === 'chapters' ? foldersAround(above) : []), ...folderAt(above)];

@@ -139,7 +139,8 @@ async function feedbackOf(
     dataDescriptor: false,
   });
   for (const [student, { name }] of graded) {
-    const [page, packed] = [join(out, `${name}.html`), platform.feedbackName(student)];
+    const page = join(out, `${name}.html`);
+    const packed = platform.feedbackName(student);
     if (packed !== undefined && existsSync(page))
       await zip.add(packed, new TextReader(platform.beforePage + readFileSync(page, 'utf8')));
   }

@@ -72,7 +72,8 @@ export class Nemesis {
   /** Cuts off the leader until the others serve. How long that takes sets the pace, until messages tell it better. */
   private async measureTimeout(): Promise<void> {
     const { lookout, recorder } = this.stage;
-    const [[leader, others], startMs] = [this.aroundLeader(), recorder.ms];
+    const [leader, others] = this.aroundLeader();
+    const startMs = recorder.ms;
     if (others.length < 2) return;
     this.partition([[leader], others]);
     // Answers that were on their way prove nothing.

@@ -89,7 +89,8 @@ function eachLine(
   maxLength: number,
   see: (line: string, isWhole: boolean) => void,
 ): void {
-  let [start, isCut] = ['', false];
+  let start = '';
+  let isCut = false;
   stream.setEncoding('utf8').on('data', (text: string) => {
     const pieces = text.split('\n');
     for (const [place, piece] of pieces.entries()) {

@@ -48,7 +48,8 @@ export class Recorder {
   record(happening: Happening): number {
     // What a node logs about its mistake may come a little later.
     if (this.isOver && !(this.judge.finding && happening.type === 'stderr')) return 0;
-    const [event, line] = [{ ms: this.ms, ...happening }, ++this.line];
+    const event = { ms: this.ms, ...happening };
+    const line = ++this.line;
     this.batch += `${JSON.stringify(event)}\n`;
     if (this.batch.length > maxBatchLength) this.flush();
     this.judge.see(event, line);
@@ -75,7 +76,8 @@ export class Recorder {
           this.waiters.delete(waiter);
           resolve();
         };
-        const [waiter, timer] = [{ isReady, wake }, setTimeout(wake, ms)];
+        const waiter = { isReady, wake };
+        const timer = setTimeout(wake, ms);
         this.waiters.add(waiter);
       });
     if (this.isOver) throw new Over();

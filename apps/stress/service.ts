@@ -37,7 +37,8 @@ export async function awaitFirstWrite({ recorder, lookout }: Stage): Promise<voi
 
 export async function awaitService({ recorder, network, lookout }: Stage): Promise<void> {
   const { progress } = recorder.judge;
-  const [calmMs, waitMs] = [recorder.ms, patienceMs(lookout)];
+  const calmMs = recorder.ms;
+  const waitMs = patienceMs(lookout);
   const before = performance.eventLoopUtilization();
   network.weather = fairWeather;
   recorder.record({ type: 'calm' });
@@ -64,7 +65,8 @@ export async function awaitService({ recorder, network, lookout }: Stage): Promi
 /** Ends the run in any case. */
 export async function awaitRecovery(stage: Stage): Promise<void> {
   const { recorder, nodes, lookout } = stage;
-  const [calmMs, waitMs] = [recorder.ms, patienceMs(lookout)];
+  const calmMs = recorder.ms;
+  const waitMs = patienceMs(lookout);
   await awaitService(stage);
   // A majority can serve while another node hangs.
   const silent = () =>

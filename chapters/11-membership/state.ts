@@ -127,7 +127,8 @@ export const commandOf = (configuration: Configuration): string =>
 
 /** The nodes that a change adds or removes. */
 export const difference = ({ configuration, change }: MembershipState): readonly NodeId[] => {
-  const [was, is] = [configuration.flat(), change?.voters ?? configuration.flat()];
+  const was = configuration.flat();
+  const is = change?.voters ?? configuration.flat();
   return [
     ...is.filter((voter) => !was.includes(voter)),
     ...was.filter((voter) => !is.includes(voter)),

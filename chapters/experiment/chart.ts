@@ -41,7 +41,9 @@ export const chartStyle = `
 
 /** The chart as a group of SVG elements. It is drawn for its width, so that its text is as large on a phone as elsewhere. */
 export function drawChart(result: Result, width: number): string {
-  const [left, right, beyondX] = [18, width - beyondWidth - 14, width - beyondWidth / 2 + 4];
+  const left = 18;
+  const right = width - beyondWidth - 14;
+  const beyondX = width - beyondWidth / 2 + 4;
   const xOf = (ms: number) =>
     ms === Infinity
       ? beyondX
@@ -83,10 +85,8 @@ function bars({ downtimesMs }: Result, xOf: (ms: number) => number): string[] {
     .sort(([a], [b]) => a - b)
     .map(([x, count]) => {
       const isBeyond = x === xOf(Infinity);
-      const [width, height] = [
-        isBeyond ? 24 : barPitch - 1,
-        Math.max(heightOf(count), shortestBar),
-      ];
+      const width = isBeyond ? 24 : barPitch - 1;
+      const height = Math.max(heightOf(count), shortestBar);
       const box = { x: x - width / 2, y: y.axis - 1 - height, width, height, rx: 2 };
       return element('rect', { class: isBeyond ? 'beyond' : 'bar', ...box });
     });
@@ -105,7 +105,8 @@ function bars({ downtimesMs }: Result, xOf: (ms: number) => number): string[] {
 function ourMarks({ downtimesMs }: Result, xOf: (ms: number) => number, width: number): string[] {
   const summary = summaryOf(downtimesMs);
   const mark = (name: 'median' | 'worst', rightEdge: number) => {
-    const [x, text] = [xOf(summary[name]), `${name} ${sayDuration(summary[name])}`];
+    const x = xOf(summary[name]);
+    const text = `${name} ${sayDuration(summary[name])}`;
     const half = (text.length * letterWidth) / 2;
     const middle = Math.max(half, Math.min(x, rightEdge - half));
     return [

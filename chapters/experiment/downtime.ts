@@ -37,7 +37,8 @@ const assumed: Delays = {
 export const patienceMs = 10_000;
 
 /** Like the paper, we settle for fewer crashes where elections keep failing, because those take longest to play. */
-const [mostCrashes, mostWithoutLeader] = [1000, 100];
+const mostCrashes = 1000;
+const mostWithoutLeader = 100;
 
 const survivors = ['B', 'C', 'D', 'E'];
 

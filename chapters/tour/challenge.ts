@@ -31,7 +31,8 @@ function sayMissingWrite({ world, leaders: [newest] }: Play): string | undefined
 }
 
 function writes(play: Play, node: NodeId): string {
-  const [client, command] = [play.writes % 2 === 0 ? 'Ann' : 'Ben', `x=${play.writes + 1}`];
+  const client = play.writes % 2 === 0 ? 'Ann' : 'Ben';
+  const command = `x=${play.writes + 1}`;
   play.say(`${client} sends ${command} to ${node}.`);
   write(play, client, node, command);
   const holders = holdersOf(play.world, command);
@@ -95,7 +96,8 @@ function choices(play: Play): Choice[] {
 /** Leaves a write on a lone leader, and has a newer leader overwrite it. */
 function solution(play: Play): string {
   const { world, leaders } = play;
-  const [alone, [newest]] = [aloneIn(play), leaders];
+  const alone = aloneIn(play);
+  const [newest] = leaders;
   const lastOf = (id: NodeId) => commandsOf(world, id).at(-1) ?? '';
   const stranded = three.find((id) => id !== newest && holdersOf(world, lastOf(id)).length === 1);
   const logAt = (id: NodeId) => logOf(world.states[id] ?? {});

@@ -186,7 +186,8 @@ export class Play {
   settle(): void {
     this.deliver();
     for (;;) {
-      const [states, filmed] = [JSON.stringify(this.world.states), this.frames.length];
+      const states = JSON.stringify(this.world.states);
+      const filmed = this.frames.length;
       this.beat();
       if (JSON.stringify(this.world.states) !== states) continue;
       this.frames.length = filmed;

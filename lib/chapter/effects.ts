@@ -26,7 +26,8 @@ function compare(
   right: readonly Effect[],
   order: Order,
 ): [Effect[], Effect[]] {
-  const [leftKeys, rightKeys] = [keysOf(left, order), keysOf(right, order)];
+  const leftKeys = keysOf(left, order);
+  const rightKeys = keysOf(right, order);
   const only = (these: Map<string, Effect[]>, those: Map<string, Effect[]>) =>
     [...these].flatMap(([key, same]) => same.slice(those.get(key)?.length ?? 0));
   return [only(leftKeys, rightKeys), only(rightKeys, leftKeys)];

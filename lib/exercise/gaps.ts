@@ -14,7 +14,8 @@ export interface Gap {
 export function rulesWrittenIn({ node, hints, steps = [] }: Chapter): Gap[] {
   const names = new Set([...steps.flatMap(({ rules }) => rules), ...Object.keys(hints)]);
   return [...names].flatMap((name) => {
-    const [rule, hint] = [node.rules.find((each) => each.name === name), hints[name]];
+    const rule = node.rules.find((each) => each.name === name);
+    const hint = hints[name];
     return rule && hint ? [{ rule, hint }] : [];
   });
 }
@@ -44,7 +45,8 @@ export function gapsOf(chapter: Chapter, written?: string): Gap[] {
 
 /** Why a file asks for more rules than the lesson says. Undefined if it does not. */
 export function whyMoreGaps(chapter: Chapter, written: string): string | undefined {
-  const [own, today] = [gapsOf(chapter, written).length, gapsOf(chapter).length];
+  const own = gapsOf(chapter, written).length;
+  const today = gapsOf(chapter).length;
   if (own <= today || !listsRules(written)) return undefined;
   return `This file has ${own} rules to write, as exercises did before release 0.3.0. The lesson says ${today}, because the others now come finished. You can keep working on it.`;
 }

@@ -50,7 +50,8 @@ export function needsOf(
     } else if (ts.isBindingElement(node) && ts.isObjectBindingPattern(node.parent)) {
       const { parent } = node.parent;
       const whole = ts.isVariableDeclaration(parent) ? parent.initializer : parent;
-      const [owner, name] = [whole && ownerOf(whole), node.name.getText()];
+      const owner = whole && ownerOf(whole);
+      const name = node.name.getText();
       if (owner !== undefined)
         add(owner + name, checker.getTypeAtLocation(node.parent).getProperty(name));
     } else if (isInBody && ts.isIdentifier(node) && isGiven(node.text)) {
@@ -165,7 +166,8 @@ function plain(checker: ts.TypeChecker, type: ts.Type, declaration?: ts.Node): s
     const types = type.types.toSorted((one, other) => isNothing(one) - isNothing(other));
     return types.map((each) => plain(checker, each)).join(' | ');
   }
-  const [element, value] = [type.getNumberIndexType(), type.getStringIndexType()];
+  const element = type.getNumberIndexType();
+  const value = type.getStringIndexType();
   if (value) return `Readonly<Record<string, ${plain(checker, value)}>>`;
   if (!element) return fieldsOf(checker, type);
   return `readonly ${element.isUnion() ? `(${plain(checker, element)})` : plain(checker, element)}[]`;

@@ -32,7 +32,8 @@ export function ruleAt(
   blank: string,
   rules: readonly string[],
 ): string | undefined {
-  const [written, given] = [declarationsIn(text), declarationsIn(blank)];
+  const written = declarationsIn(text);
+  const given = declarationsIn(blank);
   const seen = new Set<Declaration>();
   const ruleOf = (declaration: Declaration | undefined): string | undefined => {
     if (declaration?.name === undefined || seen.has(declaration)) return undefined;

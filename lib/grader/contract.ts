@@ -217,7 +217,8 @@ function similarTo(name: string, others: readonly string[]): string | undefined 
   if (others.length === 0) return undefined;
   const plain = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
   const nearest = closest(name, others);
-  const [wanted, found] = [plain(name), plain(nearest)];
+  const wanted = plain(name);
+  const found = plain(nearest);
   const isSimilar =
     found !== '' &&
     (wanted.includes(found) || found.includes(wanted) || distance(wanted, found) <= 3);

@@ -50,7 +50,8 @@ export function contrastOfParts(
   theirs: unknown,
   ours: unknown,
 ): Contrast | undefined {
-  const [own, other] = [partsOf(name, theirs), partsOf(name, ours)];
+  const own = partsOf(name, theirs);
+  const other = partsOf(name, ours);
   if (own && other) {
     return [...own.keys(), ...other.keys()]
       .map((part) => contrastOf(part, own.get(part), other.get(part)))

@@ -51,7 +51,8 @@ export async function runTests(
   const harness = createHarness();
   const all: Ran[] = [];
   const open = new Set<Test>();
-  let [current, idleTicks]: [Ran | undefined, number] = [undefined, 0];
+  let current: Ran | undefined;
+  let idleTicks = 0;
 
   const guarded =
     (add: Define, isTop: boolean): Define =>

@@ -92,7 +92,8 @@ export function judge(
   const covered = new Map<ShortRun, number>();
   const samples: Schedule[] = [];
   let checks = checksFor(node, rubric);
-  let [throwing, throws]: [Failure | undefined, number] = [undefined, 0];
+  let throwing: Failure | undefined;
+  let throws = 0;
   let threw: Failure | undefined;
   let unread: Check | undefined;
   for (const [place, plan] of plans.entries()) {

@@ -10,7 +10,9 @@ import { checksFor, play } from './play.ts';
 /** No rubric has more runs. */
 const maxPlans = 1000;
 
-const [isOver, judged, firstClean] = [0, 1, 2];
+const isOver = 0;
+const judged = 1;
+const firstClean = 2;
 
 /** What the two threads know of each other. Its memory can be sent to another thread. */
 export class Screening {

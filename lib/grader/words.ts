@@ -143,10 +143,8 @@ export function sayStep({
   return [
     `step ${step}: ${node} ${what}`,
     ...conditions.map((each) => {
-      const [held, values] = [
-        each.held === undefined ? 'throws' : `is ${each.held}`,
-        sayValues(each),
-      ];
+      const held = each.held === undefined ? 'throws' : `is ${each.held}`;
+      const values = sayValues(each);
       return `your '${each.name}' ${held}${values === '' ? '' : `: ${values}`}`;
     }),
     ...changes.slice(0, 1),
@@ -161,7 +159,8 @@ export function sayStep({
 
 /** If both nodes send the same type of message, but say something else in it: only that. */
 function sayOtherValues(extra: readonly Effect[], missing: readonly Effect[]) {
-  const [[theirs], [ours]] = [messagesIn(extra), messagesIn(missing)];
+  const [theirs] = messagesIn(extra);
+  const [ours] = messagesIn(missing);
   if (!theirs || theirs.type !== ours?.type || theirs.to !== ours.to) return undefined;
   const names = Object.keys(changedFields(theirs, ours)).filter(
     (name) => name in theirs && name in ours,

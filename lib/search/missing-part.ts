@@ -48,7 +48,9 @@ interface Nothing {
 export type Finding = Missing & (ViolatingRun | FailedTrial | Nothing);
 
 /** How much is searched for each part. */
-const [states, randomRuns, trialSeeds] = [100_000, 500, 25];
+const states = 100_000;
+const randomRuns = 500;
+const trialSeeds = 25;
 
 /** The node without the part, and the node to compare it with. */
 export function nodesFor({ node }: Chapter, missing: Missing): { node: RuleNode; whole: RuleNode } {

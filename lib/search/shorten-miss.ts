@@ -42,7 +42,8 @@ export function shortenMiss(
   let kept = acts.slice(0, after);
   // An expectation may rely on which nodes are down or cut off.
   const faults = faultsIn(played(node, kept).cluster);
-  let [best, steps]: [MissedRun | undefined, number] = [undefined, 0];
+  let best: MissedRun | undefined;
+  let steps = 0;
   const accept = (some: readonly Act[]): boolean => {
     if (isSpent()) return false;
     const run = played(node, some);

@@ -154,7 +154,8 @@ export function surroundings(
   detail: Detail,
 ): string[] {
   const { step } = moment;
-  const [down, states] = [scene.down[step], scene.states[step]];
+  const down = scene.down[step];
+  const states = scene.states[step];
   const faults = scene.known[step]?.diskFaults ?? {};
   const troubles = Object.entries(faults).flatMap(([node, fault]) => {
     if (fault.type === 'destroyed') return `${node}: nothing, because its disk is destroyed`;

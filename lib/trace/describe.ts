@@ -207,7 +207,8 @@ const isLog = (value: unknown): value is AnyLog =>
 
 /** The entries that were discarded, those that were deleted at the end, and the new ones. */
 function logChanges(before: AnyLog, after: AnyLog): Change[] {
-  const [old, now] = [Log.of(before), Log.of(after)];
+  const old = Log.of(before);
+  const now = Log.of(after);
   const start = old.firstDifference(now);
   const part = (log: Log, from: number, to: number): Change => {
     const field = from === to ? `log[${from}]` : `log[${from}–${to}]`;

@@ -64,7 +64,8 @@ const entryForms = {
 /** The first entry of a new leader may have no command. */
 function entry(value: unknown): unknown {
   const fields = isRecord(value) ? inForms(value, entryForms) : {};
-  const [term, command] = [whole(fields.term) ?? 0, name(fields.command) ?? noOp];
+  const term = whole(fields.term) ?? 0;
+  const command = name(fields.command) ?? noOp;
   return term === fields.term && command === fields.command ? fields : { ...fields, term, command };
 }
 

@@ -225,7 +225,8 @@ export function logRows(
     const { currentTerm } = state;
     // A node that is down has only its disk left, which doesn't say what is committed.
     const commitIndex = down.has(node) ? 0 : (state.commitIndex ?? 0);
-    const [log, old] = [Log.of(state.log), Log.of(before[node]?.log ?? state.log)];
+    const log = Log.of(state.log);
+    const old = Log.of(before[node]?.log ?? state.log);
     const changedFrom = old.firstDifference(log);
     const entriesOf = (some: Log, from: number, known: number): LogEntry[] =>
       some.entriesFrom(from).map((entry, place) => {

@@ -53,7 +53,8 @@ export const changeTo = (
   isFarEnough: (run: Run) => boolean = () => false,
 ): void =>
   expect(run, 'A change of members never ends.', (run) => {
-    let [refusals, isRefused] = [0, false];
+    let refusals = 0;
+    let isRefused = false;
     for (let times = 0; times < patience.times; times++) {
       const members = votersOf(run, currentLeader(run).id);
       // A change that not all members know of may be undone, and then the former ones are needed again.

@@ -16,7 +16,8 @@ function messagesTo(run: Run, node: string): () => number {
 }
 
 /** A round trip takes about twenty of these requests. */
-const [requests, pauseMs] = [60, 1];
+const requests = 60;
+const pauseMs = 1;
 
 /** Many clients ask the leader, one right after the other. It may send a follower one message for every two of them. */
 function burst(run: Run, what: string, requestOf: (number: number) => ClientCommand): void {
@@ -63,7 +64,8 @@ export const batchedReads: Trial = {
     })),
 };
 
-const [missedEntries, mostMessages] = [120, 20];
+const missedEntries = 120;
+const mostMessages = 20;
 
 export const largeMessages: Trial = {
   name: 'large-messages',

@@ -178,7 +178,8 @@ class Bursts {
       const { lastIncludedIndex, lastIndex } = logOf(run.stateOf(node));
       return `${lastIncludedIndex} ${lastIndex}`;
     };
-    const [before, end] = [extent(), run.cluster.now + patienceMs];
+    const before = extent();
+    const end = run.cluster.now + patienceMs;
     while (run.cluster.now < end && !this.isOver && extent() === before && !this.isSettled())
       advance(5);
   }

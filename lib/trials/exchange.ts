@@ -112,7 +112,8 @@ function betweenWrites({ cluster }: Run, random: Random, message: Message): numb
 /** The node with the most up-to-date log (§5.4.1). */
 export function bestOf(states: readonly NodeState[]): NodeId {
   const better = (one: NodeState, other: NodeState) => {
-    const [mine, theirs] = [logOf(one), logOf(other)];
+    const mine = logOf(one);
+    const theirs = logOf(other);
     return mine.lastTerm - theirs.lastTerm || mine.lastIndex - theirs.lastIndex;
   };
   return states.reduce((best, each) => (better(each, best) > 0 ? each : best)).id;

@@ -76,7 +76,8 @@ const sayRoles = (run: Run, among?: readonly NodeId[]): string =>
 /** Waits until all running members, or those among some nodes, have followed one leader for a moment. */
 export const elect = (run: Run, among?: readonly NodeId[], withinMs = leaderWithinMs): Leader =>
   expect(run, 'The nodes never agree on a leader.', (run) => {
-    let [leader, sinceMs] = [leaderOf(run, among), 0];
+    let leader = leaderOf(run, among);
+    let sinceMs = 0;
     for (let waitedMs = 10; leader || waitedMs <= withinMs; waitedMs += 10) {
       run.runFor(10);
       const now = leaderOf(run, among);
@@ -155,7 +156,8 @@ export class Command {
         ({ lastApplied = 0 }) => lastApplied < (this.index ?? Infinity),
       );
     const { id, waitedMs } = this.until(() => !behind(), among);
-    const [state, { command }] = [behind(), this.request];
+    const state = behind();
+    const { command } = this.request;
     if (!state) return;
     if (this.index === undefined) miss(`after ${waitedMs} ms, ${id} has not appended ${command}`);
     miss(
@@ -173,7 +175,8 @@ export class Command {
       if (!isSent) this.sendTo(leader);
       const { lastIndex } = logOf(run.stateOf(leader.id));
       const withinMs = appliedWithinMs + repairPerEntryMs * lastIndex;
-      let [waitedMs, deadlineMs] = [0, withinMs];
+      let waitedMs = 0;
+      let deadlineMs = withinMs;
       let applied = this.appliedUpTo(lastIndex);
       for (; waitedMs < deadlineMs && !isDone() && stillLeads(run, leader); waitedMs += 5) {
         if (this.asksAgain()) this.sendTo(leader);

@@ -58,7 +58,8 @@ export const leftBehind: Trial = {
 function missOneByOne(run: Run): void {
   for (let round = 1; round <= 6; round++) {
     expect(run, neverApplied, (run) => {
-      const [leader, command] = [currentLeader(run), new Command(run, `y=${round}`)];
+      const leader = currentLeader(run);
+      const command = new Command(run, `y=${round}`);
       isolate(run, others(run, leader.id)[0] ?? leader.id);
       command.sendTo(leader);
       run.runFor(60);
@@ -113,8 +114,9 @@ const interruptions = {
   otherCrashes: (run: Run, { other }: Three) => void run.crash(other),
 };
 
+const fewKeys = 3;
 /** With this many keys, a snapshot takes longer than an election timeout. */
-const [fewKeys, manyKeys] = [3, 24];
+const manyKeys = 24;
 
 /** A node misses so much that it needs a snapshot, and the snapshot is interrupted. */
 const missSnapshot = (keys: number, interrupt: (run: Run, nodes: Three) => void) => (run: Run) => {
@@ -155,7 +157,8 @@ function electFromSnapshot(run: Run): void {
   // Each node decides by itself when to compact its log, so it may never happen.
   for (let count = 0; count < 20 && !followers().every(isCompacted); count++)
     replicate(run, `x=${count}`);
-  const [leader, rest] = [currentLeader(run).id, followers()];
+  const leader = currentLeader(run).id;
+  const rest = followers();
   run.crash(leader);
   elect(run, rest);
   run.restart(leader);

@@ -73,7 +73,8 @@ export function decidingNode(run: Run, nodes: readonly NodeId[]): NodeId | undef
 
 /** Whether the log of a candidate is at least as up to date as that of a voter (§5.4.1). */
 function isUpToDate(run: Run, candidate: NodeId, voter: NodeId): boolean {
-  const [theirs, own] = [logOf(run.stateOf(candidate)), logOf(run.stateOf(voter))];
+  const theirs = logOf(run.stateOf(candidate));
+  const own = logOf(run.stateOf(voter));
   return (theirs.lastTerm - own.lastTerm || theirs.lastIndex - own.lastIndex) >= 0;
 }
 

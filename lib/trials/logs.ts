@@ -85,7 +85,8 @@ export const successor: Trial = {
   nodes: () => nodesNamed(3),
   play(run) {
     expect(run, neverApplied, (run) => {
-      const [leader, last] = [elect(run), new Command(run, 'x=6')];
+      const leader = elect(run);
+      const last = new Command(run, 'x=6');
       // One follower misses more entries than fit into a message.
       run.cut(leader.id, others(run, leader.id)[0] ?? leader.id);
       for (let value = 1; value < 6; value++) run.request(leader.id, `x=${value}`);

@@ -23,7 +23,8 @@ function replaceOldTail(run: Run, random: Random): void {
   const { nodes } = run.cluster;
   const first = random.pick(nodes);
   const others = nodes.filter((id) => id !== first);
-  const [second, last] = [random.pick(others), random.pick(others)];
+  const second = random.pick(others);
+  const last = random.pick(others);
   const among = (group: readonly NodeId[]) =>
     exchange(run, random, group, { arrive: 1, duplicate: 0, most: 200 });
   const append = (node: NodeId, low: number, high: number) => {

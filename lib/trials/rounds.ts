@@ -78,7 +78,8 @@ function rounds(run: Run, random: Random, count: number, abilities: Abilities): 
   let candidate: NodeId = '';
   for (let round = 0; round < count && !run.violation; round++) {
     // In the end, a leader appends much that nobody gets, and the others go on without it.
-    const [isLeft, goesOn] = [round === count - 2, round === count - 1];
+    const isLeft = round === count - 2;
+    const goesOn = round === count - 1;
     if (restarts && random.chance(0.3)) {
       const node = random.pick(cluster.nodes);
       run.attempt({ type: 'crash', node });

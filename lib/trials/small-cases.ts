@@ -72,7 +72,8 @@ function copy(run: Run, leader: NodeId, follower: NodeId, late: Set<number>): vo
   for (let beats = 0; beats <= maxBeats && !run.violation; beats++) {
     if (beats > 0) beat(run, leader);
     converse(run, [leader, follower], { late });
-    const [its, theirs] = [logAt(run, leader), logAt(run, follower)];
+    const its = logAt(run, leader);
+    const theirs = logAt(run, follower);
     if (its.lastIndex === theirs.lastIndex && its.lastTerm === theirs.lastTerm) return;
   }
   miss(`${follower} does not get the log of ${leader}`);

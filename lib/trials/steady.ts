@@ -49,7 +49,8 @@ const serveDespiteLoss = (
   link: (leader: NodeId, follower: NodeId) => readonly [from: NodeId, to: NodeId],
 ) =>
   expect(run, 'After one lost message, a command is never finished.', (run) => {
-    const [leader, command] = [currentLeader(run), new Command(run, text)];
+    const leader = currentLeader(run);
+    const command = new Command(run, text);
     run.dropAll();
     for (const id of others(run, leader.id)) run.cut(...link(leader.id, id));
     command.sendTo(leader);

@@ -97,7 +97,8 @@ const base64 = (text: string) => Buffer.from(text).toString('base64');
 /** Runs three processes of etcd, and gives the test the port of the leader. */
 async function withEtcd<T>(use: (target: Target) => Promise<T>): Promise<T> {
   const data = mkdtempSync(join(tmpdir(), 'bench-'));
-  const [clients, peers] = [17_000, 17_100];
+  const clients = 17_000;
+  const peers = 17_100;
   const peerOf = (place: number) => `http://localhost:${peers + place}`;
   const all = nodes.map((id, place) => `${id}=${peerOf(place)}`).join();
   const running: ChildProcess[] = nodes.map((id, place) => {

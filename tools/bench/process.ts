@@ -21,7 +21,8 @@ export interface Cost {
 
 /** Runs Node.js with these arguments. Throws unless it exits with this code. */
 export async function costOf(args: readonly string[], cwd: string, code: number): Promise<Cost> {
-  const [begun, cpuBefore] = [performance.now(), cpuSecondsOfChildren()];
+  const begun = performance.now();
+  const cpuBefore = cpuSecondsOfChildren();
   const child = spawn(process.execPath, args, { cwd, env: { ...process.env, INIT_CWD: cwd } });
   let kibibytes = 0;
   const sampling = setInterval(() => {

@@ -11,7 +11,8 @@ import { quoted } from '../../lib/terminal/typed.ts';
 import { allFaults } from '../../apps/stress/faults.ts';
 import { stress } from '../../apps/stress/run.ts';
 
-const [rounds, seconds] = [7, 60];
+const rounds = 7;
+const seconds = 60;
 
 async function msOf(work: () => Promise<unknown>): Promise<number> {
   const begun = performance.now();

@@ -65,7 +65,8 @@ function accepted(
   reply: LogMessage & { readonly type: 'AppendEntriesReply' },
   logs: LogTerms,
 ): Contradiction | undefined {
-  const [cause, log] = [logs.causeOf(node), logs.before];
+  const cause = logs.causeOf(node);
+  const log = logs.before;
   if (cause?.message.type !== 'AppendEntries' || cause.message.term !== reply.term)
     return undefined;
   const { prevLogIndex: index, prevLogTerm: term, entries } = cause.message;
@@ -118,7 +119,8 @@ const votesGoToGood: LogCheck = {
     ({ node, event, message, lastIndex }, _before, { logs }) => {
       if (event !== 'send' || message?.type !== 'RequestVoteReply' || !message.voteGranted)
         return undefined;
-      const [cause, log] = [logs.causeOf(node), logs.of(node)];
+      const cause = logs.causeOf(node);
+      const log = logs.of(node);
       if (cause?.message.type !== 'RequestVote' || cause.message.from !== message.to)
         return undefined;
       const own = log && lastIndex !== undefined ? termAt(log, lastIndex) : undefined;

@@ -62,7 +62,8 @@ export function vainCampaignsIn(facts: readonly Fact[]): Campaign[] {
 }
 
 function campaignOf(elections: readonly Election[], end: Fact | undefined): Campaign | undefined {
-  const [first, last] = [elections[0]?.start, elections.at(-1)?.start];
+  const first = elections[0]?.start;
+  const last = elections.at(-1)?.start;
   if (!first || !last) return undefined;
   const isBack =
     end?.kind === 'follows' && end.term === first.term && end.other === elections[0]?.lost;

@@ -33,7 +33,9 @@ export interface Refusal {
 }
 
 const id = (name: string) => String.raw`\b(?<${name}>[0-9a-f]{1,16})\b`;
-const [node, other, former] = [id('node'), id('other'), id('former')];
+const node = id('node');
+const other = id('other');
+const former = id('former');
 const term = String.raw`(?<term>\d+)`;
 const log = String.raw`\[logterm: [^\]]{0,100}\]`;
 const request = String.raw`(?<detail>MsgPreVote|MsgVote|vote) from ${other} \[logterm: (?<lastTerm>\d+), index: (?<lastIndex>\d+)\] at term ${term}`;

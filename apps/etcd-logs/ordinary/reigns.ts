@@ -44,8 +44,10 @@ export function reignsIn(facts: readonly Fact[]): Reigns {
     list.push(fact);
   };
   const lost: { leader: string; term: number; isTermUnsure: boolean }[] = [];
-  /** By member: the term in which it last knew a leader, and the term that it has left since. */
-  const [followed, left] = [new Map<string, Fact>(), new Map<string, number>()];
+  /** By member: the term in which it last knew a leader. */
+  const followed = new Map<string, Fact>();
+  /** By member: the term that it has left since. */
+  const left = new Map<string, number>();
   for (const fact of facts) {
     const { kind, node, term, was, former } = fact;
     file(term, fact);

@@ -133,7 +133,8 @@ function campaignSection(facts: readonly Fact[], lessonLine: LessonLine): Sectio
 
 function temporarySection({ temporary }: Logs): Section[] {
   const lines = temporary.map(([first, last]): Line => {
-    const [from, to] = [Math.min(first.line, last.line), Math.max(first.line, last.line)];
+    const from = Math.min(first.line, last.line);
+    const to = Math.max(first.line, last.line);
     return ['', `${from === to ? `line ${from}` : `lines ${from} to ${to}`} of ${first.file}`];
   });
   if (lines.length === 0) return [];
@@ -200,7 +201,8 @@ function memberSection(facts: readonly Fact[], missing: readonly string[]): Sect
 
 function noLeader(facts: readonly Fact[]): Line {
   const elections = facts.filter(({ kind }) => kind === 'campaigns');
-  const [first, last] = [elections[0], elections.at(-1)];
+  const first = elections[0];
+  const last = elections.at(-1);
   const tried =
     first && last
       ? first === last
@@ -257,7 +259,8 @@ function sayGap(
   hasAll: boolean,
 ): string {
   if (!next) return 'The logs name no later leader.';
-  const [from, to] = [at?.time, next.start?.time];
+  const from = at?.time;
+  const to = next.start?.time;
   const ms = between(from, to);
   const isRough = from?.isWholeSeconds === true || to?.isWholeSeconds === true;
   if (Number.isNaN(ms)) return "The logs don't show how long nobody led.";

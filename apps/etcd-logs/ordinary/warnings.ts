@@ -116,7 +116,8 @@ export function warningsAt(
 ): Warning[][] {
   const found = changes.map((): Warning[] => []);
   const byLeader = new Map(changes.map((each, index) => [`${each?.leader} ${each?.term}`, index]));
-  const [withYear, withoutYear] = [spansOf(changes, true), spansOf(changes, false)];
+  const withYear = spansOf(changes, true);
+  const withoutYear = spansOf(changes, false);
   for (const warning of warnings) {
     const { time, tookMs, kind, node, term } = warning;
     // Go prints a panic without a time, but a leader that panics leads no longer.
@@ -139,7 +140,8 @@ interface Span {
 /** The changes in the order of their starts and of their ends. One that lies within another is never nearer, so it is left out. */
 function spansOf(changes: readonly (Change | undefined)[], hasYear: boolean): Span[] {
   const all = changes.flatMap((change, index) => {
-    const [from, to] = [change?.from ?? change?.to, change?.to ?? change?.from];
+    const from = change?.from ?? change?.to;
+    const to = change?.to ?? change?.from;
     const isComparable = from?.hasYear === hasYear && to?.hasYear === hasYear;
     return isComparable ? [{ index, fromMs: from.ms, toMs: to.ms }] : [];
   });
@@ -156,7 +158,8 @@ function nearest(spans: readonly Span[], beganMs: number, endedMs: number): numb
     spans,
     ({ fromMs, toMs }) => beganMs - toMs <= Math.max(0, fromMs - endedMs),
   );
-  const [before, after] = [spans[at - 1], spans[at]];
+  const before = spans[at - 1];
+  const after = spans[at];
   const best = distanceMs(before) < distanceMs(after) ? before : after;
   return distanceMs(best) <= nearMs ? best?.index : undefined;
 }

@@ -25,7 +25,8 @@ function readingsOf(file: string): Reading[] {
   const all = starts.flatMap((start): Reading[] => {
     const [, user, late, id = '', attachment, ownName] = afterName.exec(file.slice(start)) ?? [];
     if (user === undefined) return [];
-    const [before, isLate] = [file.slice(0, start), late !== undefined];
+    const before = file.slice(0, start);
+    const isLate = late !== undefined;
     return [
       { file, key: before + user, name: before.slice(0, -1), isLate, id, attachment, ownName },
     ];
@@ -55,7 +56,8 @@ function farFrom(known: readonly (string | undefined)[], factor: number) {
     .map(Number)
     .filter((each) => each > 0)
     .sort((one, other) => one - other);
-  const [least = 0, most = Infinity] = [sorted[0], sorted.at(-1)];
+  const least = sorted[0] ?? 0;
+  const most = sorted.at(-1) ?? Infinity;
   return (number: string | undefined) =>
     Number(number) < least / factor || Number(number) > most * factor;
 }

@@ -42,7 +42,8 @@ export const folderOf = (name: string, items: readonly Item[]): Folder => ({
 
 /** What is at a path that somebody has typed. That may be a link, but links inside it are not followed. */
 export function itemAt(path: string, stat: typeof statSync = statSync): Item {
-  const [name, about] = [basename(resolve(path)), stat(path)];
+  const name = basename(resolve(path));
+  const about = stat(path);
   if (about.isFile()) return { kind: 'file', name, bytes: about.size, read: () => readFile(path) };
   if (!about.isDirectory()) return { kind: 'link', name };
   const items = () =>

@@ -43,7 +43,8 @@ function pathOf({ generalPurposeBitFlag: flags, fileNameRaw: raw, extraFields }:
 }
 
 function itemOf(name: string, entry: Entry, zip: ZipFile): Item {
-  const [fileType, symbolicLink] = [0o170000, 0o120000];
+  const fileType = 0o170000;
+  const symbolicLink = 0o120000;
   if (((entry.externalFileAttributes >>> 16) & fileType) === symbolicLink)
     return { kind: 'link', name };
   const read = async () => {

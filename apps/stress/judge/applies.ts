@@ -178,7 +178,9 @@ const formatAssumption =
   'The service reads its snapshot straight from the persister. If your Raft saves it in a format of its own and unpacks it for the service, this is no bug. To check the rest, leave restart out of --faults.';
 
 function outOfOrder(service: Service, report: Placed<'apply'>): Proof {
-  const [{ node }, { last }, next] = [report, service, service.index + 1];
+  const { node } = report;
+  const { last } = service;
+  const next = service.index + 1;
   const isGap = report.index > next;
   return {
     rule: checks.appliesInOrder,

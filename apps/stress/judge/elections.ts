@@ -168,7 +168,8 @@ export class Elections {
   }
 
   private judgeMajority({ request, votes }: Candidacy, leads: Exhibit): Proof | undefined {
-    const [node, { term }] = [request.from, request.says];
+    const node = request.from;
+    const { term } = request.says;
     const needed = Math.floor(this.size / 2) + 1;
     const asks: Exhibit = [request, `${node} votes for itself, and asks the others`];
     // A candidate may give up and vote for a rival. It only must not count its own vote then.

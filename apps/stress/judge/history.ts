@@ -12,7 +12,8 @@ import { checks } from './checks.ts';
 
 /** The error codes that Maelstrom's protocol calls definite: the operation has not happened, and never will. */
 const definiteCodes: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
-const [keyDoesNotExist, preconditionFailed] = [20, 22];
+const keyDoesNotExist = 20;
+const preconditionFailed = 22;
 
 /** The clients move on to ever higher keys, and come back only to this many. */
 export const maxKeys = 64;

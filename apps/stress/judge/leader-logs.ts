@@ -95,10 +95,8 @@ export class LeaderLogs {
     let proof = this.claim(before, before);
     for (const [place, { from, term }] of parts.entries()) {
       const end = (parts[place + 1]?.from ?? prev.index + count + 1) - 1;
-      const [low, high] = [
-        { index: from, term, sent },
-        { index: end, term, sent },
-      ];
+      const low = { index: from, term, sent };
+      const high = { index: end, term, sent };
       proof ??=
         this.claim(low, high) ?? (term === before.term ? undefined : this.begin(low, before));
       before = high;

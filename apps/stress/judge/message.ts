@@ -116,7 +116,8 @@ const whole = (value: unknown) =>
 const flag = (value: unknown) => (typeof value === 'boolean' ? value : undefined);
 
 function positionOf(index: unknown, term: unknown): Position | undefined {
-  const [at, of] = [whole(index), whole(term)];
+  const at = whole(index);
+  const of = whole(term);
   return at === undefined || of === undefined ? undefined : { index: at, term: of };
 }
 
@@ -288,7 +289,8 @@ function appendEntriesOf(term: number, fields: Fields, finder: FieldFinder): App
   const parts: Part[] = [];
   const commands: [number, string][] = [];
   for (const [place, entry] of entries.entries()) {
-    const [index, of] = [prev.index + 1 + place, whole(finder.termOf(entry))];
+    const index = prev.index + 1 + place;
+    const of = whole(finder.termOf(entry));
     if (of === undefined) return unread('no field of an entry is known to be its term');
     if (!mayBeAt(entry, index)) return unread("an entry's own index does not follow prevLogIndex");
     if (parts.at(-1)?.term !== of) parts.push({ from: index, term: of });
@@ -336,7 +338,8 @@ export function sayFields(says: Message): string {
   if (says.kind === 'InstallSnapshot') words.push(`up to ${says.index}`);
   if (says.kind === 'AppendEntries') {
     const { prev, count, leaderCommit } = says;
-    const [first, last] = [(prev?.index ?? 0) + 1, (prev?.index ?? 0) + count];
+    const first = (prev?.index ?? 0) + 1;
+    const last = (prev?.index ?? 0) + count;
     if (prev) words.push(`prev ${sayPosition(prev)}`);
     if (count === 0) words.push('no entries');
     else if (prev) words.push(count === 1 ? `entry ${first}` : `entries ${first}–${last}`);

@@ -60,7 +60,8 @@ export class Progress {
   judge(ms: number): Proof | undefined {
     if (this.calmMs === undefined || this.servesAgain) return undefined;
     const elections = [...this.elections.terms].filter((term) => term > this.calmTerm).length;
-    const [asks, leads] = [this.latest.get('RequestVote'), this.latest.get('AppendEntries')];
+    const asks = this.latest.get('RequestVote');
+    const leads = this.latest.get('AppendEntries');
     const { calmMs } = this;
     const silent = [...this.lastWords.values()].filter((sent) => sent.ms < calmMs);
     const hung = asks || leads ? silent : [];

@@ -94,7 +94,8 @@ function misplacedIn({ known, spelled }: Fields): Fields['others'] {
 function oddAnswersIn({ known, spelled }: Fields): Fields['others'] {
   if (!isConstant(known.voteGranted) && !isConstant(known.success)) return [];
   return (['voteGranted', 'success'] as const).flatMap((field) => {
-    const [name, value] = [spelled[field], known[field]];
+    const name = spelled[field];
+    const value = known[field];
     return name !== undefined && isConstant(value) ? [[name, value] as const] : [];
   });
 }

@@ -49,7 +49,8 @@ export function findLab(folder: string): Lab {
 /** A later lab has tests that start a cluster, and a Raft that is elsewhere. */
 function serviceIn(service: string): Lab | undefined {
   try {
-    const [own, tests] = [goFilesIn(service), clusterTestsIn(service)];
+    const own = goFilesIn(service);
+    const tests = clusterTestsIn(service);
     if (tests.length === 0 || own.some(hasRaft)) return undefined;
     const module = moduleOf(service);
     const raft = packagesOf([...own, ...tests], module).find((each) =>

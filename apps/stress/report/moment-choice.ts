@@ -13,7 +13,8 @@ export const contextMs = 1000;
 /** Messages of context in all. The exhibits share them. */
 const maxContext = 10;
 /** Before each exhibit, or before the end. */
-const [maxFaults, maxLeaders] = [4, 2];
+const maxFaults = 4;
+const maxLeaders = 2;
 
 export interface Choice {
   /** The lines on which the chosen messages are sent, and those of the chosen faults. */

@@ -69,7 +69,8 @@ export function seenIn({ says }: Sent, before: Seen | undefined): Seen | undefin
 export const cutShort = (text: string, most: number): string =>
   text.length > most ? `${text.slice(0, most)}…` : text;
 
-const [maxItems, maxJsonLength] = [6, 1500];
+const maxItems = 6;
+const maxJsonLength = 1500;
 
 /** A long list loses its middle, so that the fields after it still show. A lab's `gob` only repeats the rest as bytes. */
 export function jsonOf(body: Body): string {

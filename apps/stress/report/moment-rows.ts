@@ -58,7 +58,9 @@ export interface Row {
 }
 
 export const firstLines = 5;
-const [maxLines, maxEarlierLines, maxLineLength] = [25, 3, 400];
+const maxLines = 25;
+const maxEarlierLines = 3;
+const maxLineLength = 400;
 /** Rows that follow each other faster than this have no fold between them, or every other row would be one. */
 const shortMs = 25;
 
@@ -129,7 +131,8 @@ export class Rows {
     const mine = this.exhibits.filter(([sent]) => sent.line === line);
     const lines = [...new Set(this.exhibits.map(([sent]) => sent.line))].sort((a, b) => a - b);
     const shows = mine.map(([, each]) => each).join('; ');
-    const [to, type] = [cutShort(decoded.to, 40), cutShort(decoded.type, 40) || 'a message'];
+    const to = cutShort(decoded.to, 40);
+    const type = cutShort(decoded.type, 40) || 'a message';
     const message = {
       ...{ line, from, to, type, term: decoded.says.term },
       fields: sayFields(decoded.says),

@@ -105,7 +105,8 @@ function arrowsFrom(
 ): string[] {
   const { kind, message } = rows[place] ?? {};
   if (kind !== 'send' || !message) return [];
-  const [from, to] = [xOf(message.from), xOf(message.to)];
+  const from = xOf(message.from);
+  const to = xOf(message.to);
   const look = message.exhibit ? 'proof' : 'context';
   const x = (way: number) => `${(from + way * (to - from)).toFixed(1)}%`;
   const line = (way: number, y: string, more = '') =>

@@ -155,11 +155,9 @@ export class TestTally {
 
 /** What is wrong comes first. */
 function sayCounts(groups: readonly Group[]): string {
-  const [runs, passed, unchecked] = [
-    runsIn(groups),
-    runsIn(groups, isPassed),
-    runsIn(groups, isUnchecked),
-  ];
+  const runs = runsIn(groups);
+  const passed = runsIn(groups, isPassed);
+  const unchecked = runsIn(groups, isUnchecked);
   if (!runs) return 'not run';
   const wrongs = (
     [

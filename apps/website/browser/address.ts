@@ -88,7 +88,8 @@ export function runAsShared<Played>(
   runWithout: (parts: readonly Part[]) => Played,
   outcomeOf: (run: Played) => unknown,
 ): Played {
-  let [off, run] = [newer, runWithout(newer)];
+  let off = newer;
+  let run = runWithout(newer);
   if (newer.length === 0) return run;
   const shared = outcomeOf(run);
   for (const part of newer) {

@@ -56,7 +56,8 @@ export function sayPlainly(world: World): string {
     return 'Too few servers can talk to each other. Raft waits, and keeps every finished write.';
   const leader = able.find(({ role }) => role === 'leader');
   if (!leader) return 'The servers that can talk have no leader. Soon they will vote for one.';
-  const [reached, all] = [reachOf(world, leader.id).size, world.nodes.length];
+  const reached = reachOf(world, leader.id).size;
+  const all = world.nodes.length;
   return reached === all
     ? `${leader.id} leads, and copies every write to the others.`
     : `${leader.id} leads. ${reached} of ${all} servers are enough to keep going.`;

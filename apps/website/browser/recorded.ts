@@ -18,7 +18,8 @@ export class RecordedNode implements RaftNode {
 
   constructor(trace: Trace) {
     const { header, steps } = trace;
-    const [states, disks] = [statesOf(trace), disksOf(trace)];
+    const states = statesOf(trace);
+    const disks = disksOf(trace);
     for (const [id, state] of Object.entries(header.initial))
       this.starts.set(keyOf(id, undefined), state);
     for (const { step, act, node, event, effects, fired } of steps) {

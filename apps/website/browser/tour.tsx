@@ -14,7 +14,8 @@ function show(): HTMLElement | undefined {
     sections[0];
   for (const [place, section] of sections.entries()) {
     section.hidden = section !== (location.hash ? here : sections[0]);
-    const [stop, box] = [stops[place], section.querySelector('.figure')];
+    const stop = stops[place];
+    const box = section.querySelector('.figure');
     const next = sections[place + 1]?.id ?? '';
     if (stop && box) render(section.hidden ? null : <Figure stop={stop} next={next} />, box);
     const link = document.querySelector(`.stops a[href="#${section.id}"]`);

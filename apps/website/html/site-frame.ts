@@ -29,7 +29,8 @@ export interface Page {
   readonly script?: 'notebook.js' | 'front.js' | 'tour.js' | 'recording.js' | undefined;
 }
 
-export const [challengesPage, playgroundPage] = ['challenges/index.html', 'playground.html'];
+export const challengesPage = 'challenges/index.html';
+export const playgroundPage = 'playground.html';
 
 export const tourPage = 'tour.html';
 

@@ -9,7 +9,9 @@ import { element, picture, textElement } from '../../../lib/story/diagram/svg.ts
 import { experimentFile, pathBetween } from './links.ts';
 import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
-const [width, margin, headHeight] = [680, 24, 88];
+const width = 680;
+const margin = 24;
+const headHeight = 88;
 const rowHeight = headHeight + chartHeight - 12;
 
 const colors: Colors = {

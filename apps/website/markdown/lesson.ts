@@ -72,7 +72,8 @@ export const chapterTable = (page: string, chapters: readonly Chapter[]): readon
 /** Links to the lesson before this one, to the list of all lessons, and to the next one. */
 export function neighborLine(lesson: string, chapters: readonly Chapter[], chapter: Chapter) {
   const index = chapters.indexOf(chapter);
-  const [before, after] = [chapters[index - 1], chapters[index + 1]];
+  const before = chapters[index - 1];
+  const after = chapters[index + 1];
   return [
     ...(before ? [linkTo(lesson, before, '← ')] : []),
     `[All chapters](${pathBetween(lesson, 'README.md')}#the-chapters)`,

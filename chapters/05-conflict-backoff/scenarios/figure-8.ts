@@ -7,11 +7,9 @@ import { startAfter } from '../../../lib/chapter/start.ts';
 import { elect } from '../../04-replication/scenarios/elect.ts';
 import { conflictBackoff } from '../conflict-backoff.ts';
 
-export const [first, second, third] = [
-  { term: 1, command: 'x=1' },
-  { term: 2, command: 'x=2' },
-  { term: 3, command: 'x=3' },
-];
+export const first = { term: 1, command: 'x=1' };
+export const second = { term: 2, command: 'x=2' };
+export const third = { term: 3, command: 'x=3' };
 
 const seen = { currentTerm: 3, commitIndex: 1, lastApplied: 1, machine: { x: '1' } };
 

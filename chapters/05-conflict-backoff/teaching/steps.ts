@@ -18,7 +18,9 @@ function withLogs(terms: Readonly<Record<NodeId, readonly number[]>>) {
   return { nodes: Object.keys(terms), start: Object.fromEntries(start) };
 }
 
-const [leader, tooShort, otherTerm] = [[1, 1, 1, 3, 3], [1], [1, 1, 2, 2, 2]];
+const leader = [1, 1, 1, 3, 3];
+const tooShort = [1];
+const otherTerm = [1, 1, 2, 2, 2];
 
 /** B rejects A's first heartbeat. A gets the rejection, and a copy of it stays in flight. */
 function rejectAndCopy(run: Run): void {

@@ -36,7 +36,8 @@ function rivalLogs(ofTerm2: string[], ofTerm3: string[]): Start {
     votedFor,
     log: Log.of([...entriesOf(1), ...entries]),
   });
-  const [ab, cd] = [follower(null, entriesOf(2, ...ofTerm2)), follower('E')];
+  const ab = follower(null, entriesOf(2, ...ofTerm2));
+  const cd = follower('E');
   return { A: ab, B: ab, C: cd, D: cd, E: follower('E', entriesOf(3, ...ofTerm3)) };
 }
 

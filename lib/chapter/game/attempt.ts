@@ -47,7 +47,9 @@ export function attempt(
   const header = { chapter: chapter.name, scenario, title, about, ...flaw };
   const outcome = { says: title, nodes: {} };
   const properties = goals.flatMap((goal) => ('breaks' in goal ? [goal.breaks] : []));
-  const [worlds, steps, reachedAt]: [World[], Step[], number[]] = [[], [], []];
+  const worlds: World[] = [];
+  const steps: Step[] = [];
+  const reachedAt: number[] = [];
   const moves: Attempt['moves'][number][] = [];
   let begins = 0;
   let lost: Attempt['lost'];

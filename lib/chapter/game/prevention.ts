@@ -96,7 +96,8 @@ function overwrittenIn({ worlds, begins, trace }: Attempt): string[] {
     );
   const commands = trace.steps.slice(begins).flatMap(({ step, node = '' }) => {
     const logAfter = (count: number) => logOf(worlds[count]?.states[node] ?? {});
-    const [old, now] = [logAfter(step - 1), logAfter(step)];
+    const old = logAfter(step - 1);
+    const now = logAfter(step);
     const from = Math.max(old.firstDifference(now), now.lastIncludedIndex + 1);
     return old
       .entriesFrom(from)

@@ -37,7 +37,8 @@ function undoneEntries(moment: Moment): Finding | undefined {
 function deletedEntry(moment: Moment): Finding | undefined {
   const [before, after] = changeIn(moment);
   if (!before || !after) return undefined;
-  const [old, log] = [logOf(before), logOf(after)];
+  const old = logOf(before);
+  const log = logOf(after);
   const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
   const deleted = old.entriesFrom(from);
   const place = Math.max(

@@ -90,7 +90,8 @@ const mostToApply = 10_000;
 /** What the nodes do in a run. */
 export function stepsIn(submitted: RaftNode, run: Schedule) {
   const { nodes, start, acts } = run;
-  const [starts, steps]: [Started[], HandledStep[]] = [[], []];
+  const starts: Started[] = [];
+  const steps: HandledStep[] = [];
   const node: RaftNode = {
     init(id, peers, saved) {
       const state = submitted.init(id, peers, saved);
@@ -101,7 +102,8 @@ export function stepsIn(submitted: RaftNode, run: Schedule) {
   };
   const replay = new Run(startingFrom(start, node), { nodes });
   replay.listen(({ act, event, before, after, lost, effects = [], error }) => {
-    const [number, { cluster }] = [replay.steps, replay];
+    const number = replay.steps;
+    const { cluster } = replay;
     const latest = starts.at(-1);
     if (act.type === 'restart' && latest) starts.splice(-1, 1, { ...latest, number });
     if (!event || !before || !after) return;

@@ -56,7 +56,8 @@ export function harmIn(step: ComparedStep): string[] {
     these
       .filter((each) => !isOptional(each, step))
       .filter((each) => !those.some((other) => sameContent(claimOf(each), claimOf(other))));
-  const [nextIndex, matchIndex] = [theirs.state.nextIndex ?? {}, theirs.state.matchIndex ?? {}];
+  const nextIndex = theirs.state.nextIndex ?? {};
+  const matchIndex = theirs.state.matchIndex ?? {};
   // A late rejection may lower it further (Fig. 2).
   const isRejected = 'success' in event && event.success === false;
   const isFree = theirs.state.peers.every(

@@ -56,7 +56,8 @@ export function isSame(field: string, ours: NodeState, theirs: NodeState): boole
   // A node that asks for pre-votes may go on calling itself a follower.
   if (field === 'role' && mine === 'pre-candidate' && other === 'follower') return true;
   if (field === 'log') {
-    const [left, right] = [logOf(ours), logOf(theirs)];
+    const left = logOf(ours);
+    const right = logOf(theirs);
     return left.lastIndex === right.lastIndex && left.firstDifference(right) > left.lastIndex;
   }
   if (field === 'snapshot') {
@@ -94,7 +95,8 @@ function canWrite(before: NodeState, effects: readonly Effect[]): boolean {
 export function inOneWrite(before: NodeState, effects: readonly Effect[]): readonly Effect[] {
   if (!canWrite(before, effects)) return effects;
   const start = diskOf(before);
-  let [disk, last] = [start, -1];
+  let disk = start;
+  let last = -1;
   effects.forEach((effect, place) => {
     if (effect.type !== 'persist') return;
     const { latest } = disk;
@@ -117,7 +119,8 @@ export function withChanges(before: NodeState, effects: readonly Effect[]): read
     if (effect.type !== 'persist') return [effect];
     const was = latest;
     latest = afterWrite({ synced: was, latest: was }, effect).latest;
-    const [{ log, ...others }, { snapshot }] = [changes(was, latest), latest];
+    const { log, ...others } = changes(was, latest);
+    const { snapshot } = latest;
     const { lastIncludedIndex } = logOf(latest);
     const isShorter = lastIncludedIndex !== logOf(was).lastIncludedIndex;
     const fields = {
@@ -147,7 +150,8 @@ export function withSnapshotApart(
 
 /** What changes on a disk, except for snapshots and the entries that they replace. */
 function changes(was: Saved, is: Saved): Write {
-  const [old, log] = [logOf(was), logOf(is)];
+  const old = logOf(was);
+  const log = logOf(is);
   const from = old.firstDifference(log);
   const entries = log.entriesFrom(from);
   const isCut = from <= old.lastIndex;

@@ -22,7 +22,8 @@ export function inTheirWords(
   const isHarmful = harmIn(step).length > 0;
   const harmful = (effects: readonly Effect[]) =>
     effects.filter((each) => !isHarmful || !isOptional(each, step));
-  const [missing, extra] = [harmful(step.missing), harmful(step.extra)];
+  const missing = harmful(step.missing);
+  const extra = harmful(step.extra);
   const certain = (effect: Effect): Effect =>
     effect.type === 'send'
       ? { ...effect, message: comparison.translator.certainPartOf(effect.message) }

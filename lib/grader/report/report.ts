@@ -154,7 +154,8 @@ export function forStudent(report: Report): Report {
   const tests = report.tests.map((test): TestResult => {
     if (test.visibility === undefined) return test;
     const { chapter, status, points, maxPoints } = test;
-    const [id, name] = [`${chapter}/hidden-${++count}`, `Hidden test ${count}`];
+    const id = `${chapter}/hidden-${++count}`;
+    const name = `Hidden test ${count}`;
     const verdict = status === 'failed' ? 'The course does not show why.' : test.verdict;
     return { id, name, chapter, status, points, maxPoints, verdict, details: '', milliseconds: 0 };
   });

@@ -258,7 +258,8 @@ export abstract class JsonNode implements RaftNode {
 /** Whether two values have the same JSON. A node may rely on the order of its fields. */
 function isSameJson(one: unknown, other: unknown): boolean {
   if (!isObject(one) || !isObject(other)) return one === other;
-  const [fields, others] = [Object.keys(one), Object.keys(other)];
+  const fields = Object.keys(one);
+  const others = Object.keys(other);
   return (
     Array.isArray(one) === Array.isArray(other) &&
     fields.length === others.length &&

@@ -20,7 +20,9 @@ export class Memory {
   /** Must be called before the engine runs a program, because it marks the free pages. */
   constructor(memory: WebAssembly.Memory) {
     this.memory = memory;
-    let [start, longest, row] = [0, 0, 0];
+    let start = 0;
+    let longest = 0;
+    let row = 0;
     const last = this.lastPage(0);
     for (let page = 0; page < last; page++) {
       row = this.isFilled(page, 0) ? row + 1 : 0;

@@ -39,7 +39,8 @@ function lineAsWritten(
   { text, written }: NonNullable<MappedFile['filledIn']>,
 ): number | undefined {
   const linesOf = (source: string) => source.split('\n').map((each) => each.trim());
-  const [filled, own] = [linesOf(text), linesOf(written)];
+  const filled = linesOf(text);
+  const own = linesOf(written);
   const equalFrom = (at: number, direction: number) => {
     let count = 0;
     const next = () => own[at + count * direction];

@@ -157,7 +157,8 @@ export class NodeSteps {
       return new Outcome(beyond, true, none, 0, crashPoints);
     }
     const { servers } = this;
-    const [stateBefore, diskBefore] = [servers.at(number, 0), servers.at(number, 1)];
+    const stateBefore = servers.at(number, 0);
+    const diskBefore = servers.at(number, 1);
     const stateAfter = state === before.state ? stateBefore : this.states.intern(state);
     const diskAfter = disk === before.disk ? diskBefore : this.disks.intern(disk);
     const isSame = stateAfter === stateBefore && diskAfter === diskBefore;

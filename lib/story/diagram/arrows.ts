@@ -105,10 +105,8 @@ export function labelsOf(arrows: readonly Arrow[], layout: Layout, marks: readon
     const group =
       leaving.length > 1 ? leaving : alike.filter((each) => endOf(each) === endOf(first));
     for (const arrow of group) left.delete(arrow);
-    const [top, bottom] = [
-      Math.min(...group.map(({ curve }) => curve.from.y)) - 20,
-      Math.max(...group.map(({ curve }) => curve.to.y)) + 20,
-    ];
+    const top = Math.min(...group.map(({ curve }) => curve.from.y)) - 20;
+    const bottom = Math.max(...group.map(({ curve }) => curve.to.y)) + 20;
     const taken = [...marks, ...tips, ...labels].filter(({ y }) => y > top && y < bottom);
     const others = lines.filter(
       ({ arrow }) =>

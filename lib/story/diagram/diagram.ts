@@ -88,7 +88,8 @@ function drawRows({ header }: Trace, { rows, stepsEnd, left, right, top }: Layou
   return [
     ...gutter(top - 9, 'step', header.log ? 'line' : 'ms'),
     ...rows.map(({ steps, lines, y }) => {
-      const [first, last] = [steps[0], steps.at(-1)];
+      const first = steps[0];
+      const last = steps.at(-1);
       const numbers = first === last ? `${first?.step}` : `${first?.step}–${last?.step}`;
       const firstLine = y + 4 - (lineHeight * (lines.length - 1)) / 2;
       return element(

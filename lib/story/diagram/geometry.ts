@@ -34,7 +34,9 @@ export function toward(from: Point, to: Point, length: number): Point {
 /** The point at a part of the curve, from 0 (its start) to 1 (its end). */
 export function pointOn({ from, control, to }: Curve, part: number): Point {
   const rest = 1 - part;
-  const [a, b, c] = [rest * rest, 2 * rest * part, part * part];
+  const a = rest * rest;
+  const b = 2 * rest * part;
+  const c = part * part;
   return { x: a * from.x + b * control.x + c * to.x, y: a * from.y + b * control.y + c * to.y };
 }
 

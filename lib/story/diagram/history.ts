@@ -11,7 +11,8 @@ import { element, picture, textElement } from './svg.ts';
 const width = 340;
 const margin = 14;
 /** Where the bars may begin, and where they end at the latest; the numbers of the steps are beside them. */
-const [left, right] = [46, 294];
+const left = 46;
+const right = 294;
 const rowHeight = 46;
 
 const barStyle = `
@@ -45,7 +46,9 @@ export function historyPicture({ key, part, context, unexplained, reason }: Part
   return picture(about, [
     ...operations.flatMap((each, row) => {
       const look = each === unexplained ? 'wrong' : context.includes(each) ? 'context' : '';
-      const [from, to, y] = [xOf(beginOf(each)), xOf(endOf(each)), 24 + row * rowHeight];
+      const from = xOf(beginOf(each));
+      const to = xOf(endOf(each));
+      const y = 24 + row * rowHeight;
       const { client, command, result, invoked, answered } = each;
       const told = answered === undefined ? `${command}, no answer` : sayResult(command, result);
       const number = { class: 'time', y: y + 19 };

@@ -26,7 +26,8 @@ function stretchesOf<T>(layout: Layout, valueAfter: (step: number) => T): Stretc
   const { start, top, bottom, rows } = layout;
   const stretches: Stretch<T>[] = [];
   for (const { after, y } of [{ after: start, y: top }, ...rows]) {
-    const [last, value] = [stretches.at(-1), valueAfter(after)];
+    const last = stretches.at(-1);
+    const value = valueAfter(after);
     if (last && JSON.stringify(last.value) === JSON.stringify(value)) continue;
     if (last) last.bottom = y;
     stretches.push({ value, top: y, bottom });

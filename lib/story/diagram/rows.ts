@@ -31,12 +31,14 @@ export function rowsOf(
   const sentIn = ({ message = 0 }: TraceStep) => arrivals.get(message);
   const isSilent = (record: TraceStep) => {
     const { step, node = '' } = record;
-    const [before, after] = [states[step - 1]?.[node], states[step]?.[node]];
+    const before = states[step - 1]?.[node];
+    const after = states[step]?.[node];
     return !senders.has(step) && before && after && phrasesIn(record, before, after).length === 0;
   };
   const joins = (row: readonly TraceStep[], next: TraceStep) =>
     row.every((step) => {
-      const [one, other] = [sentIn(step), sentIn(next)];
+      const one = sentIn(step);
+      const other = sentIn(next);
       if (!one || !other || step.act.type !== next.act.type) return false;
       if (crashesWithin(step) || crashesWithin(next) || one.isCopy || other.isCopy) return false;
       return isBroadcast(one, other) || (areAlike(one, other) && isSilent(step));
@@ -74,9 +76,11 @@ function sayRow(trace: Trace, steps: readonly TraceStep[]): string {
   const latest = new Map(steps.map((step) => [step.node, step]));
   for (const happened of latest.values()) {
     const { step, act, node = '' } = happened;
-    const [before, world] = [worlds[step - 1], worlds[step]];
+    const before = worlds[step - 1];
+    const world = worlds[step];
     if (!before || !world) continue;
-    const [was, is] = [before.states[node], world.states[node]];
+    const was = before.states[node];
+    const is = world.states[node];
     const { what } = tell({ happened, before, world });
     if (act.type === 'drop') return steps.length > 1 ? 'These messages are lost.' : what;
     if (act.type !== 'deliver') sentences.push(what);

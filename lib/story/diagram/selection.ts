@@ -65,7 +65,8 @@ function judgeOf(trace: Trace): (step: TraceStep) => boolean {
     if (isCommented(record) || crashesWithin(record)) return true;
     if (act.type === 'drop') return points.has(step);
     if (act.type !== 'deliver' && act.type !== 'timeout') return true;
-    const [before, after] = [states[step - 1]?.[node], states[step]?.[node]];
+    const before = states[step - 1]?.[node];
+    const after = states[step]?.[node];
     if (!before || !after) return false;
     const answers = effects.some(({ type }) => type === 'answer');
     if (answers || record.others || changesOf(before, after, event).length > 0) return true;

@@ -97,7 +97,8 @@ function lostIn({ act, effects = [] }: Happened, before: World, after: World): M
 export function momentsIn(steps: readonly Happened[], worlds: readonly World[]): Moment[] {
   const moments: Moment[] = [];
   for (const [place, world] of worlds.entries()) {
-    const [last, happened] = [moments.at(-1), steps[place - 1]];
+    const last = moments.at(-1);
+    const happened = steps[place - 1];
     moments.push(last && happened ? nextMoment(last, happened, world) : firstMoment(world));
   }
   return moments;

@@ -52,7 +52,8 @@ function appliedBetween(was: NodeState | undefined, is: NodeState): Applied[] {
   const log = logOf(is);
   const first = Math.max(known, log.lastIncludedIndex) + 1;
   const entries = log.entriesFrom(first, lastApplied - first + 1);
-  const [start, end] = [storeOf(was), storeOf(is)];
+  const start = storeOf(was);
+  const end = storeOf(is);
   const after = (some: readonly Entry[]) =>
     some.map(({ command }) => command).reduce(applyCommand, start);
   const isExplained = sameContent(after(entries), end);

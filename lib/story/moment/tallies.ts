@@ -146,7 +146,8 @@ function tallyOfLeader({ world, before }: Moment, since: World, is: NodeState): 
 
 /** What a leader has counted in the step in which it has finished its work, and stepped down. */
 function lastCountOf({ before, happened }: Moment, is: NodeState): Tally | undefined {
-  const [was, event] = [before.states[is.id], happened?.event];
+  const was = before.states[is.id];
+  const event = happened?.event;
   if (was?.role !== 'leader' || was.currentTerm !== is.currentTerm || !event || !isMessage(event))
     return undefined;
   const { commitIndex = 0 } = is;

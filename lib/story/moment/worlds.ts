@@ -8,8 +8,11 @@ import { disksOf, downOf, inFlightOf, onceForEach, statesOf } from '../../trace/
 
 export const worldsOf = onceForEach((trace): readonly World[] => {
   const { nodes } = trace.header;
-  const [down, inFlight, disks] = [downOf(trace), inFlightOf(trace), disksOf(trace)];
-  const [cuts, timers] = [cutLinksOf(trace), electionTimersOf(trace)];
+  const down = downOf(trace);
+  const inFlight = inFlightOf(trace);
+  const disks = disksOf(trace);
+  const cuts = cutLinksOf(trace);
+  const timers = electionTimersOf(trace);
   return statesOf(trace).map((states, step) => ({
     nodes,
     time: trace.steps[step - 1]?.time ?? 0,

@@ -39,13 +39,15 @@ function roleChanges(
 
 function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
   const phrases: VerbPhrase[] = [];
-  const [old, log] = [logOf(before), logOf(after)];
+  const old = logOf(before);
+  const log = logOf(after);
   const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
   const term = after.currentTerm;
   if (from <= old.lastIndex) phrases.push(['delete', sayEntries(from, old.lastIndex, old, term)]);
   const appended = from <= log.lastIndex && sayEntries(from, log.lastIndex, log, term);
   if (appended) phrases.push(['append', appended]);
-  const [first, last] = [(before.commitIndex ?? 0) + 1, after.commitIndex ?? 0];
+  const first = (before.commitIndex ?? 0) + 1;
+  const last = after.commitIndex ?? 0;
   if (first > last) return phrases;
   const committed = sayEntries(first, last, logWith(last, before, after), term);
   // Two entries may go by the same words.
@@ -76,7 +78,8 @@ function valueChanges(before: NodeState, after: NodeState): VerbPhrase[] {
 
 /** The log in which to look up a committed entry. A snapshot may have replaced it in the same step. */
 export function logWith(index: number, before: NodeState, after: NodeState): Log {
-  const [old, log] = [logOf(before), logOf(after)];
+  const old = logOf(before);
+  const log = logOf(after);
   const { lastIncludedIndex, lastIncludedTerm } = log;
   const isReplaced = index <= lastIncludedIndex;
   return isReplaced && old.termAt(lastIncludedIndex) === lastIncludedTerm ? old : log;

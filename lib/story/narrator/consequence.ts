@@ -45,7 +45,8 @@ function sayStopped(world: World): string {
   const most = Math.max(
     ...running.map(({ id }) => voters.filter((each) => reachOf(world, id).has(each)).length),
   );
-  const [some, all] = [numerals[most], numerals[voters.length]?.toLowerCase()];
+  const some = numerals[most];
+  const all = numerals[voters.length]?.toLowerCase();
   const isAgreed = groups.every((group) => group.toSorted().join() === voters.toSorted().join());
   const fact =
     running.length === 0
@@ -161,16 +162,19 @@ export function sayTooFew(was: NodeState, is: NodeState): string {
   const index = oldestPending(is);
   if (is.role !== 'leader' || was.role !== 'leader' || index === undefined) return '';
   if (changesOf(was, is).length > 0) return '';
-  const [known, groups] = [copiesKnownTo(is, index), groupsOf(is)];
+  const known = copiesKnownTo(is, index);
+  const groups = groupsOf(is);
   if (known.size <= copiesKnownTo(was, index).size || isMajority(groups, known)) return '';
   const needs = groups.length > 1 ? 'It needs a majority of each group' : 'That is no majority yet';
   return `${is.id} knows that ${sayEntries(index, index, logOf(is))} is on ${sayCount(is, known)} ${membersOf(is)}. ${needs}.`;
 }
 
 function sayReplaced({ was, is, isTold }: Change, { states }: World): string {
-  const [old, log] = [logOf(was), logOf(is)];
+  const old = logOf(was);
+  const log = logOf(is);
   const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
-  const [lost, kept] = [old.entryAt(from), log.entryAt(from)];
+  const lost = old.entryAt(from);
+  const kept = log.entryAt(from);
   if (!lost || !kept || lost.term === kept.term) return '';
   const wasCommitted = Object.values(states).some(
     (state) => (state.commitIndex ?? 0) >= from && logOf(state).termAt(from) === lost.term,

@@ -42,14 +42,16 @@ export function eventBetween(last: Moment, moment: Moment): Event | undefined {
   }
   if (['partition', 'cut', 'heal'].includes(act.type))
     return { kind: 'network', title: sayAct({ act }) };
-  const [was, is] = [before.states[node], world.states[node]];
+  const was = before.states[node];
+  const is = world.states[node];
   if (!was || !is) return undefined;
   const { role, currentTerm } = is;
   if (role === 'leader' && (was.role !== role || was.currentTerm !== currentTerm)) {
     const title = currentTerm === undefined ? 'becomes leader' : `leads term ${currentTerm}`;
     return { kind: 'election', title: `${node} ${title}` };
   }
-  const [old, log] = [logOf(was), logOf(is)];
+  const old = logOf(was);
+  const log = logOf(is);
   const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
   if (from <= old.lastIndex)
     return { kind: 'deletion', title: `${node} deletes ${sayEntries(from, old.lastIndex, old)}` };
@@ -59,7 +61,8 @@ export function eventBetween(last: Moment, moment: Moment): Event | undefined {
 
 /** `A commits x=1 and x=2`. Nobody waits for a no-op, so it does not count. */
 function sayCommit(was: NodeState, is: NodeState): string | undefined {
-  const [first, last] = [(was.commitIndex ?? 0) + 1, is.commitIndex ?? 0];
+  const first = (was.commitIndex ?? 0) + 1;
+  const last = is.commitIndex ?? 0;
   if (first > last) return undefined;
   const log = logWith(last, was, is);
   const entries = log.entriesFrom(first, last - first + 1);
@@ -111,6 +114,7 @@ function sayBoth(first: Turn, since: World, { kind, title, moment }: Turn): stri
   const isNext = moment.step === first.moment.step + 1;
   if (act?.type === 'restart' && !act.disk && isNext) return `${node} crashes and restarts`;
   if (kind === 'network' && act?.type !== 'cut' && isNext) return title;
-  const [was, is] = [since.states[node], moment.world.states[node]];
+  const was = since.states[node];
+  const is = moment.world.states[node];
   return kind === 'commit' && was && is ? sayCommit(was, is) : undefined;
 }

@@ -26,8 +26,10 @@ export function gistOf(message: Message): string {
     if (entries.length > 1) return `${entries.length} entries`;
     return entries[0] ? shortCommand(entries[0].command) : 'heartbeat';
   }
-  const [value, accepted] = [fieldOf(message, 'value'), fieldOf(message, 'accepted')];
-  const [isFirst, isLast] = [!fieldOf(message, 'offset'), fieldOf(message, 'done') !== false];
+  const value = fieldOf(message, 'value');
+  const accepted = fieldOf(message, 'accepted');
+  const isFirst = !fieldOf(message, 'offset');
+  const isLast = fieldOf(message, 'done') !== false;
   const upTo = fieldOf(message, 'lastIncludedIndex');
   const part = isFirst ? (isLast ? '' : 'start of ') : isLast ? 'end of ' : 'more of ';
   const words: Readonly<Record<string, string>> = {

@@ -26,7 +26,8 @@ export function tell({
   const what = sayAct({ act, node }).replace(/\.?$/, '.');
   // What a log shows is a sentence already, and the rest of the world is known only in part.
   if (act.type === 'observed') return { what, outcome: '' };
-  const [was, is] = [before.states[node], world.states[node]];
+  const was = before.states[node];
+  const is = world.states[node];
   const tooFew = act.type === 'deliver' && was && is && sayTooFew(was, is);
   const outcome = [
     tooFew || sayOutcome(happened, was, is),

@@ -102,7 +102,8 @@ function sayState(world: World, hasLogs: boolean): string {
 const mostSentences = 3;
 
 function phrasesBetween(first: Moment, last: Moment, id: NodeId): VerbPhrase[] {
-  const [was, is] = [first.world.states[id], last.world.states[id]];
+  const was = first.world.states[id];
+  const is = last.world.states[id];
   const wasDown = first.world.down.has(id);
   if (last.world.down.has(id)) return wasDown ? [] : [['go', 'down']];
   if (last.diskFaults[id]?.type === 'lost' && first.diskFaults[id]?.type !== 'lost')
@@ -117,7 +118,8 @@ function phrasesBetween(first: Moment, last: Moment, id: NodeId): VerbPhrase[] {
 
 /** `B and C move to term 5 and vote for E. E becomes leader in term 5.` Empty if nothing has changed from the first moment to the last. */
 export function sayChangesIn(moments: readonly Moment[]): string {
-  const [first, last] = [moments[0], moments.at(-1)];
+  const first = moments[0];
+  const last = moments.at(-1);
   if (!first || !last) return '';
   const { world } = last;
   /** The step from which on something is as it is at the end. */

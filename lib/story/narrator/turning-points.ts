@@ -147,7 +147,8 @@ function sayWhy({ kind, moment }: Turn): string {
   if (kind === 'violation' && contradiction) return contradiction.says;
   if (!happened) return '';
   const { node = '' } = happened;
-  const [was, is] = [before.states[node], world.states[node]];
+  const was = before.states[node];
+  const is = world.states[node];
   const why = sayConsequence(before, world);
   if (crashesIn(happened)) {
     const led = was?.role === 'leader' && `${node} was the leader.`;

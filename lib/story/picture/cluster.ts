@@ -70,7 +70,8 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
   const grouping = placesOf(scene);
   const { zones, isSplit } = grouping;
   const { above, below, beside, spacing } = marginsOf(scene, grouping);
-  const [left, top] = [leftOf(room), topOf(room)];
+  const left = leftOf(room);
+  const top = topOf(room);
   const middle = boxFrom(
     left + beside,
     top + above,

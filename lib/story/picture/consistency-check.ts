@@ -8,7 +8,8 @@ import { logOf } from '../../node/log.ts';
 import type { Scene } from './scene.ts';
 
 function namedBy(message: Message) {
-  const [index, term] = [fieldOf(message, 'prevLogIndex'), fieldOf(message, 'prevLogTerm')];
+  const index = fieldOf(message, 'prevLogIndex');
+  const term = fieldOf(message, 'prevLogTerm');
   return typeof index === 'number' && typeof term === 'number' && index > 0
     ? { index, term }
     : undefined;

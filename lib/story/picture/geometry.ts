@@ -31,8 +31,10 @@ export const topOf = ({ y, height }: Box): number => y - height / 2;
 export const bottomOf = ({ y, height }: Box): number => y + height / 2;
 
 export function around(boxes: readonly Box[], margin = 0): Box {
-  const [left, top] = [Math.min(...boxes.map(leftOf)), Math.min(...boxes.map(topOf))];
-  const [right, bottom] = [Math.max(...boxes.map(rightOf)), Math.max(...boxes.map(bottomOf))];
+  const left = Math.min(...boxes.map(leftOf));
+  const top = Math.min(...boxes.map(topOf));
+  const right = Math.max(...boxes.map(rightOf));
+  const bottom = Math.max(...boxes.map(bottomOf));
   return boxFrom(left - margin, top - margin, right - left + 2 * margin, bottom - top + 2 * margin);
 }
 
@@ -45,7 +47,8 @@ export const contains = (box: Box, { x, y }: Point): boolean =>
 
 /** The point at a share of the way from one point to another, and some pixels to the right of it. */
 export function along(from: Point, to: Point, way: number, asidePx = 0): Point {
-  const [x, y] = [to.x - from.x, to.y - from.y];
+  const x = to.x - from.x;
+  const y = to.y - from.y;
   // Each frame of the playground asks for thousands of points on a line.
   if (asidePx === 0) return { x: from.x + x * way, y: from.y + y * way };
   const length = Math.hypot(x, y) || 1;

@@ -217,7 +217,8 @@ export function drawGrouping(grouping: Grouping, areas: readonly Box[]) {
 /** It goes around the node's crown and its words, too. */
 export function drawCrackAround({ x, y }: Point): Shapes {
   const bends = Array.from({ length: 33 }, (_, bend) => {
-    const [angle, outPx] = [(bend * Math.PI) / 16, bend % 2 ? 3 : -3];
+    const angle = (bend * Math.PI) / 16;
+    const outPx = bend % 2 ? 3 : -3;
     return { x: x + (48 + outPx) * Math.cos(angle), y: y + (56 + outPx) * Math.sin(angle) };
   });
   return [path(through(...bends), { class: 'crack', ...stroke(color('bad'), 2.5) })];
@@ -227,10 +228,8 @@ export function cracksBetween(areas: readonly Box[], labelsPx = 0): [from: Point
   const all = around(areas);
   return areas.slice(1).map((area, place) => {
     const last = areas[place] ?? area;
-    const [x, y] = [
-      (rightOf(last) + leftOf(area)) / 2,
-      (bottomOf(last) + topOf(area) + labelsPx) / 2,
-    ];
+    const x = (rightOf(last) + leftOf(area)) / 2;
+    const y = (bottomOf(last) + topOf(area) + labelsPx) / 2;
     return last.y === area.y
       ? [
           { x, y: topOf(all) },

@@ -29,7 +29,8 @@ function ring(count: number): Pattern {
   const turn = count % 2 === 0 ? -0.5 : 0;
   const angles = Array.from({ length: count }, (_, each) => (2 * Math.PI * (each + turn)) / count);
   const scaled = (values: readonly number[]) => {
-    const [low, high] = [Math.min(...values), Math.max(...values)];
+    const low = Math.min(...values);
+    const high = Math.max(...values);
     return values.map((each) =>
       high - low < 0.01 ? 0.5 : Math.round((1000 * (each - low)) / (high - low)) / 1000,
     );
@@ -55,7 +56,8 @@ function heightOf(pattern: Pattern, width: number, cell: Size): number {
   const across = width - cell.width;
   const needs = pattern.flatMap((one, place) =>
     pattern.slice(place + 1).map((other) => {
-      const [x, y] = [Math.abs(one.x - other.x) * across, Math.abs(one.y - other.y)];
+      const x = Math.abs(one.x - other.x) * across;
+      const y = Math.abs(one.y - other.y);
       const forMessage =
         pattern.length > 5 || y === 0 ? 0 : Math.sqrt(Math.max(0, messagePx ** 2 - x ** 2)) / y;
       return Math.max(forMessage, x >= cell.width ? 0 : cell.height / y);
@@ -128,10 +130,8 @@ export function layoutOf(zones: Zones, room: Box, spacing: Spacing): Layout {
   const height = Math.min(room.height, least + mostStretchPx);
   const spare = room.width - sum(plans.map(({ width }) => width));
   const between = Math.min(spare / Math.max(1, plans.length - 1), 3 * gap.width);
-  let [left, top] = [
-    leftOf(room) + (spare - between * (plans.length - 1)) / 2,
-    room.y - height / 2,
-  ];
+  let left = leftOf(room) + (spare - between * (plans.length - 1)) / 2;
+  let top = room.y - height / 2;
   const areas = plans.map((plan) => {
     const area = isBeside
       ? boxFrom(left, top, plan.width, height)

@@ -25,7 +25,8 @@ export interface PlacedColumn extends Column {
 
 /** A node in small. */
 export function drawName({ node, role, currentTerm }: Row, at: Point): Shapes {
-  const [leads, isDown] = [role === 'leader', role === 'down'];
+  const leads = role === 'leader';
+  const isDown = role === 'down';
   const paint = isDown ? color('muted') : termColor(currentTerm);
   const font = {
     size: node.length > 1 ? 10 : 13,
@@ -58,10 +59,8 @@ export function drawRow(row: Row, columns: readonly PlacedColumn[], { topics }: 
     columns
       .filter(({ first, last }) => first > from && last <= to)
       .flatMap((each) => Object.values(placesOf(each)));
-  const [discarded, coming] = [
-    spanOf(0, lastIncludedIndex),
-    spanOf(endOf(row), arriving?.lastIncludedIndex ?? 0),
-  ];
+  const discarded = spanOf(0, lastIncludedIndex);
+  const coming = spanOf(endOf(row), arriving?.lastIncludedIndex ?? 0);
   const cells = columns.map((column) => {
     const { first, last, isGap } = column;
     const { old, now } = placesOf(column);

@@ -27,8 +27,11 @@ import {
   widthOf,
 } from './shapes.ts';
 
-const [namePx, storePx, clashPx] = [34, 68, 32];
-const [headPx, keyPx] = [20, 22];
+const namePx = 34;
+const storePx = 68;
+const clashPx = 32;
+const headPx = 20;
+const keyPx = 22;
 const mostColumns = 14;
 const quiet = { size: 11, fill: color('muted') };
 
@@ -83,7 +86,8 @@ export function drawLogs(
     ...column,
     left: left + namePx + sum(widths.slice(0, place)),
   }));
-  const [top, rowPx] = [room.y - logsHeight(scene, rows) / 2, rowPxOf(scene)];
+  const top = room.y - logsHeight(scene, rows) / 2;
+  const rowPx = rowPxOf(scene);
   const right = left + namePx + sum(widths);
   // The sign stands beside what contradicts: what the nodes have applied, or only their logs.
   const stores = right + (clashingIn(scene).every(({ entry }) => entry) ? 0 : clashPx);
@@ -150,7 +154,8 @@ function drawStore({ node, role, state }: Row, box: Box, scene: Scene): Shapes {
 
 /** Joins the rows that contradict each other. */
 function drawClash(ys: readonly number[], x: number): Shapes {
-  const [first, last] = [ys[0], ys.at(-1)];
+  const first = ys[0];
+  const last = ys.at(-1);
   if (first === undefined || last === undefined) return [];
   const far = x + 20;
   const bracket = through(
@@ -205,7 +210,8 @@ function drawKey(scene: Scene, rows: readonly Row[], room: Box, left: number): S
   const widths = widthsOf(shown);
   const start = Math.max(leftOf(room), Math.min(left + namePx, rightOf(room) - sum(widths)));
   return shown.map(({ says, draw }, place) => {
-    const [x, y] = [start + sum(widths.slice(0, place)), bottomOf(room) - 11];
+    const x = start + sum(widths.slice(0, place));
+    const y = bottomOf(room) - 11;
     return (
       x + (widths[place] ?? 0) <= rightOf(room) + 10 &&
       part(

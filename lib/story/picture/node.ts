@@ -177,7 +177,8 @@ function drawRings(id: NodeId, scene: Scene): Shapes {
   const isTimed =
     scene.topics.timers && due !== undefined && state?.role !== 'leader' && !world.down.has(id);
   const left = clamp(((due ?? 0) - world.time) / electionTimeout.high, 0.04, 0.99);
-  const [reach, angle] = [radius + 4.5, 2 * Math.PI * left];
+  const reach = radius + 4.5;
+  const angle = 2 * Math.PI * left;
   const end = [reach * Math.sin(angle), -reach * Math.cos(angle)].map((each) => each.toFixed(1));
   const acts = happened?.node === id && !scene.wayOf && !world.down.has(id);
   if (isMarked(scene, id))

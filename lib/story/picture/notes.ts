@@ -63,7 +63,8 @@ const diskFault: Finder = ({ id }, { moment: { diskFaults, world } }) => {
 
 /** What a node of Paxos has accepted, or else what it would like to. */
 const accepted: Finder = (state) => {
-  const [entry, wanted] = [fieldOf(state, 'accepted'), fieldOf(state, 'wanted')];
+  const entry = fieldOf(state, 'accepted');
+  const wanted = fieldOf(state, 'wanted');
   if (!isEntry(entry)) return typeof wanted === 'string' && quiet(`wants ${wanted}`);
   return { says: `accepted ${entry.command}`, paint: termColor(entry.term) };
 };

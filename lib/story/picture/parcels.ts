@@ -49,10 +49,12 @@ function labelOf(message: Message, { states }: World, copies: number): string {
 
 /** Why a vote was refused, as far as the states still show it. */
 function reasonOf(reply: Message, { states }: World): string | undefined {
-  const [voter, asker] = [states[reply.from], states[reply.to]];
+  const voter = states[reply.from];
+  const asker = states[reply.to];
   if (!voter || !asker || !isNo(reply) || !/VoteReply$/.test(reply.type)) return undefined;
   if ((voter.currentTerm ?? 0) > (asker.currentTerm ?? 0)) return undefined;
-  const [mine, theirs] = [logOf(voter), logOf(asker)];
+  const mine = logOf(voter);
+  const theirs = logOf(asker);
   const { role, votedFor, hearsLeader } = voter;
   const isBehind = (mine.lastTerm - theirs.lastTerm || mine.lastIndex - theirs.lastIndex) > 0;
   // Several reasons may hold. A node that has a leader doesn't look at the log.

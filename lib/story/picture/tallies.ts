@@ -54,10 +54,8 @@ function countsOf(tally: Tally, isAsking = false): Count[] {
   const isCommitted = (state.commitIndex ?? 0) >= index;
   const isOld = of === 'copies' && !isCommitted && logOf(state).termAt(index) !== state.currentTerm;
   return groups.map((voters, place) => {
-    const [count, needed] = [
-      voters.filter((id) => counted.has(id)).length,
-      (voters.length >> 1) + 1,
-    ];
+    const count = voters.filter((id) => counted.has(id)).length;
+    const needed = (voters.length >> 1) + 1;
     const age = groups.length === 1 ? undefined : place === 0 ? 'old' : 'new';
     const enough = isOld
       ? ', but an old term'

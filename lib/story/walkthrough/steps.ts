@@ -36,7 +36,9 @@ export const anchorsOf = (trace: Trace, from: number, to: number): string =>
 
 /** Gives the fold of the steps after `from`, and up to `to`. The first one that names a rule also says where the paper has it. */
 export function stepFolds(trace: Trace, node: RuleNode, linkTo: Link = ({ name }) => code(name)) {
-  const [states, moments, writes] = [statesOf(trace), momentsOf(trace), hasDisks(trace)];
+  const states = statesOf(trace);
+  const moments = momentsOf(trace);
+  const writes = hasDisks(trace);
   const named = new Set<RuleInfo>();
   const link: Link = (rule) => {
     const paper = named.has(rule) ? '' : ` (${markdown(rule.paper)})`;
@@ -123,7 +125,8 @@ const sayWork = ({ changes, effects }: Work): string =>
 
 /** `votedFor` none → **A** */
 function sayChange({ field, before, after }: Change): string {
-  const [old, now] = [markdown(before ?? ''), markdown(after ?? '')];
+  const old = markdown(before ?? '');
+  const now = markdown(after ?? '');
   if (after === undefined) return `${code(field)} ~~${old}~~`;
   // An earlier step shows a long value.
   const isShown = before !== undefined && old.length <= 60;

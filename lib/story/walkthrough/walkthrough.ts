@@ -87,7 +87,8 @@ export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {
       between(from, step),
     );
   });
-  const [last, end] = [points.at(-1)?.step ?? 0, trace.steps.length];
+  const last = points.at(-1)?.step ?? 0;
+  const end = trace.steps.length;
   const rest = last < end ? blocks([anchorsOf(trace, last, end)], between(last, end)) : [];
   const drawn = [...pictures.values()];
   pictures.set(`${name}.svg`, diagramOf(isLong(trace) ? onlyEndOf(trace) : trace));

@@ -69,7 +69,8 @@ export class ChangedRequests {
 
 function told(proof: Proof, { sent, changed, terms, brought }: Change, index: number): Proof {
   const { field, ms, place } = changed;
-  const [before, after] = [terms.get(index), termIn(sent, index)];
+  const before = terms.get(index);
+  const after = termIn(sent, index);
   const how =
     before === after || before === undefined || after === undefined
       ? `the contents of entry ${index} had changed`

@@ -43,7 +43,8 @@ export class CatchUps {
 
   deliver(reply: Sent, request: Sent | undefined, line: number, ms: number): void {
     if (!request || !is(reply, 'Reply') || !is(request, 'AppendEntries')) return;
-    const [key, prevIndex] = [`${request.from} ${request.to}`, request.says.prev?.index];
+    const key = `${request.from} ${request.to}`;
+    const prevIndex = request.says.prev?.index;
     const search = this.searchOf(request);
     if (prevIndex === undefined || (search && request.line < search.heard.line)) return;
     if (search && reply.says.success) {

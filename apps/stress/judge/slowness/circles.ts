@@ -87,7 +87,8 @@ export class Circles {
       if (reply.says.success !== false) this.forget(reply.to, reply.from);
       return undefined;
     }
-    const [link, place] = [this.linkOf(request), this.placeOf(request)];
+    const link = this.linkOf(request);
+    const place = this.placeOf(request);
     if (!link || place === undefined) return undefined;
     const answer = answerOf(link, request, reply);
     if (answer === 'refusal') link.repair ??= newRepair();

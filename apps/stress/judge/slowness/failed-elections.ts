@@ -87,7 +87,8 @@ export class FailedElections {
     if (is(request, 'AppendEntries') && sent.says.success)
       this.showEntries(sent.from, request.says);
     if (!is(request, 'RequestVote')) return;
-    const [theirs, own] = [request.says.last, this.shown.get(sent.from)?.last];
+    const theirs = request.says.last;
+    const own = this.shown.get(sent.from)?.last;
     if (sent.says.voteGranted) this.open.get(request.says.term)?.votes.set(sent.from, sent.to);
     else if (theirs && own && isAhead(own, theirs)) this.candidacyOf(request)?.ahead.add(sent.from);
   }

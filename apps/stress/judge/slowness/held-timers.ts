@@ -68,7 +68,8 @@ export class HeldTimers {
   }
 
   deliver(sent: Sent, ms: number): void {
-    const [{ to }, led] = [sent, termLedIn(sent)];
+    const { to } = sent;
+    const led = termLedIn(sent);
     const term = this.terms.get(to) ?? -1;
     // A candidate that a reply turns into a follower may start its timer anew.
     const isDeposed = is(sent, 'Reply') && (sent.says.term ?? term) > term;

@@ -49,7 +49,8 @@ export class StuckLeaders {
   private readonly snapshotMs = new Map<NodeId, number>();
 
   send(sent: Sent): void {
-    const [key, term] = [`${sent.from} ${sent.to}`, termLedIn(sent)];
+    const key = `${sent.from} ${sent.to}`;
+    const term = termLedIn(sent);
     if (term !== undefined && term > (this.links.get(key)?.term ?? -Infinity))
       this.links.set(key, {
         term,

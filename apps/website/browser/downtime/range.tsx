@@ -2,7 +2,8 @@
 
 import type { Range } from '../../../../chapters/experiment/downtime.ts';
 
-const [minMs, maxMs] = [10, 400];
+const minMs = 10;
+const maxMs = 400;
 
 interface Props {
   readonly range: Range;

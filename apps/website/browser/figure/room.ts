@@ -9,7 +9,9 @@ export function useRoom(box: RefObject<HTMLElement | null>): void {
     const { current: figure } = box;
     if (!figure) return undefined;
     const parts = [...figure.querySelectorAll(':scope > :is(header, .caption, footer)')];
-    let [widthPx, mostPx, frame] = [0, 0, 0];
+    let widthPx = 0;
+    let mostPx = 0;
+    let frame = 0;
     let isUsed = false;
     // In an embed, this would scroll the page around it.
     const showAll = () =>

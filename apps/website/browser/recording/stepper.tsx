@@ -50,7 +50,8 @@ export function Stepper({ moment, close }: Props) {
     [moment],
   );
   const go = (to: number) => setStep(Math.max(0, Math.min(rows.length - 1, to)));
-  const [row, past] = [rows[step], rows.slice(0, step + 1)];
+  const row = rows[step];
+  const past = rows.slice(0, step + 1);
   if (!row) return null;
   const { kind, message, says } = row;
   const next = rows.findIndex((each, place) => place > step && isProof(each));

@@ -39,7 +39,8 @@ export function useDrag(dropped: (node: NodeId) => void, clicked: (node: NodeId)
     },
     onPointerMove({ clientX, clientY }: PointerEvent) {
       if (!start.current) return;
-      const [x, y] = [clientX - start.current.x, clientY - start.current.y];
+      const x = clientX - start.current.x;
+      const y = clientY - start.current.y;
       wasDragged.current ||= Math.hypot(x, y) >= shortestDrag;
       if (wasDragged.current) setDrag({ node, x, y });
     },

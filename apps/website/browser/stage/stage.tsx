@@ -121,10 +121,8 @@ function Cluster(props: Props & { readonly picture: Picture; readonly zoom: numb
     const transform = translation({ x: dragged.x + drag.x / zoom, y: dragged.y + drag.y / zoom });
     styles.set(`node ${drag.node}`, { transform, transition: 'none' });
   }
-  const [face, parcel] = [
-    faces.find(({ id }) => id === chosen),
-    parcels.find(({ key }) => key === chosen),
-  ];
+  const face = faces.find(({ id }) => id === chosen);
+  const parcel = parcels.find(({ key }) => key === chosen);
   const menu = face
     ? { at: inPage(face.box), offers: [{ title: describe(face.id), moves: movesOn(face.id) }] }
     : parcel && {

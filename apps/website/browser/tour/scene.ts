@@ -53,7 +53,8 @@ export function sceneOf({ shown, since, step }: Visit, moment: Moment): Scene {
   const { terms, verdicts, ...topics } = shown;
   const plain = terms ? (world: World) => world : withoutTerms;
   const world = plain(moment.world);
-  const [contradiction, exchanges] = [alarmOf(moment), withPlanned(step, moment)];
+  const contradiction = alarmOf(moment);
+  const exchanges = withPlanned(step, moment);
   return {
     topics,
     moment: {
