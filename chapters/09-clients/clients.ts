@@ -1,5 +1,5 @@
-// Chapter 9: clients. A command that is sent twice is executed once. A leader can answer reads without the log if it knows that
-// it still leads, either from the replies to a round of messages or from a lease.
+// Chapter 9: clients. Sessions deduplicate commands, so a retry is not executed again. Reads can bypass the log and stay
+// linearizable if the leader knows that it still leads: from a round of heartbeats (ReadIndex), or from a lease.
 
 import { execute, noOp } from '../../lib/node/key-value.ts';
 import type { ClientCommand, CommandResult } from '../../lib/node/contract.ts';
@@ -108,6 +108,8 @@ export const readByLease = rule({
     'an entry of its own term is committed': (me) => knowsCommitted(me),
   },
   then(me, request, act) {
+    // Every quorum has a node that refuses to vote until the lease is over (grant-vote), so no newer leader exists. If clocks
+    // drift further than leaseRounds allows for, this read can be stale.
     const { result } = execute(me.machine, request.command);
     act.answer(request.command, true, me.id, { ...whose(request), result });
   },
@@ -141,6 +143,8 @@ export const readByIndex = rule({
     'an entry of its own term is committed': (me) => knowsCommitted(me),
   },
   then(me, request, act) {
+    // ReadIndex: this leader has committed an entry of its own term, so commitIndex covers all commits of earlier terms. Only a
+    // newer leader could have committed more, and the new round is there to rule that out.
     startRound(me, act);
     const { command } = request;
     const read = { command, ...whose(request), readIndex: me.commitIndex, round: me.round };
@@ -229,9 +233,9 @@ export const applyCommitted = refine(chapter4.applyCommitted, {
       const entry = me.log.entryAt(me.lastApplied) ?? noEntry;
       const result = executeOnce(me, entry);
       act.apply(me.lastApplied, entry.command);
-      const waiting =
+      const clientWaits =
         me.role === 'leader' && entry.term === me.currentTerm && entry.command !== noOp;
-      if (waiting && result) act.answer(entry.command, true, me.id, result);
+      if (clientWaits && result) act.answer(entry.command, true, me.id, result);
     } while (me.lastApplied < me.commitIndex);
   },
 });
@@ -253,6 +257,8 @@ export const answerReads = rule({
     'a majority has replied since the oldest read arrived': (me) => mayAnswer(me),
   },
   then(me, event, act) {
+    // A quorum was still in this term after the read arrived, so no newer leader existed when it arrived. The state machine
+    // has reached readIndex, so the result reflects every write that finished before the read began: it is linearizable.
     do {
       const [read, ...others] = me.waitingReads;
       me.waitingReads = others;

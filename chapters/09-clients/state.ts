@@ -9,13 +9,13 @@ import type { Hint } from '../05-conflict-backoff/conflict-backoff.ts';
 import type { PreVoteState } from '../07-prevote/prevote.ts';
 import type { Persistence } from '../08-persistence/persistence.ts';
 
-/** The latest command of a client, and its result. */
+/** The sequence number of a client's latest command, and its result. One is enough: a client sends one command at a time. */
 export interface Session {
   readonly sequence: number;
   readonly result: string | null;
 }
 
-/** A read that waits until a majority has replied to a round of messages that started after it arrived. */
+/** A ReadIndex read, which waits until a quorum has replied to a round of messages that started after it arrived. */
 export interface WaitingRead extends ClientCommand {
   /** The read must see everything up to this index: the commitIndex when it arrived. */
   readonly readIndex: number;
@@ -68,7 +68,7 @@ export function sendEntries(
   });
 }
 
-/** Starts a new round: a message to every peer. The replies show that this node still leads. */
+/** Starts a new round: a message to every peer. Replies from a quorum show that no newer leader existed when it started. */
 export function startRound(me: ClientsState, act: ActionsOf<Clients, 'AppendEntries'>) {
   me.round += 1;
   for (const peer of me.peers) sendEntries(me, peer, act);
@@ -76,8 +76,8 @@ export function startRound(me: ClientsState, act: ActionsOf<Clients, 'AppendEntr
 }
 
 /**
- * The reply to an AppendEntries, with the number of its round. The round of an earlier term counts for nothing, because the
- * leader of that term may have been elected again, and has started again with round 1.
+ * The reply to an AppendEntries, with the number of its round. A stale RPC gets round 0: its sender may have been elected again
+ * and restarted at round 1, and would take the old number as confirmation of a new round.
  */
 export const replyTo = (
   me: ClientsState,
@@ -97,10 +97,10 @@ export function confirmedRound(me: ClientsState): number {
   return latestFirst[majority(me) - 1] ?? 0;
 }
 
-/** What a faulty node applies if it doesn't have the entry. */
+/** A placeholder for a committed entry that is missing from the log. A correct node never needs it. */
 export const noEntry: Entry = { term: 0, command: '' };
 
-/** The client and the number of a command, for its entry in the log and for the answer. */
+/** The client and the sequence number of a command, for its entry in the log and for the answer. */
 export const whose = ({ client, sequence }: ClientCommand): Pick<Entry, 'client' | 'sequence'> => ({
   ...(client !== undefined && { client }),
   ...(sequence !== undefined && { sequence }),

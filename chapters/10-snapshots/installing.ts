@@ -1,4 +1,4 @@
-// How a follower receives a snapshot chunk by chunk, and continues from it.
+// How a follower receives a snapshot chunk by chunk, and installs it.
 
 import { rulesFor } from '../../lib/rules/rule.ts';
 import { replyTo } from '../09-clients/state.ts';
@@ -122,6 +122,8 @@ export const installSnapshot = rule({
   says: 'Write the snapshot and the rest of the log to disk in one step, and continue from there.',
   on: 'InstallSnapshot',
   then(me, install, act) {
+    // The earlier rules ensure that the snapshot is complete and ends after commitIndex, so the state machine only moves forward.
+    // If the log goes on after the snapshot, it has the snapshot's last entry, so by Log Matching both have the same history.
     const { lastIncludedIndex, lastIncludedTerm } = install;
     if (!me.receiving) return;
     me.snapshot = snapshotOf(me.receiving);
@@ -131,6 +133,7 @@ export const installSnapshot = rule({
     me.lastApplied = lastIncludedIndex;
     me.receiving = null;
     me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
+    // One atomic write, before the reply: the leader will count this follower as storing everything that the snapshot covers.
     const log = { upTo: me.log.lastIndex, lastIncludedIndex, lastIncludedTerm };
     act.persist({ snapshot: me.snapshot, log });
     act.reply(installed(me, install));
@@ -147,6 +150,8 @@ export const skipDiscarded = rule({
       append.prevLogIndex < me.log.lastIncludedIndex,
   },
   then(me, append, act) {
+    // The consistency check is impossible here, but also unnecessary: compacted entries are committed, so the current leader
+    // has the same ones (Leader Completeness).
     act.reply({ ...replyTo(me, append, true), lastIndex: me.log.lastIncludedIndex });
   },
   last: true,

@@ -1,4 +1,4 @@
-// How a leader sends a snapshot to a follower that needs entries it has discarded.
+// How a leader sends a snapshot to a follower that needs compacted entries.
 
 import { rulesFor } from '../../lib/rules/rule.ts';
 import * as chapter9 from '../09-clients/clients.ts';
@@ -117,7 +117,7 @@ export const postponeCompaction = rule({
     'the log is not too long yet': (me) => me.lastApplied - me.log.lastIncludedIndex < mostKept(me),
   },
   then() {
-    // The step ends here, before compact-log.
+    // The step ends here, before compact-log. Compacting now could leave the follower in need of yet another snapshot.
   },
   last: true,
 });

@@ -1,5 +1,7 @@
-// Chapter 10: snapshots. Each node replaces entries that it has applied by a snapshot of its state machine. A follower that needs
-// such entries gets the snapshot instead.
+// Chapter 10: snapshots. Each node compacts its log: it replaces the entries that it has applied with a snapshot of its state
+// machine. A follower that needs compacted entries gets the leader's snapshot instead (InstallSnapshot).
+//
+// Invariant: a snapshot covers only committed entries, so compaction never discards an entry that might still be truncated.
 
 import { nodeFromRules } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';

@@ -22,7 +22,7 @@ export interface Received {
   readonly configuration?: Configuration;
 }
 
-/** Where a chunk begins, and in which snapshot. */
+/** The offset of a chunk, and the snapshot that it belongs to. */
 export interface Position {
   readonly lastIncludedIndex: number;
   readonly offset: number;
@@ -35,7 +35,7 @@ export interface SnapshotsState extends ClientsState {
   receiving: Received | null;
   /** On a leader: the snapshot that each follower is receiving. */
   sending: Readonly<Record<NodeId, Snapshot>>;
-  /** On a leader: the chunk that each follower has last asked for. Without this field, a heartbeat brings the first chunk. */
+  /** On a leader: the chunk that each follower has last asked for. A heartbeat retransmits that chunk, or else the first. */
   nextChunk?: Readonly<Record<NodeId, Position>>;
 }
 
@@ -85,10 +85,10 @@ export interface Limits {
 
 const small: Limits = { entries: entriesPerMessage, pieces: piecesPerChunk };
 
-/** A large snapshot is asked for once for each chunk, and taking it apart takes time. */
+/** Caches the pieces of each snapshot, so that a large one is not split again for every chunk. */
 const takenApart = new WeakMap<Snapshot, readonly Piece[]>();
 
-// The real database puts in lists that make each piece only when it is sent.
+// The real database fills this cache with lazy lists, which create each piece only when it is sent.
 export { takenApart };
 
 /** The content of a snapshot in pieces. */
@@ -101,7 +101,7 @@ export function piecesOf(snapshot: Snapshot): readonly Piece[] {
   return pieces;
 }
 
-/** Puts the pieces of a snapshot together. */
+/** Reassembles a snapshot from its pieces. */
 export function snapshotOf({
   lastIncludedIndex,
   lastIncludedTerm,
@@ -124,17 +124,17 @@ export function snapshotOf({
 type Sends = ActionsOf<Snapshots, 'AppendEntries' | 'InstallSnapshot'>;
 
 /**
- * The snapshot that a peer needs, if the leader has discarded the next entry to send. A snapshot that the peer is already
- * receiving is sent to the end, even if there is a newer one.
+ * The snapshot that a peer needs, if the next entry to send is compacted. The leader finishes a snapshot that it has begun to
+ * send, even if there is a newer one. Otherwise, a slow peer might have to start over forever.
  */
 function snapshotFor({ nextIndex, log, snapshot, sending }: SnapshotsState, peer: NodeId) {
   const next = nextIndex[peer] ?? 1;
   if (next > log.lastIncludedIndex) return undefined;
-  const begun = sending[peer];
-  return begun && begun.lastIncludedIndex >= next ? begun : (snapshot ?? undefined);
+  const inProgress = sending[peer];
+  return inProgress && inProgress.lastIncludedIndex >= next ? inProgress : (snapshot ?? undefined);
 }
 
-/** Where the chunk of this snapshot begins that a peer needs next. */
+/** The offset of the next chunk that a peer needs from this snapshot. */
 export function offsetFor({ nextChunk }: SnapshotsState, peer: NodeId, lastIncludedIndex: number) {
   const asked = nextChunk?.[peer];
   return asked?.lastIncludedIndex === lastIncludedIndex ? asked.offset : 0;
@@ -152,12 +152,12 @@ function takesSnapshot(me: Readonly<SnapshotsState>, peer: NodeId): boolean {
   return hasReplied && (snapshotFor(me, peer) !== undefined || me.sending[peer] === undefined);
 }
 
-/** True on a leader if such a peer still lacks applied entries. */
+/** True on a leader if a peer that is catching up from a snapshot still lacks applied entries. */
 export const isAnyCatchingUp = (me: Readonly<SnapshotsState>): boolean =>
   me.role === 'leader' &&
   me.peers.some((peer) => takesSnapshot(me, peer) && (me.matchIndex[peer] ?? 0) < me.lastApplied);
 
-/** How many times as large as its snapshot a leader's log may grow for the sake of a follower, which may have crashed by now. */
+/** Bounds the log, relative to the snapshot's size, while compaction waits for a follower. That follower may have crashed. */
 const expansionFactor = 8;
 
 /** The most applied entries that a leader keeps for a follower. A larger snapshot takes longer to arrive. */
@@ -223,7 +223,7 @@ export const installed = ({ currentTerm }: SnapshotsState, install: Install) =>
     installed: true,
   }) as const;
 
-/** Continues from a snapshot. Everything in it is committed and applied. */
+/** Restores the state machine from a snapshot. Everything in it is committed and applied. */
 export function restore(me: SnapshotsState, snapshot: Snapshot): void {
   me.snapshot = snapshot;
   me.machine = snapshot.machine;

@@ -1,4 +1,7 @@
-// How the cluster changes its configuration, from the request until the new configuration is committed.
+// How the cluster changes its configuration, from the request until the new configuration is committed. New nodes first catch
+// up as learners, which don't vote. Then the leader makes a single-server change, or goes through joint consensus.
+//
+// Invariant: every quorum of a configuration intersects every quorum of the next one, so the two can't decide independently.
 
 import { rulesFor } from '../../lib/rules/rule.ts';
 import { stopLeading } from '../04-replication/state.ts';
@@ -33,11 +36,13 @@ export const beginChange = rule({
     'leadership is not being transferred': (me) => me.transfer === null,
   },
   then(me, { voters }, act) {
+    // Quorums that are two changes apart may be disjoint. Here, the last change is committed, and so is an entry of this term. So
+    // no node can be elected any more with a rival change that an earlier leader left uncommitted (the fix of 2015).
     const joining = newcomers(me, voters).filter((node) => !me.peers.includes(node));
     me.change = roundFor(me, voters);
     me.peers = receivers(me);
     for (const node of joining) {
-      // A node that was a member before may be down now, so what the leader knew about it no longer counts.
+      // A node that was a member before may be down now, so its old matchIndex must not count as having caught up.
       me.nextIndex = { ...me.nextIndex, [node]: me.log.lastIndex + 1 };
       me.matchIndex = { ...me.matchIndex, [node]: 0 };
       sendNext(me, node, act);
@@ -85,6 +90,7 @@ export const changeOne = rule({
     'leadership is not being transferred': (me) => me.transfer === null,
   },
   then(me, event, act) {
+    // The old and the new voters differ by one node, so any majority of the old shares a node with any majority of the new.
     appendConfiguration(me, [me.change?.voters ?? []], act);
     me.change = null;
   },
@@ -100,6 +106,7 @@ export const enterJoint = rule({
     'leadership is not being transferred': (me) => me.transfer === null,
   },
   then(me, event, act) {
+    // Joint consensus: under this configuration, an election or a commit needs majorities of both the old and the new voters.
     appendConfiguration(me, [me.configuration.flat(), me.change?.voters ?? []], act);
     me.change = null;
   },
@@ -119,6 +126,8 @@ export const leaveJoint = rule({
     'leadership is not being transferred': (me) => me.transfer === null,
   },
   then(me, event, act) {
+    // The joint configuration is committed, so every later leader has it (Leader Completeness). The old voters can no longer
+    // decide alone, so it is safe to let the new ones do so.
     appendConfiguration(me, me.configuration.slice(-1), act);
   },
 });
@@ -133,6 +142,7 @@ export const useConfiguration = rule({
       commandOf(latestConfiguration(me).configuration) !== commandOf(me.configuration),
   },
   then(me, event, act) {
+    // If that entry is truncated later, this rule falls back to the configuration before it.
     me.configuration = latestConfiguration(me).configuration;
     me.peers = receivers(me);
     if (me.role !== 'leader') return;

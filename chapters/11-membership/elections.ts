@@ -1,4 +1,7 @@
 // Which nodes may start an election when members change, and which candidates a voter ignores.
+//
+// grantVote here is the final form of the rule that decides a vote. It inherits the conditions of chapters 3 (one vote per term)
+// and 4 (the election restriction), and its action from chapter 8. The candidate need not be a member (thesis §4.1).
 
 import { rulesFor } from '../../lib/rules/rule.ts';
 import * as chapter6 from '../06-partitions/partitions.ts';
@@ -21,7 +24,7 @@ export const disregardCandidate = rule({
     'the leader did not ask for this election': (me, request) => !request.transfer,
   },
   then() {
-    // It does not even reply.
+    // No reply, and no newer term: otherwise, a removed node could depose the leader again and again.
   },
   last: true,
 });

@@ -1,4 +1,7 @@
-// Rules of earlier chapters that count a majority. From now on, they need a majority of each group of voters.
+// The rules of earlier chapters that need a quorum. From now on, that is a majority of the voters in the node's latest
+// configuration, and during joint consensus, a majority of each group. Learners don't count.
+//
+// advanceCommitIndex here is the final form of the rule that decides a commit. Chapter 6 explains why it is safe.
 
 import { execute } from '../../lib/node/key-value.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';

@@ -1,5 +1,5 @@
-// Chapter 11: membership. The log says who the voters are, and a leader can hand over to another node. With this chapter, the
-// list of rules is complete.
+// Chapter 11: membership. Configuration entries in the log say who the voters are, and a leader can transfer leadership. With this
+// chapter, the list of rules is complete.
 
 import { nodeFromRules } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';

@@ -7,8 +7,8 @@ import { leaseRounds } from '../09-clients/clients.ts';
 import type { Snapshots, SnapshotsState } from '../10-snapshots/state.ts';
 
 /**
- * A change that waits until its new nodes have caught up. In each catch-up round, they get everything that was in the log when
- * the round began. If that takes too long, another round follows.
+ * A change that waits until its new nodes, the learners, have caught up. In each catch-up round, they get everything that was in
+ * the log when the round began. If that takes too long, another round follows.
  */
 export interface Change {
   /** The new voters, all of them. */
@@ -22,7 +22,7 @@ export interface Change {
 }
 
 export interface MembershipState extends SnapshotsState {
-  /** The nodes to which this node sends: the other members, and new nodes that are catching up. */
+  /** The nodes to which this node sends: the other members, and learners that are catching up. */
   peers: readonly NodeId[];
   /** Replaces the entries that the log has discarded. The first snapshot contains only the voters. */
   snapshot: Snapshot | null;
@@ -56,7 +56,7 @@ export interface Membership {
 /** The number of heartbeat rounds in the shortest election timeout. */
 export const roundsPerTimeout = 3;
 
-/** True if the nodes include a majority of every group of voters. */
+/** True if the nodes are a quorum: a majority of every group of voters. */
 export const isMajority = (configuration: Configuration, nodes: readonly NodeId[]): boolean =>
   configuration.every(
     (group) => 2 * group.filter((voter) => nodes.includes(voter)).length > group.length,
@@ -74,17 +74,17 @@ export const reachedByMajority = (
     }),
   );
 
-/** The last index that a majority has stored. The leader counts itself only if it is a voter. */
+/** The highest index that a quorum is known to store. The leader counts itself only if it is a voter. */
 export const majorityIndex = (me: Readonly<MembershipState>): number =>
   reachedByMajority(me, (voter) =>
     voter === me.id ? me.log.lastIndex : (me.matchIndex[voter] ?? 0),
   );
 
-/** The latest round of messages that a majority has replied to, or 0. */
+/** The latest round of messages that a quorum has replied to, or 0. */
 export const confirmedRound = (me: Readonly<MembershipState>): number =>
   reachedByMajority(me, (voter) => (voter === me.id ? me.round : (me.roundAnswered[voter] ?? 0)));
 
-/** True while no other node can have been elected, unless the leader itself asked for an election. */
+/** True while no other node can have been elected, unless the leader itself asked for an election. It trusts the clocks. */
 export const holdsLease = (me: Readonly<MembershipState>): boolean =>
   confirmedRound(me) > 0 && me.round - confirmedRound(me) < leaseRounds;
 
@@ -127,11 +127,11 @@ export const commandOf = (configuration: Configuration): string =>
 
 /** The nodes that a change adds or removes. */
 export const difference = ({ configuration, change }: MembershipState): readonly NodeId[] => {
-  const was = configuration.flat();
-  const is = change?.voters ?? configuration.flat();
+  const oldVoters = configuration.flat();
+  const newVoters = change?.voters ?? oldVoters;
   return [
-    ...is.filter((voter) => !was.includes(voter)),
-    ...was.filter((voter) => !is.includes(voter)),
+    ...newVoters.filter((voter) => !oldVoters.includes(voter)),
+    ...oldVoters.filter((voter) => !newVoters.includes(voter)),
   ];
 };
 
@@ -141,7 +141,7 @@ export const receivers = ({ id, configuration, change }: MembershipState): reado
     .filter((node) => node !== id)
     .sort();
 
-/** The nodes that a change adds. */
+/** The nodes that a change adds. They are learners until its entry is in the log. */
 export const newcomers = ({ id, configuration }: MembershipState, voters: readonly NodeId[]) =>
   voters.filter((voter) => voter !== id && !isVoter(configuration, voter));
 
@@ -156,7 +156,10 @@ export const roundFor = ({ log, round }: MembershipState, voters: readonly NodeI
 const isRoundOver = (me: Readonly<MembershipState>, { voters, upTo }: Change) =>
   newcomers(me, voters).every((node) => (me.matchIndex[node] ?? 0) >= upTo);
 
-/** Each sign of a slow round can mislead: reads start rounds of messages, too, and the timer may have been about to run out. */
+/**
+ * Estimates whether a catch-up round took less than an election timeout. It is slow only if both signs say so, because each can
+ * mislead: reads start rounds of messages, too, and the timer may have been about to run out when the round began.
+ */
 const isInTime = ({ round }: MembershipState, { began, timedOut }: Change) =>
   round - began < roundsPerTimeout || !timedOut;
 
@@ -204,7 +207,7 @@ export function becomeCandidate(
   });
 }
 
-/** The snapshot with which a cluster starts. It contains nothing but the voters. */
+/** The snapshot that bootstraps a cluster. It contains nothing but the first configuration. */
 export const foundation = (configuration: Configuration): Snapshot => ({
   lastIncludedIndex: 0,
   lastIncludedTerm: 0,
@@ -213,7 +216,7 @@ export const foundation = (configuration: Configuration): Snapshot => ({
   configuration,
 });
 
-/** How nodes start if only some of them belong to the cluster. */
+/** The initial states of nodes, if only the founders are voters at first. */
 export const foundedBy = (founders: readonly NodeId[], nodes: readonly NodeId[]) =>
   Object.fromEntries(
     nodes.map((node) => {

@@ -1,4 +1,4 @@
-// How a leader hands over leadership to another node.
+// Leadership transfer: the leader stops accepting commands, brings its successor's log up to date, and sends it TimeoutNow.
 
 import { rulesFor } from '../../lib/rules/rule.ts';
 import * as chapter9 from '../09-clients/clients.ts';
@@ -92,6 +92,7 @@ export const sendTimeoutNow = rule({
     if (!me.transfer) return;
     act.send(me.transfer.target, { type: 'TimeoutNow', term: me.currentTerm });
     me.transfer = { ...me.transfer, told: true };
+    // Voters don't wait out the lease for this election, and TimeoutNow may arrive at any time, even after the transfer is aborted.
     me.leaseGivenUp = true;
   },
 });
