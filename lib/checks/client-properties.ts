@@ -198,7 +198,10 @@ export const readsAreFresh = everyStep({
   },
 });
 
-/** Invariant, for leases: after it answers a leader, a node votes in no later term until a timer fires (thesis §6.4.1). */
+/**
+ * Invariant, for leases: after it answers a leader, a node votes in no later term until a timer fires, except in a leadership
+ * transfer (thesis §4.2.3, §6.4.1).
+ */
 export const votersKeepQuiet = everyStep({
   name: 'A node that hears from a leader does not vote',
   paper: 'thesis §4.2.3, §6.4.1',

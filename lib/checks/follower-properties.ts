@@ -9,7 +9,7 @@ import type { Watch } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { isFromLeader, termOf } from './steps.ts';
 
-/** Invariant: a follower's commitIndex never passes the highest that it has heard of (§5.3). Only a leader decides what commits. */
+/** Invariant: a follower never raises its commitIndex beyond the highest that it has heard of (§5.3). Only a leader commits. */
 export const followersOnlyLearn = everyStep({
   name: 'A follower commits only what its leader has committed',
   paper: '§5.3, Fig. 2 AppendEntries 5',
@@ -117,7 +117,7 @@ export const onlyLeadersReplicate = everyStep({
   },
 });
 
-/** Invariant: a log is truncated only at a conflict with a leader's entries (§5.3). This checks the steps that no leader caused. */
+/** Invariant: only a leader's conflicting entry or snapshot truncates a log (§5.3, §7). This checks the steps that no leader caused. */
 export const onlyConflictsDelete = everyStep({
   name: 'Only a conflict deletes entries',
   paper: '§5.3, Fig. 2 AppendEntries 3',

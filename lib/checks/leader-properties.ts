@@ -106,7 +106,7 @@ export const acknowledgmentsMoveOn = everyStep({
 type QuorumTest = (replicas: ReadonlySet<NodeId>) => boolean;
 type StoredBy = (index: number) => ReadonlySet<NodeId>;
 
-/** Tracks which nodes have ever stored each entry, and calls `judge` whenever a leader advances its commitIndex. */
+/** Tracks which nodes have ever stored each entry, and calls `judge` whenever a node advances its commitIndex and still leads. */
 function commitWatch(
   judge: (leader: NodeState, log: Log, storedBy: StoredBy, meets: QuorumTest) => string | undefined,
 ): Watch {

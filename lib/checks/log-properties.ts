@@ -72,7 +72,7 @@ export const leaderCompleteness = agreement<Leadership>({
   says: 'If an entry is committed in a term, the leaders of all later terms have it.',
   shows({ node, state, restarted }, before) {
     const { role, currentTerm: term = 0, commitIndex: index = 0 } = state;
-    // A follower only learns of commits from a leader, so the claims of leaders cover them all.
+    // A follower only learns of commits from a leader. This misses a commit in the step in which a removed leader steps down.
     if (role !== 'leader') return [];
     const log = logOf(state);
     const claims: Leadership[] = [];

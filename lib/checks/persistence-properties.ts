@@ -161,7 +161,7 @@ function* writesIn({
   }
 }
 
-/** Invariant: an entry that a step keeps is durable throughout that step. The node may already have acknowledged it. */
+/** Invariant: a durable entry that a step keeps stays durable throughout that step. The node may have acknowledged it. */
 export const entriesStayOnDisk = everyStep({
   name: 'An entry stays on disk',
   paper: '§5.3, Fig. 2 Persistent state',

@@ -51,7 +51,7 @@ export const exchangesEnd = everyStep({
       answers.set(message, { step, follower, inVain, since });
       if (!isInVain) return undefined;
       const answered = `${node} answers a reply of ${follower.id} with another AppendEntries`;
-      // Steps are deterministic, so a round trip that ends in the state in which it began is a livelock.
+      // Steps are deterministic, so a round trip that ends in the state in which it began can repeat forever: a livelock.
       const isCycle = sameContent(
         [message, before, state, follower],
         [handled, asked, asked, senderBefore],
