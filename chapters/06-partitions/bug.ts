@@ -53,9 +53,10 @@ export const advanceCommitIndex = rule({
       majorityIndex(me) > me.commitIndex && me.log.lastTerm === me.currentTerm,
   },
   then(me) {
-    // Invariant (Leader Completeness): every later leader has this entry and all before it. The quorum that elects it shares
-    // a node with the quorum that stored the entry, and that node enforces the election restriction. This assumes that no
-    // node loses its state in a restart (chapter 8).
+    // Invariant (Leader Completeness): the leader of every later term has this entry and all before it. Quorums intersect,
+    // so one of its voters has the entry. The entry is from this term, so by the election restriction, the winner's log has
+    // it, too, or ends in a later term. By induction, the leader of that term had the entry, and passed it on (§5.4.3). All
+    // this assumes that no node loses its state in a restart (chapter 8).
     me.commitIndex = majorityIndex(me);
   },
 });

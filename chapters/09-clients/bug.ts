@@ -57,9 +57,9 @@ export const applyCommitted = refine(chapter4.applyCommitted, {
       const entry = me.log.entryAt(me.lastApplied) ?? noEntry;
       const result = executeOnce(me, entry);
       act.apply(me.lastApplied, entry.command);
-      const waiting =
+      const clientWaits =
         me.role === 'leader' && entry.term === me.currentTerm && entry.command !== noOp;
-      if (waiting && result) act.answer(entry.command, true, me.id, result);
+      if (clientWaits && result) act.answer(entry.command, true, me.id, result);
     } while (me.lastApplied < me.commitIndex);
   },
 });

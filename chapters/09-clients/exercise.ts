@@ -50,7 +50,8 @@ const { rule, refine } = rulesFor<Clients>();
 //   sendEntries(me, peer: NodeId, act, limit?: number)
 //       Sends a peer the entries from its nextIndex on, with the number of the round.
 //   whose({ command, client?, sequence?, read? }): { client?, sequence? }
-//       The client and the number of a command, for its entry in the log and for the answer.
+//       The client and the sequence number of a command, for its entry in the log and for the
+//       answer.
 //   me.currentTerm: number
 //       The latest term that this node has seen.
 //   me.leaderId: NodeId | null
@@ -107,7 +108,8 @@ export function executeOnce(me: ClientsState, command: ClientCommand): CommandRe
 //   me.log.entryAt(index: number): Entry | undefined
 //       The entry at an index, { term, command }, or undefined if there is none.
 //   whose({ command, client?, sequence?, read? }): { client?, sequence? }
-//       The client and the number of a command, for its entry in the log and for the answer.
+//       The client and the sequence number of a command, for its entry in the log and for the
+//       answer.
 //   command.client: string | undefined
 //       The name of the client, if it has a session.
 //   command.command: string
@@ -129,7 +131,7 @@ export function executeOnce(me: ClientsState, command: ClientCommand): CommandRe
 //   me.sessions: Readonly<Record<string, { sequence, result }>>
 //       The latest command of each client.
 //   noEntry: Entry
-//       What a faulty node applies if it doesn't have the entry.
+//       A placeholder for a committed entry that is missing from the log.
 //   noOp: string
 //       A command that changes nothing.
 // Hints: npm run hint -- 9 apply-committed
@@ -155,7 +157,8 @@ export const applyCommitted = refine(chapter4.applyCommitted, {
 //   act.answer(command: string, applied: boolean, leaderId: NodeId | null, result?)
 //       Tells a client whether its command was applied, or which node to ask.
 //   whose({ command, client?, sequence?, read? }): { client?, sequence? }
-//       The client and the number of a command, for its entry in the log and for the answer.
+//       The client and the sequence number of a command, for its entry in the log and for the
+//       answer.
 //   me.leaderId: NodeId | null
 //       The leader of currentTerm, if this node knows it.
 //   me.sessions: Readonly<Record<string, { sequence, result }>>
@@ -188,7 +191,8 @@ export const answerAgain = rule({
 //   startRound(me, act)
 //       Starts a new round: a message to every peer.
 //   whose({ command, client?, sequence?, read? }): { client?, sequence? }
-//       The client and the number of a command, for its entry in the log and for the answer.
+//       The client and the sequence number of a command, for its entry in the log and for the
+//       answer.
 //   me.commitIndex: number
 //       The index of the last entry that is known to be committed (Fig. 2).
 //   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
@@ -255,7 +259,8 @@ export const noteRound = rule({
 //   execute(store, command: string): { store, result }
 //       Executes a command, and returns the new store and what the client is told.
 //   whose({ command, client?, sequence?, read? }): { client?, sequence? }
-//       The client and the number of a command, for its entry in the log and for the answer.
+//       The client and the sequence number of a command, for its entry in the log and for the
+//       answer.
 //   me.id: NodeId
 //       The name of this node.
 //   me.lastApplied: number
@@ -310,7 +315,8 @@ export const knowsCommitted = (me: Readonly<ClientsState>): boolean => todo('rea
 //   me.log.termAt(index: number): number | undefined
 //       The term of the entry at an index, or undefined if there is none.
 //   whose({ command, client?, sequence?, read? }): { client?, sequence? }
-//       The client and the number of a command, for its entry in the log and for the answer.
+//       The client and the sequence number of a command, for its entry in the log and for the
+//       answer.
 //   leaseRounds: number
 //       A confirmed round gives the leader a lease for this many heartbeat intervals.
 //   me.commitIndex: number

@@ -203,7 +203,7 @@ export const discardLog = rule({
 //   me.log.compactedTo(lastIncludedIndex: number, lastIncludedTerm: number): Log
 //       The log without the entries up to an index.
 //   snapshotOf({ term, lastIncludedIndex, lastIncludedTerm, data, configuration? }): Snapshot
-//       Puts the pieces of a snapshot together.
+//       Reassembles a snapshot from its pieces.
 //   install.lastIncludedIndex: number
 //       The index of the last entry that the snapshot replaces.
 //   install.lastIncludedTerm: number

@@ -26,6 +26,7 @@ export const useConfiguration = rule({
       commandOf(latestConfiguration(me).configuration) !== commandOf(me.configuration),
   },
   then(me, event, act) {
+    // If that entry is truncated later, this rule falls back to the configuration before it.
     me.configuration = latestConfiguration(me).configuration;
     me.peers = receivers(me);
     if (me.role !== 'leader') return;

@@ -85,7 +85,7 @@ const { rule, refine } = rulesFor<Membership>();
 //   me.nextIndex: Record<NodeId, number>
 //       On a leader, for each peer: the index of the next entry to send.
 //   me.peers: readonly NodeId[]
-//       The nodes to which this node sends: the other members, and new nodes that are catching up.
+//       The nodes to which this node sends: the other members, and learners that are catching up.
 //   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 //       What this node is right now, such as a follower or the leader.
 //   me.transfer: { target, told } | null
@@ -156,7 +156,7 @@ export const changeOne = rule({
 //   me.configuration: Configuration
 //       The latest configuration in the log, committed or not, or else the one in the snapshot.
 //   me.peers: readonly NodeId[]
-//       The nodes to which this node sends: the other members, and new nodes that are catching up.
+//       The nodes to which this node sends: the other members, and learners that are catching up.
 //   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 //       What this node is right now, such as a follower or the leader.
 // Hints: npm run hint -- 11 use-configuration

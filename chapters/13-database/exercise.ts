@@ -44,7 +44,8 @@ const large: Limits = { entries: 1000, pieces: 1000 };
 //   sendNext(me, peer: NodeId, act, from?: number, limits?)
 //       Sends a peer what it needs next: entries, or a chunk of a snapshot.
 //   whose({ command, client?, sequence?, read? }): { client?, sequence? }
-//       The client and the number of a command, for its entry in the log and for the answer.
+//       The client and the sequence number of a command, for its entry in the log and for the
+//       answer.
 //   me.currentTerm: number
 //       The latest term that this node has seen.
 //   me.log.lastIndex: number
@@ -54,7 +55,7 @@ const large: Limits = { entries: 1000, pieces: 1000 };
 //   me.nextIndex: Record<NodeId, number>
 //       On a leader, for each peer: the index of the next entry to send.
 //   me.peers: readonly NodeId[]
-//       The nodes to which this node sends: the other members, and new nodes that are catching up.
+//       The nodes to which this node sends: the other members, and learners that are catching up.
 //   request.command: string
 //       What the state machine is to do, such as `x=1`.
 // Hints: npm run hint -- 13 append-command
@@ -104,11 +105,12 @@ export const catchUp = refine(chapter10.catchUp, {
 // of its own term is committed. `then` replaces the earlier action.
 // You can use:
 //   confirmedRound(me): number
-//       The latest round of messages that a majority has replied to, or 0.
+//       The latest round of messages that a quorum has replied to, or 0.
 //   startRound(me, act, limits?)
 //       Begins a new round: a message to every peer.
 //   whose({ command, client?, sequence?, read? }): { client?, sequence? }
-//       The client and the number of a command, for its entry in the log and for the answer.
+//       The client and the sequence number of a command, for its entry in the log and for the
+//       answer.
 //   large: { entries, pieces }
 //       How much the leader sends in one message.
 //   me.commitIndex: number
@@ -135,7 +137,7 @@ export const readByIndex = refine(chapter10.readByIndex, {
 
 // You can use:
 //   confirmedRound(me): number
-//       The latest round of messages that a majority has replied to, or 0.
+//       The latest round of messages that a quorum has replied to, or 0.
 //   startRound(me, act, limits?)
 //       Begins a new round: a message to every peer.
 //   large: { entries, pieces }
