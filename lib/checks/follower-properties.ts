@@ -117,7 +117,10 @@ export const onlyLeadersReplicate = everyStep({
   },
 });
 
-/** Invariant: only a leader's conflicting entry or snapshot truncates a log (§5.3, §7). This checks the steps that no leader caused. */
+/**
+ * Invariant: only a leader's conflicting entry or snapshot truncates a log (§5.3, §7). This checks the steps that no leader caused.
+ * If a leader's message deletes entries that the leader has counted, `matchIndexIsTrue` in leader-properties.ts finds that.
+ */
 export const onlyConflictsDelete = everyStep({
   name: 'Only a conflict deletes entries',
   paper: '§5.3, Fig. 2 AppendEntries 3',
