@@ -77,3 +77,12 @@ async function* textOf(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string>
 
 /** True if a file begins like one that gzip has written. */
 export const isGzipped = (start: Uint8Array): boolean => start[0] === 0x1f && start[1] === 0x8b;
+
+/** What a line of JSON says, or undefined if it is none. */
+export function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

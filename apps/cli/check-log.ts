@@ -5,7 +5,6 @@ import { basename, dirname, resolve } from 'node:path';
 import { withFlatJson } from '../etcd-logs/flat-json.ts';
 import { kindOf } from '../etcd-logs/kinds.ts';
 import type { Source } from '../../lib/lines.ts';
-import { UnusableLog } from '../../lib/lines.ts';
 import { judgeTraces } from '../etcd-logs/merge.ts';
 import { factsIn } from '../etcd-logs/ordinary/facts.ts';
 import type { LessonLine, Topic } from '../etcd-logs/ordinary/summary.ts';
@@ -49,12 +48,8 @@ const lessonLine: LessonLine = (topic) => [
 ];
 
 /** Checks logs of one cluster: traces of etcd's library, or etcd's ordinary logs. */
-export const checkLogs = (given: readonly string[], wantsSteps = false): Promise<Result> =>
-  checkFiles(given.flatMap(filesMatching), wantsSteps).catch((error: unknown) => {
-    throw error instanceof UnusableLog ? new UsageError(error.message) : error;
-  });
-
-async function checkFiles(given: readonly string[], wantsSteps: boolean): Promise<Result> {
+export async function checkLogs(patterns: readonly string[], wantsSteps = false): Promise<Result> {
+  const given = patterns.flatMap(filesMatching);
   const files = [...new Map(given.map((file) => [resolve(file), file])).values()];
   const isShort = new Set(files.map((file) => basename(file))).size === files.length;
   const traces: Source[] = [];

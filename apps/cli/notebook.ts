@@ -15,7 +15,6 @@ import { basename, dirname, join } from 'node:path';
 import type { BuildOptions } from 'esbuild';
 import { context, stop } from 'esbuild';
 import { lessonOnSite } from '../stress/report/lessons.ts';
-import { UnusableLog } from '../../lib/lines.ts';
 import { judgeRecording } from '../stress/judge/groups.ts';
 import type { StressMoment } from '../stress/report/moment.ts';
 import { momentIn } from '../stress/report/moment.ts';
@@ -144,12 +143,7 @@ export const command = subcommand(
     const recording = page === undefined ? what : undefined;
     if (recording === undefined && names !== undefined)
       throw new UsageError('--names is for a recording.');
-    const moment =
-      recording === undefined
-        ? undefined
-        : await momentOf(recording, names).catch((error: unknown) => {
-            throw error instanceof UnusableLog ? new UsageError(error.message) : error;
-          });
+    const moment = recording === undefined ? undefined : await momentOf(recording, names);
     const free = await firstFree(port === undefined ? usualPorts : [port]);
     // esbuild's server would outlive a process that takes a while to delete its folder.
     const quit = () => void stop().finally(() => process.exit());

@@ -19,7 +19,7 @@ import { lacksOnlyEntries } from '../stress/report/elections-only.ts';
 import { namesDraft } from '../stress/report/names-draft.ts';
 import { namesIn } from '../stress/judge/names.ts';
 import { momentPage } from '../stress/report/page.ts';
-import type { LessonOf } from '../stress/report/summary.ts';
+import type { LessonOf } from '../stress/report/lessons.ts';
 import { summaryOf, verdictOf } from '../stress/report/summary.ts';
 import { readJson } from '../../lib/terminal/json-file.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';

@@ -12,7 +12,7 @@ import {
   searchSummary,
   unrepeatedSections,
 } from '../stress/report/search.ts';
-import { saySeconds, plural } from '../stress/report/summary.ts';
+import { saySeconds, plural } from '../stress/report/words.ts';
 import { guardedFolder } from '../stress/virtual/guard.ts';
 import { Pool } from '../stress/virtual/pool.ts';
 import { buildScenario } from '../stress/virtual/scenario.ts';

@@ -2,7 +2,6 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { UnusableLog } from '../../lib/lines.ts';
 import { subcommand, UsageError, wholeNumber } from '../../lib/terminal/flags.ts';
 import { mustBeReplaceable } from '../../lib/terminal/output.ts';
 import { readJson } from '../../lib/terminal/json-file.ts';
@@ -74,13 +73,7 @@ export const command = subcommand(
     '--out <folder>',
     'where the recording and the diagram go (default: a new folder in raft-stress/, or a temporary one for a lab)',
   )
-  .action(async (path: string | undefined, flags: Flags) => {
-    try {
-      await act(path, flags);
-    } catch (error) {
-      throw error instanceof UnusableLog ? new UsageError(error.message) : error;
-    }
-  });
+  .action(act);
 
 async function act(path: string | undefined, flags: Flags): Promise<void> {
   if ((path === undefined) === !flags.exec?.trim())

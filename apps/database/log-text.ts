@@ -2,6 +2,7 @@
 // mostly extends, so only the new entries are converted. The results are those of JSON.stringify and JSON.parse.
 
 import { randomUUID } from 'node:crypto';
+import { jsonIn } from '../../lib/lines.ts';
 import type { NodeEvent, NodeState } from '../../lib/node/contract.ts';
 import { isObject } from '../../lib/terminal/json-file.ts';
 
@@ -78,12 +79,4 @@ function endOfList(text: string, from: number): number | undefined {
     else if (character === ']' && --depth === 0) return place;
   }
   return undefined;
-}
-
-function jsonIn(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
 }

@@ -2,6 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import { jsonIn } from '../../lib/lines.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { isMessage } from '../../lib/node/contract.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
@@ -54,14 +55,10 @@ export const receivedIn = ({ event, sent }: StepRecord): string | undefined =>
   sent && isMessage(event) ? keyOf(event.from, sent) : undefined;
 
 /** Throws UsageError if a record is newer than this program, or belongs to another node. */
-export function readRecords(
-  data: string,
-  known: readonly NodeId[],
-  limit = maxRecordBytes,
-): Records {
+export function readRecords(data: string, known: readonly NodeId[]): Records {
   const clocks = new Map<string, number>();
   const sources = known
-    .map((node) => sourceOf(node, join(data, node, 'record.jsonl'), limit, clocks))
+    .map((node) => sourceOf(node, join(data, node, 'record.jsonl'), clocks))
     .filter(({ starts }) => starts.length > 0);
   const lives = new Map(sources.map(({ node, starts }) => [node, starts.map(({ life }) => life)]));
   const nodes = new Set(lives.keys());
@@ -90,8 +87,8 @@ export function receiverIn(path: string): NodeId | undefined {
 
 const sizeOf = (path: string) => statSync(path, { throwIfNoEntry: false })?.size ?? 0;
 
-function sourceOf(node: NodeId, path: string, limit: number, clocks: Map<string, number>): Source {
-  const size = Math.min(sizeOf(path), limit);
+function sourceOf(node: NodeId, path: string, clocks: Map<string, number>): Source {
+  const size = Math.min(sizeOf(path), maxRecordBytes);
   const starts: StartRecord[] = [];
   for (const line of linesOf(path, size)) {
     const start = line.startsWith('{"life"') ? parse(line) : undefined;
@@ -102,7 +99,7 @@ function sourceOf(node: NodeId, path: string, limit: number, clocks: Map<string,
     }
     starts.push({ ...start, clockMs: clockOf(start, clocks) });
   }
-  return { node, path, size, isFull: size === limit, starts };
+  return { node, path, size, isFull: size === maxRecordBytes, starts };
 }
 
 function* happenings({ node, path, size, isFull, starts }: Source): Generator<Happening, void> {
@@ -147,13 +144,8 @@ function gapBefore({ line, isNew }: StartRecord, isFirst: boolean, written: numb
 }
 
 /** Undefined for a line that a crash has cut off. */
-function parse(line: string): StartRecord | StepRecord | undefined {
-  try {
-    return line.startsWith('{') ? (JSON.parse(line) as StartRecord | StepRecord) : undefined;
-  } catch {
-    return undefined;
-  }
-}
+const parse = (line: string) =>
+  line.startsWith('{') ? (jsonIn(line) as StartRecord | StepRecord | undefined) : undefined;
 
 /** All processes of a computer share a clock until it restarts. */
 function clockOf({ machine, clockMs }: StartRecord, clocks: Map<string, number>): number {

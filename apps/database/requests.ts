@@ -2,6 +2,7 @@
 
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
+import { jsonIn } from '../../lib/lines.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { isObject } from '../../lib/terminal/json-file.ts';
 import type { ClusterFile } from './cluster-file.ts';
@@ -132,12 +133,7 @@ export function orderIn(body: string, { nodes }: ClusterFile): Order {
     ['isFull', [(value) => typeof value === 'boolean', 'true or false']],
   ]);
   const unknown = new Refusal(400, 'Expected JSON with voters, leader, cut, or isFull.');
-  let order: unknown;
-  try {
-    order = JSON.parse(body);
-  } catch {
-    throw unknown;
-  }
+  const order = jsonIn(body);
   if (!isObject(order) || Object.keys(order).length === 0) throw unknown;
   for (const [name, value] of Object.entries(order)) {
     const [isRight, expected] = fields.get(name) ?? [];

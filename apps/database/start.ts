@@ -74,7 +74,7 @@ export async function startNode(node: RaftNode, id: NodeId, settings: Settings):
     send: (message) => peers.send(message),
     answer: (answer) => front.answer(answer),
   });
-  const front = new Front(id, cluster, host, peers, disk, node === limitedDatabase);
+  const front = new Front(id, cluster, host, peers, disk, !isOwn);
   if (lost) front.warnings = () => lost.warnings();
   await listen(createServer(front.listener), addresses.clients);
 }

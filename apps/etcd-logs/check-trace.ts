@@ -16,7 +16,6 @@ import type { LineReader, Observation, Unreadable } from './observation.ts';
 export const allLogChecks: readonly LogCheck[] = [...electionChecks, ...commitChecks, ...logChecks];
 
 export interface Report {
-  readonly lines: number;
   readonly events: number;
   readonly nodes: readonly NodeId[];
   /** The nodes that others mention, but of which the log has no event. */
@@ -72,7 +71,6 @@ export async function judge(
   const inOrder = (some: Iterable<NodeId>) =>
     [...some].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   return {
-    lines: line,
     events,
     nodes: inOrder(latest.keys()),
     missing: inOrder(mentioned).filter((node) => !latest.has(node)),

@@ -1,5 +1,6 @@
 // Reads the log that etcd's Raft library writes for TLA+ validation: one event a line, as JSON.
 
+import { jsonIn } from '../../lib/lines.ts';
 import type { NodeId, NodeState } from '../../lib/node/contract.ts';
 import type { Configuration } from '../../lib/node/log.ts';
 import type { LineReader, LogMessage, Observation } from './observation.ts';
@@ -195,12 +196,7 @@ export function nodeNames(): (id: string) => NodeId {
 /** The JSON in a line, also behind a prefix such as that of zap's console format or journald. */
 function parse(text: string): unknown {
   const start = text.indexOf('{');
-  if (start < 0) return undefined;
-  try {
-    return JSON.parse(text.slice(start));
-  } catch {
-    return undefined;
-  }
+  return start < 0 ? undefined : jsonIn(text.slice(start));
 }
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;

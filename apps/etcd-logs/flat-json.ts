@@ -1,7 +1,7 @@
 // Reads a log that was exported as a JSON array, or as indented JSON, as if it had one record in each line.
 
 import type { Source } from '../../lib/lines.ts';
-import { lineTooLong, maxLineLength } from '../../lib/lines.ts';
+import { jsonIn, lineTooLong, maxLineLength } from '../../lib/lines.ts';
 import { phraseIn } from './ordinary/phrases.ts';
 
 /** A prefix such as `[pod/etcd-0]` also begins with a bracket. */
@@ -80,9 +80,6 @@ class Records {
 }
 
 function unquoted(text: string): string {
-  try {
-    return String(JSON.parse(text)).trimEnd();
-  } catch {
-    return text;
-  }
+  const value = jsonIn(text);
+  return typeof value === 'string' ? value.trimEnd() : text;
 }

@@ -3,7 +3,8 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Body, Place } from './judge/recording.ts';
-import { isBody, isCode, isReport, jsonIn } from './judge/recording.ts';
+import { isBody, isCode, isReport } from './judge/recording.ts';
+import { jsonIn } from '../../lib/lines.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { Program } from './program.ts';
 import type { Recorder } from './recorder.ts';

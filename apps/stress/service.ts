@@ -1,7 +1,7 @@
 // Waits until a cluster without faults serves its clients, and ends the run if it doesn't. Each function throws Over then.
 
 import { performance } from 'node:perf_hooks';
-import { plural } from './report/summary.ts';
+import { plural } from './report/words.ts';
 import type { Lookout } from './lookout.ts';
 import { fairWeather } from './network.ts';
 import type { Stage } from './stage.ts';

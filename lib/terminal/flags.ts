@@ -2,6 +2,7 @@
 
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
 import { closest } from 'fastest-levenshtein';
+import { UnusableLog } from '../lines.ts';
 import { TraceError } from '../trace/trace.ts';
 import { typed } from './typed.ts';
 
@@ -38,7 +39,11 @@ export async function run(command: Command, args: readonly string[]): Promise<vo
     if (error instanceof CommanderError) {
       // Asking for help is no mistake.
       if (error.exitCode !== 0) throw new UsageError(describe(error));
-    } else if (error instanceof TraceError || isSystemError(error)) {
+    } else if (
+      error instanceof TraceError ||
+      error instanceof UnusableLog ||
+      isSystemError(error)
+    ) {
       throw new UsageError(error.message);
     } else throw error;
   }

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../lib/node/contract.ts';
 import type { Asked, Exchanges } from './exchanges.ts';
 import type { LeaderLogs } from './leader-logs.ts';
 import type { AppendEntries, Position, Reply, RequestVote, Sent } from './message.ts';
-import { is, lastIn, termLedIn } from './message.ts';
+import { endOf, is, lastIn, termLedIn } from './message.ts';
 import type { Numbering } from './numbering.ts';
 import type { Exhibit, Proof } from './checks.ts';
 import { checks } from './checks.ts';
@@ -350,7 +350,7 @@ function noteIfLate(log: Log, sent: Sent): void {
   const { held } = log;
   if (!held || (sent.says.term ?? -Infinity) < held.saidIn) return;
   const { late = [] } = held;
-  const mayEndBefore = isHidden(sent.says) || (endOf(sent) ?? Infinity) < held.index;
+  const mayEndBefore = isHidden(sent.says) || endOf(sent) < held.index;
   // One more may be the request that is refused in the proof, and another shows that there are too many.
   if (mayEndBefore && !late.includes(sent) && late.length < maxLate + 2)
     log.held = { ...held, late: [...late, sent] };
@@ -364,10 +364,3 @@ function lateIn({ late = [] }: Held, refused?: Sent): Exhibit[] {
     'this is overtaken by later entries, and must not delete them',
   ]);
 }
-
-const endOf = ({ says }: Sent): number | undefined =>
-  says.kind === 'InstallSnapshot'
-    ? says.index
-    : says.kind === 'AppendEntries' && says.prev
-      ? says.prev.index + says.count
-      : undefined;

@@ -110,6 +110,14 @@ export function lastIn({ prev, count, parts }: AppendEntries): Position | undefi
   return prev && part && { index: prev.index + count, term: part.term };
 }
 
+/** Up to where a follower has the leader's log if it accepts this request. For all we know, an unknown one covers everything. */
+export function endOf(request: Sent | undefined): number {
+  if (request?.says.kind === 'InstallSnapshot') return request.says.index;
+  if (request?.says.kind !== 'AppendEntries') return Infinity;
+  const { prev, count } = request.says;
+  return prev ? prev.index + count : Infinity;
+}
+
 const whole = (value: unknown) =>
   typeof value === 'number' && Number.isSafeInteger(value) ? value : undefined;
 

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { Source } from '../../../lib/lines.ts';
-import { UnusableLog } from '../../../lib/lines.ts';
+import { jsonIn, UnusableLog } from '../../../lib/lines.ts';
 
 export const recordingFormat = 'raft-notebook-stress';
 
@@ -142,15 +142,6 @@ export type Recorded = Happening & { readonly ms: number; readonly group?: strin
 
 export const isBody = (value: unknown): value is Body =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-
-/** What a text of JSON says, or undefined if it is none. */
-export function jsonIn(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isTexts = (value: unknown) => Array.isArray(value) && value.every(isText);

@@ -1,6 +1,7 @@
 // Says how much of what the nodes apply was checked.
 
 import type { Applies } from '../judge/applies.ts';
+import { plural } from './words.ts';
 
 export function sayApplied({
   isShown,
@@ -9,7 +10,5 @@ export function sayApplied({
 }: Pick<Applies, 'isShown' | 'entries' | 'snapshots'>): string {
   if (!isShown)
     return 'not checked, because this run does not show what the nodes apply (State Machine Safety, the order of applying, and snapshots)';
-  const count = (times: number, one: string, many: string) =>
-    `${times.toLocaleString('en-US')} ${times === 1 ? one : many}`;
-  return `${count(entries, 'entry', 'entries')} checked for State Machine Safety and their order, and ${count(snapshots, 'snapshot', 'snapshots')}`;
+  return `${plural(entries, 'entry', 'entries')} checked for State Machine Safety and their order, and ${plural(snapshots, 'snapshot')}`;
 }

@@ -7,6 +7,9 @@ import type { Judge } from '../judge/judge.ts';
 /** The rules that are off unless the messages are understood. */
 export const messageRules = Object.values(checks).filter(({ needs }) => needs.length > 0);
 
+export const rulesCheckedBy = ({ vocabulary }: Judge): Check[] =>
+  messageRules.filter((rule) => vocabulary.lacks(rule).length === 0);
+
 const topics: Readonly<Record<string, readonly Check[]>> = {
   elections: [checks.oneVote, checks.upToDate, checks.majority, checks.electionSafety],
   logs: messageRules.filter(({ needs }) => needs.includes('entries with their place and term')),
@@ -16,8 +19,8 @@ const topics: Readonly<Record<string, readonly Check[]>> = {
  * A sentence about a run without a proof. It begins with `claim`, such as "Nothing is broken", unless no rule for elections or none
  * for logs was checked: then it means little that nothing was found.
  */
-export function sayCoverage({ vocabulary }: Judge, claim: string): string {
-  const on = messageRules.filter((rule) => vocabulary.lacks(rule).length === 0);
+export function sayCoverage(judge: Judge, claim: string): string {
+  const on = rulesCheckedBy(judge);
   const all = `${messageRules.length} rules for messages`;
   if (on.length === messageRules.length) return `${claim}, and all ${all} were checked`;
   if (on.length === 0) return `None of the ${all} could be checked`;

@@ -3,15 +3,15 @@
 import type { Section } from '../../../lib/terminal/section.ts';
 import { checks } from '../judge/checks.ts';
 import type { Judge } from '../judge/judge.ts';
+import { rulesCheckedBy } from './coverage.ts';
 
 /** True for a lab that has sent no entry, and whose votes we can read. A names file would turn on no more rules. */
 export const lacksOnlyEntries = ({ electionsOnly, vocabulary }: Judge): boolean =>
   electionsOnly.isPossible && vocabulary.lacks(checks.oneVote).length === 0;
 
-export function electionsOnlySection({ vocabulary, finding, ending }: Judge): Section {
-  const on = Object.values(checks)
-    .filter((check) => check.needs.length > 0 && vocabulary.lacks(check).length === 0)
-    .map(({ name }) => name);
+export function electionsOnlySection(judge: Judge): Section {
+  const { finding, ending } = judge;
+  const on = rulesCheckedBy(judge).map(({ name }) => name);
   const isClean = !finding && ending?.reason === 'done';
   return {
     heading: `This lab has only elections so far${isClean ? `, and breaks none of the ${on.length} rules that could be checked` : ''}`,

@@ -4,7 +4,8 @@ import type { Line, Section } from '../../../lib/terminal/section.ts';
 import { isCrash } from '../judge/crashes.ts';
 import type { Proof } from '../judge/checks.ts';
 import type { Judge } from '../judge/judge.ts';
-import { messageRules } from './coverage.ts';
+import { messageRules, rulesCheckedBy } from './coverage.ts';
+import { saySeconds } from './words.ts';
 
 /** Some tests start a new group for each join. */
 const maxListed = 6;
@@ -32,11 +33,11 @@ export const headingOf = ({ rule, wrong = rule.wrong, assumes }: Proof, where = 
 const brokenIn = ({ finding }: Judge) => (finding && !isCrash(finding.rule) ? finding : undefined);
 
 function sayGroup(judge: Judge): string {
-  const { messages, vocabulary } = judge;
+  const { messages } = judge;
   const broken = brokenIn(judge);
-  if (broken) return `${broken.rule.wrong}, at ${(broken.ms / 1000).toFixed(3)} s`;
+  if (broken) return `${broken.rule.wrong}, at ${saySeconds(broken.ms)}`;
   if (messages === 0) return 'no message of Raft was seen';
-  const on = messageRules.filter((rule) => vocabulary.lacks(rule).length === 0);
+  const on = rulesCheckedBy(judge);
   return `no broken rule in ${messages.toLocaleString('en-US')} messages; ${on.length} of ${messageRules.length} rules could be checked`;
 }
 

@@ -1,11 +1,15 @@
 // Where the lessons teach each rule that `stress` checks.
 
+import type { Line } from '../../../lib/terminal/section.ts';
 import type { Check, Lesson } from '../judge/checks.ts';
 import { checks } from '../judge/checks.ts';
 import type { Delay } from '../judge/slowness/advice.ts';
 
 /** A rule, a kind of slowness, or what a restart or a snapshot must not lose. */
 export type Topic = Check | Delay | Lesson | 'restart' | 'snapshot';
+
+/** Where our lessons teach a rule. After a restart, the lesson on persistence may matter more. */
+export type LessonOf = (topic: Topic) => string;
 
 /** A chapter, and a heading of its lesson. */
 export type Place = readonly [chapter: string, anchor: string];
@@ -49,7 +53,7 @@ export function placeOf(topic: Topic): Place {
 }
 
 /** `Chapter 4 (replication): log matching` */
-export function sayLesson(topic: Topic): string {
+function sayLesson(topic: Topic): string {
   const [chapter, anchor] = placeOf(topic);
   const [number, ...words] = chapter.split('-');
   return `Chapter ${Number(number)} (${words.join(' ')}): ${anchor.replaceAll('-', ' ')}`;
@@ -60,3 +64,9 @@ export function lessonOnSite(topic: Topic): string {
   const [chapter, anchor] = placeOf(topic);
   return `chapters/${chapter}/index.html#${anchor}`;
 }
+
+export const lessonLine = (topic: Topic, lessonOf: LessonOf): Line => [
+  'lesson',
+  lessonOf(topic),
+  { linkText: sayLesson(topic) },
+];

@@ -6,6 +6,7 @@ import type { Sent } from '../judge/message.ts';
 import { messageOf, sentOf } from '../judge/message.ts';
 import type { Names } from '../judge/names.ts';
 import type { Body, Recorded } from '../judge/recording.ts';
+import { cutShort } from './words.ts';
 
 export type Decode = (event: Recorded & { readonly type: 'send' }, line: number) => Sent;
 
@@ -65,9 +66,6 @@ export function seenIn({ says }: Sent, before: Seen | undefined): Seen | undefin
     term === before?.term && isNo && (says.to === 'RequestVote' || before.role === 'leader');
   return staysTheSame ? before : { term };
 }
-
-export const cutShort = (text: string, most: number): string =>
-  text.length > most ? `${text.slice(0, most)}…` : text;
 
 const maxItems = 6;
 const maxJsonLength = 1500;

@@ -4,12 +4,12 @@ import type { NodeId } from '../../../lib/node/contract.ts';
 import { isHanded } from '../judge/applies.ts';
 import type { Sent } from '../judge/message.ts';
 import { sayFields } from '../judge/message.ts';
-import { sayCode } from './code.ts';
 import type { Seen } from './moment-messages.ts';
-import { cutShort, foldOf, folds, jsonOf, seenIn } from './moment-messages.ts';
+import { foldOf, folds, jsonOf, seenIn } from './moment-messages.ts';
 import type { Body, FaultEvent, Recorded } from '../judge/recording.ts';
 import { isFault } from '../judge/recording.ts';
 import type { Exhibit } from '../judge/checks.ts';
+import { cutShort, plural, sayCode } from './words.ts';
 
 export interface DrawnMessage {
   readonly line: number;
@@ -239,7 +239,7 @@ export class Rows {
   private sayCounts(): string {
     const counted = Object.entries(folds).flatMap(([fold, [one, many]]) => {
       const count = this.counts.get(fold);
-      return count ? `${count.toLocaleString('en-US')} ${count === 1 ? one : many}` : [];
+      return count ? plural(count, one, many) : [];
     });
     return counted.join(', ');
   }

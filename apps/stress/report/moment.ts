@@ -14,7 +14,7 @@ import { Rows } from './moment-rows.ts';
 import type { Names } from '../judge/names.ts';
 import { namesIn } from '../judge/names.ts';
 import { isReport, readRecording } from '../judge/recording.ts';
-import type { LessonOf } from './summary.ts';
+import type { LessonOf } from './lessons.ts';
 import { summaryOf } from './summary.ts';
 
 export interface StressMoment {

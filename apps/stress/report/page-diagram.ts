@@ -5,7 +5,7 @@ import type { StressMoment } from './moment.ts';
 import type { Output, Row, DrawnMessage } from './moment-rows.ts';
 import { firstLines } from './moment-rows.ts';
 import { serverOf } from './servers.ts';
-import { saySeconds } from './summary.ts';
+import { plural, saySeconds } from './words.ts';
 
 /** All clients share one lane, the last. */
 const clients = 'client';
@@ -92,8 +92,7 @@ function outputOf(output: Output): string {
       `<samp>${name} <span class="quiet">${time}</span> ${text.split(' ').map(markup).join(' ')}</samp>`,
   );
   if (lines.length <= 4 && lines.every(({ text }) => text.length <= 80)) return all.join('');
-  const count = lines.length + leftOut;
-  return `<details><summary>${name} <span class="quiet">${count.toLocaleString('en-US')} line${count === 1 ? '' : 's'}</span> ${markup(lines[0]?.text.slice(0, 100) ?? '')}</summary>${all.join('')}</details>`;
+  return `<details><summary>${name} <span class="quiet">${plural(lines.length + leftOut, 'line')}</span> ${markup(lines[0]?.text.slice(0, 100) ?? '')}</summary>${all.join('')}</details>`;
 }
 
 /** An arrow for each copy of the message that a row sends. */

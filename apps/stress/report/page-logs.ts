@@ -4,7 +4,7 @@ import { markup } from '../../../lib/story/diagram/markup.ts';
 import type { Cell, KnownLog } from './moment-logs.ts';
 import type { StressMoment } from './moment.ts';
 import { serverOf } from './servers.ts';
-import { saySeconds } from './summary.ts';
+import { saySeconds } from './words.ts';
 
 /** The style has this many colors for terms. */
 const colors = 4;

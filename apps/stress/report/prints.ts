@@ -2,7 +2,7 @@
 
 import type { Source } from '../../../lib/lines.ts';
 import { readRecording } from '../judge/recording.ts';
-import { saySeconds } from './summary.ts';
+import { saySeconds } from './words.ts';
 
 /** Ends with all of the tester's words, if the test has failed. */
 export async function readPrints(source: Source, write: (line: string) => void): Promise<void> {

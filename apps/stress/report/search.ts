@@ -7,16 +7,9 @@ import type { Tally } from '../virtual/search.ts';
 import { sayApplied } from './applied.ts';
 import { messageRules, sayCoverage } from './coverage.ts';
 import { adviceSections } from './slowness.ts';
-import type { LessonOf } from './summary.ts';
-import {
-  exhibitLine,
-  lessonLine,
-  messageSections,
-  saySeconds,
-  plural,
-  summaryOf,
-  verdictOf,
-} from './summary.ts';
+import type { LessonOf } from './lessons.ts';
+import { messageSections, summaryOf, verdictOf } from './summary.ts';
+import { plural, saySeconds } from './words.ts';
 
 /** `45 s`, `12 min`, or `3.5 h` */
 export function sayDuration(ms: number): string {
@@ -87,7 +80,7 @@ export function searchSummary(tally: Tally, judge: Judge, lessonOf: LessonOf): S
         uncheckedLine,
       ],
     },
-    ...adviceSections(advice, judge, (topic) => lessonLine(topic, lessonOf), exhibitLine),
+    ...adviceSections(advice, judge, lessonOf),
     runsSection(tally),
     ...messageSections(judge).map((each) => ({
       ...each,

@@ -5,6 +5,7 @@ import type { Accusation, Judge } from '../judge/judge.ts';
 import { isCrash } from '../judge/crashes.ts';
 import { headingOf } from './groups.ts';
 import { serverOf } from './servers.ts';
+import { saySeconds } from './words.ts';
 
 function stackLines({ header, ending, groups }: Judge): Line[] {
   return (ending?.stacks ?? []).map(({ node = '', group, says, frames }) => {
@@ -16,12 +17,12 @@ function stackLines({ header, ending, groups }: Judge): Line[] {
   });
 }
 
-export const crashSection = (judge: Judge, finding: Accusation, time: string): Section => ({
+export const crashSection = (judge: Judge, finding: Accusation): Section => ({
   heading: headingOf(finding),
   isBad: true,
   lines: [
     ['', finding.says],
-    ['time', `${time} of virtual time`],
+    ['time', `${saySeconds(finding.ms)} of virtual time`],
     ...stackLines(judge),
     ...(finding.assumes === undefined ? [] : [['assumes', finding.assumes] as const]),
   ],

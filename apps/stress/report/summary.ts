@@ -1,28 +1,21 @@
 // Says what a stress run has shown: the broken rule and its proof, how hard the run was, and what the judge has understood.
 
 import type { Line, Section } from '../../../lib/terminal/section.ts';
-import { isHanded } from '../judge/applies.ts';
 import type { Accusation, Judge } from '../judge/judge.ts';
-import type { Sent } from '../judge/message.ts';
-import { sayFields } from '../judge/message.ts';
 import type { FaultEvent, Recorded } from '../judge/recording.ts';
-import type { Exhibit } from '../judge/checks.ts';
-import type { Topic } from './lessons.ts';
 import { slownessSections } from './slowness.ts';
 import { messageRules, sayCoverage } from './coverage.ts';
 import { saySuspect, suspectsOf } from './names-draft.ts';
 import { groupSections, headingOf, inGroup, silenceLines } from './groups.ts';
-import { sayLesson } from './lessons.ts';
+import type { LessonOf } from './lessons.ts';
+import { lessonLine } from './lessons.ts';
 import { serverLines } from './servers.ts';
 import { crashSection, stackSections } from './stacks.ts';
 import { isCrash } from '../judge/crashes.ts';
 import { testerSections } from './tester.ts';
-import { sayCode } from './code.ts';
 import { sayApplied } from './applied.ts';
 import { electionsOnlySection, lacksOnlyEntries } from './elections-only.ts';
-
-/** Where our lessons teach a rule. After a restart, the lesson on persistence may matter more. */
-export type LessonOf = (topic: Topic) => string;
+import { exhibitLine, plural, saySeconds } from './words.ts';
 
 export type RunResult = 'holds' | 'broken' | 'undecided';
 
@@ -31,25 +24,6 @@ const fewLeaders = 10;
 
 /** Released recordings may end with this, however few rules were checked. */
 const releasedClaim = ' Up to there, nothing is broken.';
-
-export const saySeconds = (ms: number): string => `${(ms / 1000).toFixed(3)} s`;
-
-export const plural = (count: number, thing: string) =>
-  `${count.toLocaleString('en-US')} ${thing}${count === 1 ? '' : 's'}`;
-
-/** `n1 → n2 append_entries: term 3, prev 5 (term 2), entry 6` */
-function saySent(sent: Sent): string {
-  if (isHanded(sent)) return sent.description;
-  const { from, to, type, says } = sent;
-  const fields = sayFields(says);
-  return `${from} → ${to} ${type}${fields && `: ${fields}`}`;
-}
-
-export const exhibitLine = ([sent, shows]: Exhibit) =>
-  [
-    saySeconds(sent.ms),
-    [saySent(sent), shows, sayCode(sent.code) ?? []].flat().join('\n  '),
-  ] as const;
 
 /** Why the run can't be called clean, although nothing is proven. */
 function doubtOf({ header, ending, history }: Judge): string | undefined {
@@ -80,7 +54,7 @@ export function summaryOf(judge: Judge, lessonOf: LessonOf): Section[] {
   const rest = [
     ...stackSections(judge),
     ...groupSections(judge),
-    ...slownessSections(judge, (topic) => lessonLine(topic, lessonOf), exhibitLine),
+    ...slownessSections(judge, lessonOf),
     runSection(judge),
     ...messageSections(judge),
   ];
@@ -96,14 +70,8 @@ export function summaryOf(judge: Judge, lessonOf: LessonOf): Section[] {
   ];
 }
 
-export const lessonLine = (topic: Topic, lessonOf: LessonOf): Line => [
-  'lesson',
-  lessonOf(topic),
-  { linkText: sayLesson(topic) },
-];
-
 function findingSection(judge: Judge, finding: Accusation, lessonOf: LessonOf): Section {
-  if (isCrash(finding.rule)) return crashSection(judge, finding, saySeconds(finding.ms));
+  if (isCrash(finding.rule)) return crashSection(judge, finding);
   const { header } = judge;
   const { rule, says, exhibits, promiser, restartMs, remedy, assumes } = finding;
   const usual = finding.isAboutSnapshot ? 'snapshot' : rule;

@@ -26,11 +26,7 @@ const maxYoungGenerationSizeMb = 32;
 
 export class Pool {
   private readonly idle: Worker[] = [];
-  private readonly size: number;
-
-  constructor(size = availableParallelism()) {
-    this.size = size;
-  }
+  private readonly size = availableParallelism();
 
   /**
    * Yields each job with its result. The order is that of the jobs, so what the caller makes of them does not depend on the number of

@@ -3,11 +3,12 @@
 import { createWriteStream, openSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { linesOf } from '../../../lib/lines.ts';
+import { jsonIn, linesOf } from '../../../lib/lines.ts';
 import { Groups } from '../judge/groups.ts';
 import type { Judge } from '../judge/judge.ts';
 import type { Ending, Header, Recorded } from '../judge/recording.ts';
-import { isRecorded, jsonIn } from '../judge/recording.ts';
+import { isRecorded } from '../judge/recording.ts';
+import { rulesCheckedBy } from '../report/coverage.ts';
 import type { RunResult } from '../report/summary.ts';
 import { verdictOf } from '../report/summary.ts';
 import { endingOfAlarm, endingOfCrash, trouble } from './endings.ts';
@@ -50,6 +51,8 @@ export interface Outcome {
   readonly elections: number;
   readonly leaders: number;
   readonly answered: number;
+  /** How many of the rules for messages could be checked. */
+  readonly rules: number;
   readonly exitCode: number | null;
 }
 
@@ -64,6 +67,7 @@ export const outcomeOf = ({ judge, exitCode }: Run): Outcome => ({
   elections: judge.elections.terms.size,
   leaders: judge.elections.leaders.size,
   answered: judge.history.answered,
+  rules: rulesCheckedBy(judge).length,
   exitCode,
 });
 

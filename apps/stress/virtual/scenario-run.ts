@@ -1,10 +1,8 @@
 // One run of our scenario as a job for the pool: what decides the run, and what a search keeps of it.
 
 import type { Fault } from '../faults.ts';
-import type { Judge } from '../judge/judge.ts';
 import { recordingFormat, recordingVersion } from '../judge/recording.ts';
 import type { Advice } from '../judge/slowness/advice.ts';
-import { messageRules } from '../report/coverage.ts';
 import type { Task } from './pool.ts';
 import type { Outcome, Run } from './run-once.ts';
 import { outcomeOf, runOnce } from './run-once.ts';
@@ -37,8 +35,6 @@ export interface Tried extends Outcome {
   /** The sentence of the proof. */
   readonly says: string | undefined;
   readonly hasOnlyElections: boolean;
-  /** How many of the rules for messages could be checked. */
-  readonly rules: number;
   readonly entries: number;
   readonly snapshots: number;
   readonly advice: readonly Advice[];
@@ -75,9 +71,6 @@ export function runScenario(
   return runOnce({ program, env, header, recording }, signal);
 }
 
-const rulesCheckedBy = ({ vocabulary }: Judge) =>
-  messageRules.filter((rule) => vocabulary.lacks(rule).length === 0).length;
-
 export function triedOf(plan: Plan, run: Run): Tried {
   const { finding, electionsOnly, applies, slowness } = run.judge;
   return {
@@ -85,7 +78,6 @@ export function triedOf(plan: Plan, run: Run): Tried {
     plan,
     says: finding?.says,
     hasOnlyElections: electionsOnly.isShown,
-    rules: rulesCheckedBy(run.judge),
     entries: applies.entries,
     snapshots: applies.snapshots,
     advice: finding ? [] : slowness.advice(false),

@@ -28,16 +28,6 @@ export function* seedsFrom(plan: Plan, count: number): Generator<Plan> {
 /** If so many runs in a row can't go on, as in a lab that elects nobody, other seeds will do no better. */
 const maxTroublesInARow = 3;
 
-const summed = [
-  'ms',
-  'messages',
-  'elections',
-  'leaders',
-  'answered',
-  'entries',
-  'snapshots',
-] as const;
-
 export class Tally {
   runs = 0;
   /** How many were asked for. */
@@ -67,7 +57,8 @@ export class Tally {
     this.runs++;
     this.first ??= tried;
     this.last = tried;
-    for (const name of summed) this.sums[name] += tried[name];
+    for (const name of Object.keys(this.sums) as (keyof Tally['sums'])[])
+      this.sums[name] += tried[name];
     this.runsByRules.set(rules, (this.runsByRules.get(rules) ?? 0) + 1);
     for (const first of tried.advice) {
       const known = this.advice.get(first.topic) ?? { first, seed, runs: 0 };

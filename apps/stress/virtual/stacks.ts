@@ -1,7 +1,7 @@
 // Chooses the goroutines that explain the end of a run, and keeps only the student's own frames of them.
 
 import type { Frame, Stack } from '../judge/recording.ts';
-import { plural } from '../report/summary.ts';
+import { plural } from '../report/words.ts';
 import type { Goroutine, Lock } from './traceback.ts';
 
 const maxFrames = 6;

@@ -1,7 +1,7 @@
 // Chooses the goroutines that show what is waiting where, when a test of a later lab never ends.
 
 import type { Frame, Stack } from '../judge/recording.ts';
-import { plural } from '../report/summary.ts';
+import { plural } from '../report/words.ts';
 import { isStudents, stackOf, stacksOfGroups, waitOf } from './stacks.ts';
 import type { Goroutine } from './traceback.ts';
 

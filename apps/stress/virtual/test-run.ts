@@ -3,7 +3,6 @@
 import { dirname, resolve } from 'node:path';
 import { isCrash } from '../judge/crashes.ts';
 import { recordingFormat, recordingVersion } from '../judge/recording.ts';
-import { messageRules } from '../report/coverage.ts';
 import { headingOf, inGroup } from '../report/groups.ts';
 import type { Task } from './pool.ts';
 import type { Outcome, Run } from './run-once.ts';
@@ -23,8 +22,6 @@ export interface TestJob {
 }
 
 export interface TestOutcome extends Outcome {
-  /** How many of the rules for messages could be checked. */
-  readonly rules: number;
   /** A crash is no rule of Raft. */
   readonly breaksRule: boolean;
   /** That of the finding, and whether this rests on an assumption. */
@@ -75,10 +72,9 @@ export const task: Task<TestJob, TestOutcome> = {
   file: 'apps/stress/virtual/test-run',
   async work(job, signal) {
     const run = await runTest(job, signal);
-    const { vocabulary, slowness, finding } = run.judge;
+    const { slowness, finding } = run.judge;
     return {
       ...outcomeOf(run),
-      rules: messageRules.filter((rule) => vocabulary.lacks(rule).length === 0).length,
       breaksRule: finding !== undefined && !isCrash(finding.rule),
       heading: finding && headingOf(finding),
       isAssumed: finding?.assumes !== undefined,

@@ -5,7 +5,7 @@ import type { Line, Section } from '../../../lib/terminal/section.ts';
 import { messageRules } from '../report/coverage.ts';
 import { notCleared } from '../report/groups.ts';
 import type { RunResult } from '../report/summary.ts';
-import { plural } from '../report/summary.ts';
+import { cutShort, plural } from '../report/words.ts';
 import type { BuiltTests } from './course-tests.ts';
 import type { TestJob, TestOutcome } from './test-run.ts';
 
@@ -181,10 +181,9 @@ function sayCounts(groups: readonly Group[]): string {
 }
 
 function linesOf({ outcome, runs }: Group, command: string): Line[] {
-  const words = wordsOf(outcome).replace(/\s+/g, ' ');
-  const cut = words.length > shownCharacters ? `${words.slice(0, shownCharacters)}…` : words;
+  const words = cutShort(wordsOf(outcome).replace(/\s+/g, ' '), shownCharacters);
   const place = placeOf(outcome);
-  const shown = place === '' ? cut : `${cut} (${place})`;
+  const shown = place === '' ? words : `${words} (${place})`;
   const where = outcome.where && ` (with this seed,${outcome.where})`;
   return [
     [plural(runs, 'run'), outcome.breaksRule ? `${shown}\njudge: ${outcome.wrong}${where}` : shown],

@@ -15,14 +15,7 @@ export const oldestGo = 22;
 const checkTimeoutMs = 20_000;
 
 /** This machine can only run a lab in real time. The message is one sentence that says why. */
-export class NoVirtualTime extends Error {
-  readonly reason: 'windows' | 'old-go' | 'patch' | 'unrepeatable';
-
-  constructor(reason: NoVirtualTime['reason'], message: string) {
-    super(message);
-    this.reason = reason;
-  }
-}
+export class NoVirtualTime extends Error {}
 
 export interface Toolchain {
   readonly versions: GoVersions;
@@ -47,19 +40,15 @@ export async function virtualToolchain(
   into: string,
   platform = process.platform,
 ): Promise<Toolchain> {
-  if (platform === 'win32')
-    throw new NoVirtualTime('windows', 'Virtual time needs Linux, macOS, or WSL.');
+  if (platform === 'win32') throw new NoVirtualTime('Virtual time needs Linux, macOS, or WSL.');
   const versions = await goVersions(lab, into);
   const name = `Go 1.${versions.installed}`;
   if (versions.installed < oldestGo) {
-    throw new NoVirtualTime(
-      'old-go',
-      `Virtual time needs Go 1.${oldestGo} or later, but this is ${name}.`,
-    );
+    throw new NoVirtualTime(`Virtual time needs Go 1.${oldestGo} or later, but this is ${name}.`);
   }
 
   const cannotPatch = (why: string) =>
-    new NoVirtualTime('patch', `Our patch for virtual time does not fit ${name}: ${why}.`);
+    new NoVirtualTime(`Our patch for virtual time does not fit ${name}: ${why}.`);
   // Go skips a folder whose name begins with an underscore when it looks for packages.
   const folder = resolve(into, '_patch');
   const patch = writePatch((await go(into, 'env', 'GOROOT')).output.trim(), folder);
@@ -71,10 +60,7 @@ export async function virtualToolchain(
   const built = await go(adapter, 'build', ...flags, '-o', check, 'virtual/check/main.go');
   if (!built.ok) throw cannotPatch(/^[^#\n].*/m.exec(built.output)?.[0] ?? 'it does not compile');
   if (!(await repeats(check))) {
-    throw new NoVirtualTime(
-      'unrepeatable',
-      `With ${name}, the seed does not decide a run in virtual time.`,
-    );
+    throw new NoVirtualTime(`With ${name}, the seed does not decide a run in virtual time.`);
   }
   return { versions, flags };
 }

@@ -16,7 +16,7 @@ import { StuckLeaders } from './stuck-leaders.ts';
 /** In each method, `request` is the one that the message answers, if that is certain. */
 export class Slowness {
   private readonly nodes: readonly NodeId[];
-  private readonly stuck: StuckLeaders;
+  private readonly stuck = new StuckLeaders();
   private readonly circles = new Circles();
   /** One that still turned when the run ended badly. */
   private lastCircle: Advice | undefined;
@@ -26,7 +26,6 @@ export class Slowness {
   private readonly commands = new CommandWaits();
 
   constructor({ nodes }: Header) {
-    this.stuck = new StuckLeaders();
     this.nodes = nodes;
     this.elections = new FailedElections(nodes.length);
   }

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { Proof } from '../checks.ts';
 import { checks } from '../checks.ts';
 import type { AppendEntries, Sent } from '../message.ts';
-import { is, termLedIn } from '../message.ts';
+import { endOf, is, termLedIn } from '../message.ts';
 import { sayMs } from './advice.ts';
 
 /** A leader may handle a refusal late, while its heartbeats go on. But not this many of them, for this long. */
@@ -137,12 +137,4 @@ export class StuckLeaders {
       ],
     } satisfies Proof;
   }
-}
-
-/** Up to where a follower has the leader's log if it accepts this request. For all we know, an unknown one covers everything. */
-function endOf(request: Sent | undefined): number {
-  if (request?.says.kind === 'InstallSnapshot') return request.says.index;
-  if (request?.says.kind !== 'AppendEntries') return Infinity;
-  const { prev, count } = request.says;
-  return prev ? prev.index + count : Infinity;
 }

@@ -9,7 +9,7 @@ import { print } from '../../../../apps/cli/log-files.ts';
 import { root } from '../../../../lib/root.ts';
 import { allFaults } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { sayCode } from '../../../../apps/stress/report/code.ts';
+import { sayCode } from '../../../../apps/stress/report/words.ts';
 import { summaryOf } from '../../../../apps/stress/report/summary.ts';
 import { runScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
 import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';

@@ -33,7 +33,7 @@ async function refusal(
     await virtualToolchain(findLab(ownLab), folder, platform);
     return 'none';
   } catch (error) {
-    if (error instanceof NoVirtualTime) return `${error.reason}: ${error.message}`;
+    if (error instanceof NoVirtualTime) return error.message;
     throw error;
   } finally {
     process.env.PATH = PATH;
@@ -41,22 +41,25 @@ async function refusal(
 }
 
 test('Windows and an old Go have no virtual time', async (t) => {
-  t.match(await refusal(t, { platform: 'win32' }), /^windows: .*WSL\.$/);
-  t.match(await refusal(t, { version: '1.21.5' }), /^old-go: .*1\.22 or later.* Go 1\.21\.$/);
+  t.match(await refusal(t, { platform: 'win32' }), /^Virtual time needs .*WSL\.$/);
+  t.match(
+    await refusal(t, { version: '1.21.5' }),
+    /^Virtual time needs .*1\.22 or later.* Go 1\.21\.$/,
+  );
 });
 
 test('a Go that the patch does not fit is refused', withNewGo, async (t) => {
   const source = scratchFolder(t);
-  t.match(await refusal(t, { source }), /^patch: .*runtime2\.go is not as expected\.$/);
+  t.match(await refusal(t, { source }), /^Our patch .*runtime2\.go is not as expected\.$/);
 
   mkdirSync(join(source, 'src/runtime'), { recursive: true });
   for (const file of ['runtime2.go', 'proc.go'])
     cpSync(join(goRoot(), 'src/runtime', file), join(source, 'src/runtime', file));
   const proc = readFileSync(join(source, 'src/runtime/proc.go'), 'utf8');
   writeFileSync(join(source, 'src/runtime/proc.go'), proc.replace('newg.startpc =', 'other ='));
-  t.match(await refusal(t, { source }), /^patch: .*proc\.go is not as expected\.$/);
+  t.match(await refusal(t, { source }), /^Our patch .*proc\.go is not as expected\.$/);
 
-  t.match(await refusal(t, { source: goRoot() }), /^patch: .*Go 1\.30: undefined: g\.$/);
+  t.match(await refusal(t, { source: goRoot() }), /^Our patch .*Go 1\.30: undefined: g\.$/);
 });
 
 test('a Go is trusted only if the seed, and nothing else, decides a run', withNewGo, async (t) => {
@@ -68,5 +71,5 @@ test('a Go is trusted only if the seed, and nothing else, decides a run', withNe
     'echo $RAFT_SEED$CHECK_PRINTS',
     'echo $RAFT_SEED; exit 2',
   ])
-    t.match(await refusal(t, { source, check }), /^unrepeatable: .*\.$/, check);
+    t.match(await refusal(t, { source, check }), /the seed does not decide .*\.$/, check);
 });
