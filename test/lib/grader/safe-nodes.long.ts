@@ -5,7 +5,8 @@ import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { transferWithPreVote } from '../../bugs/edited.ts';
-import otherNames from '../../cases/grader/correct-with-other-names.ts';
+import { designOf } from '../../plain/family/design.ts';
+import { nodeWith } from '../../plain/family/node.ts';
 
 function outcomeOf(name, node, trials) {
   const assignment = assignmentNamed(name);
@@ -21,6 +22,17 @@ function outcomeOf(name, node, trials) {
 const withSnapshots = 'figure-2+check-quorum+prevote+sessions+snapshots';
 const retries = /^(retry-after-snapshot|late-snapshots)$/;
 
+/** It compacts early and appends each retry again, so only the sessions of a snapshot can tell that one was executed. */
+const otherNames = nodeWith({
+  ...designOf(3, ['check-quorum', 'prevote', 'sessions', 'snapshots']),
+  names: 'other',
+  snapshotSessions: 'clients',
+  entriesPerSnapshot: 4,
+  trailingEntries: 0,
+  repeats: 'appended',
+  alsoSaves: 'nothing',
+});
+
 test('a snapshot may keep its sessions under another name', (t) => {
   const outcome = outcomeOf(withSnapshots, otherNames, retries);
   t.deepEqual(outcome, { contract: undefined, unsafe: undefined, harms: [] });
@@ -30,10 +42,7 @@ test('a snapshot may keep its sessions under another name', (t) => {
 test('a node that loses those sessions in a crash is unsafe', (t) => {
   const forgetful = {
     step: otherNames.step,
-    init(...given) {
-      const state = otherNames.init(...given);
-      return { ...state, store: { ...state.store, clients: {} } };
-    },
+    init: (...given) => ({ ...otherNames.init(...given), lastReplies: {} }),
   };
   const { contract, unsafe } = outcomeOf(withSnapshots, forgetful, retries);
   t.equal(contract, undefined);
