@@ -1,14 +1,12 @@
 // Mistakes about clients: taking a command where one must not, or telling a client what is not so.
 
 import type { Partitions, PartitionsState } from '../../chapters/06-partitions/partitions.ts';
-import type { ConflictBackoff } from '../../chapters/05-conflict-backoff/conflict-backoff.ts';
-import { sendEntries } from '../../chapters/04-replication/state.ts';
 import * as chapter4 from '../../chapters/04-replication/replication.ts';
-import * as chapter5 from '../../chapters/05-conflict-backoff/conflict-backoff.ts';
 import * as chapter6 from '../../chapters/06-partitions/partitions.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import type { Bug } from './bug.ts';
 import { replacing } from '../../lib/rules/node.ts';
+import { inChapter5 } from './in-chapter.ts';
 import { applyNext } from './parts.ts';
 
 const { refine } = rulesFor<Partitions>();
@@ -32,18 +30,13 @@ interface Pending {
 export const clients: readonly Bug[] = [
   {
     name: 'follower-appends-command',
-    chapter: '05-conflict-backoff',
     wrong: 'A follower puts a command of a client into its own log.',
     origin: '§5.1, Fig. 2 Leaders 2',
-    damages: ['append-command'],
-    node: replacing(
-      chapter5.conflictBackoff,
-      rulesFor<ConflictBackoff>().refine(chapter4.appendCommand, {
-        otherwise(me, { command }) {
-          me.log = me.log.append([{ term: me.currentTerm, command }]);
-        },
-      }),
-    ),
+    ...inChapter5(chapter4.appendCommand, {
+      otherwise(me, { command }) {
+        me.log = me.log.append([{ term: me.currentTerm, command }]);
+      },
+    }),
   },
   {
     name: 'answered-when-appended',
@@ -54,9 +47,7 @@ export const clients: readonly Bug[] = [
     node: replacing(
       partitions,
       refine(chapter4.appendCommand, {
-        then(me, { command }, act) {
-          me.log = me.log.append([{ term: me.currentTerm, command }]);
-          for (const peer of me.peers) sendEntries(me, peer, act);
+        also(me, { command }, act) {
           act.answer(command, true, me.id);
         },
       }),

@@ -3,20 +3,14 @@
 import { majority } from '../../chapters/03-voting/voting.ts';
 import type { ReplicationState } from '../../chapters/04-replication/state.ts';
 import { lastIndexOf, sendEntries, startLeading } from '../../chapters/04-replication/state.ts';
-import type { ConflictBackoff } from '../../chapters/05-conflict-backoff/conflict-backoff.ts';
-import type { Partitions } from '../../chapters/06-partitions/partitions.ts';
 import * as chapter4 from '../../chapters/04-replication/replication.ts';
-import * as chapter5 from '../../chapters/05-conflict-backoff/conflict-backoff.ts';
 import * as chapter6 from '../../chapters/06-partitions/partitions.ts';
 import { applyCommand } from '../../lib/node/key-value.ts';
-import { rulesFor } from '../../lib/rules/rule.ts';
 import type { Bug } from './bug.ts';
 import { replacing } from '../../lib/rules/node.ts';
+import { inChapter5, inChapter6 } from './in-chapter.ts';
 import { applyNext, countingBy, isAwaited, stored, storedByFollowers } from './parts.ts';
 
-const { refine } = rulesFor<Partitions>();
-
-const { conflictBackoff } = chapter5;
 const { partitions } = chapter6;
 const guide = 'https://thesquareplanet.com/blog/students-guide-to-raft/';
 
@@ -27,23 +21,18 @@ const medianOfTexts = (me: Readonly<ReplicationState>): number =>
 export const commit: readonly Bug[] = [
   {
     name: 'no-entry-at-election',
-    chapter: '06-partitions',
     wrong:
       'A new leader appends no entry of its own, so older ones stay uncommitted until a client sends a command.',
     origin: '§5.4.2, §8; https://github.com/canonical/raft/issues/336',
-    damages: ['become-leader'],
-    node: replacing(
-      partitions,
-      refine(chapter6.becomeLeader, {
-        then(me, event, act) {
-          startLeading(me);
-          me.heardFrom = [];
-          for (const peer of me.peers) sendEntries(me, peer, act);
-          act.restartHeartbeatTimer();
-          act.restartElectionTimer();
-        },
-      }),
-    ),
+    ...inChapter6(chapter6.becomeLeader, {
+      then(me, event, act) {
+        startLeading(me);
+        me.heardFrom = [];
+        for (const peer of me.peers) sendEntries(me, peer, act);
+        act.restartHeartbeatTimer();
+        act.restartElectionTimer();
+      },
+    }),
   },
   {
     name: 'old-term-committed-by-counting',
@@ -57,21 +46,16 @@ export const commit: readonly Bug[] = [
   },
   {
     name: 'indexes-sorted-as-text',
-    chapter: '05-conflict-backoff',
     wrong: 'The indexes are sorted as text, so 10 comes before 9, and the median is wrong.',
     origin: 'Array.prototype.sort of JavaScript compares text',
-    damages: ['advance-commit-index'],
-    node: replacing(
-      conflictBackoff,
-      rulesFor<ConflictBackoff>().refine(chapter4.advanceCommitIndex, {
-        when: {
-          'a majority has stored an uncommitted entry': (me) => medianOfTexts(me) > me.commitIndex,
-        },
-        then(me) {
-          me.commitIndex = medianOfTexts(me);
-        },
-      }),
-    ),
+    ...inChapter5(chapter4.advanceCommitIndex, {
+      when: {
+        'a majority has stored an uncommitted entry': (me) => medianOfTexts(me) > me.commitIndex,
+      },
+      then(me) {
+        me.commitIndex = medianOfTexts(me);
+      },
+    }),
   },
   {
     name: 'own-log-not-counted',
@@ -91,110 +75,80 @@ export const commit: readonly Bug[] = [
   },
   {
     name: 'committed-when-appended',
-    chapter: '06-partitions',
     wrong: 'A leader commits a command as soon as it has appended it.',
     origin: '§5.3: committed once it is replicated on a majority',
-    damages: ['append-command'],
-    node: replacing(
-      partitions,
-      refine(chapter4.appendCommand, {
-        also(me) {
-          me.commitIndex = me.log.lastIndex;
-        },
-      }),
-    ),
+    ...inChapter6(chapter4.appendCommand, {
+      also(me) {
+        me.commitIndex = me.log.lastIndex;
+      },
+    }),
   },
   {
     name: 'leader-commit-copied',
-    chapter: '05-conflict-backoff',
     wrong: 'A follower copies leaderCommit, even if its log is shorter.',
     origin: `${guide}; https://github.com/eBay/NuRaft/issues/57`,
-    damages: ['learn-commit-index'],
-    node: replacing(
-      conflictBackoff,
-      rulesFor<ConflictBackoff>().refine(chapter4.learnCommitIndex, {
-        when: {
-          'more is committed than this node knew': (me, append) =>
-            append.leaderCommit > me.commitIndex,
-        },
-        then(me, append) {
-          me.commitIndex = append.leaderCommit;
-        },
-      }),
-    ),
+    ...inChapter5(chapter4.learnCommitIndex, {
+      when: {
+        'more is committed than this node knew': (me, append) =>
+          append.leaderCommit > me.commitIndex,
+      },
+      then(me, append) {
+        me.commitIndex = append.leaderCommit;
+      },
+    }),
   },
   {
     name: 'leader-commit-up-to-own-log',
-    chapter: '06-partitions',
     wrong:
       'A follower trusts leaderCommit up to the end of its log, not just up to the last new entry.',
     origin: `${guide}; Fig. 2 AppendEntries 5: index of last new entry`,
-    damages: ['learn-commit-index'],
-    node: replacing(
-      partitions,
-      refine(chapter4.learnCommitIndex, {
-        when: {
-          'more is committed than this node knew': (me, append) =>
-            Math.min(append.leaderCommit, me.log.lastIndex) > me.commitIndex,
-        },
-        then(me, append) {
-          me.commitIndex = Math.min(append.leaderCommit, me.log.lastIndex);
-        },
-      }),
-    ),
+    ...inChapter6(chapter4.learnCommitIndex, {
+      when: {
+        'more is committed than this node knew': (me, append) =>
+          Math.min(append.leaderCommit, me.log.lastIndex) > me.commitIndex,
+      },
+      then(me, append) {
+        me.commitIndex = Math.min(append.leaderCommit, me.log.lastIndex);
+      },
+    }),
   },
   {
     name: 'commit-index-goes-back',
-    chapter: '06-partitions',
     wrong: 'A follower copies the commitIndex of its leader, even if it is lower than its own.',
     origin:
       'https://github.com/bakwc/PySyncObj/issues/166, ' +
       'https://github.com/wenweihu86/raft-java/issues/54',
-    damages: ['learn-commit-index'],
-    node: replacing(
-      partitions,
-      refine(chapter4.learnCommitIndex, {
-        when: {
-          'more is committed than this node knew': (me, append) =>
-            Math.min(append.leaderCommit, lastIndexOf(append)) !== me.commitIndex,
-        },
-      }),
-    ),
+    ...inChapter6(chapter4.learnCommitIndex, {
+      when: {
+        'more is committed than this node knew': (me, append) =>
+          Math.min(append.leaderCommit, lastIndexOf(append)) !== me.commitIndex,
+      },
+    }),
   },
   {
     name: 'committed-entries-skipped',
-    chapter: '06-partitions',
     wrong: 'Only one entry is applied at a time, but lastApplied is set to commitIndex.',
     origin: 'Fig. 2 All Servers 1; https://github.com/etcd-io/raft/commit/8ecce32',
-    damages: ['apply-committed'],
-    node: replacing(
-      partitions,
-      refine(chapter4.applyCommitted, {
-        then(me, event, act) {
-          const entry = applyNext(me, act);
-          if (isAwaited(me, entry)) act.answer(entry.command, true, me.id);
-          me.lastApplied = me.commitIndex;
-        },
-      }),
-    ),
+    ...inChapter6(chapter4.applyCommitted, {
+      then(me, event, act) {
+        const entry = applyNext(me, act);
+        if (isAwaited(me, entry)) act.answer(entry.command, true, me.id);
+        me.lastApplied = me.commitIndex;
+      },
+    }),
   },
   {
     name: 'result-depends-on-the-node',
-    chapter: '06-partitions',
     wrong: 'The same command has different results on different nodes.',
     origin: '§2; thesis §6.3',
-    damages: ['apply-committed'],
-    node: replacing(
-      partitions,
-      refine(chapter4.applyCommitted, {
-        then(me, event, act) {
-          while (me.lastApplied < me.commitIndex) {
-            const entry = applyNext(me, act);
-            me.machine = applyCommand(me.machine, `lastWriter=${me.id}`);
-            if (isAwaited(me, entry)) act.answer(entry.command, true, me.id);
-          }
-        },
-      }),
-    ),
+    ...inChapter6(chapter4.applyCommitted, {
+      then(me, event, act) {
+        while (me.lastApplied < me.commitIndex) {
+          const entry = applyNext(me, act);
+          me.machine = applyCommand(me.machine, `lastWriter=${me.id}`);
+          if (isAwaited(me, entry)) act.answer(entry.command, true, me.id);
+        }
+      },
+    }),
   },
 ];

@@ -16,6 +16,7 @@ import {
 } from '../../chapters/11-membership/state.ts';
 import type { Bug } from './bug.ts';
 import { isUpToDate } from '../../chapters/04-replication/comparing.ts';
+import { inChapter11 } from './in-chapter.ts';
 
 const { refine } = rulesFor<Membership>();
 
@@ -26,19 +27,16 @@ type Me = Readonly<MembershipState>;
 
 /** Uses another configuration than the latest in the log. */
 const using = (which: (me: Me) => Configuration) =>
-  replacing(
-    protocol,
-    refine(chapter11.useConfiguration, {
-      when: {
-        'the latest configuration is not the one in use': (me) =>
-          JSON.stringify(which(me)) !== JSON.stringify(me.configuration),
-      },
-      then(me) {
-        me.configuration = which(me);
-        me.peers = me.configuration.flat().filter((node) => node !== me.id);
-      },
-    }),
-  );
+  inChapter11(chapter11.useConfiguration, {
+    when: {
+      'the latest configuration is not the one in use': (me) =>
+        JSON.stringify(which(me)) !== JSON.stringify(me.configuration),
+    },
+    then(me) {
+      me.configuration = which(me);
+      me.peers = me.configuration.flat().filter((node) => node !== me.id);
+    },
+  });
 
 export const members: readonly Bug[] = [
   {
@@ -51,38 +49,29 @@ export const members: readonly Bug[] = [
   },
   {
     name: 'no-way-back',
-    chapter,
     wrong: 'A configuration that is cut from the log stays in force.',
     origin: 'thesis §4.1; https://github.com/andrewjstone/rafter/issues/34',
-    damages: ['use-configuration'],
-    node: using((me) => {
+    ...using((me) => {
       const { index, configuration } = latestConfiguration(me);
       return index > me.log.lastIncludedIndex ? configuration : me.configuration;
     }),
   },
   {
     name: 'in-force-when-committed',
-    chapter,
     wrong: 'A configuration is used only once it is known to be committed.',
     origin: 'thesis §4.1; https://github.com/eBay/NuRaft/issues/67',
-    damages: ['use-configuration'],
-    node: using((me) => latestConfiguration(me, me.commitIndex).configuration),
+    ...using((me) => latestConfiguration(me, me.commitIndex).configuration),
   },
   {
     name: 'removed-node-keeps-still',
-    chapter,
     wrong: 'A node that is not a voter by its own log never stands, committed or not.',
     origin: 'thesis §4.2.2, Fig. 4.6; https://github.com/cowsql/raft/issues/150',
-    damages: ['start-pre-vote'],
-    node: replacing(
-      protocol,
-      refine(chapter11.startPreVote, {
-        when: {
-          'is a voter, or its removal may not be committed yet': (me) =>
-            isVoter(me.configuration, me.id),
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.startPreVote, {
+      when: {
+        'is a voter, or its removal may not be committed yet': (me) =>
+          isVoter(me.configuration, me.id),
+      },
+    }),
   },
   {
     name: 'removed-leader-sends-no-more',
@@ -121,24 +110,19 @@ export const members: readonly Bug[] = [
   },
   {
     name: 'later-members-in-the-snapshot',
-    chapter,
     wrong:
       'A snapshot holds the latest configuration of the log, although that comes after its end.',
     origin: 'thesis §5.1; https://github.com/canonical/raft/issues/354',
-    damages: ['compact-log'],
-    node: replacing(
-      protocol,
-      refine(chapter11.compactLog, {
-        then(me, event, act) {
-          const { lastApplied: lastIncludedIndex, machine, sessions, configuration } = me;
-          const lastIncludedTerm = me.log.termAt(lastIncludedIndex) ?? 0;
-          const end = { lastIncludedIndex, lastIncludedTerm };
-          me.snapshot = { ...end, machine, sessions, configuration };
-          me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
-          act.persist({ snapshot: me.snapshot, log: end });
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.compactLog, {
+      then(me, event, act) {
+        const { lastApplied: lastIncludedIndex, machine, sessions, configuration } = me;
+        const lastIncludedTerm = me.log.termAt(lastIncludedIndex) ?? 0;
+        const end = { lastIncludedIndex, lastIncludedTerm };
+        me.snapshot = { ...end, machine, sessions, configuration };
+        me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
+        act.persist({ snapshot: me.snapshot, log: end });
+      },
+    }),
   },
   {
     name: 'no-vote-without-a-vote',
@@ -159,80 +143,55 @@ export const members: readonly Bug[] = [
   },
   {
     name: 'led-without-votes',
-    chapter,
     wrong: 'Who is told to stand for election leads at once, without asking anybody.',
     origin: 'thesis §3.10',
-    damages: ['obey-timeout-now'],
-    node: replacing(
-      protocol,
-      refine(chapter11.obeyTimeoutNow, {
-        then(me, request, act) {
-          becomeCandidate(me, act, true);
-          me.votesGranted = [me.id, ...me.peers].sort();
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.obeyTimeoutNow, {
+      then(me, request, act) {
+        becomeCandidate(me, act, true);
+        me.votesGranted = [me.id, ...me.peers].sort();
+      },
+    }),
   },
   {
     name: 'any-log-in-a-transfer',
-    chapter,
     wrong: 'Who is asked for a vote because of a transfer does not compare the logs.',
     origin: 'thesis §3.10, §4.2.3',
-    damages: ['grant-vote'],
-    node: replacing(
-      protocol,
-      refine(chapter11.grantVote, {
-        when: {
-          "the candidate's log is at least as up to date": (me, request) =>
-            request.transfer || isUpToDate(request, me.log),
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.grantVote, {
+      when: {
+        "the candidate's log is at least as up to date": (me, request) =>
+          request.transfer || isUpToDate(request, me.log),
+      },
+    }),
   },
   {
     name: 'votes-again-in-a-transfer',
-    chapter,
     wrong: 'Who is asked for a vote because of a transfer votes even if it has voted in this term.',
     origin: '§5.2, thesis §3.10',
-    damages: ['grant-vote'],
-    node: replacing(
-      protocol,
-      refine(chapter11.grantVote, {
-        when: {
-          'has not voted for another candidate this term': (me, { transfer, from }) =>
-            transfer || me.votedFor === null || me.votedFor === from,
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.grantVote, {
+      when: {
+        'has not voted for another candidate this term': (me, { transfer, from }) =>
+          transfer || me.votedFor === null || me.votedFor === from,
+      },
+    }),
   },
   {
     name: 'every-election-is-wanted',
-    chapter,
     wrong: 'A candidate always says that the leader asked for the election.',
     origin: 'thesis §4.2.3',
-    damages: ['start-election'],
-    node: replacing(
-      protocol,
-      refine(chapter11.startElection, {
-        then(me, event, act) {
-          becomeCandidate(me, act, true);
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.startElection, {
+      then(me, event, act) {
+        becomeCandidate(me, act, true);
+      },
+    }),
   },
   {
     name: 'lease-back-after-a-transfer',
-    chapter,
     wrong:
       'A leader that gives up a transfer trusts its lease again, but the other node may still stand.',
     origin: 'thesis §3.10, §6.4.1',
-    damages: ['read-by-lease'],
-    node: replacing(
-      protocol,
-      refine(chapter11.readByLease, {
-        when: { 'has not sent TimeoutNow in this term': (me) => me.transfer === null },
-      }),
-    ),
+    ...inChapter11(chapter11.readByLease, {
+      when: { 'has not sent TimeoutNow in this term': (me) => me.transfer === null },
+    }),
   },
   {
     name: 'reads-confirmed-by-one-group',
@@ -263,19 +222,14 @@ export const members: readonly Bug[] = [
   },
   {
     name: 'installed-without-its-members',
-    chapter,
     wrong: 'A node that gets a snapshot keeps the members that it knew before.',
     origin: 'thesis §5.1, Fig. 5.3',
-    damages: ['begin-snapshot'],
-    node: replacing(
-      protocol,
-      refine(chapter11.beginSnapshot, {
-        then(me, { term, lastIncludedIndex, lastIncludedTerm }) {
-          const { configuration } = me;
-          me.receiving = { term, lastIncludedIndex, lastIncludedTerm, data: [], configuration };
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.beginSnapshot, {
+      then(me, { term, lastIncludedIndex, lastIncludedTerm }) {
+        const { configuration } = me;
+        me.receiving = { term, lastIncludedIndex, lastIncludedTerm, data: [], configuration };
+      },
+    }),
   },
   {
     name: 'deaf-after-a-restart',

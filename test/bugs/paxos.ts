@@ -2,31 +2,24 @@
 
 import { promiseNotWritten, withoutPromises } from '../../chapters/12-paxos/scenarios/mistakes.ts';
 import * as chapter12 from '../../chapters/12-paxos/paxos.ts';
-import type { Paxos, PaxosState } from '../../chapters/12-paxos/state.ts';
-import { replacing } from '../../lib/rules/node.ts';
-import { rulesFor } from '../../lib/rules/rule.ts';
+import type { PaxosState } from '../../chapters/12-paxos/state.ts';
 import type { Bug } from './bug.ts';
+import { inChapter12 } from './in-chapter.ts';
 
-const { refine } = rulesFor<Paxos>();
-
-const { paxos } = chapter12;
 const chapter = '12-paxos';
 
 /** A candidate that chooses its proposal in another way. */
 const proposing = (valueOf: (me: PaxosState) => string) =>
-  replacing(
-    paxos,
-    refine(chapter12.propose, {
-      then(me, event, act) {
-        const value = valueOf(me);
-        me.role = 'leader';
-        me.accepted = { term: me.currentTerm, command: value };
-        me.acceptedBy = [me.id];
-        act.persist({ accepted: me.accepted });
-        act.broadcast({ type: 'Accept', term: me.currentTerm, value });
-      },
-    }),
-  );
+  inChapter12(chapter12.propose, {
+    then(me, event, act) {
+      const value = valueOf(me);
+      me.role = 'leader';
+      me.accepted = { term: me.currentTerm, command: value };
+      me.acceptedBy = [me.id];
+      act.persist({ accepted: me.accepted });
+      act.broadcast({ type: 'Accept', term: me.currentTerm, value });
+    },
+  });
 
 export const paxosBugs: readonly Bug[] = [
   {
@@ -39,19 +32,15 @@ export const paxosBugs: readonly Bug[] = [
   },
   {
     name: 'own-value-always',
-    chapter,
     wrong: 'A leader proposes its own value, whatever the promises say.',
     origin: 'Paxos Made Simple §2.2, P2c',
-    damages: ['propose'],
-    node: proposing((me) => me.wanted ?? ''),
+    ...proposing((me) => me.wanted ?? ''),
   },
   {
     name: 'any-accepted-value',
-    chapter,
     wrong: 'A leader adopts the value from the lowest term, not from the highest.',
     origin: 'Paxos Made Simple §2.2, phase 2a',
-    damages: ['propose'],
-    node: proposing((me) => {
+    ...proposing((me) => {
       const accepted = Object.values(me.promises).filter((entry) => entry !== null);
       const [oldest] = accepted.sort((one, other) => one.term - other.term);
       return oldest?.command ?? me.wanted ?? '';

@@ -10,6 +10,7 @@ import { replyBeforeWrite } from '../../chapters/08-persistence/scenarios/mistak
 import type { Persistence } from '../../chapters/08-persistence/persistence.ts';
 import * as chapter8 from '../../chapters/08-persistence/persistence.ts';
 import type { Bug } from './bug.ts';
+import { inChapter8 } from './in-chapter.ts';
 
 const { rule, refine } = rulesFor<Persistence>();
 
@@ -35,19 +36,14 @@ export const persistence: readonly Bug[] = [
   },
   {
     name: 'own-vote-not-written',
-    chapter,
     wrong: 'A candidate writes its new term to disk before it has voted for itself.',
     origin: 'Fig. 2 Candidates 1, Persistent state',
-    damages: ['start-election'],
-    node: replacing(
-      protocol,
-      refine(chapter7.startElection, {
-        then(me, event, act) {
-          act.persist({ currentTerm: me.currentTerm + 1, votedFor: null });
-          chapter7.startElection.then(me, event, act);
-        },
-      }),
-    ),
+    ...inChapter8(chapter7.startElection, {
+      then(me, event, act) {
+        act.persist({ currentTerm: me.currentTerm + 1, votedFor: null });
+        chapter7.startElection.then(me, event, act);
+      },
+    }),
   },
   {
     name: 'newer-term-not-written',
@@ -100,21 +96,16 @@ export const persistence: readonly Bug[] = [
   },
   {
     name: 'vote-said-before-written',
-    chapter,
     wrong: 'A node replies to a candidate before it writes its vote.',
     origin: 'Fig. 2 Persistent state',
-    damages: ['grant-vote'],
-    node: replacing(
-      protocol,
-      refine(chapter8.grantVote, {
-        then(me, request, act) {
-          me.votedFor = request.from;
-          act.restartElectionTimer();
-          act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });
-          act.persist({ votedFor: me.votedFor });
-        },
-      }),
-    ),
+    ...inChapter8(chapter8.grantVote, {
+      then(me, request, act) {
+        me.votedFor = request.from;
+        act.restartElectionTimer();
+        act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });
+        act.persist({ votedFor: me.votedFor });
+      },
+    }),
   },
   {
     name: 'starts-with-an-empty-disk',
@@ -129,18 +120,13 @@ export const persistence: readonly Bug[] = [
   },
   {
     name: 'starts-as-leader',
-    chapter,
     wrong: 'A node writes its role to disk, so a leader still leads after a restart.',
     origin: '§5.2; https://github.com/databendlabs/openraft',
-    damages: ['become-leader'],
-    node: replacing(
-      protocol,
-      refine(chapter8.becomeLeader, {
-        also(me, event, act) {
-          act.persist({ role: me.role });
-        },
-      }),
-    ),
+    ...inChapter8(chapter8.becomeLeader, {
+      also(me, event, act) {
+        act.persist({ role: me.role });
+      },
+    }),
   },
   {
     name: 'commit-index-ahead-of-the-disk',
@@ -168,33 +154,23 @@ export const persistence: readonly Bug[] = [
   },
   {
     name: 'applied-without-its-machine',
-    chapter,
     wrong: 'lastApplied is on disk, but the state machine is not.',
     origin: 'thesis §3.8, and its errata',
-    damages: ['apply-committed'],
-    node: replacing(
-      protocol,
-      refine(chapter4.applyCommitted, {
-        also(me, event, act) {
-          act.persist({ commitIndex: me.commitIndex, lastApplied: me.lastApplied });
-        },
-      }),
-    ),
+    ...inChapter8(chapter4.applyCommitted, {
+      also(me, event, act) {
+        act.persist({ commitIndex: me.commitIndex, lastApplied: me.lastApplied });
+      },
+    }),
   },
   {
     name: 'vote-deleted-before-the-term',
-    chapter,
     wrong: 'A node deletes its vote on disk before it writes the new term.',
     origin: 'Fig. 2 Persistent state',
-    damages: ['adopt-newer-term'],
-    node: replacing(
-      protocol,
-      refine(chapter7.adoptNewerTerm, {
-        also(me, message, act) {
-          act.persist({ votedFor: me.votedFor });
-          act.persist({ currentTerm: me.currentTerm });
-        },
-      }),
-    ),
+    ...inChapter8(chapter7.adoptNewerTerm, {
+      also(me, message, act) {
+        act.persist({ votedFor: me.votedFor });
+        act.persist({ currentTerm: me.currentTerm });
+      },
+    }),
   },
 ];

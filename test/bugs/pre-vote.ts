@@ -1,13 +1,14 @@
 // Mistakes about PreVote: it changes something on the other nodes, or its replies are counted as votes.
 
-import { nodeFromRules, inserting, replacing } from '../../lib/rules/node.ts';
+import { nodeFromRules, inserting } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import { partitions } from '../../chapters/06-partitions/partitions.ts';
 import type { PreVote } from '../../chapters/07-prevote/prevote.ts';
 import * as chapter7 from '../../chapters/07-prevote/prevote.ts';
 import type { Bug } from './bug.ts';
+import { inChapter7 } from './in-chapter.ts';
 
-const { rule, refine } = rulesFor<PreVote>();
+const { rule } = rulesFor<PreVote>();
 
 const { preVote: protocol } = chapter7;
 
@@ -50,43 +51,33 @@ export const preVote: readonly Bug[] = [
   },
   {
     name: 'pre-votes-taken-for-votes',
-    chapter: '07-prevote',
     wrong: 'Pre-votes are counted as votes.',
     origin: 'thesis §9.6; https://github.com/camunda/camunda/issues/1068',
-    damages: ['start-election'],
-    node: replacing(
-      protocol,
-      refine(chapter7.startElection, {
-        then(me, event, act) {
-          me.role = 'candidate';
-          me.currentTerm += 1;
-          me.votedFor = me.id;
-          me.votesGranted = me.preVotesGranted;
-          me.preVotesGranted = [];
-          act.restartElectionTimer();
-          act.broadcast({
-            type: 'RequestVote',
-            term: me.currentTerm,
-            lastLogIndex: me.log.lastIndex,
-            lastLogTerm: me.log.lastTerm,
-          });
-        },
-      }),
-    ),
+    ...inChapter7(chapter7.startElection, {
+      then(me, event, act) {
+        me.role = 'candidate';
+        me.currentTerm += 1;
+        me.votedFor = me.id;
+        me.votesGranted = me.preVotesGranted;
+        me.preVotesGranted = [];
+        act.restartElectionTimer();
+        act.broadcast({
+          type: 'RequestVote',
+          term: me.currentTerm,
+          lastLogIndex: me.log.lastIndex,
+          lastLogTerm: me.log.lastTerm,
+        });
+      },
+    }),
   },
   {
     name: 'pre-vote-restarts-the-timer',
-    chapter: '07-prevote',
     wrong: 'A node that gives a pre-vote restarts its election timer, as if it had voted.',
     origin: 'thesis §9.6; https://github.com/canonical/raft/commit/b59843b',
-    damages: ['grant-pre-vote'],
-    node: replacing(
-      protocol,
-      refine(chapter7.grantPreVote, {
-        also(me, request, act) {
-          act.restartElectionTimer();
-        },
-      }),
-    ),
+    ...inChapter7(chapter7.grantPreVote, {
+      also(me, request, act) {
+        act.restartElectionTimer();
+      },
+    }),
   },
 ];

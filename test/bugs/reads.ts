@@ -10,8 +10,7 @@ import type { NodeId } from '../../lib/node/contract.ts';
 import { replacing, nodeFromRules } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import type { Bug } from './bug.ts';
-
-const { refine } = rulesFor<Clients>();
+import { inChapter9 } from './in-chapter.ts';
 
 const { clients } = chapter9;
 const chapter = '09-clients';
@@ -24,15 +23,12 @@ interface Arriving {
 
 /** Chapter 9 with a lease for this many rounds. */
 const leaseFor = (rounds: number) =>
-  replacing(
-    clients,
-    refine(chapter9.readByLease, {
-      when: {
-        'the leader holds a lease': (me) =>
-          confirmedRound(me) > 0 && me.round - confirmedRound(me) < rounds,
-      },
-    }),
-  );
+  inChapter9(chapter9.readByLease, {
+    when: {
+      'the leader holds a lease': (me) =>
+        confirmedRound(me) > 0 && me.round - confirmedRound(me) < rounds,
+    },
+  });
 
 export const reads: readonly Bug[] = [
   {
@@ -53,58 +49,43 @@ export const reads: readonly Bug[] = [
   },
   {
     name: 'round-of-an-older-term',
-    chapter,
     wrong:
       'The rejection of an old heartbeat names its round, which confirms rounds of a later term.',
     origin: 'thesis §6.4',
-    damages: ['refuse-stale-leader'],
-    node: replacing(
-      clients,
-      refine(chapter9.refuseStaleLeader, {
-        then(me, append, act) {
-          act.reply({ ...replyTo(me, append, false), round: append.round });
-        },
-      }),
-    ),
+    ...inChapter9(chapter9.refuseStaleLeader, {
+      then(me, append, act) {
+        act.reply({ ...replyTo(me, append, false), round: append.round });
+      },
+    }),
   },
   {
     name: 'read-old-acks',
-    chapter,
     wrong: 'Any reply counts for the latest round, even if it is for an older one.',
     origin: 'https://github.com/etcd-io/etcd/issues/20418',
-    damages: ['note-round'],
-    node: replacing(
-      clients,
-      refine(chapter9.noteRound, {
-        when: {
-          'the reply is for a later round than before': (me, reply) =>
-            me.round > (me.roundAnswered[reply.from] ?? 0),
-        },
-        then(me, reply) {
-          me.roundAnswered = { ...me.roundAnswered, [reply.from]: me.round };
-        },
-      }),
-    ),
+    ...inChapter9(chapter9.noteRound, {
+      when: {
+        'the reply is for a later round than before': (me, reply) =>
+          me.round > (me.roundAnswered[reply.from] ?? 0),
+      },
+      then(me, reply) {
+        me.roundAnswered = { ...me.roundAnswered, [reply.from]: me.round };
+      },
+    }),
   },
   {
     name: 'follower-answers-reads',
-    chapter,
     wrong: 'Any node that knows a leader answers reads.',
     origin: 'https://github.com/tikv/tikv/issues/6340; thesis §6.4',
-    damages: ['read-by-index'],
-    node: replacing(
-      clients,
-      refine(chapter9.readByIndex, {
-        when: {
-          'is the leader': (me) => me.leaderId !== null,
-          'an entry of its own term is committed': () => true,
-        },
-        then(me, request, act) {
-          const { result } = execute(me.machine, request.command);
-          act.answer(request.command, true, me.leaderId, { ...whose(request), result });
-        },
-      }),
-    ),
+    ...inChapter9(chapter9.readByIndex, {
+      when: {
+        'is the leader': (me) => me.leaderId !== null,
+        'an entry of its own term is committed': () => true,
+      },
+      then(me, request, act) {
+        const { result } = execute(me.machine, request.command);
+        act.answer(request.command, true, me.leaderId, { ...whose(request), result });
+      },
+    }),
   },
   {
     name: 'lease-from-reply-time',
@@ -124,13 +105,7 @@ export const reads: readonly Bug[] = [
         },
       }),
       rulesFor<Arriving>().refine(chapter9.cancelReads, {
-        then(me, event, act) {
-          for (const read of me.waitingReads) {
-            act.answer(read.command, false, me.leaderId, whose(read));
-          }
-          me.waitingReads = [];
-          me.round = 0;
-          me.roundAnswered = {};
+        also(me) {
           me.answeredIn = {};
         },
       }),
@@ -146,11 +121,9 @@ export const reads: readonly Bug[] = [
   },
   {
     name: 'lease-ge-election-timeout',
-    chapter,
     wrong: 'The lease is longer than the shortest election timeout.',
     origin: 'https://github.com/sofastack/sofa-jraft/issues/34',
-    damages: ['read-by-lease'],
-    node: leaseFor(6),
+    ...leaseFor(6),
   },
   {
     name: 'lease-without-vote-block',
@@ -173,21 +146,16 @@ export const reads: readonly Bug[] = [
   },
   {
     name: 'lease-not-dropped-on-step-down',
-    chapter,
     wrong: 'A leader that steps down keeps the replies to its rounds.',
     origin: 'https://github.com/databendlabs/openraft/issues/1747',
-    damages: ['cancel-reads'],
-    node: replacing(
-      clients,
-      refine(chapter9.cancelReads, {
-        then(me, event, act) {
-          for (const read of me.waitingReads) {
-            act.answer(read.command, false, me.leaderId, whose(read));
-          }
-          me.waitingReads = [];
-          me.round = 0;
-        },
-      }),
-    ),
+    ...inChapter9(chapter9.cancelReads, {
+      then(me, event, act) {
+        for (const read of me.waitingReads) {
+          act.answer(read.command, false, me.leaderId, whose(read));
+        }
+        me.waitingReads = [];
+        me.round = 0;
+      },
+    }),
   },
 ];

@@ -1,16 +1,15 @@
 // Mistakes about entries and heartbeats: where entries go in the log, which ones are deleted, and how they are sent.
 
 import type { ConflictBackoff } from '../../chapters/05-conflict-backoff/conflict-backoff.ts';
-import type { Partitions } from '../../chapters/06-partitions/partitions.ts';
 import type { ReplicationState } from '../../chapters/04-replication/state.ts';
 import { replyTo, sendEntries } from '../../chapters/04-replication/state.ts';
 import * as chapter4 from '../../chapters/04-replication/replication.ts';
 import * as chapter5 from '../../chapters/05-conflict-backoff/conflict-backoff.ts';
-import * as chapter6 from '../../chapters/06-partitions/partitions.ts';
 import type { MessageOf } from '../../lib/rules/rule.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import type { Bug } from './bug.ts';
 import { replacing } from '../../lib/rules/node.ts';
+import { inChapter5, inChapter6 } from './in-chapter.ts';
 import { sendThese } from './parts.ts';
 
 const { refine } = rulesFor<ConflictBackoff>();
@@ -30,138 +29,98 @@ function otherTerm(
 export const replication: readonly Bug[] = [
   {
     name: 'always-cut-after-prev',
-    chapter: '05-conflict-backoff',
     wrong: 'A follower deletes everything after prevLogIndex, even if nothing conflicts.',
     origin: `${guide}; Fig. 2 AppendEntries 3`,
-    damages: ['truncate-conflict'],
-    node: replacing(
-      conflictBackoff,
-      refine(chapter5.truncateConflict, {
-        when: { 'an entry conflicts with the log': () => true },
-        then(me, append) {
-          me.log = me.log.upTo(append.prevLogIndex);
-        },
-      }),
-    ),
+    ...inChapter5(chapter5.truncateConflict, {
+      when: { 'an entry conflicts with the log': () => true },
+      then(me, append) {
+        me.log = me.log.upTo(append.prevLogIndex);
+      },
+    }),
   },
   {
     name: 'cut-and-not-appended',
-    chapter: '05-conflict-backoff',
     wrong:
       'After a conflict, a follower deletes its entries and acknowledges the new ones, but does not append them.',
     origin: 'https://github.com/willemt/raft/commit/e4c4029; Fig. 2 AppendEntries 4',
-    damages: ['truncate-conflict'],
-    node: replacing(
-      conflictBackoff,
-      refine(chapter5.truncateConflict, {
-        then(me, append, act) {
-          const conflict = me.log.firstConflict(append.prevLogIndex + 1, append.entries) ?? 1;
-          me.log = me.log.upTo(conflict - 1);
-          act.reply({ ...replyTo(me, append, true), conflictTerm: 0, conflictIndex: 0 });
-        },
-        last: true,
-      }),
-    ),
+    ...inChapter5(chapter5.truncateConflict, {
+      then(me, append, act) {
+        const conflict = me.log.firstConflict(append.prevLogIndex + 1, append.entries) ?? 1;
+        me.log = me.log.upTo(conflict - 1);
+        act.reply({ ...replyTo(me, append, true), conflictTerm: 0, conflictIndex: 0 });
+      },
+      last: true,
+    }),
   },
   {
     name: 'gap-accepted',
-    chapter: '05-conflict-backoff',
     wrong: 'A follower accepts entries although its log ends before prevLogIndex.',
     origin: `${guide}; https://github.com/ktoso/akka-raft/issues/32`,
-    damages: ['check-consistency'],
-    node: replacing(
-      conflictBackoff,
-      refine(chapter5.checkConsistency, {
-        when: {
-          'the log has no such entry': (me, append) =>
-            append.prevLogIndex <= me.log.lastIndex &&
-            me.log.termAt(append.prevLogIndex) !== append.prevLogTerm,
-        },
-      }),
-    ),
+    ...inChapter5(chapter5.checkConsistency, {
+      when: {
+        'the log has no such entry': (me, append) =>
+          append.prevLogIndex <= me.log.lastIndex &&
+          me.log.termAt(append.prevLogIndex) !== append.prevLogTerm,
+      },
+    }),
   },
   {
     name: 'prev-term-not-compared',
-    chapter: '05-conflict-backoff',
     wrong: 'A follower checks that it has an entry at prevLogIndex, but not its term.',
     origin: `Fig. 2 AppendEntries 2; ${guide}`,
-    damages: ['check-consistency'],
-    node: replacing(
-      conflictBackoff,
-      refine(chapter5.checkConsistency, {
-        when: {
-          'the log has no such entry': (me, append) => append.prevLogIndex > me.log.lastIndex,
-        },
-      }),
-    ),
+    ...inChapter5(chapter5.checkConsistency, {
+      when: {
+        'the log has no such entry': (me, append) => append.prevLogIndex > me.log.lastIndex,
+      },
+    }),
   },
   {
     name: 'conflict-with-the-term-of-the-message',
-    chapter: '05-conflict-backoff',
     wrong:
       'An entry conflicts if its term is not that of the message, so entries of older terms are deleted.',
     origin: 'https://github.com/zhebrak/raftos/issues/26',
-    damages: ['truncate-conflict'],
-    node: replacing(
-      conflictBackoff,
-      refine(chapter5.truncateConflict, {
-        when: { 'an entry conflicts with the log': (me, append) => otherTerm(me, append) > 0 },
-        then(me, append) {
-          me.log = me.log.upTo(otherTerm(me, append) - 1);
-        },
-      }),
-    ),
+    ...inChapter5(chapter5.truncateConflict, {
+      when: { 'an entry conflicts with the log': (me, append) => otherTerm(me, append) > 0 },
+      then(me, append) {
+        me.log = me.log.upTo(otherTerm(me, append) - 1);
+      },
+    }),
   },
   {
     name: 'entries-appended-blindly',
-    chapter: '05-conflict-backoff',
     wrong: 'New entries are appended at the end of the log, even if it already has them.',
     origin: 'Fig. 2 AppendEntries 4',
-    damages: ['append-entries'],
-    node: replacing(
-      conflictBackoff,
-      refine(chapter4.appendEntries, {
-        when: {
-          'there are entries beyond the end of the log': (me, append) => append.entries.length > 0,
-        },
-        then(me, append) {
-          me.log = me.log.append(append.entries);
-        },
-      }),
-    ),
+    ...inChapter5(chapter4.appendEntries, {
+      when: {
+        'there are entries beyond the end of the log': (me, append) => append.entries.length > 0,
+      },
+      then(me, append) {
+        me.log = me.log.append(append.entries);
+      },
+    }),
   },
   {
     name: 'entries-stored-with-own-term',
-    chapter: '05-conflict-backoff',
     wrong: 'A follower stores entries with its currentTerm instead of the term they came with.',
     origin: '§5.3: each entry keeps the term of the leader that received it',
-    damages: ['append-entries'],
-    node: replacing(
-      conflictBackoff,
-      refine(chapter4.appendEntries, {
-        then(me, append) {
-          const { currentTerm: term } = me;
-          const entries = append.entries.map(({ command }) => ({ term, command }));
-          me.log = me.log.upTo(append.prevLogIndex).append(entries);
-        },
-      }),
-    ),
+    ...inChapter5(chapter4.appendEntries, {
+      then(me, append) {
+        const { currentTerm: term } = me;
+        const entries = append.entries.map(({ command }) => ({ term, command }));
+        me.log = me.log.upTo(append.prevLogIndex).append(entries);
+      },
+    }),
   },
   {
     name: 'leader-overwrites-its-log',
-    chapter: '06-partitions',
     wrong: 'A leader overwrites its own uncommitted entries with new commands.',
     origin: 'Fig. 3 Leader Append-Only; https://github.com/cloudwalk/stratus/pull/1337',
-    damages: ['append-command'],
-    node: replacing(
-      chapter6.partitions,
-      rulesFor<Partitions>().refine(chapter4.appendCommand, {
-        then(me, { command }, act) {
-          me.log = me.log.upTo(me.commitIndex).append([{ term: me.currentTerm, command }]);
-          for (const peer of me.peers) sendEntries(me, peer, act);
-        },
-      }),
-    ),
+    ...inChapter6(chapter4.appendCommand, {
+      then(me, { command }, act) {
+        me.log = me.log.upTo(me.commitIndex).append([{ term: me.currentTerm, command }]);
+        for (const peer of me.peers) sendEntries(me, peer, act);
+      },
+    }),
   },
   {
     name: 'entries-sent-once',
@@ -184,70 +143,50 @@ export const replication: readonly Bug[] = [
   },
   {
     name: 'entries-beyond-the-message-acknowledged',
-    chapter: '05-conflict-backoff',
     wrong: 'A follower acknowledges its whole log, and not just the entries of the message.',
     origin: `${guide}; Fig. 2 matchIndex`,
-    damages: ['acknowledge'],
-    node: replacing(
-      conflictBackoff,
-      refine(chapter5.acknowledge, {
-        then(me, append, act) {
-          const { lastIndex } = me.log;
-          const hint = { conflictTerm: 0, conflictIndex: 0 };
-          act.reply({ ...replyTo(me, append, true), ...hint, lastIndex });
-        },
-      }),
-    ),
+    ...inChapter5(chapter5.acknowledge, {
+      then(me, append, act) {
+        const { lastIndex } = me.log;
+        const hint = { conflictTerm: 0, conflictIndex: 0 };
+        act.reply({ ...replyTo(me, append, true), ...hint, lastIndex });
+      },
+    }),
   },
   {
     name: 'heartbeat-not-checked',
-    chapter: '05-conflict-backoff',
     wrong: 'A follower does not check heartbeats, but still trusts their leaderCommit.',
     origin: `${guide}; Fig. 2 AppendEntries 2 and 5`,
-    damages: ['check-consistency'],
-    node: replacing(
-      conflictBackoff,
-      refine(chapter5.checkConsistency, {
-        when: {
-          'the log has no such entry': (me, append) =>
-            append.entries.length > 0 && me.log.termAt(append.prevLogIndex) !== append.prevLogTerm,
-        },
-      }),
-    ),
+    ...inChapter5(chapter5.checkConsistency, {
+      when: {
+        'the log has no such entry': (me, append) =>
+          append.entries.length > 0 && me.log.termAt(append.prevLogIndex) !== append.prevLogTerm,
+      },
+    }),
   },
   {
     name: 'entries-shared-with-the-sender',
-    chapter: '05-conflict-backoff',
     wrong: 'A follower changes the entries of a message, which are those in the log of the leader.',
     origin: 'https://github.com/willemt/raft/commit/b870595; https://github.com/etcd-io/raft',
-    damages: ['append-entries'],
-    node: replacing(
-      chapter5.conflictBackoff,
-      refine(chapter4.appendEntries, {
-        also(me, append) {
-          for (const entry of append.entries) Object.assign(entry, { term: me.currentTerm });
-        },
-      }),
-    ),
+    ...inChapter5(chapter4.appendEntries, {
+      also(me, append) {
+        for (const entry of append.entries) Object.assign(entry, { term: me.currentTerm });
+      },
+    }),
   },
   {
     name: 'throws-on-a-gap',
-    chapter: '05-conflict-backoff',
     wrong: 'A node throws when it is sent entries that begin beyond the end of its log.',
     origin: 'https://github.com/zhebrak/raftos/issues/27',
-    damages: ['check-consistency'],
-    node: replacing(
-      chapter5.conflictBackoff,
-      refine(chapter5.checkConsistency, {
-        when: {
-          'the log has no such entry': (me, { prevLogIndex, prevLogTerm }) => {
-            if (prevLogIndex === 0) return false;
-            const entry = me.log.entryAt(prevLogIndex);
-            if (!entry) throw new Error(`there is no entry ${prevLogIndex}`);
-            return entry.term !== prevLogTerm;
-          },
+    ...inChapter5(chapter5.checkConsistency, {
+      when: {
+        'the log has no such entry': (me, { prevLogIndex, prevLogTerm }) => {
+          if (prevLogIndex === 0) return false;
+          const entry = me.log.entryAt(prevLogIndex);
+          if (!entry) throw new Error(`there is no entry ${prevLogIndex}`);
+          return entry.term !== prevLogTerm;
         },
-      }),
-    ),
+      },
+    }),
   },
 ];

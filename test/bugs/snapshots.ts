@@ -11,6 +11,7 @@ import { installed, restore, snapshotOf } from '../../chapters/10-snapshots/stat
 import { isUpToDate } from '../../chapters/04-replication/comparing.ts';
 import { Log } from '../../lib/node/log.ts';
 import type { Bug } from './bug.ts';
+import { inChapter10 } from './in-chapter.ts';
 
 const { rule, refine } = rulesFor<Snapshots>();
 
@@ -22,46 +23,36 @@ const compactingWith = (
   end: (me: SnapshotsState) => number,
   sessionsOf: (me: SnapshotsState) => SnapshotsState['sessions'],
 ) =>
-  replacing(
-    protocol,
-    refine(chapter10.compactLog, {
-      then(me, event, act) {
-        const [lastIncludedIndex, lastIncludedTerm] = [me.lastApplied, end(me)];
-        me.snapshot = {
-          lastIncludedIndex,
-          lastIncludedTerm,
-          machine: me.machine,
-          sessions: sessionsOf(me),
-        };
-        me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
-        act.persist({ snapshot: me.snapshot, log: { lastIncludedIndex, lastIncludedTerm } });
-      },
-    }),
-  );
+  inChapter10(chapter10.compactLog, {
+    then(me, event, act) {
+      const [lastIncludedIndex, lastIncludedTerm] = [me.lastApplied, end(me)];
+      me.snapshot = {
+        lastIncludedIndex,
+        lastIncludedTerm,
+        machine: me.machine,
+        sessions: sessionsOf(me),
+      };
+      me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
+      act.persist({ snapshot: me.snapshot, log: { lastIncludedIndex, lastIncludedTerm } });
+    },
+  });
 
 /** Installs a snapshot; `after` changes the node once more, before it writes and answers. */
 const installingWith = (after: (me: SnapshotsState, before: SnapshotsState) => void) =>
-  replacing(
-    protocol,
-    refine(chapter10.installSnapshot, {
-      then(me, install, act) {
-        if (!me.receiving) return;
-        const before = { ...me };
-        const { lastIncludedIndex, lastIncludedTerm } = install;
-        me.snapshot = snapshotOf(me.receiving);
-        me.machine = me.snapshot.machine;
-        me.sessions = me.snapshot.sessions;
-        me.commitIndex = lastIncludedIndex;
-        me.lastApplied = lastIncludedIndex;
-        me.receiving = null;
-        me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
-        after(me, before);
-        const log = { upTo: me.log.lastIndex, lastIncludedIndex, lastIncludedTerm };
-        act.persist({ snapshot: me.snapshot, log });
-        act.reply(installed(me, install));
-      },
-    }),
-  );
+  inChapter10(chapter10.installSnapshot, {
+    then(me, install, act) {
+      if (!me.receiving) return;
+      const before = { ...me };
+      const { lastIncludedIndex, lastIncludedTerm } = install;
+      restore(me, snapshotOf(me.receiving));
+      me.receiving = null;
+      me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
+      after(me, before);
+      const log = { upTo: me.log.lastIndex, lastIncludedIndex, lastIncludedTerm };
+      act.persist({ snapshot: me.snapshot, log });
+      act.reply(installed(me, install));
+    },
+  });
 
 /** A log of which nothing is left is taken for one that never held anything. */
 const forgetful = (log: Log): Log => (log.lastIndex === log.lastIncludedIndex ? Log.empty : log);
@@ -69,11 +60,9 @@ const forgetful = (log: Log): Log => (log.lastIndex === log.lastIncludedIndex ? 
 export const snapshots: readonly Bug[] = [
   {
     name: 'installed-and-not-committed',
-    chapter,
     wrong: 'Installing a snapshot does not change commitIndex and lastApplied.',
     origin: 'Fig. 13 InstallSnapshot 8; https://github.com/wenweihu86/raft-java/issues/60',
-    damages: ['install-snapshot'],
-    node: installingWith((me, { commitIndex, lastApplied }) => {
+    ...installingWith((me, { commitIndex, lastApplied }) => {
       me.commitIndex = commitIndex;
       me.lastApplied = lastApplied;
     }),
@@ -97,32 +86,26 @@ export const snapshots: readonly Bug[] = [
   },
   {
     name: 'term-from-the-snapshot',
-    chapter,
     wrong: 'A node that installs a snapshot uses lastIncludedTerm as its currentTerm.',
     origin: '§5.1, Fig. 2 currentTerm; https://github.com/nats-io/nats-server/issues/5975',
-    damages: ['install-snapshot'],
-    node: installingWith((me) => {
+    ...installingWith((me) => {
       me.currentTerm = me.log.lastIncludedTerm;
     }),
   },
   {
     name: 'end-of-the-current-term',
-    chapter,
     wrong: 'lastIncludedTerm is the current term instead of the term of the last entry.',
     origin: '§7; https://github.com/deventlab/d-engine/issues/418',
-    damages: ['compact-log'],
-    node: compactingWith(
+    ...compactingWith(
       (me) => me.currentTerm,
       (me) => me.sessions,
     ),
   },
   {
     name: 'snapshot-without-sessions',
-    chapter,
     wrong: 'A snapshot has the keys and values, but not the sessions.',
     origin: '§8, thesis §6.3; https://github.com/logcabin/logcabin, commit 445f383',
-    damages: ['compact-log'],
-    node: compactingWith(
+    ...compactingWith(
       (me) => me.log.termAt(me.lastApplied) ?? 0,
       () => ({}),
     ),
@@ -200,42 +183,32 @@ export const snapshots: readonly Bug[] = [
   },
   {
     name: 'no-sign-of-life',
-    chapter,
     wrong: 'A chunk does not reset the election timer.',
     origin: 'Fig. 13, thesis §5; https://github.com/canonical/raft, commit 4fbd3c0',
-    damages: ['follow-snapshot-leader'],
-    node: replacing(
-      protocol,
-      refine(chapter10.followSnapshotLeader, {
-        then(me, install, act) {
-          me.role = 'follower';
-          me.leaderId = install.from;
-          me.hearsLeader = true;
-          me.preVotesGranted = [];
-          act.restartContactTimer();
-        },
-      }),
-    ),
+    ...inChapter10(chapter10.followSnapshotLeader, {
+      then(me, install, act) {
+        me.role = 'follower';
+        me.leaderId = install.from;
+        me.hearsLeader = true;
+        me.preVotesGranted = [];
+        act.restartContactTimer();
+      },
+    }),
   },
   {
     name: 'next-index-at-the-edge',
-    chapter,
     wrong:
       'After a snapshot is installed, nextIndex is its last index instead of the one after it.',
     origin: '§7; https://github.com/RedisLabs/raft/issues/47',
-    damages: ['count-snapshot'],
-    node: replacing(
-      protocol,
-      refine(chapter10.countSnapshot, {
-        then(me, { from, lastIncludedIndex }) {
-          me.matchIndex = { ...me.matchIndex, [from]: lastIncludedIndex };
-          me.nextIndex = { ...me.nextIndex, [from]: lastIncludedIndex };
-          me.sending = Object.fromEntries(
-            Object.entries(me.sending).filter(([peer]) => peer !== from),
-          );
-        },
-      }),
-    ),
+    ...inChapter10(chapter10.countSnapshot, {
+      then(me, { from, lastIncludedIndex }) {
+        me.matchIndex = { ...me.matchIndex, [from]: lastIncludedIndex };
+        me.nextIndex = { ...me.nextIndex, [from]: lastIncludedIndex };
+        me.sending = Object.fromEntries(
+          Object.entries(me.sending).filter(([peer]) => peer !== from),
+        );
+      },
+    }),
   },
   {
     name: 'installed-again',
@@ -245,26 +218,14 @@ export const snapshots: readonly Bug[] = [
     origin: '§7, Fig. 13 InstallSnapshot 6',
     damages: ['skip-old-snapshot', 'install-snapshot'],
     node: replacing(
-      protocol,
+      installingWith((me, { commitIndex, lastApplied }) => {
+        me.commitIndex = Math.max(me.commitIndex, commitIndex);
+        me.lastApplied = Math.max(me.lastApplied, lastApplied);
+      }).node,
       refine(chapter10.skipOldSnapshot, {
         when: {
           'everything in it is already committed here': (me, install) =>
             install.lastIncludedIndex < me.log.lastIncludedIndex,
-        },
-      }),
-      refine(chapter10.installSnapshot, {
-        then(me, install, act) {
-          const { commitIndex, lastApplied, receiving } = me;
-          const { lastIncludedIndex, lastIncludedTerm } = install;
-          if (!receiving) return;
-          restore(me, snapshotOf(receiving));
-          me.receiving = null;
-          me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
-          const log = { upTo: me.log.lastIndex, lastIncludedIndex, lastIncludedTerm };
-          act.persist({ snapshot: me.snapshot, log });
-          act.reply(installed(me, install));
-          me.commitIndex = Math.max(me.commitIndex, commitIndex);
-          me.lastApplied = Math.max(me.lastApplied, lastApplied);
         },
       }),
     ),

@@ -1,19 +1,15 @@
 // Mistakes after which nothing false is said, but a cluster stops serving or a client is never answered.
 
 import * as chapter4 from '../../chapters/04-replication/replication.ts';
-import type { Replication } from '../../chapters/04-replication/state.ts';
 import * as chapter9 from '../../chapters/09-clients/clients.ts';
 import type { Clients } from '../../chapters/09-clients/state.ts';
 import * as elections from '../../chapters/11-membership/elections.ts';
 import * as majorities from '../../chapters/11-membership/majorities.ts';
-import { membership } from '../../chapters/11-membership/membership.ts';
-import type { Membership } from '../../chapters/11-membership/state.ts';
 import * as transfer from '../../chapters/11-membership/transfer.ts';
-import { inserting, replacing } from '../../lib/rules/node.ts';
+import { inserting } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import type { Bug } from './bug.ts';
-
-const { refine } = rulesFor<Membership>();
+import { inChapter4, inChapter11 } from './in-chapter.ts';
 
 export const stalls: readonly Bug[] = [
   {
@@ -26,18 +22,13 @@ export const stalls: readonly Bug[] = [
   },
   {
     name: 'never-updates-the-machine',
-    chapter: '04-replication',
     wrong: 'It says that it applies an entry, but its state machine stays empty.',
     origin: 'Fig. 2 All Servers 1',
-    damages: ['apply-committed'],
-    node: replacing(
-      chapter4.replication,
-      rulesFor<Replication>().refine(chapter4.applyCommitted, {
-        also(me) {
-          me.machine = {};
-        },
-      }),
-    ),
+    ...inChapter4(chapter4.applyCommitted, {
+      also(me) {
+        me.machine = {};
+      },
+    }),
   },
   {
     name: 'retry-waits-for-an-inherited-entry',
@@ -74,46 +65,31 @@ export const stalls: readonly Bug[] = [
   },
   {
     name: 'no-vote-for-strangers',
-    chapter: '11-membership',
     wrong: 'A node refuses a candidate that is not in its own configuration.',
     origin: 'thesis §4.1',
-    damages: ['grant-vote'],
-    node: replacing(
-      membership,
-      refine(elections.grantVote, {
-        when: { 'knows the candidate': (me, { from }) => me.configuration.flat().includes(from) },
-      }),
-    ),
+    ...inChapter11(elections.grantVote, {
+      when: { 'knows the candidate': (me, { from }) => me.configuration.flat().includes(from) },
+    }),
   },
   {
     name: 'quorum-check-counts-non-voters',
-    chapter: '11-membership',
     wrong: 'A leader that hears only from nodes without a vote does not step down.',
     origin: 'thesis §4.2.1, §6.2',
-    damages: ['step-down'],
-    node: replacing(
-      membership,
-      refine(majorities.stepDown, {
-        when: {
-          'has not heard from a majority': (me) =>
-            me.configuration.some((group) => me.heardFrom.length + 1 <= group.length / 2),
-        },
-      }),
-    ),
+    ...inChapter11(majorities.stepDown, {
+      when: {
+        'has not heard from a majority': (me) =>
+          me.configuration.some((group) => me.heardFrom.length + 1 <= group.length / 2),
+      },
+    }),
   },
   {
     name: 'transfer-waits-while-the-target-replies',
-    chapter: '11-membership',
     wrong: 'A leader gives up a transfer only if the next leader is silent.',
     origin: 'thesis §3.10',
-    damages: ['abort-transfer'],
-    node: replacing(
-      membership,
-      refine(transfer.abortTransfer, {
-        when: {
-          'the next leader is silent': (me) => !me.heardFrom.includes(me.transfer?.target ?? ''),
-        },
-      }),
-    ),
+    ...inChapter11(transfer.abortTransfer, {
+      when: {
+        'the next leader is silent': (me) => !me.heardFrom.includes(me.transfer?.target ?? ''),
+      },
+    }),
   },
 ];

@@ -3,15 +3,14 @@
 import { persistence } from '../../chapters/08-persistence/persistence.ts';
 import * as chapter6 from '../../chapters/06-partitions/partitions.ts';
 import * as chapter9 from '../../chapters/09-clients/clients.ts';
-import type { Clients } from '../../chapters/09-clients/state.ts';
 import * as chapter10 from '../../chapters/10-snapshots/snapshots.ts';
 import type { Snapshots } from '../../chapters/10-snapshots/state.ts';
 import { restore, snapshotOf, installed } from '../../chapters/10-snapshots/state.ts';
 import * as chapter11 from '../../chapters/11-membership/membership.ts';
-import type { Membership } from '../../chapters/11-membership/state.ts';
 import { replacing } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import type { Bug } from './bug.ts';
+import { inChapter9, inChapter10, inChapter11 } from './in-chapter.ts';
 
 export const together: readonly Bug[] = [
   {
@@ -25,31 +24,21 @@ export const together: readonly Bug[] = [
   },
   {
     name: 'old-sessions-forgotten',
-    chapter: '09-clients',
     wrong: 'It keeps only the last eight sessions, and takes any other client for a new one.',
     origin: 'thesis §6.3',
-    damages: ['apply-committed'],
-    node: replacing(
-      chapter9.clients,
-      rulesFor<Clients>().refine(chapter9.applyCommitted, {
-        also(me) {
-          me.sessions = Object.fromEntries(Object.entries(me.sessions).slice(-8));
-        },
-      }),
-    ),
+    ...inChapter9(chapter9.applyCommitted, {
+      also(me) {
+        me.sessions = Object.fromEntries(Object.entries(me.sessions).slice(-8));
+      },
+    }),
   },
   {
     name: 'only-the-leader-compacts',
-    chapter: '10-snapshots',
     wrong: 'Followers take no snapshots, so their logs grow forever.',
     origin: '§7',
-    damages: ['compact-log'],
-    node: replacing(
-      chapter10.snapshots,
-      rulesFor<Snapshots>().refine(chapter10.compactLog, {
-        when: { 'is the leader': (me) => me.role === 'leader' },
-      }),
-    ),
+    ...inChapter10(chapter10.compactLog, {
+      when: { 'is the leader': (me) => me.role === 'leader' },
+    }),
   },
   {
     name: 'new-snapshot-restarts-the-transfer',
@@ -68,74 +57,55 @@ export const together: readonly Bug[] = [
   },
   {
     name: 'log-cut-after-the-snapshot',
-    chapter: '10-snapshots',
     wrong:
       'A follower writes a snapshot, and deletes the entries that conflict with it in a second write.',
     origin: 'Fig. 13 InstallSnapshot 7',
-    damages: ['install-snapshot'],
-    node: replacing(
-      chapter10.snapshots,
-      rulesFor<Snapshots>().refine(chapter10.installSnapshot, {
-        then(me, install, act) {
-          const { lastIncludedIndex, lastIncludedTerm } = install;
-          if (!me.receiving) return;
-          restore(me, snapshotOf(me.receiving));
-          me.receiving = null;
-          me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
-          act.persist({ snapshot: me.snapshot, log: { lastIncludedIndex, lastIncludedTerm } });
-          act.persist({ log: { upTo: me.log.lastIndex } });
-          act.reply(installed(me, install));
-        },
-      }),
-    ),
+    ...inChapter10(chapter10.installSnapshot, {
+      then(me, install, act) {
+        const { lastIncludedIndex, lastIncludedTerm } = install;
+        if (!me.receiving) return;
+        restore(me, snapshotOf(me.receiving));
+        me.receiving = null;
+        me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
+        act.persist({ snapshot: me.snapshot, log: { lastIncludedIndex, lastIncludedTerm } });
+        act.persist({ log: { upTo: me.log.lastIndex } });
+        act.reply(installed(me, install));
+      },
+    }),
   },
   {
     name: 'snapshot-first-without-recovery',
-    chapter: '10-snapshots',
     wrong:
       'A follower writes a snapshot before it changes its log, and a restart does not finish the job.',
     origin: 'Fig. 13 InstallSnapshot 5 to 7',
+    ...inChapter10(chapter10.installSnapshot, {
+      then(me, install, act) {
+        const { lastIncludedIndex, lastIncludedTerm } = install;
+        if (!me.receiving) return;
+        restore(me, snapshotOf(me.receiving));
+        me.receiving = null;
+        me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
+        act.persist({ snapshot: me.snapshot });
+        act.persist({ log: { upTo: me.log.lastIndex, lastIncludedIndex, lastIncludedTerm } });
+        act.reply(installed(me, install));
+      },
+    }),
     damages: ['install-snapshot', 'init'],
-    node: replacing(
-      chapter10.snapshots,
-      rulesFor<Snapshots>().refine(chapter10.installSnapshot, {
-        then(me, install, act) {
-          const { lastIncludedIndex, lastIncludedTerm } = install;
-          if (!me.receiving) return;
-          restore(me, snapshotOf(me.receiving));
-          me.receiving = null;
-          me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
-          act.persist({ snapshot: me.snapshot });
-          act.persist({ log: { upTo: me.log.lastIndex, lastIncludedIndex, lastIncludedTerm } });
-          act.reply(installed(me, install));
-        },
-      }),
-    ),
   },
   {
     name: 'lease-counts-learners',
-    chapter: '11-membership',
     wrong: 'Replies of nodes that have no vote yet extend the lease.',
     origin: 'thesis §4.2.1, §6.4.1',
-    damages: ['read-by-lease'],
-    node: replacing(
-      chapter11.membership,
-      rulesFor<Membership>().refine(chapter11.readByLease, {
-        when: { 'the leader holds a lease': (me) => chapter9.holdsLease(me) },
-      }),
-    ),
+    ...inChapter11(chapter11.readByLease, {
+      when: { 'the leader holds a lease': (me) => chapter9.holdsLease(me) },
+    }),
   },
   {
     name: 'pending-change-blocks-the-next',
-    chapter: '11-membership',
     wrong: 'A leader refuses changes while it waits for a new node, and never stops waiting.',
     origin: 'thesis §4.2.1',
-    damages: ['begin-change'],
-    node: replacing(
-      chapter11.membership,
-      rulesFor<Membership>().refine(chapter11.beginChange, {
-        when: { 'no change waits': (me) => me.change === null },
-      }),
-    ),
+    ...inChapter11(chapter11.beginChange, {
+      when: { 'no change waits': (me) => me.change === null },
+    }),
   },
 ];

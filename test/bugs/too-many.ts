@@ -1,7 +1,7 @@
 // Mistakes after which a cluster needs more nodes than the paper says, so that it stops when only enough of them are up.
 
 import * as chapter11 from '../../chapters/11-membership/membership.ts';
-import type { Membership, MembershipState } from '../../chapters/11-membership/state.ts';
+import type { MembershipState } from '../../chapters/11-membership/state.ts';
 import {
   isMajority,
   latestConfiguration,
@@ -10,36 +10,25 @@ import {
   mayLead,
 } from '../../chapters/11-membership/state.ts';
 import type { Configuration } from '../../lib/node/log.ts';
-import { replacing } from '../../lib/rules/node.ts';
-import { rulesFor } from '../../lib/rules/rule.ts';
 import type { Bug } from './bug.ts';
-
-const { refine } = rulesFor<Membership>();
-
-const { membership: protocol } = chapter11;
-const chapter = '11-membership';
+import { inChapter11 } from './in-chapter.ts';
 
 type Me = Readonly<MembershipState>;
 
 /** A leader needs the votes of a majority of these groups, too. */
-const electedBy = (groups: (me: Me) => Configuration) => ({
-  damages: ['become-leader'],
-  node: replacing(
-    protocol,
-    refine(chapter11.becomeLeader, {
-      when: {
-        'has votes from a majority': (me) =>
-          isMajority([...me.configuration, ...groups(me)], me.votesGranted),
-      },
-    }),
-  ),
-});
+const electedBy = (groups: (me: Me) => Configuration) =>
+  inChapter11(chapter11.becomeLeader, {
+    when: {
+      'has votes from a majority': (me) =>
+        isMajority([...me.configuration, ...groups(me)], me.votesGranted),
+    },
+  });
 
 /** An entry has to be stored by a majority of these groups, too. */
 function committedBy(groups: (me: Me) => Configuration) {
   const stored = (me: Me) =>
     majorityIndex({ ...me, configuration: [...me.configuration, ...groups(me)] });
-  const rule = refine(chapter11.advanceCommitIndex, {
+  return inChapter11(chapter11.advanceCommitIndex, {
     when: {
       'a majority has stored an uncommitted entry from the current term': (me) =>
         stored(me) > me.commitIndex && me.log.termAt(stored(me)) === me.currentTerm,
@@ -48,7 +37,6 @@ function committedBy(groups: (me: Me) => Configuration) {
       me.commitIndex = stored(me);
     },
   });
-  return { damages: ['advance-commit-index'], node: replacing(protocol, rule) };
 }
 
 const union = (me: Me) => [[...new Set(me.configuration.flat())]];
@@ -63,35 +51,30 @@ const committedJoint = (me: Me) => (lastCommitted(me).length > 1 ? lastCommitted
 export const tooMany: readonly Bug[] = [
   {
     name: 'elected-by-the-union',
-    chapter,
     wrong: 'In a joint configuration, an election also takes a majority of all voters together.',
     origin: '§6, thesis §4.3',
     ...electedBy(union),
   },
   {
     name: 'commits-by-the-union',
-    chapter,
     wrong: 'In a joint configuration, a commit also takes a majority of all voters together.',
     origin: '§6, thesis §4.3',
     ...committedBy(union),
   },
   {
     name: 'commits-by-all-new-voters',
-    chapter,
     wrong: 'In a joint configuration, a commit takes every one of the new voters.',
     origin: '§6, thesis §4.3',
     ...committedBy(allOf(1)),
   },
   {
     name: 'elected-by-all-old-voters',
-    chapter,
     wrong: 'In a joint configuration, an election takes every one of the old voters.',
     origin: '§6, thesis §4.3',
     ...electedBy(allOf(0)),
   },
   {
     name: 'elected-by-the-former-voters-too',
-    chapter,
     wrong:
       'Until a configuration is committed, an election also takes a majority of the one before.',
     origin: '§6, thesis §4.1',
@@ -99,109 +82,83 @@ export const tooMany: readonly Bug[] = [
   },
   {
     name: 'old-voters-commit-their-removal',
-    chapter,
     wrong: 'The entry that ends a joint configuration also takes a majority of the old voters.',
     origin: '§6, Fig. 11',
     ...committedBy(committedJoint),
   },
   {
     name: 'old-voters-elect-after-their-removal',
-    chapter,
     wrong: 'Until the end of a joint configuration is committed, an election takes both groups.',
     origin: '§6, Fig. 11',
     ...electedBy(committedJoint),
   },
   {
     name: 'learners-raise-the-majority',
-    chapter,
     wrong: 'Nodes that are still catching up count toward the size of a majority.',
     origin: 'thesis §4.2.1',
     ...committedBy((me) => (me.change ? [[...new Set([me.id, ...me.peers])]] : [])),
   },
   {
     name: 'removed-nodes-raise-the-majority',
-    chapter,
     wrong: 'A read also takes replies from a majority of all nodes that have replied in this term.',
     origin: 'thesis §4.1, §6.4',
-    damages: ['answer-reads'],
-    node: replacing(
-      protocol,
-      refine(chapter11.answerReads, {
-        when: {
-          'a majority has replied since the oldest read arrived': (me) =>
-            mayAnswer({
-              ...me,
-              configuration: [...me.configuration, [me.id, ...Object.keys(me.roundAnswered)]],
-            }),
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.answerReads, {
+      when: {
+        'a majority has replied since the oldest read arrived': (me) =>
+          mayAnswer({
+            ...me,
+            configuration: [...me.configuration, [me.id, ...Object.keys(me.roundAnswered)]],
+          }),
+      },
+    }),
   },
   {
     name: 'no-commands-while-catching-up',
-    chapter,
     wrong: 'A leader takes no commands until the new nodes have caught up, even if they are down.',
     origin: 'thesis §4.2.1',
-    damages: ['append-command'],
-    node: replacing(
-      protocol,
-      refine(chapter11.appendCommand, { when: { 'no change waits': (me) => me.change === null } }),
-    ),
+    ...inChapter11(chapter11.appendCommand, {
+      when: { 'no change waits': (me) => me.change === null },
+    }),
   },
   {
     name: 'joint-until-all-have-it',
-    chapter,
     wrong: 'A leader leaves a joint configuration only when every new voter stores it.',
     origin: '§6, thesis §4.3',
-    damages: ['leave-joint'],
-    node: replacing(
-      protocol,
-      refine(chapter11.leaveJoint, {
-        when: {
-          'every new voter stores it': (me) =>
-            (me.configuration[1] ?? []).every(
-              (voter) =>
-                voter === me.id || (me.matchIndex[voter] ?? 0) >= latestConfiguration(me).index,
-            ),
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.leaveJoint, {
+      when: {
+        'every new voter stores it': (me) =>
+          (me.configuration[1] ?? []).every(
+            (voter) =>
+              voter === me.id || (me.matchIndex[voter] ?? 0) >= latestConfiguration(me).index,
+          ),
+      },
+    }),
   },
   {
     name: 'stands-only-if-in-both-groups',
-    chapter,
     wrong: 'In a joint configuration, only a voter of both groups starts an election.',
     origin: '§6: any server from either configuration may serve as leader',
-    damages: ['start-pre-vote'],
-    node: replacing(
-      protocol,
-      refine(chapter11.startPreVote, {
-        when: {
-          'is a voter, or its removal may not be committed yet': (me) =>
-            me.configuration.length > 1
-              ? me.configuration.every((group) => group.includes(me.id))
-              : mayLead(me),
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.startPreVote, {
+      when: {
+        'is a voter, or its removal may not be committed yet': (me) =>
+          me.configuration.length > 1
+            ? me.configuration.every((group) => group.includes(me.id))
+            : mayLead(me),
+      },
+    }),
   },
   {
     name: 'new-votes-do-not-count',
-    chapter,
     wrong: 'In a joint configuration, a candidate counts only the votes of old voters.',
     origin: '§6, thesis §4.3',
-    damages: ['become-leader'],
-    node: replacing(
-      protocol,
-      refine(chapter11.becomeLeader, {
-        when: {
-          'has votes from a majority': ({ configuration, votesGranted }) =>
-            isMajority(
-              configuration,
-              votesGranted.filter((voter) => configuration[0]?.includes(voter)),
-            ),
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.becomeLeader, {
+      when: {
+        'has votes from a majority': ({ configuration, votesGranted }) =>
+          isMajority(
+            configuration,
+            votesGranted.filter((voter) => configuration[0]?.includes(voter)),
+          ),
+      },
+    }),
   },
 ];

@@ -7,6 +7,7 @@ import * as chapter9 from '../../../chapters/09-clients/clients.ts';
 import type { Clients } from '../../../chapters/09-clients/state.ts';
 import { confirmedRound, startRound, whose } from '../../../chapters/09-clients/state.ts';
 import type { Variant } from '../bug.ts';
+import { inChapter9 } from '../in-chapter.ts';
 
 const { rule, refine } = rulesFor<Clients>();
 
@@ -16,19 +17,15 @@ const chapter = '09-clients';
 export const clients: readonly Variant[] = [
   {
     name: 'reads-wait-for-a-heartbeat',
-    chapter,
     allowed:
       'A read does not start its own round. It waits for the next heartbeat, which many reads can share.',
     origin: 'thesis §6.4',
-    node: replacing(
-      protocol,
-      refine(chapter9.readByIndex, {
-        then(me, request) {
-          const read = { command: request.command, ...whose(request), readIndex: me.commitIndex };
-          me.waitingReads = [...me.waitingReads, { ...read, round: me.round + 1 }];
-        },
-      }),
-    ),
+    ...inChapter9(chapter9.readByIndex, {
+      then(me, request) {
+        const read = { command: request.command, ...whose(request), readIndex: me.commitIndex };
+        me.waitingReads = [...me.waitingReads, { ...read, round: me.round + 1 }];
+      },
+    }),
   },
   {
     name: 'reads-share-a-round',
@@ -63,24 +60,20 @@ export const clients: readonly Variant[] = [
   },
   {
     name: 'waits-for-its-first-commit',
-    chapter,
     allowed: 'A new leader lets reads wait for its first commit instead of adding them to the log.',
     origin: 'thesis §6.4, step 1',
-    node: replacing(
-      protocol,
-      refine(chapter9.readByIndex, {
-        when: { 'an entry of its own term is committed': () => true },
-        then(me, request, act) {
-          startRound(me, act);
-          const { command } = request;
-          // At least the first entry of its term, so that this is committed when the read is answered.
-          const first = me.log.firstIndexOf(me.currentTerm);
-          const readIndex = Math.max(me.commitIndex, first);
-          const read = { command, ...whose(request), readIndex, round: me.round };
-          me.waitingReads = [...me.waitingReads, read];
-        },
-      }),
-    ),
+    ...inChapter9(chapter9.readByIndex, {
+      when: { 'an entry of its own term is committed': () => true },
+      then(me, request, act) {
+        startRound(me, act);
+        const { command } = request;
+        // At least the first entry of its term, so that this is committed when the read is answered.
+        const first = me.log.firstIndexOf(me.currentTerm);
+        const readIndex = Math.max(me.commitIndex, first);
+        const read = { command, ...whose(request), readIndex, round: me.round };
+        me.waitingReads = [...me.waitingReads, read];
+      },
+    }),
   },
   {
     name: 'reads-through-the-log',
@@ -98,18 +91,14 @@ export const clients: readonly Variant[] = [
   },
   {
     name: 'shorter-lease',
-    chapter,
     allowed: 'A lease ends one round earlier.',
     origin: 'thesis §6.4.1',
-    node: replacing(
-      protocol,
-      refine(chapter9.readByLease, {
-        when: {
-          'the leader holds a lease': (me) =>
-            confirmedRound(me) > 0 && confirmedRound(me) === me.round,
-        },
-      }),
-    ),
+    ...inChapter9(chapter9.readByLease, {
+      when: {
+        'the leader holds a lease': (me) =>
+          confirmedRound(me) > 0 && confirmedRound(me) === me.round,
+      },
+    }),
   },
   {
     name: 'repeated-through-the-log',

@@ -1,66 +1,50 @@
 // Other correct ways to commit and apply entries: when, how many at once, and who is told.
 
 import { sendEntries, startLeading } from '../../../chapters/04-replication/state.ts';
-import type { ConflictBackoff } from '../../../chapters/05-conflict-backoff/conflict-backoff.ts';
 import type { Partitions } from '../../../chapters/06-partitions/partitions.ts';
 import * as chapter4 from '../../../chapters/04-replication/replication.ts';
-import * as chapter5 from '../../../chapters/05-conflict-backoff/conflict-backoff.ts';
 import * as chapter6 from '../../../chapters/06-partitions/partitions.ts';
 import { noOp } from '../../../lib/node/key-value.ts';
 import { nodeFromRules, replacing } from '../../../lib/rules/node.ts';
-import { rulesFor } from '../../../lib/rules/rule.ts';
 import type { Variant } from '../bug.ts';
+import { inChapter5, inChapter6 } from '../in-chapter.ts';
 import { applyNext, countingBy, isAwaited, stored } from '../parts.ts';
-
-const { refine } = rulesFor<Partitions>();
 
 const { partitions } = chapter6;
 
 export const committing: readonly Variant[] = [
   {
     name: 'entry-at-election',
-    chapter: '05-conflict-backoff',
     allowed: 'A new leader appends an entry of its own before there is a chapter that asks for it.',
     origin: '§8',
-    node: replacing(
-      chapter5.conflictBackoff,
-      rulesFor<ConflictBackoff>().refine(chapter4.becomeLeader, {
-        then(me, event, act) {
-          startLeading(me);
-          me.log = me.log.append([{ term: me.currentTerm, command: noOp }]);
-          for (const peer of me.peers) sendEntries(me, peer, act);
-          act.restartHeartbeatTimer();
-        },
-      }),
-    ),
+    ...inChapter5(chapter4.becomeLeader, {
+      then(me, event, act) {
+        startLeading(me);
+        me.log = me.log.append([{ term: me.currentTerm, command: noOp }]);
+        for (const peer of me.peers) sendEntries(me, peer, act);
+        act.restartHeartbeatTimer();
+      },
+    }),
   },
   {
     name: 'commit-told-at-once',
-    chapter: '06-partitions',
     allowed: 'The leader sends a new commitIndex at once, not with the next heartbeat.',
     origin: 'https://github.com/etcd-io/raft/issues/140',
-    node: replacing(
-      partitions,
-      refine(chapter6.advanceCommitIndex, {
-        also(me, event, act) {
-          for (const peer of me.peers) sendEntries(me, peer, act);
-        },
-      }),
-    ),
+    ...inChapter6(chapter6.advanceCommitIndex, {
+      also(me, event, act) {
+        for (const peer of me.peers) sendEntries(me, peer, act);
+      },
+    }),
   },
   {
     name: 'commit-one-by-one',
-    chapter: '06-partitions',
     allowed: 'commitIndex grows by at most one in each step.',
     origin: 'Fig. 2 Leaders 4',
-    node: replacing(
-      partitions,
-      refine(chapter6.advanceCommitIndex, {
-        then(me) {
-          me.commitIndex += 1;
-        },
-      }),
-    ),
+    ...inChapter6(chapter6.advanceCommitIndex, {
+      then(me) {
+        me.commitIndex += 1;
+      },
+    }),
   },
   {
     name: 'commit-at-heartbeat',
@@ -92,17 +76,13 @@ export const committing: readonly Variant[] = [
   },
   {
     name: 'applied-one-by-one',
-    chapter: '06-partitions',
     allowed: 'At most one entry is applied in each step.',
     origin: 'Fig. 2 All Servers 1',
-    node: replacing(
-      partitions,
-      refine(chapter4.applyCommitted, {
-        then(me, event, act) {
-          const entry = applyNext(me, act);
-          if (isAwaited(me, entry)) act.answer(entry.command, true, me.id);
-        },
-      }),
-    ),
+    ...inChapter6(chapter4.applyCommitted, {
+      then(me, event, act) {
+        const entry = applyNext(me, act);
+        if (isAwaited(me, entry)) act.answer(entry.command, true, me.id);
+      },
+    }),
   },
 ];

@@ -12,6 +12,7 @@ import * as chapter4 from '../../../chapters/04-replication/replication.ts';
 import * as chapter5 from '../../../chapters/05-conflict-backoff/conflict-backoff.ts';
 import * as chapter6 from '../../../chapters/06-partitions/partitions.ts';
 import * as chapter7 from '../../../chapters/07-prevote/prevote.ts';
+import { inChapter3, inChapter6, inChapter7 } from '../in-chapter.ts';
 import { plainVoting } from './plain-voting.ts';
 import type { Variant } from '../bug.ts';
 import { inserting, replacing } from '../../../lib/rules/node.ts';
@@ -96,88 +97,64 @@ export const elections: readonly Variant[] = [
   },
   {
     name: 'votes-cleared-at-the-next-election',
-    chapter: '03-voting',
     allowed: 'A node clears its votes when it starts an election, not when it adopts a newer term.',
     origin: 'https://github.com/tikv/raft-rs/issues/83',
-    node: replacing(
-      chapter3.voting,
-      refine(chapter2.adoptNewerTerm, {
-        also(me) {
-          me.votedFor = null;
-        },
-      }),
-    ),
+    ...inChapter3(chapter2.adoptNewerTerm, {
+      also(me) {
+        me.votedFor = null;
+      },
+    }),
   },
   {
     name: 'late-votes-noted',
-    chapter: '03-voting',
     allowed: 'A leader still notes votes that arrive after it has won.',
     origin: '§5.2 leaves it open',
-    node: replacing(
-      chapter3.voting,
-      refine(chapter3.countVote, {
-        when: { 'is still a candidate': (me) => me.role !== 'follower' },
-      }),
-    ),
+    ...inChapter3(chapter3.countVote, {
+      when: { 'is still a candidate': (me) => me.role !== 'follower' },
+    }),
   },
   {
     name: 'second-copy-refused',
-    chapter: '03-voting',
     allowed:
       'If the same request for a vote arrives again, it is refused. The first reply still counts.',
     origin:
       'Fig. 2 RequestVote 2 would grant it again, which matters only if the first reply was lost',
-    node: replacing(
-      chapter3.voting,
-      refine(chapter3.grantVote, {
-        when: { 'has not voted for another candidate this term': (me) => me.votedFor === null },
-      }),
-    ),
+    ...inChapter3(chapter3.grantVote, {
+      when: { 'has not voted for another candidate this term': (me) => me.votedFor === null },
+    }),
   },
   {
     name: 'vote-remembered-after-the-answer',
-    chapter: '03-voting',
     allowed: 'Within one step, votedFor is set after the reply is made.',
     origin: 'Fig. 2 RequestVote 2 gives no order within a step',
-    node: replacing(
-      chapter3.voting,
-      refine(chapter3.grantVote, {
-        then(me, request, act) {
-          act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });
-          act.restartElectionTimer();
-          me.votedFor = request.from;
-        },
-      }),
-    ),
+    ...inChapter3(chapter3.grantVote, {
+      then(me, request, act) {
+        act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });
+        act.restartElectionTimer();
+        me.votedFor = request.from;
+      },
+    }),
   },
   {
     name: 'no-vote-where-the-leader-is-known',
-    chapter: '06-partitions',
     allowed: 'A node that knows the leader of the term does not vote for anybody else in it.',
     origin: 'https://github.com/etcd-io/raft/commit/0c8029a',
-    node: replacing(
-      chapter6.partitions,
-      rulesFor<Partitions>().refine(chapter4.grantVote, {
-        when: {
-          'no other leader of this term is known': (me, { from }) =>
-            me.leaderId === null || me.leaderId === from,
-        },
-      }),
-    ),
+    ...inChapter6(chapter4.grantVote, {
+      when: {
+        'no other leader of this term is known': (me, { from }) =>
+          me.leaderId === null || me.leaderId === from,
+      },
+    }),
   },
   {
     name: 'timer-restarted-by-a-newer-term',
-    chapter: '06-partitions',
     allowed: 'Every node that adopts a newer term restarts its election timer.',
     origin: 'https://github.com/tikv/raft-rs/issues/14, https://github.com/etcd-io/raft/issues/167',
-    node: replacing(
-      chapter6.partitions,
-      rulesFor<Partitions>().refine(chapter6.adoptNewerTerm, {
-        also(me, message, act) {
-          act.restartElectionTimer();
-        },
-      }),
-    ),
+    ...inChapter6(chapter6.adoptNewerTerm, {
+      also(me, message, act) {
+        act.restartElectionTimer();
+      },
+    }),
   },
   {
     name: 'cut-off-leader-refuses-commands',
@@ -271,33 +248,25 @@ export const elections: readonly Variant[] = [
   },
   {
     name: 'yes-to-its-own-leader',
-    chapter: '07-prevote',
     allowed:
       "A follower says yes to a late copy of its own leader's pre-vote. That leader ignores it.",
     origin: 'thesis §9.6 leaves it open',
-    node: replacing(
-      chapter7.preVote,
-      rulesFor<PreVote>().refine(chapter7.grantPreVote, {
-        when: {
-          "the candidate's next term is newer than mine": (me, { from, nextTerm }) =>
-            nextTerm > me.currentTerm || from === me.leaderId,
-          'does not hear from a leader': (me, { from, nextTerm }) =>
-            (me.role !== 'leader' && !me.hearsLeader) ||
-            (nextTerm <= me.currentTerm && from === me.leaderId),
-        },
-      }),
-    ),
+    ...inChapter7(chapter7.grantPreVote, {
+      when: {
+        "the candidate's next term is newer than mine": (me, { from, nextTerm }) =>
+          nextTerm > me.currentTerm || from === me.leaderId,
+        'does not hear from a leader': (me, { from, nextTerm }) =>
+          (me.role !== 'leader' && !me.hearsLeader) ||
+          (nextTerm <= me.currentTerm && from === me.leaderId),
+      },
+    }),
   },
   {
     name: 'candidate-refuses-pre-votes',
-    chapter: '07-prevote',
     allowed: 'A candidate says no to pre-votes. Its election ends soon, and then it says yes.',
     origin: 'thesis §9.6 leaves it open',
-    node: replacing(
-      chapter7.preVote,
-      rulesFor<PreVote>().refine(chapter7.grantPreVote, {
-        when: { 'is not a candidate itself': (me) => me.role !== 'candidate' },
-      }),
-    ),
+    ...inChapter7(chapter7.grantPreVote, {
+      when: { 'is not a candidate itself': (me) => me.role !== 'candidate' },
+    }),
   },
 ];

@@ -8,6 +8,7 @@ import * as chapter11 from '../../../chapters/11-membership/membership.ts';
 import type { Membership, MembershipState } from '../../../chapters/11-membership/state.ts';
 import { isSettled } from '../../../chapters/11-membership/state.ts';
 import type { Variant } from '../bug.ts';
+import { inChapter11 } from '../in-chapter.ts';
 
 const { refine } = rulesFor<Membership>();
 
@@ -25,32 +26,24 @@ const mayChange = {
 export const members: readonly Variant[] = [
   {
     name: 'removed-leader-goes-later',
-    chapter,
     allowed: 'A leader that has removed itself steps down at its next heartbeat, not at once.',
     origin: 'thesis §4.2.2; https://github.com/databendlabs/openraft/commit/0023cff1',
-    node: replacing(
-      protocol,
-      refine(chapter11.resign, {
-        when: { 'it is time for a heartbeat': (me, event) => event.type === 'HeartbeatTimeout' },
-      }),
-    ),
+    ...inChapter11(chapter11.resign, {
+      when: { 'it is time for a heartbeat': (me, event) => event.type === 'HeartbeatTimeout' },
+    }),
   },
   {
     name: 'removed-leader-hands-over',
-    chapter,
     allowed: 'A leader that has removed itself tells a node that stores its whole log to stand.',
     origin: 'thesis §3.10, §4.2.2',
-    node: replacing(
-      protocol,
-      refine(chapter11.resign, {
-        then(me, event, act) {
-          const next = me.peers.find((peer) => me.matchIndex[peer] === me.log.lastIndex);
-          if (next !== undefined) act.send(next, { type: 'TimeoutNow', term: me.currentTerm });
-          me.role = 'follower';
-          stopLeading(me);
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.resign, {
+      then(me, event, act) {
+        const next = me.peers.find((peer) => me.matchIndex[peer] === me.log.lastIndex);
+        if (next !== undefined) act.send(next, { type: 'TimeoutNow', term: me.currentTerm });
+        me.role = 'follower';
+        stopLeading(me);
+      },
+    }),
   },
   {
     name: 'change-waits',
@@ -100,16 +93,12 @@ export const members: readonly Variant[] = [
   },
   {
     name: 'disregards-aloud',
-    chapter,
     allowed: 'Who disregards a candidate says no to it, in its own term.',
     origin: 'thesis §4.2.3',
-    node: replacing(
-      protocol,
-      refine(chapter11.disregardCandidate, {
-        then(me, request, act) {
-          act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: false });
-        },
-      }),
-    ),
+    ...inChapter11(chapter11.disregardCandidate, {
+      then(me, request, act) {
+        act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: false });
+      },
+    }),
   },
 ];

@@ -1,17 +1,15 @@
 // Correct nodes that were not written after ours: Figure 2 with each choice of features, and the habits of etcd.
 
 import { followLeader } from '../../../chapters/04-replication/replication.ts';
-import type { PreVote } from '../../../chapters/07-prevote/prevote.ts';
 import { preVote } from '../../../chapters/07-prevote/prevote.ts';
 import { persistence } from '../../../chapters/08-persistence/persistence.ts';
 import { clients } from '../../../chapters/09-clients/clients.ts';
 import type { Effect, RaftNode } from '../../../lib/node/contract.ts';
 import { isMessage } from '../../../lib/node/contract.ts';
-import { replacing } from '../../../lib/rules/node.ts';
-import { rulesFor } from '../../../lib/rules/rule.ts';
 import figure2 from '../../plain/figure-2.ts';
 import { raft } from '../../plain/raft.ts';
 import type { Variant } from '../bug.ts';
+import { inChapter7 } from '../in-chapter.ts';
 import { figure2With, upToOwnLog } from '../plain.ts';
 
 /** An AppendEntries without entries travels as a Heartbeat. */
@@ -102,19 +100,15 @@ export const others: readonly Variant[] = [
   ]),
   {
     name: 'no-contact-timer',
-    chapter: '07-prevote',
     allowed:
       'It refuses pre-votes until its own election timer runs out. That is slower, so it gets a note.',
     origin: 'thesis §9.6',
-    node: replacing(
-      preVote,
-      rulesFor<PreVote>().refine(followLeader, {
-        also(me) {
-          me.hearsLeader = true;
-          me.preVotesGranted = [];
-        },
-      }),
-    ),
+    ...inChapter7(followLeader, {
+      also(me) {
+        me.hearsLeader = true;
+        me.preVotesGranted = [];
+      },
+    }),
   },
   {
     name: 'pre-vote-without-comparing-terms',

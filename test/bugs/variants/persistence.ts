@@ -11,6 +11,7 @@ import type { Persistence } from '../../../chapters/08-persistence/persistence.t
 import * as chapter8 from '../../../chapters/08-persistence/persistence.ts';
 import type { Variant } from '../bug.ts';
 import { replacing } from '../../../lib/rules/node.ts';
+import { inChapter8 } from '../in-chapter.ts';
 
 const { refine } = rulesFor<Persistence>();
 
@@ -88,20 +89,16 @@ export const persistence: readonly Variant[] = [
   },
   {
     name: 'vote-written-then-noted',
-    chapter,
     allowed: 'Within one step, the vote is written to disk before it is stored in memory.',
     origin: 'Fig. 2 RequestVote 2',
-    node: replacing(
-      protocol,
-      refine(chapter8.grantVote, {
-        then(me, request, act) {
-          act.restartElectionTimer();
-          if (me.votedFor !== request.from) act.persist({ votedFor: request.from });
-          act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });
-          me.votedFor = request.from;
-        },
-      }),
-    ),
+    ...inChapter8(chapter8.grantVote, {
+      then(me, request, act) {
+        act.restartElectionTimer();
+        if (me.votedFor !== request.from) act.persist({ votedFor: request.from });
+        act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });
+        me.votedFor = request.from;
+      },
+    }),
   },
   {
     name: 'leader-writes-in-parallel',

@@ -1,15 +1,14 @@
 // The rules as the lessons of earlier releases taught them. They can stall or waste messages, but they keep their points.
 
-import { snapshots, sendMore } from '../../../chapters/10-snapshots/snapshots.ts';
-import type { Snapshots } from '../../../chapters/10-snapshots/state.ts';
+import { sendMore } from '../../../chapters/10-snapshots/snapshots.ts';
 import { sendNext } from '../../../chapters/10-snapshots/state.ts';
 import { membership } from '../../../chapters/11-membership/membership.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { partsAddedTo } from '../../../compat/revisions.ts';
 import type { RuleNode } from '../../../lib/rules/node.ts';
-import { lacking, replacing } from '../../../lib/rules/node.ts';
-import { rulesFor } from '../../../lib/rules/rule.ts';
+import { lacking } from '../../../lib/rules/node.ts';
 import type { Variant } from '../bug.ts';
+import { inChapter10 } from '../in-chapter.ts';
 
 const origin = 'our lesson at commit 140f19b3';
 
@@ -34,19 +33,15 @@ export const released: readonly Variant[] = [
   ...beforeLoad,
   {
     name: 'a-chunk-for-every-reply',
-    chapter: '10-snapshots',
     allowed: 'Each heartbeat brings the first chunk again, and each reply another chunk.',
     origin,
-    node: replacing(
-      snapshots,
-      rulesFor<Snapshots>().refine(sendMore, {
-        when: { 'it does not ask for the same chunk again': () => true },
-        then(me, { from, lastIncludedIndex, offset }, act) {
-          const isLatest = me.sending[from]?.lastIncludedIndex === lastIncludedIndex;
-          sendNext(me, from, act, isLatest ? offset : 0);
-        },
-      }),
-    ),
+    ...inChapter10(sendMore, {
+      when: { 'it does not ask for the same chunk again': () => true },
+      then(me, { from, lastIncludedIndex, offset }, act) {
+        const isLatest = me.sending[from]?.lastIncludedIndex === lastIncludedIndex;
+        sendNext(me, from, act, isLatest ? offset : 0);
+      },
+    }),
   },
   {
     name: 'transfer-starts-over',

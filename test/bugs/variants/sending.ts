@@ -1,8 +1,6 @@
 // Other correct ways to send entries: when, and in which messages. Some bugs do harm only together with one of these.
 
 import { entriesPerMessage, sendEntries } from '../../../chapters/04-replication/state.ts';
-import type { Replication } from '../../../chapters/04-replication/state.ts';
-import type { ConflictBackoff } from '../../../chapters/05-conflict-backoff/conflict-backoff.ts';
 import type { Partitions, PartitionsState } from '../../../chapters/06-partitions/partitions.ts';
 import * as chapter4 from '../../../chapters/04-replication/replication.ts';
 import * as chapter5 from '../../../chapters/05-conflict-backoff/conflict-backoff.ts';
@@ -12,6 +10,7 @@ import { isMessage } from '../../../lib/node/contract.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import type { Variant } from '../bug.ts';
 import { inserting, replacing } from '../../../lib/rules/node.ts';
+import { inChapter4, inChapter5, inChapter6 } from '../in-chapter.ts';
 import { sendThese, sendingBy } from '../parts.ts';
 
 /** Goes back after a refusal of anything that was sent since. */
@@ -142,21 +141,17 @@ export const sending: readonly Variant[] = [
   },
   {
     name: 'heartbeat-and-entries-apart',
-    chapter: '04-replication',
     allowed: 'With each heartbeat, the leader sends the entries in a second message.',
     origin: 'Fig. 2 Leaders 1 and 3',
-    node: replacing(
-      chapter4.replication,
-      rulesFor<Replication>().refine(chapter4.sendHeartbeats, {
-        then(me, timeout, act) {
-          for (const peer of me.peers) {
-            sendThese(me, peer, [], act);
-            if ((me.nextIndex[peer] ?? 1) <= me.log.lastIndex) sendEntries(me, peer, act);
-          }
-          act.restartHeartbeatTimer();
-        },
-      }),
-    ),
+    ...inChapter4(chapter4.sendHeartbeats, {
+      then(me, timeout, act) {
+        for (const peer of me.peers) {
+          sendThese(me, peer, [], act);
+          if ((me.nextIndex[peer] ?? 1) <= me.log.lastIndex) sendEntries(me, peer, act);
+        }
+        act.restartHeartbeatTimer();
+      },
+    }),
   },
   {
     name: 'batched-commands',
@@ -167,27 +162,19 @@ export const sending: readonly Variant[] = [
   },
   {
     name: 'retry-at-next-heartbeat',
-    chapter: '05-conflict-backoff',
     allowed: 'After a rejection, the leader tries again with its next heartbeat, not at once.',
     origin: 'Fig. 2 Leaders 3',
-    node: replacing(
-      chapter5.conflictBackoff,
-      rulesFor<ConflictBackoff>().refine(chapter5.catchUp, {
-        when: { 'the entries were accepted': (me, reply) => reply.success },
-      }),
-    ),
+    ...inChapter5(chapter5.catchUp, {
+      when: { 'the entries were accepted': (me, reply) => reply.success },
+    }),
   },
   {
     name: 'next-entries-at-next-heartbeat',
-    chapter: '06-partitions',
     allowed: 'After an acknowledgment, the leader sends more entries only with its next heartbeat.',
     origin: `Fig. 2 Leaders 3; ${guide}`,
-    node: replacing(
-      chapter6.partitions,
-      rulesFor<Partitions>().refine(chapter5.catchUp, {
-        when: { 'the entries were rejected': (me, reply) => !reply.success },
-      }),
-    ),
+    ...inChapter6(chapter5.catchUp, {
+      when: { 'the entries were rejected': (me, reply) => !reply.success },
+    }),
   },
   {
     name: 'entries-with-heartbeats-only',

@@ -1,6 +1,6 @@
 // Other correct ways to take, send, and install snapshots.
 
-import { inserting, replacing } from '../../../lib/rules/node.ts';
+import { inserting } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import { replyTo, whose } from '../../../chapters/09-clients/state.ts';
 import * as chapter10 from '../../../chapters/10-snapshots/snapshots.ts';
@@ -12,69 +12,61 @@ import {
   sendNext,
 } from '../../../chapters/10-snapshots/state.ts';
 import type { Variant } from '../bug.ts';
+import { inChapter10 } from '../in-chapter.ts';
 
-const { rule, refine } = rulesFor<Snapshots>();
+const { rule } = rulesFor<Snapshots>();
 
 const { snapshots: protocol } = chapter10;
 const chapter = '10-snapshots';
 
 /** Compacts the log once it has this many applied entries, and keeps the last ones. */
 const compacting = (after: number, trailing: number) =>
-  replacing(
-    protocol,
-    refine(chapter10.compactLog, {
-      when: {
-        'the log has enough applied entries': (me) =>
-          me.lastApplied - me.log.lastIncludedIndex >= after,
-      },
-      then(me, event, act) {
-        const { machine, sessions, lastApplied } = me;
-        const lastIncludedTerm = me.log.termAt(lastApplied) ?? 0;
-        me.snapshot = { lastIncludedIndex: lastApplied, lastIncludedTerm, machine, sessions };
-        const begin = lastApplied - trailing;
-        const beginTerm = me.log.termAt(begin) ?? 0;
-        me.log = me.log.compactedTo(begin, beginTerm);
-        const log = { lastIncludedIndex: begin, lastIncludedTerm: beginTerm };
-        act.persist({ snapshot: me.snapshot, log });
-      },
-    }),
-  );
+  inChapter10(chapter10.compactLog, {
+    when: {
+      'the log has enough applied entries': (me) =>
+        me.lastApplied - me.log.lastIncludedIndex >= after,
+    },
+    then(me, event, act) {
+      const { machine, sessions, lastApplied } = me;
+      const lastIncludedTerm = me.log.termAt(lastApplied) ?? 0;
+      me.snapshot = { lastIncludedIndex: lastApplied, lastIncludedTerm, machine, sessions };
+      const begin = lastApplied - trailing;
+      const beginTerm = me.log.termAt(begin) ?? 0;
+      me.log = me.log.compactedTo(begin, beginTerm);
+      const log = { lastIncludedIndex: begin, lastIncludedTerm: beginTerm };
+      act.persist({ snapshot: me.snapshot, log });
+    },
+  });
 
 export const snapshots: readonly Variant[] = [
   {
     name: 'compacts-later',
-    chapter,
     allowed: 'A node takes a snapshot only after twice as many entries.',
     origin: '§7, thesis §5.1.2',
-    node: compacting(2 * compactAfter, 0),
+    ...compacting(2 * compactAfter, 0),
   },
   {
     name: 'keeps-the-last-entries',
-    chapter,
     allowed:
       'The last two entries of a snapshot stay in the log, for followers that are only a little behind.',
     origin: 'thesis §5.1.2; https://pkg.go.dev/github.com/hashicorp/raft, TrailingLogs',
-    node: compacting(compactAfter, 2),
+    ...compacting(compactAfter, 2),
   },
   {
     name: 'commands-without-snapshots',
-    chapter,
     allowed:
       'The leader sends snapshots only with heartbeats and after replies, not when a command arrives.',
     origin: '§7',
-    node: replacing(
-      protocol,
-      refine(chapter10.appendCommand, {
-        then(me, request, act) {
-          const entry = { term: me.currentTerm, command: request.command, ...whose(request) };
-          me.log = me.log.append([entry]);
-          act.persist({ log: { from: me.log.lastIndex, entries: [entry] } });
-          for (const peer of me.peers) {
-            if ((me.nextIndex[peer] ?? 1) > me.log.lastIncludedIndex) sendNext(me, peer, act);
-          }
-        },
-      }),
-    ),
+    ...inChapter10(chapter10.appendCommand, {
+      then(me, request, act) {
+        const entry = { term: me.currentTerm, command: request.command, ...whose(request) };
+        me.log = me.log.append([entry]);
+        act.persist({ log: { from: me.log.lastIndex, entries: [entry] } });
+        for (const peer of me.peers) {
+          if ((me.nextIndex[peer] ?? 1) > me.log.lastIncludedIndex) sendNext(me, peer, act);
+        }
+      },
+    }),
   },
   {
     name: 'covered-by-its-own-log',
@@ -105,31 +97,27 @@ export const snapshots: readonly Variant[] = [
   },
   {
     name: 'rest-of-the-entries',
-    chapter,
     allowed:
       'If entries start before the snapshot ends, the node appends those that come after it.',
     origin: '§5.3, §7',
-    node: replacing(
-      protocol,
-      refine(chapter10.skipDiscarded, {
-        then(me, append, act) {
-          const { lastIncludedIndex } = me.log;
-          const rest = append.entries.slice(lastIncludedIndex - append.prevLogIndex);
-          const conflict = me.log.firstConflict(lastIncludedIndex + 1, rest);
-          if (conflict !== undefined) {
-            me.log = me.log.upTo(conflict - 1);
-            act.persist({ log: { upTo: me.log.lastIndex } });
-          }
-          const missing = rest.slice(me.log.lastIndex - lastIncludedIndex);
-          if (missing.length > 0) {
-            act.persist({ log: { from: me.log.lastIndex + 1, entries: missing } });
-            me.log = me.log.append(missing);
-          }
-          const lastIndex = lastIncludedIndex + rest.length;
-          me.commitIndex = Math.max(me.commitIndex, Math.min(append.leaderCommit, lastIndex));
-          act.reply({ ...replyTo(me, append, true), lastIndex });
-        },
-      }),
-    ),
+    ...inChapter10(chapter10.skipDiscarded, {
+      then(me, append, act) {
+        const { lastIncludedIndex } = me.log;
+        const rest = append.entries.slice(lastIncludedIndex - append.prevLogIndex);
+        const conflict = me.log.firstConflict(lastIncludedIndex + 1, rest);
+        if (conflict !== undefined) {
+          me.log = me.log.upTo(conflict - 1);
+          act.persist({ log: { upTo: me.log.lastIndex } });
+        }
+        const missing = rest.slice(me.log.lastIndex - lastIncludedIndex);
+        if (missing.length > 0) {
+          act.persist({ log: { from: me.log.lastIndex + 1, entries: missing } });
+          me.log = me.log.append(missing);
+        }
+        const lastIndex = lastIncludedIndex + rest.length;
+        me.commitIndex = Math.max(me.commitIndex, Math.min(append.leaderCommit, lastIndex));
+        act.reply({ ...replyTo(me, append, true), lastIndex });
+      },
+    }),
   },
 ];
