@@ -8,7 +8,7 @@ import { worldOf } from '../../lib/cluster/world.ts';
 import type { Exchange } from '../../lib/story/moment/clients.ts';
 import type { Moment } from '../../lib/story/moment/moment.ts';
 import { firstMoment, nextMoment } from '../../lib/story/moment/moment.ts';
-import { reachOf, runningIn } from '../../lib/story/moment/reach.ts';
+import { leadersIn, reachOf, runningIn } from '../../lib/story/moment/reach.ts';
 import { isRoutine } from '../../lib/story/narrator/messages.ts';
 import type { Message, NodeId, RaftNode } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
@@ -86,8 +86,7 @@ export class Play {
 
   /** The newest first. */
   get leaders(): NodeId[] {
-    return runningIn(this.world)
-      .filter(({ role }) => role === 'leader')
+    return leadersIn(this.world)
       .sort((a, b) => (b.currentTerm ?? 0) - (a.currentTerm ?? 0))
       .map(({ id }) => id);
   }

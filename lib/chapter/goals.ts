@@ -5,12 +5,9 @@ import type { Step } from '../cluster/step.ts';
 import type { World } from '../cluster/world.ts';
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
+import { leadersIn } from '../story/moment/reach.ts';
 import type { Goal } from './challenge.ts';
 import { aCommit, aLaterLeader } from './needs.ts';
-
-/** The running nodes that believe that they lead. */
-export const leadersIn = ({ states, down }: World): NodeState[] =>
-  Object.values(states).filter(({ id, role }) => role === 'leader' && !down.has(id));
 
 /** Whether the log of a node has an entry with this command. */
 export const stores = (state: NodeState, command: string): boolean =>

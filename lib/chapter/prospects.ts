@@ -7,6 +7,7 @@ import type { World } from '../cluster/world.ts';
 import type { Message, NodeId, NodeState } from '../node/contract.ts';
 import type { Entry } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
+import { leadersIn } from '../story/moment/reach.ts';
 
 /** A challenge between two moves. */
 export interface Position {
@@ -55,8 +56,7 @@ export const holdersOf = ({ world }: Position, entry: Placed): NodeState[] =>
 export const living = ({ world, powers }: Position): NodeState[] =>
   Object.values(world.states).filter(({ id }) => powers.restart || !world.down.has(id));
 
-export const leaders = (at: Position): NodeState[] =>
-  living(at).filter(({ id, role }) => role === 'leader' && !at.world.down.has(id));
+export const leaders = ({ world }: Position): NodeState[] => leadersIn(world);
 
 /** The messages in flight that can still count: their receiver lives, and is in no newer term. Their sender may be down. */
 export const pending = (at: Position): Rpc[] =>

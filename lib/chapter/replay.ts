@@ -6,6 +6,7 @@ import type { FieldDifference } from '../node/canonical.ts';
 import { differences, sameContent } from '../node/canonical.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Trace, TraceStep } from '../trace/trace.ts';
+import type { ClusterOptions } from '../cluster/cluster.ts';
 import { recordRun } from './scenario.ts';
 
 interface Behavior {
@@ -16,6 +17,18 @@ interface Behavior {
   readonly skipped: readonly TraceStep[];
 }
 
+/** The cluster in which a recorded run began. */
+export const clusterOf = ({
+  nodes,
+  given,
+  initial,
+  clockRates,
+}: Trace['header']): ClusterOptions => ({
+  nodes,
+  ...(given && { start: initial }),
+  ...(clockRates && { clockRates }),
+});
+
 /** A variant may need more messages to reach the same outcome; this many rounds are enough. */
 const settlingRounds = 12;
 
@@ -25,16 +38,10 @@ export function replayBehavior(
   implementation: RaftNode,
   properties: readonly Property[],
 ): Behavior {
-  const { nodes, clockRates, given, initial, outcome } = header;
-  const run = new Run(implementation, {
-    nodes,
-    properties,
-    ...(given && { start: initial }),
-    ...(clockRates && { clockRates }),
-  });
+  const run = new Run(implementation, { ...clusterOf(header), properties });
   const skipped = steps.filter(({ act }) => !run.attempt(act));
   const unreached = () =>
-    Object.entries(outcome.nodes).flatMap(([node, fields]) =>
+    Object.entries(header.outcome.nodes).flatMap(([node, fields]) =>
       differences(fields, run.stateOf(node)).map((difference) => ({ node, ...difference })),
     );
   for (let round = 0; round < settlingRounds && unreached().length > 0; round++) repeat(run);
@@ -58,12 +65,10 @@ function repeat(run: Run): void {
 
 /** The first step at which a node does something other than what was recorded; 0 if a node already starts differently. */
 export function differsAt({ header, steps }: Trace, node: RaftNode): number | undefined {
-  const { nodes, given, initial, clockRates } = header;
-  const options = { nodes, ...(given && { start: initial }), ...(clockRates && { clockRates }) };
-  const { trace } = recordRun(header, node, options, (run) => {
+  const { trace } = recordRun(header, node, clusterOf(header), (run) => {
     for (const { act } of steps) if (!run.attempt(act)) break;
   });
-  if (!sameContent(trace.header.initial, initial)) return 0;
+  if (!sameContent(trace.header.initial, header.initial)) return 0;
   const did = ({ event, effects, changed }: Partial<TraceStep> = {}) => [event, effects, changed];
   const at = steps.findIndex((step, place) => !sameContent(did(step), did(trace.steps[place])));
   return at < 0 ? undefined : at + 1;

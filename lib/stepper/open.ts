@@ -128,7 +128,7 @@ const canDraw = ({ print }: StepperFlags): boolean =>
 async function draw(stages: Stages, session: Session): Promise<void> {
   // Plain text needs neither the keys nor the moves.
   const { stepThrough } = await import('./terminal.ts');
-  return stepThrough(stages, session, { input: process.stdin, output: process.stdout });
+  return stepThrough(stages, session);
 }
 
 /** Opens a run that was not read from a file. */
@@ -148,7 +148,8 @@ async function show(
     const at = (index: number) => stageOf(scenes.at(index), refusal);
     return draw({ ...scenes, at }, { stage: at(first), view: viewOf(first, moment), hints: 0 });
   }
-  if (moment !== undefined) return write(printedMoment(scenes.at(first), moment));
+  const asked = scenes.at(first).moments[moment ?? -1];
+  if (asked) return write(printMoment(scenes.at(first), asked));
   const all = flags.scenario === undefined ? [...Array(scenes.count).keys()] : [first];
   write(all.map((index) => printRun(scenes.at(index))).join('\n\n'));
 }
@@ -211,12 +212,6 @@ function momentAt({ moments, trace }: Scene, step: string): number {
     throw new UsageError(`${scenario} has the steps 0 to ${steps}; there is no step '${step}'.`);
   }
   return moment;
-}
-
-function printedMoment(scene: Scene, index: number): string {
-  const moment = scene.moments[index];
-  if (!moment) throw new Error(`the scene has no moment ${index}`);
-  return printMoment(scene, moment);
 }
 
 function listOf({ scenarios, challenges = [] }: Chapter): string {

@@ -6,7 +6,7 @@ import type { World } from '../cluster/world.ts';
 import { worldOf } from '../cluster/world.ts';
 import type { Attempt } from '../chapter/game/attempt.ts';
 import type { Challenge } from '../chapter/challenge.ts';
-import { differsAt } from '../chapter/replay.ts';
+import { clusterOf, differsAt } from '../chapter/replay.ts';
 import type { Prevention } from '../chapter/game/prevention.ts';
 import { recordRun } from '../chapter/scenario.ts';
 import type { Scene } from './scene.ts';
@@ -59,13 +59,7 @@ function turnIn({ chapter, trace: { header, steps }, node, moments }: Scene, ste
   const past = steps.slice(0, step);
   const requests = past.filter(({ act }) => act.type === 'request').length;
   const powers = { ...allPowers(node.rules, requests + 1), ...diskPowers(chapter.node) };
-  const { nodes, given, initial, clockRates } = header;
-  const options = {
-    nodes,
-    properties: chapter.properties,
-    ...(given && { start: initial }),
-    ...(clockRates && { clockRates }),
-  };
+  const options = { ...clusterOf(header), properties: chapter.properties };
   const replay = (move?: string) =>
     recordRun(header, node, options, (run) => {
       for (const { act, time } of past) {

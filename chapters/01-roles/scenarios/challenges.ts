@@ -1,7 +1,8 @@
 // The challenges of chapter 1.
 
 import type { Challenge } from '../../../lib/chapter/challenge.ts';
-import { leadersIn, ledByA } from '../../../lib/chapter/goals.ts';
+import { ledByA } from '../../../lib/chapter/goals.ts';
+import { leadersIn } from '../../../lib/story/moment/reach.ts';
 
 const firstLeader: Challenge = {
   name: 'first-leader',

@@ -3,8 +3,9 @@
 import { electionSafety } from '../../../lib/checks/election-properties.ts';
 import type { World } from '../../../lib/cluster/world.ts';
 import type { Challenge, Goal } from '../../../lib/chapter/challenge.ts';
-import { justNow, leadersIn } from '../../../lib/chapter/goals.ts';
+import { justNow } from '../../../lib/chapter/goals.ts';
 import { anElection } from '../../../lib/chapter/needs.ts';
+import { leadersIn } from '../../../lib/story/moment/reach.ts';
 
 const someoneLeads = (world: World) => leadersIn(world).length > 0;
 

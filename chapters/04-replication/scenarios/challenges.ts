@@ -6,7 +6,6 @@ import {
   applying,
   commitsOwnEntry,
   laterLeaderLacksIt,
-  leadersIn,
   ledByA,
   storing,
 } from '../../../lib/chapter/goals.ts';
@@ -18,6 +17,7 @@ import {
   everyLogInStep,
   running,
 } from '../../../lib/chapter/needs.ts';
+import { leadersIn } from '../../../lib/story/moment/reach.ts';
 
 const firstCommand: Challenge = {
   name: 'first-command',

@@ -7,14 +7,7 @@ import { noOp } from '../../../lib/node/key-value.ts';
 import type { Entry } from '../../../lib/node/log.ts';
 import { Log } from '../../../lib/node/log.ts';
 import type { Challenge } from '../../../lib/chapter/challenge.ts';
-import {
-  applying,
-  justNow,
-  leadersIn,
-  ledByA,
-  stores,
-  storing,
-} from '../../../lib/chapter/goals.ts';
+import { applying, justNow, ledByA, stores, storing } from '../../../lib/chapter/goals.ts';
 import {
   aCommit,
   aLeaderWith,
@@ -22,6 +15,7 @@ import {
   anOverwrite,
   aRivalCommit,
 } from '../../../lib/chapter/needs.ts';
+import { leadersIn } from '../../../lib/story/moment/reach.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E'];
 

@@ -5,7 +5,8 @@ import { stateMachineSafety } from '../../../lib/checks/log-properties.ts';
 import type { Step } from '../../../lib/cluster/step.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import type { Challenge, Goal } from '../../../lib/chapter/challenge.ts';
-import { leadersIn, ownCommits } from '../../../lib/chapter/goals.ts';
+import { ownCommits } from '../../../lib/chapter/goals.ts';
+import { leadersIn } from '../../../lib/story/moment/reach.ts';
 import { ledByA } from '../../07-prevote/scenarios/lead.ts';
 
 const nodes = ['A', 'B', 'C'];

@@ -3,9 +3,10 @@
 import { leaderCompleteness } from '../../../lib/checks/log-properties.ts';
 import type { NodeState } from '../../../lib/node/contract.ts';
 import type { Challenge, Goal } from '../../../lib/chapter/challenge.ts';
-import { justNow, leadersIn } from '../../../lib/chapter/goals.ts';
+import { justNow } from '../../../lib/chapter/goals.ts';
 import type { Need } from '../../../lib/chapter/needs.ts';
 import { aLeaderOfTheOldVoters, aWinAfterRemoval } from '../../../lib/chapter/needs.ts';
+import { leadersIn } from '../../../lib/story/moment/reach.ts';
 import { elect, loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { ledByA } from './lead.ts';
 import { isVoter } from '../state.ts';

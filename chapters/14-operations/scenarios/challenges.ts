@@ -2,9 +2,10 @@
 
 import type { Step } from '../../../lib/cluster/step.ts';
 import type { Challenge } from '../../../lib/chapter/challenge.ts';
-import { applying, leadersIn } from '../../../lib/chapter/goals.ts';
+import { applying } from '../../../lib/chapter/goals.ts';
 import { aLeaderOfAnyVoters, aLeaderWithout } from '../../../lib/chapter/needs.ts';
 import { has } from '../../../lib/chapter/prospects.ts';
+import { leadersIn } from '../../../lib/story/moment/reach.ts';
 import { ledByA } from '../../11-membership/scenarios/lead.ts';
 import { afterLostDisk, three } from './disks.ts';
 

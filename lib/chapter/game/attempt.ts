@@ -11,6 +11,7 @@ import type { Trace } from '../../trace/trace.ts';
 import type { Challenge, Goal } from '../challenge.ts';
 import type { Chapter } from '../scenario.ts';
 import { nodeOf, recordRun } from '../scenario.ts';
+import { whichNodeIn } from '../challenge.ts';
 
 export interface Attempt {
   readonly trace: Trace;
@@ -40,10 +41,8 @@ export function attempt(
   names: readonly string[],
   realRules = false,
 ): Attempt {
-  const { name: scenario, title, about, without, variant, goals, powers } = challenge;
-  const flaw = realRules
-    ? {}
-    : { ...(without && { without }), ...(variant && { variant: variant.name }) };
+  const { name: scenario, title, about, goals, powers } = challenge;
+  const flaw = realRules ? {} : whichNodeIn(challenge);
   const header = { chapter: chapter.name, scenario, title, about, ...flaw };
   const outcome = { says: title, nodes: {} };
   const properties = goals.flatMap((goal) => ('breaks' in goal ? [goal.breaks] : []));

@@ -8,11 +8,12 @@ import { list } from '../../trace/words.ts';
 import type { Attempt } from './attempt.ts';
 import { attempt } from './attempt.ts';
 import type { Challenge } from '../challenge.ts';
-import { flawOf } from '../challenge.ts';
+import { flawOf, whichNodeIn } from '../challenge.ts';
 import { sayDifference } from './step-difference.ts';
 import type { Chapter } from '../scenario.ts';
 import { nodeOf } from '../scenario.ts';
 import type { Mark } from '../../story/moment/contradictions.ts';
+import { logsOf } from '../../story/narrator/changes.ts';
 
 export interface Prevention {
   /** A step of the run with the real rules. */
@@ -35,11 +36,7 @@ export function preventionIn(
 ): Prevention | undefined {
   const flaw = flawOf(challenge);
   if (!flaw || real.wonAt !== undefined) return undefined;
-  const { without, variant } = challenge;
-  const flawed = nodeOf(chapter, {
-    ...(without && { without }),
-    ...(variant && { variant: variant.name }),
-  });
+  const flawed = nodeOf(chapter, whichNodeIn(challenge));
   const differenceIn = (state: NodeState, event: NodeEvent) =>
     sayDifference(state, event, chapter.node.step(state, event), flawed.step(state, event));
   const corrected = new Set<string | undefined>();
@@ -95,10 +92,8 @@ function overwrittenIn({ worlds, begins, trace }: Attempt): string[] {
       (state) => index <= (state.commitIndex ?? 0) && (logOf(state).termAt(index) ?? term) === term,
     );
   const commands = trace.steps.slice(begins).flatMap(({ step, node = '' }) => {
-    const logAfter = (count: number) => logOf(worlds[count]?.states[node] ?? {});
-    const old = logAfter(step - 1);
-    const now = logAfter(step);
-    const from = Math.max(old.firstDifference(now), now.lastIncludedIndex + 1);
+    const stateAfter = (count: number) => worlds[count]?.states[node] ?? {};
+    const { old, from } = logsOf(stateAfter(step - 1), stateAfter(step));
     return old
       .entriesFrom(from)
       .filter(({ command, term }, place) => command !== noOp && !mayBeCommitted(from + place, term))

@@ -4,10 +4,10 @@ import type { Contradiction } from '../../story/moment/contradictions.ts';
 import { allOf, sayEntry } from '../../story/moment/contradictions.ts';
 import type { Moment } from '../../story/moment/moment.ts';
 import { noOp } from '../../node/key-value.ts';
-import { logOf } from '../../node/log.ts';
+import { leadersIn } from '../../story/moment/reach.ts';
+import { logsOf } from '../../story/narrator/changes.ts';
 import type { Attempt } from './attempt.ts';
 import { momentsOfAttempt } from './attempt.ts';
-import { leadersIn } from '../goals.ts';
 
 export type Finding = Pick<Contradiction, 'says' | 'marks'>;
 
@@ -37,9 +37,7 @@ function undoneEntries(moment: Moment): Finding | undefined {
 function deletedEntry(moment: Moment): Finding | undefined {
   const [before, after] = changeIn(moment);
   if (!before || !after) return undefined;
-  const old = logOf(before);
-  const log = logOf(after);
-  const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
+  const { old, from } = logsOf(before, after);
   const deleted = old.entriesFrom(from);
   const place = Math.max(
     0,

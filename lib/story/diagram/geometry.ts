@@ -1,24 +1,9 @@
-// Computes with points, boxes, and curves.
+// What only diagrams compute with points, boxes, and curves.
 
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import type { Box, Curve, Point } from '../picture/geometry.ts';
+import { pointOn } from '../picture/geometry.ts';
 
-/** By its center. */
-export interface Box extends Point {
-  readonly width: number;
-  readonly height: number;
-}
-
-/** A quadratic curve; straight when the control point lies on the line between its ends. */
-export interface Curve {
-  readonly from: Point;
-  readonly control: Point;
-  readonly to: Point;
-}
-
-export const distance = (one: Point, other: Point) => Math.hypot(one.x - other.x, one.y - other.y);
+const distance = (one: Point, other: Point) => Math.hypot(one.x - other.x, one.y - other.y);
 
 /** A point is a box without a size. */
 export const overlap = (one: Box, other: Point & Partial<Box>): boolean =>
@@ -29,15 +14,6 @@ export const overlap = (one: Box, other: Point & Partial<Box>): boolean =>
 export function toward(from: Point, to: Point, length: number): Point {
   const part = length / Math.max(distance(from, to), 1);
   return { x: from.x + part * (to.x - from.x), y: from.y + part * (to.y - from.y) };
-}
-
-/** The point at a part of the curve, from 0 (its start) to 1 (its end). */
-export function pointOn({ from, control, to }: Curve, part: number): Point {
-  const rest = 1 - part;
-  const a = rest * rest;
-  const b = 2 * rest * part;
-  const c = part * part;
-  return { x: a * from.x + b * control.x + c * to.x, y: a * from.y + b * control.y + c * to.y };
 }
 
 /** Points along a curve, close enough to stand for it. */

@@ -4,7 +4,7 @@ import { link } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
 import type { NodeState } from '../../node/contract.ts';
 import { termColor } from '../picture/colors.ts';
-import type { Box } from './geometry.ts';
+import type { Box } from '../picture/geometry.ts';
 import type { Layout } from './layout.ts';
 import { element, textElement } from './svg.ts';
 import { widthOf } from './words.ts';

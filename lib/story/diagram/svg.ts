@@ -1,7 +1,7 @@
 // Writes SVG elements as text: one element a line, numbers short, so that a diff stays readable.
 
 import { markup } from './markup.ts';
-import type { Curve, Point } from './geometry.ts';
+import type { Curve, Point } from '../picture/geometry.ts';
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 

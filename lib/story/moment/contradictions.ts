@@ -10,7 +10,7 @@ import { list, sayResult } from '../../trace/words.ts';
 import type { Exchange } from './clients.ts';
 import { fieldOf } from './happened.ts';
 import type { Applied, Past } from './past.ts';
-import { runningIn } from './reach.ts';
+import { leadersIn } from './reach.ts';
 
 /** A node, or a place in its log. */
 export interface Mark {
@@ -47,8 +47,6 @@ export const sayEntry = ({ command, term }: Entry): string =>
 
 export const allOf = (nodes: readonly NodeId[]): string =>
   `${list(nodes)} ${nodes.length > 2 ? 'all' : 'both'}`;
-
-const leadersIn = (world: World) => runningIn(world).filter(({ role }) => role === 'leader');
 
 const promisesOf = ({ command }: Entry, exchanges: readonly Exchange[]): number[] =>
   exchanges.flatMap((each) =>

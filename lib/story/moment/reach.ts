@@ -8,6 +8,10 @@ import type { NodeId, NodeState } from '../../node/contract.ts';
 export const runningIn = ({ states, down }: World): NodeState[] =>
   Object.values(states).filter(({ id }) => !down.has(id));
 
+/** The running nodes that believe that they lead. */
+export const leadersIn = (world: World): NodeState[] =>
+  runningIn(world).filter(({ role }) => role === 'leader');
+
 /** The running nodes with which a node can exchange messages, and the node itself. */
 export const reachOf = ({ nodes, down, cut }: World, id: NodeId): Set<NodeId> =>
   new Set(
@@ -23,3 +27,7 @@ export const reachesMajority = (world: World, state: NodeState): boolean =>
 /** False for nodes that lead without an election. Nothing depends on a majority for them. */
 export const countsVotes = ({ states }: World): boolean =>
   Object.values(states).some((state) => 'votesGranted' in state);
+
+/** True if no running node can reach a majority, where that matters. */
+export const isStopped = (world: World): boolean =>
+  countsVotes(world) && !runningIn(world).some((state) => reachesMajority(world, state));

@@ -10,7 +10,7 @@ import type { Configuration } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { fieldOf, recordIn } from './happened.ts';
 import type { Moment } from './moment.ts';
-import { countsVotes, reachesMajority, reachOf, runningIn } from './reach.ts';
+import { countsVotes, isStopped, reachesMajority, reachOf, runningIn } from './reach.ts';
 
 export interface Tally {
   /** The node that counts. */
@@ -193,7 +193,6 @@ export function talliesOf(moment: Moment, since: World): Tally[] {
     )
     .map((tally) => withoutStalled(moment, tally))
     .sort((one, other) => (other.state.currentTerm ?? 0) - (one.state.currentTerm ?? 0));
-  const isStopped = countsVotes(world) && !running.some((each) => reachesMajority(world, each));
   const voter = running.find((each) => groupsOf(each).flat().includes(each.id));
-  return tallies.length === 0 && isStopped && voter ? [reach(world, voter)] : tallies;
+  return tallies.length === 0 && isStopped(world) && voter ? [reach(world, voter)] : tallies;
 }

@@ -37,11 +37,16 @@ function roleChanges(
   return phrases;
 }
 
-function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
-  const phrases: VerbPhrase[] = [];
+/** A node's log before and after, and the first index after its snapshot at which the two differ. */
+export function logsOf(before: Partial<NodeState>, after: Partial<NodeState>) {
   const old = logOf(before);
   const log = logOf(after);
-  const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
+  return { old, log, from: Math.max(old.firstDifference(log), log.lastIncludedIndex + 1) };
+}
+
+function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
+  const phrases: VerbPhrase[] = [];
+  const { old, log, from } = logsOf(before, after);
   const term = after.currentTerm;
   if (from <= old.lastIndex) phrases.push(['delete', sayEntries(from, old.lastIndex, old, term)]);
   const appended = from <= log.lastIndex && sayEntries(from, log.lastIndex, log, term);

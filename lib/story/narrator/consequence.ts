@@ -6,21 +6,23 @@ import type { World } from '../../cluster/world.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { fieldOf } from '../moment/happened.ts';
-import { countsVotes, reachesMajority, reachOf, runningIn } from '../moment/reach.ts';
+import {
+  countsVotes,
+  isStopped,
+  leadersIn,
+  reachesMajority,
+  reachOf,
+  runningIn,
+} from '../moment/reach.ts';
 import { copiesKnownTo, oldestPending } from '../moment/tallies.ts';
-import { changesOf, logWith, sayEntries } from './changes.ts';
+import { changesOf, logsOf, logWith, sayEntries } from './changes.ts';
 
 /** More would not be read. */
 const mostSentences = 2;
 const numerals = ['None', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven'];
 
-const isStopped = (world: World): boolean =>
-  countsVotes(world) && !runningIn(world).some((state) => reachesMajority(world, state));
-
 const cutOffLeadersIn = (world: World): NodeState[] =>
-  runningIn(world).filter(
-    (state) => countsVotes(world) && state.role === 'leader' && !reachesMajority(world, state),
-  );
+  leadersIn(world).filter((state) => countsVotes(world) && !reachesMajority(world, state));
 
 /** `3 of 5`; `2 of 3 old and 3 of 5 new` while the voters change. */
 function sayCount(state: NodeState, nodes: ReadonlySet<NodeId>): string {
@@ -170,9 +172,7 @@ export function sayTooFew(was: NodeState, is: NodeState): string {
 }
 
 function sayReplaced({ was, is, isTold }: Change, { states }: World): string {
-  const old = logOf(was);
-  const log = logOf(is);
-  const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
+  const { old, log, from } = logsOf(was, is);
   const lost = old.entryAt(from);
   const kept = log.entryAt(from);
   if (!lost || !kept || lost.term === kept.term) return '';

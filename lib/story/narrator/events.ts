@@ -4,10 +4,9 @@ import type { World } from '../../cluster/world.ts';
 import type { Moment } from '../moment/moment.ts';
 import type { NodeState } from '../../node/contract.ts';
 import { noOp } from '../../node/key-value.ts';
-import { logOf } from '../../node/log.ts';
 import { crashesIn } from '../../trace/trace.ts';
 import { list, sayAct } from '../../trace/words.ts';
-import { logWith, sayEntries } from './changes.ts';
+import { logsOf, logWith, sayEntries } from './changes.ts';
 
 /** From the most important kind to the least. */
 export const eventKinds = [
@@ -50,9 +49,7 @@ export function eventBetween(last: Moment, moment: Moment): Event | undefined {
     const title = currentTerm === undefined ? 'becomes leader' : `leads term ${currentTerm}`;
     return { kind: 'election', title: `${node} ${title}` };
   }
-  const old = logOf(was);
-  const log = logOf(is);
-  const from = Math.max(old.firstDifference(log), log.lastIncludedIndex + 1);
+  const { old, log, from } = logsOf(was, is);
   if (from <= old.lastIndex)
     return { kind: 'deletion', title: `${node} deletes ${sayEntries(from, old.lastIndex, old)}` };
   const title = role === 'leader' ? sayCommit(was, is) : undefined;

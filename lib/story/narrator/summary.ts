@@ -3,7 +3,7 @@
 import type { World } from '../../cluster/world.ts';
 import { islandsOf } from '../../cluster/world.ts';
 import type { Moment } from '../moment/moment.ts';
-import { runningIn } from '../moment/reach.ts';
+import { leadersIn, runningIn } from '../moment/reach.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
@@ -73,7 +73,7 @@ function sayCuts({ cut }: World): string {
 
 function sayState(world: World, hasLogs: boolean): string {
   const { down, states } = world;
-  const leaders = runningIn(world).filter(({ role }) => role === 'leader');
+  const leaders = leadersIn(world);
   const islands = islandsOf(world);
   const logs =
     hasLogs && Object.values(states).some((state) => logOf(state).lastIndex > 0)

@@ -7,6 +7,7 @@ import type { NodeId } from '../../node/contract.ts';
 import type { Configuration } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { leaderIn } from '../../trace/trace.ts';
+import { leadersIn } from '../moment/reach.ts';
 import { color } from './colors.ts';
 import type { Box, Point } from './geometry.ts';
 import { along, around, bottomOf, boxFrom, leftOf, rightOf, topOf } from './geometry.ts';
@@ -68,9 +69,7 @@ function namedVotersIn(world: World): [nodes: readonly NodeId[], label: string][
       [old, 'old voters'],
       [next, 'new voters'],
     ];
-  const leaders = Object.values(world.states).filter(
-    ({ id, role }) => role === 'leader' && !world.down.has(id),
-  );
+  const leaders = leadersIn(world);
   const own = leaders.find((each) => isSame(groupsOf(each), [old]));
   const rival = leaders.find((each) => !isSame(groupsOf(each), [old]));
   if (!own || !rival) return [[old, 'voters']];

@@ -4,6 +4,7 @@ import { electionTimeout } from '../../cluster/random.ts';
 import { fieldOf, recordIn } from '../moment/happened.ts';
 import type { Tally } from '../moment/tallies.ts';
 import type { NodeId } from '../../node/contract.ts';
+import { leadersIn } from '../moment/reach.ts';
 import { color, termColor } from './colors.ts';
 import { diskSize, drawDisk } from './disk.ts';
 import type { Box, Point, Size } from './geometry.ts';
@@ -122,11 +123,8 @@ function placeNote({ says, paint, icon }: Note, at: Point, roomPx: number) {
 function aboveOf(id: NodeId, { moment: { world } }: Scene) {
   const { role = 'follower', currentTerm } = world.states[id] ?? {};
   if (world.down.has(id)) return undefined;
-  const isNext = Object.values(world.states).some(
-    (state) =>
-      state.role === 'leader' &&
-      !world.down.has(state.id) &&
-      recordIn(state, 'transfer').some(([, to]) => to === id),
+  const isNext = leadersIn(world).some((leader) =>
+    recordIn(leader, 'transfer').some(([, to]) => to === id),
   );
   if (role === 'leader' || (role === 'follower' && isNext))
     return { width: 30, shape: crown({ x: 0, y: -rim + 1 }, 1, role !== 'leader') };

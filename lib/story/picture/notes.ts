@@ -6,7 +6,7 @@ import { islandsOf } from '../../cluster/world.ts';
 import { fieldOf, recordIn } from '../moment/happened.ts';
 import { holdsLease } from '../moment/leases.ts';
 import { storeOf } from '../moment/past.ts';
-import { runningIn } from '../moment/reach.ts';
+import { leadersIn } from '../moment/reach.ts';
 import type { Tally } from '../moment/tallies.ts';
 import type { NodeState } from '../../node/contract.ts';
 import { isEntry } from '../../trace/words.ts';
@@ -122,10 +122,10 @@ const transfer: Finder = (state) => {
 };
 
 const catchingUp: Finder = ({ id }, { moment: { world } }) =>
-  runningIn(world).some((leader) => {
+  leadersIn(world).some((leader) => {
     const { voters } = Object.fromEntries(recordIn(leader, 'change'));
     const isAdded = Array.isArray(voters) && voters.includes(id);
-    return leader.role === 'leader' && isAdded && !groupsOf(leader).flat().includes(id);
+    return isAdded && !groupsOf(leader).flat().includes(id);
   }) && { says: 'catching up', paint: color('slow') };
 
 const ownVoters: Finder = ({ configuration, id }, { topics, moment: { world } }) => {

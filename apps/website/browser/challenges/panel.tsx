@@ -1,7 +1,7 @@
 // What stands beside the stage of a challenge: the flawed rule, the goals, and what a win teaches.
 
 import type { Challenge } from '../../../../lib/chapter/challenge.ts';
-import { flawOf } from '../../../../lib/chapter/challenge.ts';
+import { flawOf, whichNodeIn } from '../../../../lib/chapter/challenge.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { nodeOf } from '../../../../lib/chapter/scenario.ts';
 
@@ -53,11 +53,7 @@ function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
       </p>
     );
   }
-  const { without, variant } = challenge;
-  const flawed = nodeOf(chapter, {
-    ...(without && { without }),
-    ...(variant && { variant: variant.name }),
-  });
+  const flawed = nodeOf(chapter, whichNodeIn(challenge));
   const instead = flawed.rules.find((each) => each.name === rule.name)?.says;
   return instead !== undefined && instead !== rule.says ? (
     <p class="flaw">
