@@ -7,7 +7,7 @@ import { explainedOnlyIfSame } from '../lib/grader/trace.ts';
 import { lessonLink, pathBetween, ruleLink } from '../apps/website/markdown/links.ts';
 import { chapterNumber } from '../lib/chapter/files.ts';
 import type { PageFiles } from '../apps/website/markdown/page.ts';
-import { withPictures } from '../apps/website/markdown/page.ts';
+import { terminalLines, withPictures } from '../apps/website/markdown/page.ts';
 import { runningIn } from '../lib/story/moment/reach.ts';
 import { momentsOf } from '../lib/story/moment/moment.ts';
 import type { World } from '../lib/cluster/world.ts';
@@ -208,10 +208,7 @@ function pageOf(shown: HarmRun, trace: Trace): PageFiles {
     [sayWhen(shown, (step) => `[Step ${step}](#${stepAnchor(step)})`)],
     [`> **${markdown(guarantee.property.name)}:** ${sayProperty(guarantee.property)}`],
     repairOf(shown.harm),
-    ['<!-- terminal -->'],
-    ['To step through this run yourself:'],
-    ['```sh', `npx tsx chapters/${chapter.name}/run.ts --trace ${harmTraceOf(property)}`, '```'],
-    ['<!-- /terminal -->'],
+    terminalLines(`npx tsx chapters/${chapter.name}/run.ts --trace ${harmTraceOf(property)}`),
     told.appendix,
   );
   return withPictures(page, lines, told);

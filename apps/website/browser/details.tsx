@@ -23,8 +23,8 @@ interface Props {
   readonly live: LiveRun;
   readonly played: Played;
   readonly moment: Moment;
+  /** Where the page with the code of all rules is. */
   readonly protocol: string;
-  readonly script: string;
   readonly go: (step: number) => void;
   readonly change: (to: Place) => void;
   readonly open: (file: File | undefined) => void;
@@ -33,7 +33,7 @@ interface Props {
 }
 
 export function Details(props: Props) {
-  const { live, played, moment, protocol, script, go, change, open, isWatching, watch } = props;
+  const { live, played, moment, protocol, go, change, open, isWatching, watch } = props;
   const [saysWhy, setWhy] = useState(true);
   const { chapter, without, own } = live;
   const { step } = moment;
@@ -72,7 +72,6 @@ export function Details(props: Props) {
           chapter={chapter}
           without={without}
           toggle={toggle}
-          script={script}
           show={(acts) => {
             const fresh = asRecorded(chapter, freshCluster(searchedNodes.length));
             change({ live: { ...fresh, without, moves: acts }, step: acts.length });

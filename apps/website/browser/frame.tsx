@@ -10,8 +10,7 @@ import { isWebsiteStored, stored } from './storage.ts';
 import { explainMissingWorkshop } from './workshop/from-disk.tsx';
 
 const search = document.querySelector<HTMLElement>('#search');
-const root = search?.dataset.root ?? '';
-if (search) render(<PageSearch root={root} />, search);
+if (search) render(<PageSearch />, search);
 explainMissingWorkshop();
 
 const lessons = [...document.querySelectorAll<HTMLAnchorElement>('#chapters a[data-chapter]')].map(
@@ -52,7 +51,7 @@ if (start && last) {
 
 const offline = document.querySelector('#offline');
 if (offline && !isEmbedded()) {
-  void isWebsiteStored(root).then((isStored) => {
-    if (isStored !== undefined) render(<OfflineChoice {...{ root, isStored }} />, offline);
+  void isWebsiteStored().then((isStored) => {
+    if (isStored !== undefined) render(<OfflineChoice isStored={isStored} />, offline);
   });
 }

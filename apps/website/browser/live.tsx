@@ -22,6 +22,7 @@ import { sayPart } from './part-picker.tsx';
 import { isAboutNodes } from './question.tsx';
 import { openRecording } from './recording/open.ts';
 import { Stage } from './stage/stage.tsx';
+import { inSite } from './in-site.ts';
 
 interface Props {
   /** The run as it was recorded, where it gets interesting. */
@@ -34,15 +35,11 @@ interface Props {
   readonly isBorrowed?: boolean;
   /** What its lesson says about it. */
   readonly marker?: FigureMarker | undefined;
-  /** Where the page with the code of all rules is. */
-  readonly protocol: string;
-  /** Where the script of the notebook is; searches run it in a worker. */
-  readonly script: string;
 }
 
 const report = (error: unknown) => alert(error instanceof Error ? error.message : String(error));
 
-export function Live({ original, shared, warning, isBorrowed, marker, protocol, script }: Props) {
+export function Live({ original, shared, warning, isBorrowed, marker }: Props) {
   const player = usePlayer(original, shared ?? original);
   const watching = useWatch(player, report);
   const presentation = usePresentation();
@@ -80,7 +77,7 @@ export function Live({ original, shared, warning, isBorrowed, marker, protocol, 
   const open = async (file: File | undefined) => {
     if (!file || isFullSize) return;
     pause();
-    if (box.current && (await openRecording(file, box.current, script))) return;
+    if (box.current && (await openRecording(file, box.current))) return;
     const { runInFile } = await import('./opened.ts');
     change({ live: await runInFile(file, chapters), step: 0 });
   };
@@ -167,7 +164,8 @@ export function Live({ original, shared, warning, isBorrowed, marker, protocol, 
       </footer>
       {hasDetails && (
         <Details
-          {...{ live, played, moment, protocol, script, go, change, ...watching }}
+          {...{ live, played, moment, go, change, ...watching }}
+          protocol={inSite(`traces/${original.live.chapter.name}/protocol.html`)}
           open={(file) => void open(file).catch(report)}
         />
       )}

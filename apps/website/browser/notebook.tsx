@@ -50,9 +50,8 @@ async function startGames(): Promise<void> {
 function startFindings(address: string): boolean {
   const data = document.querySelector<HTMLElement>('#what-breaks');
   const chapter = chapters.find(({ name }) => name === data?.dataset.chapter);
-  const { root = '' } = document.querySelector<HTMLElement>('#search')?.dataset ?? {};
   if (!data || !chapter) return false;
-  return startWhatBreaks(chapter, JSON.parse(data.textContent) as Finding[], root, address);
+  return startWhatBreaks(chapter, JSON.parse(data.textContent) as Finding[], address);
 }
 
 async function startPage(): Promise<void> {

@@ -10,20 +10,13 @@ const says = {
   failed: 'The website could not be stored. Check the network and the free space.',
 };
 
-export function OfflineChoice({
-  root,
-  isStored,
-}: {
-  readonly root: string;
-  readonly isStored: boolean;
-}) {
+export function OfflineChoice({ isStored }: { readonly isStored: boolean }) {
   const [state, setState] = useState<keyof typeof says>(isStored ? 'stored' : 'absent');
   const toggle = async () => {
     if (state === 'storing') return;
-    if (state === 'stored')
-      return setState(await forgetWebsite(root).then(() => 'absent' as const));
+    if (state === 'stored') return setState(await forgetWebsite().then(() => 'absent' as const));
     setState('storing');
-    setState((await storeWebsite(root)) ? 'stored' : 'failed');
+    setState((await storeWebsite()) ? 'stored' : 'failed');
   };
   return (
     <>

@@ -4,22 +4,22 @@ import { useState } from 'preact/hooks';
 import type { Section } from './find-sections.ts';
 import { searchIn } from './find-sections.ts';
 import { isFromDisk, NeedsServer } from './workshop/from-disk.tsx';
+import { inSite } from './in-site.ts';
 
-/** `root` is the way from this page to the first one. */
-export function PageSearch({ root }: { readonly root: string }) {
+export function PageSearch() {
   const [search, setSearch] = useState<ReturnType<typeof searchIn>>();
   const [query, setQuery] = useState('');
   const [hasFailed, setFailed] = useState(false);
   const load = async () => {
     if (search || isFromDisk()) return;
-    const response = await fetch(`${root}search.json`);
+    const response = await fetch(inSite('search.json'));
     const loaded = searchIn((await response.json()) as Section[]);
     setSearch(() => loaded);
   };
   const results = search?.(query) ?? [];
   const onKeyDown = ({ key }: KeyboardEvent) => {
     const [first] = results;
-    if (key === 'Enter' && first) location.assign(root + first.address);
+    if (key === 'Enter' && first) location.assign(inSite(first.address));
     if (key === 'Escape' || (key === 'Enter' && first)) setQuery('');
   };
   const without = isFromDisk() ? (
@@ -46,7 +46,7 @@ export function PageSearch({ root }: { readonly root: string }) {
         <ul aria-live="polite">
           {results.map(({ address, page, title, excerpt }) => (
             <li key={address}>
-              <a href={root + address} onClick={() => setQuery('')}>
+              <a href={inSite(address)} onClick={() => setQuery('')}>
                 {title ? `${page} · ${title}` : page}
                 <small>{excerpt}</small>
               </a>

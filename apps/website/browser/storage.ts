@@ -1,6 +1,8 @@
 // Everything that the notebook keeps in a browser goes through here. In a frame on another site, or if the reader blocks
 // cookies, even looking at the storage throws.
 
+import { inSite } from './in-site.ts';
+
 export function stored(key: string): string | undefined {
   try {
     return localStorage.getItem(key) ?? undefined;
@@ -40,25 +42,25 @@ export function onStored(key: string, tell: (text: string | undefined) => void):
   );
 }
 
-/** Whether the whole website is stored. Undefined if the browser doesn't allow that. `root` is the way from this page to the first one. */
-export async function isWebsiteStored(root: string): Promise<boolean | undefined> {
+/** Whether the whole website is stored. Undefined if the browser doesn't allow that. */
+export async function isWebsiteStored(): Promise<boolean | undefined> {
   try {
-    return (await workerOf(root))?.active?.scriptURL !== undefined;
+    return (await workerOf())?.active?.scriptURL !== undefined;
   } catch {
     return undefined;
   }
 }
 
 /** Another website on the same host may have a worker for a folder above ours. */
-async function workerOf(root: string): Promise<ServiceWorkerRegistration | undefined> {
-  const { href } = new URL(`./${root}`, location.href);
+async function workerOf(): Promise<ServiceWorkerRegistration | undefined> {
+  const { href } = new URL(inSite('./'), location.href);
   const found = await navigator.serviceWorker.getRegistration(href);
   return found?.scope === href ? found : undefined;
 }
 
 /** False if a file could not be loaded, or the browser has no room. */
-export async function storeWebsite(root: string): Promise<boolean> {
-  const registering = navigator.serviceWorker.register(`${root}offline.js`);
+export async function storeWebsite(): Promise<boolean> {
+  const registering = navigator.serviceWorker.register(inSite('offline.js'));
   const { installing, active } = (await registering.catch(() => undefined)) ?? {};
   if (!installing) return Boolean(active);
   return new Promise((resolve) =>
@@ -69,7 +71,7 @@ export async function storeWebsite(root: string): Promise<boolean> {
   );
 }
 
-export async function forgetWebsite(root: string): Promise<void> {
-  await (await workerOf(root))?.unregister();
+export async function forgetWebsite(): Promise<void> {
+  await (await workerOf())?.unregister();
   await caches.delete('raft-notebook');
 }

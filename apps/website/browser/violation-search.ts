@@ -5,6 +5,7 @@ import type { Part } from '../../../lib/rules/node.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { searchInPasses } from '../../../lib/search/exhaustive/passes.ts';
 import { lackingAll } from './live-run.ts';
+import { inSite } from './in-site.ts';
 
 /** What a page asks the worker. */
 interface Question {
@@ -21,9 +22,9 @@ export const searchedNodes = ['A', 'B', 'C'];
 const mostStates = 3_000_000;
 const reportEveryMs = 200;
 
-/** Asks a new worker that runs `script`. The function that is returned stops it. */
-export function search(script: string, question: Question, listen: (answer: SearchUpdate) => void) {
-  const worker = new Worker(script);
+/** Asks a new worker that runs the notebook's own script. The function that is returned stops it. */
+export function search(question: Question, listen: (answer: SearchUpdate) => void) {
+  const worker = new Worker(inSite('notebook.js'));
   worker.onmessage = ({ data }: MessageEvent<SearchUpdate>) => {
     listen(data);
     if ('found' in data) worker.terminate();

@@ -16,7 +16,6 @@ interface Props {
   readonly chapter: Chapter;
   /** Those about one rule. */
   readonly findings: readonly Finding[];
-  readonly root: string;
   /** The part of the page's address after `#`. */
   readonly address: string;
 }
@@ -24,7 +23,7 @@ interface Props {
 const isLinked = (finding: Finding, address: string) =>
   new URLSearchParams(address).get('run') === runNameOf(finding);
 
-function Broken({ chapter, findings, root, address }: Props) {
+function Broken({ chapter, findings, address }: Props) {
   const [place, setPlace] = useState(
     Math.max(
       0,
@@ -52,13 +51,7 @@ function Broken({ chapter, findings, root, address }: Props) {
         </select>
       )}
       {live && (
-        <Live
-          key={place}
-          original={{ live, step: prologueOf(play(live).trace) }}
-          {...linked}
-          protocol={`${root}traces/${chapter.name}/protocol.html`}
-          script={`${root}notebook.js`}
-        />
+        <Live key={place} original={{ live, step: prologueOf(play(live).trace) }} {...linked} />
       )}
     </div>
   );
@@ -71,7 +64,6 @@ function Broken({ chapter, findings, root, address }: Props) {
 export function startWhatBreaks(
   chapter: Chapter,
   all: readonly Finding[],
-  root: string,
   address: string,
 ): boolean {
   let isOpen = false;
@@ -84,7 +76,7 @@ export function startWhatBreaks(
       opener.ariaExpanded = String(!box.isConnected);
       if (box.isConnected) return box.remove();
       (place.contains(opener) ? place : opener).after(box);
-      render(<Broken {...{ chapter, findings, root, address }} />, box);
+      render(<Broken {...{ chapter, findings, address }} />, box);
       if (!isEmbedded()) requestAnimationFrame(() => box.scrollIntoView({ block: 'nearest' }));
     };
     opener.ariaExpanded = 'false';

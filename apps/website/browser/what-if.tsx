@@ -7,16 +7,16 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { PartPicker } from './part-picker.tsx';
 import type { SearchUpdate } from './violation-search.ts';
 import { search } from './violation-search.ts';
+import { isFromDisk } from './workshop/from-disk.tsx';
 
 interface Props {
   readonly chapter: Chapter;
   readonly without: readonly Part[];
   readonly toggle: (part: Part) => void;
-  readonly script: string;
   readonly show: (acts: readonly Act[]) => void;
 }
 
-export function WhatIf({ chapter, without, toggle, script, show }: Props) {
+export function WhatIf({ chapter, without, toggle, show }: Props) {
   const [answer, setAnswer] = useState<SearchUpdate>();
   const stop = useRef<() => void>(undefined);
   const reset = () => {
@@ -29,14 +29,14 @@ export function WhatIf({ chapter, without, toggle, script, show }: Props) {
   useEffect(() => reset, [rules]);
   const start = () => {
     setAnswer({ states: 0 });
-    stop.current = search(script, { chapter: chapter.name, without }, setAnswer);
+    stop.current = search({ chapter: chapter.name, without }, setAnswer);
   };
   return (
     <section class="what-if" aria-label="What if?">
       <p class="title">What if?</p>
       <PartPicker node={chapter.node} without={without} toggle={toggle} />
       <div aria-live="polite">
-        {chapter.properties.length === 0 ? null : location.protocol === 'file:' ? (
+        {chapter.properties.length === 0 ? null : isFromDisk() ? (
           <p class="quiet">
             To search for the shortest run that breaks something, open the notebook from a server,
             such as npx raft-notebook notebook.

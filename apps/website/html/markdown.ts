@@ -75,11 +75,5 @@ export function rewriteAddresses(
 
 const isHtml = ({ type }: Token) => type === 'html_inline' || type === 'html_block';
 
-function flat(tokens: readonly Token[]): Token[] {
-  const all: Token[] = [];
-  for (const token of tokens) {
-    all.push(token);
-    if (token.children) all.push(...flat(token.children));
-  }
-  return all;
-}
+const flat = (tokens: readonly Token[]): Token[] =>
+  tokens.flatMap((token) => [token, ...flat(token.children ?? [])]);

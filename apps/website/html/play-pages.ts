@@ -5,7 +5,7 @@ import { markup } from '../../../lib/story/diagram/markup.ts';
 import type { Challenge } from '../../../lib/chapter/challenge.ts';
 import { challengePage, chapterNumber } from '../../../lib/chapter/files.ts';
 import type { Page } from './site-frame.ts';
-import { challengesPage, playgroundPage, quoted } from './site-frame.ts';
+import { challengesPage, playgroundPage } from './site-frame.ts';
 
 const challenges = chapters.flatMap(({ name: chapter, challenges = [] }) =>
   challenges.map((each) => ({ ...each, chapter })),
@@ -29,7 +29,7 @@ function listOfChallenges(): Page {
 }
 
 const leadingTo = (next: Challenge | undefined) =>
-  next ? ` data-next="${next.name}" data-next-title="${quoted(next.title)}"` : '';
+  next ? ` data-next="${next.name}" data-next-title="${markup(next.title)}"` : '';
 
 const pageOf = (
   { name, title, about, chapter }: (typeof challenges)[number],

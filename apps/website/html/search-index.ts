@@ -1,15 +1,8 @@
 // Cuts a page into the small sections that the search finds.
 
+import type { Section } from '../browser/find-sections.ts';
 import type { Token } from './markdown.ts';
 import { textOf, titleOf } from './markdown.ts';
-
-/** A section of a page that a reader can search for. */
-export interface Entry {
-  readonly address: string;
-  readonly page: string;
-  readonly title: string;
-  readonly text: string;
-}
 
 /** What the paper, the dissertation, and textbooks call the subjects of chapters that have other titles. */
 const topicsOfChapters: Readonly<Record<string, string>> = {
@@ -26,7 +19,7 @@ const topicsOfChapters: Readonly<Record<string, string>> = {
 };
 
 /** The top of the page, and what follows each heading, without code. */
-export function entriesOf(tokens: readonly Token[], address: string): Entry[] {
+export function entriesOf(tokens: readonly Token[], address: string): Section[] {
   const page = titleOf(tokens);
   const topics = topicsOfChapters[/^chapters\/([^/]+)/.exec(address)?.[1] ?? ''];
   const entries = [{ address, page, title: topics ?? '', text: '' }];

@@ -9,7 +9,6 @@ import { markup } from '../../../lib/story/diagram/markup.ts';
 export interface Section {
   readonly id: string;
   readonly title: string;
-  readonly text: string;
 }
 
 export interface Page {
@@ -45,9 +44,6 @@ const embedding =
 const notebookFrom = (root: string) =>
   "<script>document.head.append(Object.assign(document.createElement('script'),/^http/.test(origin)?" +
   `{type:'module',src:'${root}notebook/notebook.js'}:{src:'${root}notebook.js'}))</script>\n`;
-
-/** The text as the value of an attribute. */
-export const quoted = (text: string): string => markup(text).replaceAll('"', '&quot;');
 
 /** Where GitHub Pages has the website of a repository. A preview needs the whole address of its picture. */
 const websiteOf = (repository = '') =>
@@ -100,9 +96,9 @@ export function framed(
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${markup(title)}</title>
-<meta name="description" content="${quoted(description)}">
-<meta property="og:title" content="${quoted(title)}">
-<meta property="og:description" content="${quoted(description)}">
+<meta name="description" content="${markup(description)}">
+<meta property="og:title" content="${markup(title)}">
+<meta property="og:description" content="${markup(description)}">
 <meta property="og:site_name" content="The Raft notebook">
 <meta property="og:image" content="${websiteOf(repository) ?? root}preview.png">
 <meta name="twitter:card" content="summary_large_image">

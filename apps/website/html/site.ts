@@ -24,9 +24,9 @@ import { parser, rewriteAddresses, sectionsOf, titleOf } from './markdown.ts';
 import { pageFiles, within } from '../markdown/files.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { knownFindings } from '../markdown/known-findings.ts';
+import type { Section } from '../browser/find-sections.ts';
 import { coverFiles, frontPage } from './front-page.ts';
 import { playPages, recordingPage } from './play-pages.ts';
-import type { Entry } from './search-index.ts';
 import { entriesOf } from './search-index.ts';
 import { tour } from './tour-page.ts';
 import type { Page } from './site-frame.ts';
@@ -79,7 +79,7 @@ const shownAs = (file: string) => (file === 'README.md' ? 'about.md' : file);
 const allRules = /^<!-- rules -->$.*?^<!-- \/rules -->$/gms;
 
 /** Everything that the search can find. */
-export function searchEntries(): Entry[] {
+export function searchEntries(): Section[] {
   const written = pageFiles()
     .filter(isSearched)
     .flatMap((file) =>

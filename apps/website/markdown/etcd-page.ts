@@ -9,7 +9,7 @@ import { blocks } from '../../../lib/trace/words.ts';
 import { walkthroughOf } from '../../../lib/story/walkthrough/walkthrough.ts';
 import { generatedNote } from './links.ts';
 import type { PageFiles } from './page.ts';
-import { withPictures } from './page.ts';
+import { terminalLines, withPictures } from './page.ts';
 
 const run = 'traces/etcd/uncapped-heartbeat';
 export const etcdTraceFile = `${run}.trace.jsonl`;
@@ -44,10 +44,10 @@ export function etcdFiles(chapters: readonly Chapter[]): PageFiles {
     [
       'Without our bug, the same steps are harmless. `sendHeartbeat` in etcd’s `raft.go` sends the smaller of `Match` and the commit index, which is 0 here. A becomes B’s follower, and commits nothing yet.',
     ],
-    ['<!-- terminal -->'],
-    ['To step through this run yourself, which needs no Go:'],
-    ['```sh', `npx raft-notebook run ${etcdTraceFile}`, '```'],
-    ['<!-- /terminal -->'],
+    terminalLines(
+      `npx raft-notebook run ${etcdTraceFile}`,
+      'To step through this run yourself, which needs no Go:',
+    ),
     told.appendix,
   );
   return withPictures(`${run}.md`, lines, told);

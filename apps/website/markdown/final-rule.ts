@@ -3,7 +3,8 @@
 import ts from 'typescript';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import { chapterNumber } from '../../../lib/chapter/files.ts';
-import type { Declaration, SourceFiles } from './source-files.ts';
+import type { Declaration } from './source-files.ts';
+import { declarationIn } from './source-files.ts';
 
 /** A piece of a rule, and the file that it comes from. */
 interface Part {
@@ -27,7 +28,6 @@ export interface FinalRule {
 
 /** `declarationOf` finds the exported constant of a rule, which must be written with `rule` or `refine`. */
 export function finalRule(
-  files: SourceFiles,
   declarationOf: (rule: RuleInfo) => Declaration,
   rule: RuleInfo,
 ): FinalRule {
@@ -39,7 +39,7 @@ export function finalRule(
       const name = property.name?.getText();
       const part = { file, node: property, text: unindented(property) };
       if (name === 'when') {
-        for (const condition of conditionsIn(files, file, property)) {
+        for (const condition of conditionsIn(file, property)) {
           const text = unindented(condition);
           conditions.set(condition.name?.getText() ?? '', { file, node: condition, text });
         }
@@ -67,7 +67,7 @@ export function finalRule(
     `then(${method.parameters}) ${inBraces(commented(method.actions))},`,
     ...commented([...others.values()]).map((text) => (text.startsWith('//') ? text : `${text},`)),
   ].join('\n');
-  return { code, chapters, functions: functionsUsed(files, parts) };
+  return { code, chapters, functions: functionsUsed(parts) };
 }
 
 /** The rule as each chapter had it, the first one first. */
@@ -90,13 +90,12 @@ function definitionIn(statement: ts.Statement, { name }: RuleInfo): ts.ObjectLit
 
 /** The conditions of a rule, which may stand in a constant of the same file. */
 function conditionsIn(
-  files: SourceFiles,
   file: string,
   property: ts.ObjectLiteralElementLike,
 ): readonly ts.ObjectLiteralElementLike[] {
   let when = ts.isPropertyAssignment(property) ? property.initializer : undefined;
   if (when && ts.isIdentifier(when)) {
-    const statement = files.find(file, when.text)?.statement;
+    const statement = declarationIn(file, when.text)?.statement;
     when =
       statement && ts.isVariableStatement(statement)
         ? statement.declarationList.declarations[0]?.initializer
@@ -145,13 +144,12 @@ const isName = (parameter: string) => /^\w+$/.test(parameter);
 
 /** Every function of the chapters that these parts call, directly or not, each once. */
 function functionsUsed(
-  files: SourceFiles,
   parts: readonly { readonly file: string; readonly node: ts.Node }[],
 ): Declaration[] {
   const found = new Map<ts.Statement, Declaration>();
   const visit = (file: string, node: ts.Node): void => {
     const name = ts.isIdentifier(node) || ts.isPropertyAccessExpression(node) ? node.getText() : '';
-    const used = name === '' ? undefined : files.find(file, name);
+    const used = name === '' ? undefined : declarationIn(file, name);
     if (used && isFunction(used.statement) && !found.has(used.statement)) {
       found.set(used.statement, used);
       visit(used.file, used.statement);

@@ -15,10 +15,10 @@ export const dataFile = ({ name }: Chapter): string => `traces/${name}/what-brea
 export const knownFindings = (chapter: Chapter): readonly Finding[] =>
   JSON.parse(currentText(dataFile(chapter)) ?? '[]') as Finding[];
 
-/** The data of each of these chapters. */
-export const whatBreaksFiles = (some: readonly Chapter[] = chapters): Files =>
+/** The data of each chapter. */
+export const whatBreaksFiles = (): Files =>
   new Map(
-    some.map((chapter) => {
+    chapters.map((chapter) => {
       const known = new Map(knownFindings(chapter).map((each) => [partName(each), each]));
       const findings = newPartsOf(chapters, chapter).map((part) =>
         findingFor(chapter, part, known.get(partName(part))),

@@ -23,8 +23,9 @@ import { logsPictures, mainPicture } from './pictures.ts';
 import type { Filler } from './regions.ts';
 import { fillRegions } from './regions.ts';
 import type { Declaration } from './source-files.ts';
-import { sourceFiles, statementText } from './source.ts';
+import { statementText } from './source.ts';
 import { textOf } from '../../../lib/root.ts';
+import { declarationIn } from './source-files.ts';
 
 /** The text of the README and of every lesson, by path, and the pictures that they ask for. */
 export function lessonsOf(
@@ -66,7 +67,7 @@ export function lessonsOf(
 /** What these names stand for in a file. */
 const declared = (file: string, names: readonly string[]): Declaration[] =>
   names.map((name) => {
-    const found = sourceFiles.find(file, name);
+    const found = declarationIn(file, name);
     if (!found) throw new Error(`${file} has no ${name}`);
     return found;
   });

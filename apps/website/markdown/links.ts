@@ -1,5 +1,6 @@
 // Where each file of a run, a chapter and a protocol is, as paths from the root of the project, and links between them.
 
+import { posix } from 'node:path';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import type { RunAddress } from '../../../lib/chapter/files.ts';
 import { chapterNumber, lessonFile, pathOf } from '../../../lib/chapter/files.ts';
@@ -39,12 +40,5 @@ export function ruleLink(page: string, chapter: Chapter, rule: RuleInfo): string
 }
 
 /** The relative path from one file to another. */
-export function pathBetween(from: string, to: string): string {
-  const here = from.split('/').slice(0, -1);
-  const there = to.split('/');
-  while (here.length > 0 && there.length > 1 && here[0] === there[0]) {
-    here.shift();
-    there.shift();
-  }
-  return [...here.map(() => '..'), ...there].join('/');
-}
+export const pathBetween = (from: string, to: string): string =>
+  posix.relative(posix.dirname(from), to);

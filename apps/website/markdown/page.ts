@@ -95,15 +95,15 @@ export function runFiles(
   return [...withPictures(page, lines, told), ...contradictionFiles(trace)];
 }
 
+/** The website leaves these out. */
+export const terminalLines = (command: string, says = 'To step through this run yourself:') =>
+  blocks(['<!-- terminal -->'], [says], ['```sh', command, '```'], ['<!-- /terminal -->']);
+
 /** On the website, the live figure takes the place of the command. */
 export const tryLines = ({ header }: Trace, command: string): readonly string[] =>
-  blocks(
-    ['<!-- terminal -->'],
-    ['To step through this run yourself:'],
-    ['```sh', command, '```'],
-    ['<!-- /terminal -->'],
-    [`<!-- figure: ${header.myth === undefined ? header.chapter : 'myths'}/${header.scenario} -->`],
-  );
+  blocks(terminalLines(command), [
+    `<!-- figure: ${header.myth === undefined ? header.chapter : 'myths'}/${header.scenario} -->`,
+  ]);
 
 function onwardLines(
   chapter: Chapter,

@@ -8,12 +8,12 @@ import type { FinalRule } from './final-rule.ts';
 import { unindented } from './final-rule.ts';
 import { lessonLink, pathBetween, protocolFile, whatBreaksFile, generatedNote } from './links.ts';
 import { chapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
-import type { Declaration, SourceFiles } from './source-files.ts';
+import type { Declaration } from './source-files.ts';
 import { code, details, event, markdown } from '../../../lib/story/walkthrough/markdown.ts';
+import { parsedFile } from './source-files.ts';
 
 /** Where the code of a chapter is. */
 export interface Sources {
-  readonly files: SourceFiles;
   readonly finalOf: (rule: RuleInfo) => FinalRule;
   /** The chapters on which this one builds, and itself. */
   readonly builtOn: readonly Chapter[];
@@ -25,7 +25,7 @@ export interface Sources {
 export function protocolPage(
   chapters: readonly Chapter[],
   chapter: Chapter,
-  { files, finalOf, builtOn, stateFiles }: Sources,
+  { finalOf, builtOn, stateFiles }: Sources,
 ): string {
   const page = protocolFile(chapter.name);
   const { rules } = chapter.node;
@@ -52,9 +52,9 @@ export function protocolPage(
     [`*${lessonLink(page, chapter)}*`],
     ['## State'],
     ['In parentheses: what node A of a new cluster starts with. Other fields are empty at first.'],
-    stateLines(chapter, docsIn(files, stateFiles)),
+    stateLines(chapter, docsIn(stateFiles)),
     ['## Messages'],
-    messageLines(messagesIn(files, stateFiles)),
+    messageLines(messagesIn(stateFiles)),
     ['## Rules'],
     [
       'A node gives each event to these rules, in this order. Each rule sees what the rules before it have changed.',
@@ -107,8 +107,8 @@ function stateLines({ node }: Chapter, docs: ReadonlyMap<string, string>): reado
 }
 
 /** The comments on the members of all interfaces in these files. Later files replace earlier ones. */
-function docsIn(files: SourceFiles, names: readonly string[]): ReadonlyMap<string, string> {
-  const members = interfacesIn(files, names).flatMap((each) => [...each.members]);
+function docsIn(names: readonly string[]): ReadonlyMap<string, string> {
+  const members = interfacesIn(names).flatMap((each) => [...each.members]);
   return new Map(
     members.flatMap((member) => {
       const doc = docOf(member);
@@ -117,8 +117,8 @@ function docsIn(files: SourceFiles, names: readonly string[]): ReadonlyMap<strin
   );
 }
 
-const interfacesIn = (files: SourceFiles, names: readonly string[]) =>
-  names.flatMap((name) => files.parse(name).statements.filter(ts.isInterfaceDeclaration));
+const interfacesIn = (names: readonly string[]) =>
+  names.flatMap((name) => parsedFile(name).statements.filter(ts.isInterfaceDeclaration));
 
 function docOf(member: ts.Node): string | undefined {
   const [doc] = ts.getJSDocCommentsAndTags(member);
@@ -132,12 +132,9 @@ interface MessageType {
 }
 
 /** The messages that these files declare. A later file replaces a message, or adds fields to it: `Before['AppendEntries'] & {…}`. */
-function messagesIn(
-  files: SourceFiles,
-  names: readonly string[],
-): ReadonlyMap<string, MessageType> {
+function messagesIn(names: readonly string[]): ReadonlyMap<string, MessageType> {
   const found = new Map<string, MessageType>();
-  const messages = interfacesIn(files, names)
+  const messages = interfacesIn(names)
     .flatMap((each) => [...each.members])
     .filter((member) => member.name?.getText() === 'messages')
     .flatMap(membersOf);
@@ -178,12 +175,9 @@ const messageLines = (messages: ReadonlyMap<string, MessageType>): readonly stri
 
 /** The functions in the order of their chapters. */
 function functionsText(functions: readonly Declaration[]): string {
-  const sorted = [...functions].sort((one, other) =>
-    one.file < other.file
-      ? -1
-      : one.file > other.file
-        ? 1
-        : one.statement.pos - other.statement.pos,
+  const sorted = functions.toSorted(
+    (one, other) =>
+      one.file.localeCompare(other.file, 'en') || one.statement.pos - other.statement.pos,
   );
   return sorted.map(({ statement }) => unindented(statement).replace(/^export /m, '')).join('\n\n');
 }

@@ -6,14 +6,12 @@ import { join } from 'node:path';
 import type ts from 'typescript';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import type { Declaration } from './source-files.ts';
-import { SourceFiles } from './source-files.ts';
-import { root, textOf } from '../../../lib/root.ts';
+import { declarationIn } from './source-files.ts';
+import { root } from '../../../lib/root.ts';
 import { stateFile, topicFile } from '../../../lib/chapter/files.ts';
 
 /** The exports of a source file, by its path from the root. */
 const load = (file: string): unknown => createRequire(__filename)(join(root, file));
-
-export const sourceFiles = new SourceFiles(textOf);
 
 /** A statement as it is written, with its comment. */
 export const statementText = (statement: ts.Statement): string =>
@@ -37,7 +35,7 @@ export function ruleDeclarations(files: readonly string[]): (rule: RuleInfo) => 
   }
   return (rule) => {
     const found = exports.get(rule);
-    const declaration = found && sourceFiles.find(...found);
+    const declaration = found && declarationIn(...found);
     if (!declaration) throw new Error(`the rule ${rule.name} is not exported`);
     return declaration;
   };

@@ -20,7 +20,7 @@ import type { Files } from './files.ts';
 import { lessonsOf } from './lessons.ts';
 import { mythFiles } from './myth-pages.ts';
 import { within } from './files.ts';
-import { ruleDeclarations, sourceFiles, stateFiles } from './source.ts';
+import { ruleDeclarations, stateFiles } from './source.ts';
 import { knownFindings } from './known-findings.ts';
 
 /** Every recorded run with its page and its diagram, the other pages, and nothing for files that are stale. */
@@ -36,13 +36,13 @@ export function walkthroughFiles(): Files {
   const known = new Map<RuleInfo, FinalRule>();
   // Many rules are the same in several chapters.
   const finalOf = (rule: RuleInfo) => {
-    const final = known.get(rule) ?? finalRule(sourceFiles, declarationOf, rule);
+    const final = known.get(rule) ?? finalRule(declarationOf, rule);
     known.set(rule, final);
     return final;
   };
   const aboutRules = gradedChapters.flatMap((chapter): [string, string][] => {
     const builtOn = chaptersUpTo(chapter);
-    const sources = { files: sourceFiles, finalOf, builtOn, stateFiles: stateFiles(builtOn) };
+    const sources = { finalOf, builtOn, stateFiles: stateFiles(builtOn) };
     return [
       [protocolFile(chapter.name), protocolPage(chapters, chapter, sources)],
       [whatBreaksFile(chapter.name), whatBreaksPage(chapter, knownFindings(chapter))],

@@ -49,7 +49,7 @@ export function eventBetween(last: Moment, moment: Moment): Event | undefined {
     const title = currentTerm === undefined ? 'becomes leader' : `leads term ${currentTerm}`;
     return { kind: 'election', title: `${node} ${title}` };
   }
-  const { old, log, from } = logsOf(was, is);
+  const { old, from } = logsOf(was, is);
   if (from <= old.lastIndex)
     return { kind: 'deletion', title: `${node} deletes ${sayEntries(from, old.lastIndex, old)}` };
   const title = role === 'leader' ? sayCommit(was, is) : undefined;

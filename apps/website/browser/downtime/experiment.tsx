@@ -12,6 +12,7 @@ import {
   sayRange,
   sayResult,
 } from '../../../../chapters/experiment/result.ts';
+import { prefersReducedMotion } from '../motion.ts';
 import { RangeSlider } from './range.tsx';
 import type { Measurement, Question } from './worker.ts';
 
@@ -33,7 +34,7 @@ function useAnswer(
     worker.current.onmessage = ({ data }: MessageEvent<Measurement>) => setAnswer(data);
     worker.current.onerror = () => setAnswer('failed');
     // A chart that changes many times a second is an animation.
-    const reportEveryMs = matchMedia('(prefers-reduced-motion: reduce)').matches ? 2000 : 0;
+    const reportEveryMs = prefersReducedMotion() ? 2000 : 0;
     worker.current.postMessage({ timeout: { lowMs, highMs }, reportEveryMs } satisfies Question);
   }, [lowMs, highMs, isWanted]);
   return answer;

@@ -41,7 +41,6 @@ async function runNamed(folder: string, name: string, linked: string | null) {
 
 /** `address` is the part after `#`. */
 export async function startFigures(address: string): Promise<void> {
-  const { root = '' } = document.querySelector<HTMLElement>('#search')?.dataset ?? {};
   const fields = new URLSearchParams(address);
   const run = fields.get('run');
   const loading = placesInPage().map(async ([place, path]) => {
@@ -71,8 +70,6 @@ export async function startFigures(address: string): Promise<void> {
         {...(figure === linked && linkedIn(address, chapter))}
         marker={marker}
         isBorrowed={lesson !== undefined && lesson !== chapter.name}
-        protocol={`${root}traces/${chapter.name}/protocol.html`}
-        script={`${root}notebook.js`}
       />,
       box,
     );

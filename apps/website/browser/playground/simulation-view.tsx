@@ -9,7 +9,7 @@ import type { Caption } from '../../../../lib/story/narrator/caption.ts';
 import { nextCaption } from '../../../../lib/story/narrator/caption.ts';
 import { Stage } from '../stage/stage.tsx';
 import { plainScene, sayPlainly } from '../plain.ts';
-import { prefersReducedMotion } from '../motion.ts';
+import { eachFrame, prefersReducedMotion } from '../motion.ts';
 
 /** What further controls can see and do. */
 export interface Player {
@@ -63,16 +63,10 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
   // It ends at once at a pause. An ordinary effect would let time pass for one more frame.
   useLayoutEffect(() => {
     if (!isRunning || isInMenu) return undefined;
-    let last = performance.now();
-    let request = requestAnimationFrame(function draw(now) {
-      // A tab in the background gets no frames, and does not catch up afterward.
-      const seconds = Math.min(0.1, Math.max(0, now - last) / 1000);
-      last = now;
+    return eachFrame((seconds) => {
       simulation.advance(seconds * virtualMsPerSecond * speed);
       redraw();
-      request = requestAnimationFrame(draw);
     });
-    return () => cancelAnimationFrame(request);
   }, [simulation, isRunning, isInMenu, speed]);
 
   const { world } = simulation.scene.moment;

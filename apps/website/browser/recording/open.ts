@@ -1,5 +1,7 @@
 // Hands a file to the script that shows recordings of stress runs and logs of real clusters. That one is loaded only now, because few readers need it.
 
+import { inSite } from '../in-site.ts';
+
 export const openEvent = 'open-recording';
 
 export interface Handover {
@@ -9,11 +11,11 @@ export interface Handover {
   readonly answer: (isShown: Promise<boolean>) => void;
 }
 
-/** Shows the file in place of a run; false if it is neither. `script` is the address of the notebook's own script. */
-export function openRecording(file: File, run: HTMLElement, script: string): Promise<boolean> {
+/** Shows the file in place of a run; false if it is neither. */
+export function openRecording(file: File, run: HTMLElement): Promise<boolean> {
   return new Promise((answer, reject) => {
     const loader = document.createElement('script');
-    loader.src = script.replace(/notebook\.js$/, 'recording.js');
+    loader.src = inSite('recording.js');
     loader.addEventListener('error', () => reject(new Error(`${loader.src} could not be loaded.`)));
     loader.addEventListener('load', () => {
       // Only the script of this element listens to it, however many recordings have been opened.

@@ -3,6 +3,7 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Frame } from '../../../../chapters/tour/play.ts';
 import type { Visit } from '../../../../chapters/tour/stop.ts';
+import { eachFrame } from '../motion.ts';
 
 interface Reel {
   frames: Frame[];
@@ -19,11 +20,8 @@ export function useFilm(visit: Visit, isMoving: boolean) {
 
   useLayoutEffect(() => {
     if (!isMoving) return undefined;
-    let last = performance.now();
-    let request = requestAnimationFrame(function draw(now) {
-      // A tab in the background gets no frames, and does not catch up afterward.
-      reel.seconds += Math.min(0.1, Math.max(0, now - last) / 1000);
-      last = now;
+    return eachFrame((seconds) => {
+      reel.seconds += seconds;
       while (reel.frames[0] && reel.seconds >= reel.frames[0].seconds)
         reel.seconds -= reel.frames.shift()?.seconds ?? 0;
       if (reel.frames.length === 0) {
@@ -31,9 +29,7 @@ export function useFilm(visit: Visit, isMoving: boolean) {
         Object.assign(reel, { frames: visit.play.takeFrames(), isPlaying: false });
       }
       redraw();
-      request = requestAnimationFrame(draw);
     });
-    return () => cancelAnimationFrame(request);
   }, [visit, isMoving]);
 
   /** Changes the visit, and shows what that has filmed. Without a change, it skips to the end. */

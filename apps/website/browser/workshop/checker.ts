@@ -8,6 +8,7 @@ import type { Mistake } from '../../../../lib/grader/compiler-errors/mistakes.ts
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
+import { inSite } from '../in-site.ts';
 import { Asked } from './ask.ts';
 import type { Completion } from './completions.ts';
 import type { ExerciseData } from './exercise-data.ts';
@@ -53,11 +54,11 @@ export class Checker {
   private runs: Asked<Exercise>;
   private readonly ready: Promise<unknown>;
 
-  /** `file` is the exercise, and `root` the way from this page to the first one. */
-  constructor(assignments: readonly [Assignment, ...Assignment[]], file: string, root: string) {
-    const start = (name: string) => new Worker(`${root}workshop/${name}.js`, { type: 'module' });
+  /** `file` is the exercise. */
+  constructor(assignments: readonly [Assignment, ...Assignment[]], file: string) {
+    const start = (name: string) => new Worker(inSite(`workshop/${name}.js`), { type: 'module' });
     const load = async <Content>(file: string) => {
-      const response = await fetch(root + file).catch(() => undefined);
+      const response = await fetch(inSite(file)).catch(() => undefined);
       if (!response?.ok) throw new Error('The checker could not be loaded. Reload the page.');
       return (await response.json()) as Content;
     };

@@ -1,17 +1,17 @@
 // The task of the capstone: its milestones, and how far the student has come.
 
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
+import { inSite } from '../in-site.ts';
 import type { Tried } from './checker.ts';
 
 interface Props {
   /** Those that were judged. The ones before them have passed. */
   readonly stages: readonly Tried[];
-  readonly root: string;
   /** Makes one of them the subject of the verdict. */
   readonly show: (stage: Tried) => void;
 }
 
-export function Milestones({ stages, root, show }: Props) {
+export function Milestones({ stages, show }: Props) {
   const last = stages.at(-1);
   const passed = last ? milestones.indexOf(last.assignment) + Number(last.isReached) : 0;
   const failing = stages.filter(({ failed }) => failed);
@@ -44,11 +44,11 @@ export function Milestones({ stages, root, show }: Props) {
       </ol>
       <p>
         Keep{' '}
-        <a href={`${root}docs/figure-2.html`} target="_blank">
+        <a href={inSite('docs/figure-2.html')} target="_blank">
           our Figure 2
         </a>{' '}
         and{' '}
-        <a href={`${root}chapters/capstone/index.html`} target="_blank">
+        <a href={inSite('chapters/capstone/index.html')} target="_blank">
           the lesson
         </a>{' '}
         open beside this page.

@@ -15,7 +15,6 @@ import type { FailingRun } from './grading-worker.ts';
 
 interface Props {
   readonly chapter: Chapter;
-  readonly root: string;
   /** Nothing while all rules are ours. */
   readonly tried: Tried | undefined;
   readonly step: TriedStep | undefined;
@@ -25,7 +24,7 @@ interface Props {
   readonly asked: { readonly step: number } | undefined;
 }
 
-export function Result({ chapter, root, tried, step, isOld, asked }: Props) {
+export function Result({ chapter, tried, step, isOld, asked }: Props) {
   const run = tried?.failed?.run;
   const original = useMemo(() => {
     if (run) return { live: liveRunOf(run, chapter, tried.node), step: asked?.step ?? run.step };
@@ -46,12 +45,7 @@ export function Result({ chapter, root, tried, step, isOld, asked }: Props) {
     <>
       <h2 class="quiet">{title}</h2>
       {original ? (
-        <Live
-          key={original}
-          original={original}
-          protocol={`${root}traces/${chapter.name}/protocol.html`}
-          script={`${root}notebook.js`}
-        />
+        <Live key={original} original={original} />
       ) : (
         <SimulationView
           key={tried?.node}
@@ -64,12 +58,15 @@ export function Result({ chapter, root, tried, step, isOld, asked }: Props) {
   );
 }
 
-function liveRunOf(
-  { nodes, start, acts, title, outcome, violation, cause }: FailingRun,
-  chapter: Chapter,
-  node: RaftNode,
-): LiveRun {
-  const scenario: Scenario = {
+/** These acts, as far as the student's rules make them possible. */
+function scenarioOf({
+  title,
+  nodes,
+  acts,
+  outcome,
+  cause,
+}: Omit<FailingRun, 'violation' | 'step'>): Scenario {
+  return {
     ...freshCluster(nodes.length),
     title,
     nodes,
@@ -82,25 +79,17 @@ function liveRunOf(
       }
     },
   };
-  return {
-    ...asRecorded(chapter, scenario),
-    own: startingFrom(start, node),
-    verdict: { violation },
-  };
 }
 
+const liveRunOf = (run: FailingRun, chapter: Chapter, node: RaftNode): LiveRun => ({
+  ...asRecorded(chapter, scenarioOf(run)),
+  own: startingFrom(run.start, node),
+  verdict: { violation: run.violation },
+});
+
 function runOfStep({ step, acts, works }: TriedStep, chapter: Chapter, node: RaftNode): LiveRun {
-  const { goal, about, nodes, start } = step;
-  const scenario: Scenario = {
-    ...freshCluster(nodes.length),
-    title: goal,
-    nodes,
-    ...(start && { start }),
-    about: 'These nodes follow your rules.',
-    outcome: { says: works ? about : 'The run does not reach its goal.', nodes: {} },
-    script(run) {
-      for (const act of acts) run.attempt(act);
-    },
-  };
+  const { goal: title, about, nodes, start } = step;
+  const outcome = works ? about : 'The run does not reach its goal.';
+  const scenario = { ...scenarioOf({ title, nodes, acts, outcome }), ...(start && { start }) };
   return { ...asRecorded(chapter, scenario), own: node, verdict: { violation: undefined } };
 }

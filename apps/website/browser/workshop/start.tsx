@@ -7,7 +7,7 @@ import { capstoneStarter, exerciseFile } from '../../../../lib/chapter/files.ts'
 import { Workshop } from './workshop.tsx';
 
 const code = document.querySelector('main pre');
-const { root = '', chapter: name } = document.querySelector<HTMLElement>('#search')?.dataset ?? {};
+const { chapter: name } = document.querySelector<HTMLElement>('#search')?.dataset ?? {};
 const chapter = chapters.find((each) => each.name === name);
 const [first, ...later] = chapter ? [chapter] : milestones;
 if (code && name && first) {
@@ -15,8 +15,5 @@ if (code && name && first) {
   const text = code.textContent;
   const file = chapter ? exerciseFile(chapter) : capstoneStarter;
   code.replaceWith(box);
-  render(
-    <Workshop name={name} file={file} assignments={[first, ...later]} text={text} root={root} />,
-    box,
-  );
+  render(<Workshop name={name} file={file} assignments={[first, ...later]} text={text} />, box);
 }

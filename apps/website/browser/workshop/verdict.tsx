@@ -6,12 +6,12 @@ import { brokenIn } from '../../../../lib/exercise/steps.ts';
 import { ruleNamed } from '../../../../lib/chapter/assignment.ts';
 import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
+import { inSite } from '../in-site.ts';
 import type { Tried, Verdict } from './checker.ts';
 import { standingOf } from './standing.ts';
 
 interface Props {
   readonly chapter: Chapter;
-  readonly root: string;
   /** The rule that is being edited. */
   readonly rule: string | undefined;
   readonly verdict: Verdict;
@@ -71,7 +71,7 @@ const withCode = (message: string) =>
   });
 
 function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boolean }) {
-  const { chapter, root, rule, tried, isSolved, toLine, toRule, toCluster } = props;
+  const { chapter, rule, tried, isSolved, toLine, toRule, toCluster } = props;
   const { text, failed, notes, printed, isFirstLook } = tried;
   const { mood, says, todoLine, next: todo } = standingOf(chapter, tried, rule);
   const unchecked =
@@ -132,17 +132,14 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
           </p>
         ))}
       <p class="next">
-        {failed?.harm !== undefined && <a href={root + failed.harm}>See how this does harm</a>}
+        {failed?.harm !== undefined && <a href={inSite(failed.harm)}>See how this does harm</a>}
         {todo !== undefined && (
           <button type="button" class="main" onClick={() => toRule(todo)}>
             Next rule: {todo}
           </button>
         )}
         {isSolved && (
-          <a
-            class="main"
-            href={next ? `${root}chapters/${next.name}/index.html` : `${root}index.html`}
-          >
+          <a class="main" href={inSite(next ? `chapters/${next.name}/index.html` : 'index.html')}>
             {next
               ? `On to chapter ${chapterNumber(next.name)}: ${next.title}`
               : 'Back to the first page'}

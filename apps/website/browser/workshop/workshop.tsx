@@ -34,11 +34,9 @@ interface Props {
   readonly assignments: readonly [Assignment, ...Assignment[]];
   /** The exercise with its gaps. */
   readonly text: string;
-  /** The way from this page to the first one. */
-  readonly root: string;
 }
 
-export function Workshop({ name: exercise, file, assignments, text, root }: Props) {
+export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const [chapter] = assignments;
   const key = storageKey(exercise);
   const [written, setWritten] = useState(() => stored(key) ?? text);
@@ -97,7 +95,7 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
   };
 
   useEffect(() => {
-    const checker = new Checker(assignments, file, root);
+    const checker = new Checker(assignments, file);
     // If this fails, the verdict says so.
     checker.data.then(
       ({ lessons }) => setLessons(lessons),
@@ -173,7 +171,6 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
       <section {...paneOf('Task')}>
         {!gap && (
           <Milestones
-            root={root}
             stages={stages}
             show={(stage) => {
               if (verdict.kind === 'judged') setVerdict({ ...verdict, tried: stage });
@@ -227,7 +224,6 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
           )}
           <Says
             chapter={chapter}
-            root={root}
             rule={gap?.rule.name}
             verdict={verdict}
             toLine={(line) => {
@@ -251,7 +247,6 @@ export function Workshop({ name: exercise, file, assignments, text, root }: Prop
       <section {...paneOf('Cluster')}>
         <Result
           chapter={tried?.assignment ?? chapter}
-          root={root}
           step={isSolved || isHeldBack ? undefined : news}
           tried={isHeldBack ? undefined : tried}
           isOld={isOld || verdict.kind === 'unreadable' || verdict.kind === 'checking'}

@@ -62,7 +62,7 @@ async function overlaps(widthPx: number) {
     figures.map(({ name, original }) => (
       // Each figure is laid out by itself, or measuring one would lay out all.
       <div key={name} id={name} style={{ contain: 'strict', height: 900 }}>
-        <Live original={original} protocol="" script="" />
+        <Live original={original} />
       </div>
     )),
     box,
