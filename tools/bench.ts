@@ -109,38 +109,27 @@ export const bench = command(
   .option('--watch', 'measure only how soon watch answers after a save')
   .option('--rounds <number>', 'how often grading and the simulation are measured', wholeNumber(99))
   .option('--quick', 'only show, in seconds, that measuring works; the figures mean little')
-  .action(
-    async ({
-      notebook,
-      cluster,
-      grading,
-      stress,
-      virtualTime,
-      watch,
-      rounds,
-      quick,
-      capstones,
-    }: Flags) => {
-      if (capstones) return benchCapstones(capstones);
-      if (stress) return benchStress();
-      if (virtualTime) return benchVirtualTime();
-      if (watch) return benchWatch({ isShort: quick === true });
-      if (grading)
-        return benchCommands(grading === true ? partNames : grading, rounds ?? (quick && 1));
-      if (notebook) return benchNotebook();
-      if (cluster) return benchCluster();
-      if (quick) {
-        await benchSimulation(1, 0.01);
-        return benchCommands(['start', '3'], 1);
-      }
-      await benchSimulation(rounds ?? usualRounds, 1);
-      await benchCommands(partNames, rounds);
-      await benchWatch();
-      await benchStress();
-      await benchVirtualTime();
-      await benchCluster();
-      await benchNotebook();
-    },
-  );
+  .action(async (flags: Flags) => {
+    const { grading, rounds, quick } = flags;
+    if (flags.capstones) return benchCapstones(flags.capstones);
+    if (flags.stress) return benchStress();
+    if (flags.virtualTime) return benchVirtualTime();
+    if (flags.watch) return benchWatch({ isShort: quick === true });
+    if (grading)
+      return benchCommands(grading === true ? partNames : grading, rounds ?? (quick && 1));
+    if (flags.notebook) return benchNotebook();
+    if (flags.cluster) return benchCluster();
+    if (quick) {
+      await benchSimulation(1, 0.01);
+      return benchCommands(['start', '3'], 1);
+    }
+    await benchSimulation(rounds ?? usualRounds, 1);
+    await benchCommands(partNames, rounds);
+    await benchWatch();
+    await benchStress();
+    await benchVirtualTime();
+    await benchCluster();
+    await benchNotebook();
+  });
 
 if (require.main === module) void main(bench);

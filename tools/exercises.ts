@@ -10,28 +10,16 @@ import { isBegun, unformattedExercise } from '../apps/grader/exercises.ts';
 import { needsIn } from '../apps/grader/rule-needs.ts';
 import { root, textOf } from '../lib/root.ts';
 import { bugFile, exerciseFile } from '../lib/chapter/files.ts';
-import type { Chapter } from '../lib/chapter/scenario.ts';
 
-const options = { singleQuote: true, printWidth: 100 };
-
-/** The text of a chapter's bug.ts. */
-export async function bugHuntOf(chapter: Chapter): Promise<string> {
-  return (await format(bugFile(chapter), unformattedBugHunt(chapter), options)).code;
-}
-
-/** The text of a chapter's exercise. */
-export async function exerciseOf(chapter: Chapter): Promise<string> {
-  return (
-    await format(exerciseFile(chapter), unformattedExercise(chapter, needsIn(chapter)), options)
-  ).code;
-}
+const formatted = async (file: string, text: string): Promise<string> =>
+  (await format(file, text, { singleQuote: true, printWidth: 100 })).code;
 
 /** Every exercise and bug hunt, except those that someone has begun to solve. */
 export async function exerciseFiles(): Promise<Files> {
   const files = new Map<string, string>();
   for (const chapter of chapters) {
     const file = exerciseFile(chapter);
-    const text = await exerciseOf(chapter);
+    const text = await formatted(file, unformattedExercise(chapter, needsIn(chapter)));
     if (existsSync(posix.join(root, file)) && isBegun(chapter, textOf(file))) {
       console.log(
         `${file} has been worked on, so it stays as it is. To start over, delete it first.`,
@@ -40,7 +28,7 @@ export async function exerciseFiles(): Promise<Files> {
       files.set(file, text);
     }
     const bug = bugFile(chapter);
-    const planted = await bugHuntOf(chapter);
+    const planted = await formatted(bug, unformattedBugHunt(chapter));
     if (existsSync(posix.join(root, bug)) && textOf(bug) !== planted) {
       console.log(`${bug} has changed, so it stays as it is. To start over, delete it first.`);
     } else {

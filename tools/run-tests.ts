@@ -1,23 +1,15 @@
 // Runs test files in a process of `npm test`, which names them one by one.
 
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import test from 'tape';
 import { root } from '../lib/root.ts';
-
-/** Linux counts CPU time in hundredths of a second. */
-const ticksPerSecond = 100;
+import { cpuSecondsOfChildren } from './bench/process.ts';
 
 /** The CPU time of this process. Only Linux also tells that of the children that have ended. */
 function cpuSeconds(): number {
   const { user, system } = process.cpuUsage();
-  const stat = existsSync('/proc/self/stat') ? readFileSync('/proc/self/stat', 'utf8') : '';
-  // The fields cutime and cstime of proc(5), counted from the end of the program's name.
-  const children = stat.slice(stat.lastIndexOf(')')).split(' ').slice(14, 16);
-  return (
-    (user + system) / 1e6 + children.reduce((sum, ticks) => sum + Number(ticks), 0) / ticksPerSecond
-  );
+  return (user + system) / 1e6 + (cpuSecondsOfChildren() || 0);
 }
 
 /** Adds the tests of the next file, so that they run after this one. */

@@ -13,6 +13,7 @@ import { maxStoreBytes } from '../../apps/database/store.ts';
 import { newCluster } from '../../apps/cli/cluster.ts';
 
 const nodes = ['A', 'B', 'C'];
+const loadMs = 5000;
 
 interface Target {
   /** The name of a key, and its value, as a request. */
@@ -26,11 +27,7 @@ interface Measured {
 }
 
 /** Lets clients write. Each sends its next request as soon as the last one is answered. */
-async function load(
-  { put, port }: Target,
-  clients: number,
-  milliseconds: number,
-): Promise<Measured> {
+async function load({ put, port }: Target, clients: number): Promise<Measured> {
   const agent = new Agent({ keepAlive: true, maxSockets: clients });
   const latencies: number[] = [];
   const send = (number: number): Promise<void> => {
@@ -54,7 +51,7 @@ async function load(
   const begun = performance.now();
   let next = 0;
   const client = async () => {
-    while (performance.now() < begun + milliseconds) {
+    while (performance.now() < begun + loadMs) {
       const asked = performance.now();
       await send(next++);
       latencies.push(performance.now() - asked);
@@ -202,12 +199,12 @@ const benchFullStore = (valueBytes: number): Promise<void> =>
   });
 
 /** Prints how many writes per second a real cluster handles, and how many etcd does, if it is installed. */
-async function benchThroughput(milliseconds = 5000): Promise<void> {
+async function benchThroughput(): Promise<void> {
   console.log(
     '\nWrites per second through HTTP, three processes, and the slowest 1% take longer than:',
   );
   const measure = async (target: Target) => {
-    const run = (clients: number) => load(target, clients, milliseconds);
+    const run = (clients: number) => load(target, clients);
     // Node.js compiles what runs often, so a database that has just started is only half as fast.
     await run(64);
     return [await run(1), await run(64)] as const;

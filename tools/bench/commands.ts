@@ -1,8 +1,7 @@
 // Measures how long the commands take and how much memory they need.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chapterFrom } from '../../apps/cli/choose-chapter.ts';
 import { solutionText } from '../../apps/grader/exercises.ts';
@@ -10,10 +9,10 @@ import { root, textOf } from '../../lib/root.ts';
 import { nodeAfter } from '../../test/chapters/capstone/partial.ts';
 import type { Cost } from './process.ts';
 import { costOf } from './process.ts';
+import { inScratchFolder, median } from './support.ts';
 
 interface Part {
   readonly title: string;
-  readonly rounds: number;
   /** What follows `raft-notebook`. Results go into the folder `out`. */
   readonly line: string;
   /** Its input, by path. */
@@ -21,9 +20,8 @@ interface Part {
   readonly exitCode: number;
 }
 
-const correct = (chapter: string, rounds: number): Part => ({
+const correct = (chapter: string): Part => ({
   title: `Grading a correct chapter ${chapter}`,
-  rounds,
   line: `grade exercise.ts --chapter ${chapter} --seed 1 --format tap --out out/results.tap`,
   files: () => ({ 'exercise.ts': solutionText(chapterFrom(chapter)) }),
   exitCode: 0,
@@ -44,16 +42,14 @@ function classOfTwelve(): Record<string, string> {
 const parts = {
   start: {
     title: 'Opening chapter 3',
-    rounds: 3,
     line: 'run 3 --print --scenario clean-election',
     files: () => ({}),
     exitCode: 0,
   },
-  '3': correct('3', 3),
-  '11': correct('11', 3),
+  '3': correct('3'),
+  '11': correct('11'),
   class: {
     title: 'Grading a class of 12 in chapter 3, of whom 4 have made a mistake',
-    rounds: 3,
     line: 'grade class --all --chapter 3 --seed 1 --out out',
     files: classOfTwelve,
     exitCode: 1,
@@ -64,9 +60,8 @@ export type PartName = keyof typeof parts;
 
 export const partNames = Object.keys(parts) as PartName[];
 
-/** `rounds` takes the place of each part's usual number. */
-export async function benchCommands(names: readonly PartName[], rounds?: number): Promise<void> {
-  for (const name of names) await measure({ ...parts[name], ...(rounds && { rounds }) });
+export async function benchCommands(names: readonly PartName[], rounds = 3): Promise<void> {
+  for (const name of names) await measure(parts[name], rounds);
 }
 
 /** How many milestones each of ten students passes. Most stop early, because a whole Raft takes the longest to grade. */
@@ -79,7 +74,6 @@ const capstoneOf = (student: number) =>
 export const benchCapstones = (count: number): Promise<void> =>
   measure({
     title: `Grading ${count} capstones`,
-    rounds: 1,
     line: 'grade class --all --chapter capstone --seed 1 --out out',
     files: () =>
       Object.fromEntries(
@@ -91,30 +85,21 @@ export const benchCapstones = (count: number): Promise<void> =>
     exitCode: 1,
   });
 
-async function measure({ title, rounds, line, files, exitCode }: Part): Promise<void> {
+async function measure({ title, line, files, exitCode }: Part, rounds = 1): Promise<void> {
   console.log(`\n${title}, ${rounds === 1 ? 'one round' : `median of ${rounds} rounds`}:`);
   execFileSync(process.execPath, [join(root, 'bin/refresh.js')]);
   const args = [join(root, 'bin/raft-notebook.js'), ...line.split(' ')];
   const costs: Cost[] = [];
   while (costs.length < rounds) {
-    const folder = mkdtempSync(join(tmpdir(), 'raft-bench-'));
-    try {
+    await inScratchFolder(async (folder) => {
       for (const each of ['class', 'out']) mkdirSync(join(folder, each));
       for (const [path, text] of Object.entries(files())) writeFileSync(join(folder, path), text);
       costs.push(await costOf(args, folder, exitCode));
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
+    });
   }
   const seconds = median(costs.map((cost) => cost.seconds));
   const cpuSeconds = median(costs.map((cost) => cost.cpuSeconds));
   const megabytes = Math.max(...costs.map((cost) => cost.megabytes));
   const onLinux = `, ${cpuSeconds.toFixed(2)} s of CPU, at most ${megabytes.toFixed(0)} MB`;
   console.log(`  ${seconds.toFixed(2)} s${megabytes > 0 ? onLinux : ''}`);
-}
-
-function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  const middle = (sorted.length - 1) / 2;
-  return ((sorted[Math.floor(middle)] ?? NaN) + (sorted[Math.ceil(middle)] ?? NaN)) / 2;
 }

@@ -1,7 +1,6 @@
 // Measures the notebook in a real browser.
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
@@ -10,6 +9,7 @@ import { startBrowser } from '../browser.ts';
 import { fillingOf } from '../../apps/grader/exercises.ts';
 import { serve } from '../../apps/cli/notebook.ts';
 import { buildSite } from '../../apps/website/html/site.ts';
+import { inScratchFolder, median } from './support.ts';
 
 const rounds = 9;
 
@@ -26,14 +26,15 @@ const framesPerSecond = (page: Page): Promise<number> =>
 async function medianOf(measure: () => Promise<number>): Promise<number> {
   const all: number[] = [];
   for (let round = 0; round < rounds; round++) all.push(await measure());
-  return all.sort((a, b) => a - b)[(rounds - 1) / 2] ?? NaN;
+  return median(all);
 }
 
 const say = (what: string, found: number, unit: string) =>
   console.log(`  ${what.padEnd(48)} ${found.toFixed(found < 10 ? 1 : 0)} ${unit}`);
 
-export async function benchNotebook(): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-bench-'));
+export const benchNotebook = (): Promise<void> => inScratchFolder(benchIn);
+
+async function benchIn(folder: string): Promise<void> {
   const begun = performance.now();
   await buildSite(folder);
   const built = (performance.now() - begun) / 1000;
@@ -110,5 +111,4 @@ export async function benchNotebook(): Promise<void> {
   say("verdict on chapter 3's exercise after a pause", judged, 'ms');
   await browser.close();
   await server.stop();
-  rmSync(folder, { recursive: true });
 }

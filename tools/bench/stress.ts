@@ -1,7 +1,5 @@
 // Measures how fast the recording of a stress run is judged, beside how fast it can be read at all.
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sourceOf } from '../../apps/cli/log-files.ts';
 import type * as Judging from '../../apps/stress/judge/groups.ts';
@@ -10,6 +8,7 @@ import { root } from '../../lib/root.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
 import { allFaults } from '../../apps/stress/faults.ts';
 import { stress } from '../../apps/stress/run.ts';
+import { inScratchFolder, median } from './support.ts';
 
 const rounds = 7;
 const seconds = 60;
@@ -20,16 +19,13 @@ async function msOf(work: () => Promise<unknown>): Promise<number> {
   return performance.now() - begun;
 }
 
-const median = (all: readonly number[]) => all.toSorted((a, b) => a - b)[all.length >> 1] ?? NaN;
-
 export async function benchStress(): Promise<void> {
   // The command runs the compiled files, which are faster than what tsx makes of the sources.
   require('../../bin/refresh.js');
   const { judgeRecording } = require('../../dist/apps/stress/judge/groups.js') as typeof Judging;
   const { readRecording } =
     require('../../dist/apps/stress/judge/recording.js') as typeof Recording;
-  const folder = mkdtempSync(join(tmpdir(), 'bench-stress-'));
-  try {
+  await inScratchFolder(async (folder) => {
     const recording = join(folder, 'recording.jsonl.gz');
     const command = `node ${quoted(join(root, 'test/apps/stress/maelstrom/raft.js'))} --snapshots`;
     const settings = { command, program: command, nodes: 5, seconds, seed: 1, faults: allFaults };
@@ -46,7 +42,5 @@ export async function benchStress(): Promise<void> {
     console.log(
       `judged per second: ${perSecond}, which takes ${ratio.toFixed(1)} times as long as to read them`,
     );
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  });
 }

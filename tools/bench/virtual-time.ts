@@ -1,18 +1,17 @@
 // Measures `stress` on our test lab in virtual time, as a user runs it: its CPU time and its memory, with all its processes.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { usualRuns, usualSeconds } from '../../apps/cli/stress-flags.ts';
 import { root } from '../../lib/root.ts';
 import { costOf } from './process.ts';
+import { inScratchFolder } from './support.ts';
 
 export async function benchVirtualTime(): Promise<void> {
-  const out = mkdtempSync(join(tmpdir(), 'bench-virtual-'));
   const lab = join(root, 'test/apps/stress/lab');
-  const stress = [join(root, 'bin/raft-notebook.js'), 'stress', lab, '--seed', '1', '--out', out];
-  try {
+  await inScratchFolder(async (out) => {
+    const stress = [join(root, 'bin/raft-notebook.js'), 'stress', lab, '--seed', '1', '--out', out];
     // This also fills Go's cache.
     const first = spawnSync(process.execPath, [...stress, '--seconds', '1'], { encoding: 'utf8' });
     if (first.status !== 0 || !first.stdout.includes('(in virtual time)'))
@@ -27,7 +26,5 @@ export async function benchVirtualTime(): Promise<void> {
       `times as fast as real time, on each core: ${Math.round((usualRuns * usualSeconds) / cpuSeconds)}`,
     );
     console.log(`most memory, on ${availableParallelism()} cores: ${Math.round(megabytes)} MB`);
-  } finally {
-    rmSync(out, { recursive: true, force: true });
-  }
+  });
 }

@@ -2,13 +2,13 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chapterFrom } from '../../apps/cli/choose-chapter.ts';
 import { solutionText } from '../../apps/grader/exercises.ts';
 import { root } from '../../lib/root.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
+import { inScratchFolder, median } from './support.ts';
 
 const bin = join(root, 'bin/raft-notebook.js');
 
@@ -29,11 +29,10 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
   const saves = isShort ? 1 : 3;
   const withBugs = isShort ? [3] : [3, 4, 5, 6, 7, 8, 9, 10, 11];
   const correct = isShort ? 3 : 11;
-  const folder = mkdtempSync(join(tmpdir(), 'raft-bench-'));
-  const project = join(folder, 'project');
   const row = (what: string, seconds: number) =>
     console.log(`  ${what.padEnd(24)} ${seconds.toFixed(2)} s`);
-  try {
+  await inScratchFolder(async (folder) => {
+    const project = join(folder, 'project');
     execFileSync(process.execPath, [bin, 'init', project], { env });
     console.log(`\nFrom a save to the verdict on bug.ts, warm, median of ${saves} saves:`);
     const all: number[] = [];
@@ -53,9 +52,7 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
       chapter.name,
       await secondsAfterSave(project, [String(correct)], file, sign.nothingWrong, saves),
     );
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  });
 }
 
 /** The first check warms it up. Each save comes when the check before it has ended, as after reading a verdict. */
@@ -98,6 +95,3 @@ async function secondsAfterSave(
     if (!ended.signal.aborted) await once(child, 'close');
   }
 }
-
-const median = (values: number[]): number =>
-  values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
