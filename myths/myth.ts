@@ -45,7 +45,6 @@ interface Variant {
 
 /** A claim that breaks a safety property. A search finds the shortest run that does so. */
 export interface RefutedBySearch extends AnyMyth, Variant {
-  readonly nodes?: readonly NodeId[];
   /** The highest term and the longest log of the search; clients make two requests. */
   readonly bounds: { readonly terms: number; readonly log: number };
   /** Which messages the search leaves out to be fast enough. */

@@ -29,10 +29,3 @@ export function chapterOf({ name, chapter, node }: VariantMyth): Chapter {
   if (!found) throw new Error(`there is no chapter ${chapter}`);
   return { ...found, myths: { [name]: node } };
 }
-
-/** The myth of that name. Throws if there is none. */
-export function mythNamed(name: string): VariantMyth {
-  const found = variantMyths.find((myth) => myth.name === name);
-  if (!found) throw new Error(`there is no myth named ${name}`);
-  return found;
-}

@@ -27,10 +27,10 @@ export const paperProperties: readonly Property[] = [
 ];
 
 /** The search that tests a myth. */
-export function problemOf({ node, nodes, bounds, filter }: RefutedBySearch): Problem {
+export function problemOf({ node, bounds, filter }: RefutedBySearch): Problem {
   return {
     node,
-    nodes: nodes ?? ['A', 'B', 'C'],
+    nodes: ['A', 'B', 'C'],
     properties: paperProperties,
     bounds: { ...bounds, requests: bounds.log > 0 ? 2 : 0, restarts: 0, depth: Infinity },
     filter: filter ?? 'none',
@@ -99,7 +99,6 @@ export interface Figures {
   readonly terms: number;
   /** How many commands of clients some node has applied. */
   readonly applied: number;
-  readonly messages: number;
 }
 
 /** Counts what happens with each seed, with the rules of the myth or with others. */
@@ -112,10 +111,8 @@ function measureSeed(
   node: RaftNode,
   seed: number,
 ): Figures {
-  let messages = 0;
   const applied = new Set<string>();
-  const see = ({ sent = [], effects = [] }: Step) => {
-    messages += sent.length;
+  const see = ({ effects = [] }: Step) => {
     for (const effect of effects) {
       if (effect.type === 'apply' && effect.command.includes('=')) applied.add(`${effect.index}`);
     }
@@ -125,5 +122,5 @@ function measureSeed(
   for (const id of down) run.crash(id);
   run.runFor(milliseconds, load);
   const terms = Math.max(...nodes.map((id) => run.stateOf(id).currentTerm ?? 0));
-  return { terms, applied: applied.size, messages };
+  return { terms, applied: applied.size };
 }

@@ -7,12 +7,13 @@ import type { RaftNode } from '../../lib/node/contract.ts';
 import { replayBehavior } from '../../lib/chapter/replay.ts';
 import { runActs } from '../../lib/search/shorten.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
-import type { RefutedByFigures, RefutedBySearch } from '../../myths/myth.ts';
+import type { RefutedBySearch } from '../../myths/myth.ts';
 import { isSearched } from '../../myths/myth.ts';
-import { myths, mythNamed, searchedMyths, variantMyths } from '../../myths/myths.ts';
+import { myths, searchedMyths, variantMyths } from '../../myths/myths.ts';
 import { measure, paperProperties } from '../../myths/runs.ts';
 import { committedTrace, mythTraceFile, realNode } from '../../apps/website/markdown/myth-pages.ts';
 import { mythTrace } from '../../apps/website/markdown/myth-traces.ts';
+import { costs } from '../../myths/costs.ts';
 
 /** The property that a node breaks under a schedule; acts that cannot happen are left out. */
 const brokenBy = (node: RaftNode, nodes: readonly string[], acts: readonly Act[]) =>
@@ -100,14 +101,8 @@ test('every trace of a myth belongs to one, and names are unique', (t) => {
   t.end();
 });
 
-const costly = (name: string): RefutedByFigures => {
-  const myth = mythNamed(name);
-  if (isSearched(myth)) throw new Error(`${name} is refuted by a search`);
-  return { ...myth, seeds: 5 };
-};
-
 const both = (name: string) => {
-  const myth = costly(name);
+  const myth = { ...costs.find((each) => each.name === name), seeds: 5 };
   return { claimed: measure(myth, myth.node), real: measure(myth, realNode(myth)) };
 };
 

@@ -55,8 +55,7 @@ export const missingRepaired: Scenario = {
       'A goes back and sends x=1',
       "The rejection shows that A guessed too high. It lowers B's nextIndex to 1, and tries again at once.",
     );
-    run.deliver('AppendEntries', 'A', 'B');
-    run.deliver('AppendEntriesReply', 'B', 'A');
+    run.roundTrip('AppendEntries', 'A', 'B');
     run.turningPoint(
       'B has caught up',
       "Before index 1, there is nothing that could differ, so B has stored the entry and confirmed it. Its log is now the same as A's.",
@@ -162,8 +161,7 @@ export const onlyConflicts: Scenario = {
       'B lacks x=1, so the leader, A, has sent it. One copy will arrive soon, and the other much later.',
     );
     run.note('The first one arrives, and B stores x=1. The copy is slow.');
-    run.deliver('AppendEntries', 'A', 'B');
-    run.deliver('AppendEntriesReply', 'B', 'A');
+    run.roundTrip('AppendEntries', 'A', 'B');
     run.request('A', 'y=1');
     run.deliver('AppendEntries', 'A', 'B', 2);
     run.note('B has stored y=1, so it is committed.');

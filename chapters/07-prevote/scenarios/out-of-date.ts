@@ -23,8 +23,7 @@ export const countedOnce: Scenario = {
     run.prologue(() => elect(run, 'E', 'C', 'D'));
     run.deliver('AppendEntries', 'E', 'A');
     run.note("Only now does A's question reach D, which is already in term 1.");
-    run.deliver('PreVote', 'A', 'D');
-    run.deliver('PreVoteReply', 'D', 'A');
+    run.roundTrip('PreVote', 'A', 'D');
     run.timeout('A', 'contact');
     run.note('A has lost contact and asks again, about term 2.');
     run.timeout('A');

@@ -42,8 +42,7 @@ export const cleanPreVote: Scenario = {
       'A starts the real election',
       "With its own yes and B's, A knows that a quorum would vote for it. Only now does it start term 1 and ask for votes.",
     );
-    run.deliver('RequestVote', 'A', 'B');
-    run.deliver('RequestVoteReply', 'B', 'A');
+    run.roundTrip('RequestVote', 'A', 'B');
     run.note('C says yes as well. B and C follow A.');
     run.prologue(() => run.settle());
     run.turningPoint(
@@ -83,8 +82,7 @@ export const newerLog: Scenario = {
     run.timeout('B');
     run.drop('PreVote', 'B', 'A');
     askPreVotes(run, 'B');
-    run.deliver('RequestVote', 'B', 'C');
-    run.deliver('RequestVoteReply', 'C', 'B');
+    run.roundTrip('RequestVote', 'B', 'C');
     run.drop('RequestVote', 'B', 'A');
   },
   outcome: {

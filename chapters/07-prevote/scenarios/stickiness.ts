@@ -204,15 +204,20 @@ export const unstalled: Scenario = {
   },
 };
 
-/** A and C are candidates in term 1. B votes for A, restarts, and then gets C's request. */
-export function votesTwice(run: Run, restarts: string, votedFor: string, answer: string): void {
+/** A and C ask B for pre-votes. Its yes reaches these candidates. */
+export function bothAskB(run: Run, ...answered: string[]): void {
   run.prologue(() => {
     run.note('A and C ask for pre-votes, and B says yes to both.', { C: { role: 'candidate' } });
     run.timeout('A');
     run.timeout('C');
     for (const candidate of ['A', 'C']) run.deliver('PreVote', candidate, 'B');
-    for (const candidate of ['A', 'C']) run.deliver('PreVoteReply', 'B', candidate);
+    for (const candidate of answered) run.deliver('PreVoteReply', 'B', candidate);
   });
+}
+
+/** A and C are candidates in term 1. B votes for A, restarts, and then gets C's request. */
+export function votesTwice(run: Run, restarts: string, votedFor: string, answer: string): void {
+  bothAskB(run, 'A', 'C');
   run.turningPoint(
     'A and C both run in term 1',
     'Each has voted for itself, and needs one more vote. So B will decide the election.',

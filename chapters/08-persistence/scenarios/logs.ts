@@ -59,10 +59,8 @@ export const replyTooEarly: Scenario = {
     );
     run.timeout('C');
     run.drop('PreVote', 'C', 'A');
-    run.deliver('PreVote', 'C', 'B');
-    run.deliver('PreVoteReply', 'B', 'C');
-    run.deliver('RequestVote', 'C', 'B');
-    run.deliver('RequestVoteReply', 'B', 'C');
+    run.roundTrip('PreVote', 'C', 'B');
+    run.roundTrip('RequestVote', 'C', 'B');
     run.mainPoint(
       'C is elected, and x=1 is lost',
       'B should have refused a candidate that lacks x=1, but it lacks x=1 itself. C puts its own entry at index 2, in place of a write that the client was told is done.',

@@ -2,7 +2,7 @@
 
 import { fieldOf } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
-import { votesTwice } from '../../07-prevote/scenarios/stickiness.ts';
+import { bothAskB, votesTwice } from '../../07-prevote/scenarios/stickiness.ts';
 import { elect, lead, loseContact } from './lead.ts';
 
 export const voteRemembered: Scenario = {
@@ -60,13 +60,7 @@ export const termWithoutVote: Scenario = {
   repeats: 'vote-remembered',
   nodes: ['A', 'B', 'C'],
   script(run) {
-    run.prologue(() => {
-      run.note('A and C ask for pre-votes, and B says yes to both.', { C: { role: 'candidate' } });
-      run.timeout('A');
-      run.timeout('C');
-      for (const candidate of ['A', 'C']) run.deliver('PreVote', candidate, 'B');
-      for (const candidate of ['A', 'C']) run.deliver('PreVoteReply', 'B', candidate);
-    });
+    bothAskB(run, 'A', 'C');
     run.note('B is about to vote for A. It writes term 1 to disk, and then it crashes.');
     run.crashAfter(1);
     run.deliver('RequestVote', 'A', 'B');
@@ -117,13 +111,7 @@ export const ownVote: Scenario = {
   repeats: 'vote-remembered',
   nodes: ['A', 'B', 'C'],
   script(run) {
-    run.prologue(() => {
-      run.note('A and C ask for pre-votes, and B says yes to both.', { C: { role: 'candidate' } });
-      run.timeout('A');
-      run.timeout('C');
-      for (const candidate of ['A', 'C']) run.deliver('PreVote', candidate, 'B');
-      run.deliver('PreVoteReply', 'B', 'C');
-    });
+    bothAskB(run, 'C');
     run.note('B would vote for A, so A starts term 1. It writes its own vote to disk and crashes.');
     run.crashAfter(1);
     run.deliver('PreVoteReply', 'B', 'A');

@@ -6,8 +6,8 @@ import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';
 import { elect, lead, loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { clients } from '../clients.ts';
+import { setByAnn } from './requests.ts';
 
-const setByAnn = { command: 'x=1', client: 'Ann', sequence: 1 };
 export const readByAnn = { command: 'x?', client: 'Ann', sequence: 2, read: 'lease' } as const;
 
 /** A leads and sets x to 1. */
@@ -30,8 +30,7 @@ function electB(run: Run): void {
     run.timeout('B', 'contact');
     run.timeout('B');
     run.timeout('C', 'contact');
-    run.deliver('PreVote', 'B', 'C');
-    run.deliver('PreVoteReply', 'C', 'B');
+    run.roundTrip('PreVote', 'B', 'C');
     run.deliver('RequestVote', 'B', 'C');
   });
   run.note('B leads term 2.');

@@ -169,12 +169,9 @@ export const leadsAgain: Scenario = {
     loseContact(run, 'B', 'C');
     run.prologue(() => {
       run.timeout('A');
-      run.deliver('PreVote', 'A', 'B');
-      run.deliver('PreVoteReply', 'B', 'A');
-      run.deliver('RequestVote', 'A', 'B');
-      run.deliver('RequestVoteReply', 'B', 'A');
-      run.deliver('AppendEntries', 'A', 'B');
-      run.deliver('AppendEntriesReply', 'B', 'A');
+      run.roundTrip('PreVote', 'A', 'B');
+      run.roundTrip('RequestVote', 'A', 'B');
+      run.roundTrip('AppendEntries', 'A', 'B');
       run.drop('AppendEntries', 'A', 'C');
     });
     run.partition(['A'], ['B', 'C']);

@@ -30,8 +30,7 @@ export const lateRequest: Scenario = {
     run.deliver('PreVoteReply', 'B', 'C');
     run.timeout('A', 'heartbeat');
     run.note("C's request for votes is slow. A heartbeat from A reaches B first.");
-    run.deliver('AppendEntries', 'A', 'B');
-    run.deliver('AppendEntriesReply', 'B', 'A');
+    run.roundTrip('AppendEntries', 'A', 'B');
     run.askWhich(
       "So A has a lease. Now C's request for term 2 arrives. Who has B's vote afterward?",
       'Nobody has it. B has just heard from A, and A relies on that. So B adopts term 2 but does not vote.',

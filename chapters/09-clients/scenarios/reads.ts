@@ -5,14 +5,12 @@ import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { elect, lead, loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { readByAnn, setByAnn, setByBen } from './requests.ts';
+import { leadAndSet } from './leases.ts';
 
 /** A leads and sets x to 1. Then it is cut off. */
 function cutOffLeader(run: Run): void {
-  lead(run, 'A', 'B');
+  leadAndSet(run);
   run.prologue(() => {
-    run.note('A leads, and Ann sets x to 1.', { A: { machine: { x: '1' } } });
-    run.request('A', setByAnn);
-    run.settle();
     run.timeout('A', 'heartbeat');
     run.settle();
   });
@@ -169,12 +167,7 @@ export const readByIndex: Scenario = {
   },
   nodes: ['A', 'B', 'C'],
   script(run) {
-    lead(run, 'A', 'B');
-    run.prologue(() => {
-      run.note('A leads, and Ann sets x to 1.', { A: { machine: { x: '1' } } });
-      run.request('A', setByAnn);
-      run.settle();
-    });
+    leadAndSet(run);
     run.note('A sends a heartbeat, which starts a round. The message to B is slow.');
     run.timeout('A', 'heartbeat');
     run.deliver('AppendEntries', 'A', 'C');

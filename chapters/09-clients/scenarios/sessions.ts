@@ -43,8 +43,7 @@ export const executedOnce: Scenario = {
       run.note('B asks for pre-votes, and then for votes. C says yes.', { C: { votedFor: 'B' } });
       run.timeout('B');
       run.drop('PreVote', 'B', 'A');
-      run.deliver('PreVote', 'B', 'C');
-      run.deliver('PreVoteReply', 'C', 'B');
+      run.roundTrip('PreVote', 'B', 'C');
       run.drop('RequestVote', 'B', 'A');
       run.deliver('RequestVote', 'B', 'C');
     });
@@ -133,8 +132,7 @@ export const twiceInTheLog: Scenario = {
     );
     run.note('C lacks the first copy of the command, so it rejects the entries after it.');
     run.deliver('AppendEntries', 'B', 'C');
-    run.deliver('AppendEntries', 'B', 'C');
-    run.deliver('AppendEntriesReply', 'C', 'B');
+    run.roundTrip('AppendEntries', 'B', 'C');
     run.deliver('AppendEntriesReply', 'C', 'B');
     run.note('Now C stores both copies.');
     run.deliver('AppendEntries', 'B', 'C');

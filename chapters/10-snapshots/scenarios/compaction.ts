@@ -102,8 +102,7 @@ export const emptyLog: Scenario = {
     );
     run.timeout('B');
     run.prologue(() => run.drop('PreVote', 'B', 'A'));
-    run.deliver('PreVote', 'B', 'C');
-    run.deliver('PreVoteReply', 'C', 'B');
+    run.roundTrip('PreVote', 'B', 'C');
     run.prologue(() => run.drop('RequestVote', 'B', 'A'));
     run.deliver('RequestVote', 'B', 'C');
     run.turningPoint(

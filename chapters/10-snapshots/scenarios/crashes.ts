@@ -143,8 +143,7 @@ export const receiverRestarts: Scenario = {
   script(run) {
     compactWithout(run);
     beatAmongTwo(run);
-    run.deliver('InstallSnapshot', 'A', 'C');
-    run.deliver('InstallSnapshotReply', 'C', 'A');
+    run.roundTrip('InstallSnapshot', 'A', 'C');
     run.turningPoint(
       'C is one chunk short of a snapshot',
       'C needs entries that A has discarded, so A sends it a snapshot, in two chunks. C has the first, and the second is on its way. But C is about to crash.',

@@ -23,8 +23,7 @@ export const formerLeader: Scenario = {
     compactWithout(run);
     beatAmongTwo(run);
     run.note('C receives the first of two chunks.');
-    run.deliver('InstallSnapshot', 'A', 'C');
-    run.deliver('InstallSnapshotReply', 'C', 'A');
+    run.roundTrip('InstallSnapshot', 'A', 'C');
     run.note('The second chunk is in flight when the network cuts off A.');
     run.partition(['A'], ['B', 'C']);
     run.turningPoint(
@@ -53,8 +52,7 @@ export const formerLeader: Scenario = {
     run.note('A finds out that there is a newer leader, and stops sending.');
     run.deliver('InstallSnapshotReply', 'C', 'A');
     run.note("C's log is empty, so it rejects B's first entry.");
-    run.deliver('AppendEntries', 'B', 'C');
-    run.deliver('AppendEntriesReply', 'C', 'B');
+    run.roundTrip('AppendEntries', 'B', 'C');
     run.turningPoint(
       'B sends its own snapshot from the start',
       "A has seen the newer term and stepped down. B has found out that C's log is empty, and sends its first chunk, although C still has A's.",

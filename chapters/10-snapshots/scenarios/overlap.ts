@@ -243,13 +243,11 @@ export const oldSnapshot: Scenario = {
       'The network duplicates a snapshot',
       'C needs entries that A has discarded, so A sends it a snapshot, in which y is 3. One copy will arrive soon, and the other much later.',
     );
-    run.deliver('InstallSnapshot', 'A', 'C');
-    run.deliver('InstallSnapshotReply', 'C', 'A');
+    run.roundTrip('InstallSnapshot', 'A', 'C');
     run.note('A sets y to 4, and C applies that as well.', { C: { machine: { x: '2', y: '4' } } });
     run.prologue(() => {
       run.request('A', 'y=4');
-      run.deliver('AppendEntries', 'A', 'C');
-      run.deliver('AppendEntriesReply', 'C', 'A');
+      run.roundTrip('AppendEntries', 'A', 'C');
       run.timeout('A', 'heartbeat');
       run.settle('A', 'B');
       while (run.cluster.inFlight.some(({ message }) => message.type === 'AppendEntries'))

@@ -37,8 +37,7 @@ export const snapshotInstead: Scenario = {
     run.note('B stores the command, so A commits it.');
     run.prologue(() => run.settle('A', 'B'));
     run.note('C keeps the chunk in memory. Its reply says how much has arrived.');
-    run.deliver('InstallSnapshot', 'A', 'C');
-    run.deliver('InstallSnapshotReply', 'C', 'A');
+    run.roundTrip('InstallSnapshot', 'A', 'C');
     run.mainPoint(
       'C has the first chunk, and A sends the last',
       'C keeps the chunk in memory, because a part of a snapshot is of no use yet. Its reply has told A how much has arrived, so A continues from there.',
@@ -89,10 +88,8 @@ export const atTheEdge: Scenario = {
       elect(run, 'A', 'B');
       run.drop('RequestVote', 'A', 'C');
       run.deliver('AppendEntries', 'A', 'B');
-      run.deliver('AppendEntries', 'A', 'C');
-      run.deliver('AppendEntriesReply', 'C', 'A');
-      run.deliver('AppendEntries', 'A', 'C');
-      run.deliver('AppendEntriesReply', 'C', 'A');
+      run.roundTrip('AppendEntries', 'A', 'C');
+      run.roundTrip('AppendEntries', 'A', 'C');
       run.drop('AppendEntries', 'A', 'C');
       run.deliver('AppendEntriesReply', 'B', 'A');
     });
@@ -187,8 +184,7 @@ export const compactionWaits: Scenario = {
   script(run) {
     compactWithout(run);
     beatAmongTwo(run);
-    run.deliver('InstallSnapshot', 'A', 'C');
-    run.deliver('InstallSnapshotReply', 'C', 'A');
+    run.roundTrip('InstallSnapshot', 'A', 'C');
     run.note('The second chunk is slow. Meanwhile, A takes four commands.');
     run.prologue(() => {
       for (const value of ['4', '5', '6', '7']) {

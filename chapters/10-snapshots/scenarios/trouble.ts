@@ -63,8 +63,7 @@ export const chunksTwice: Scenario = {
     run.deliver('InstallSnapshotReply', 'C', 'A');
     run.note('A sends C one more entry.');
     run.request('A', 'x=4');
-    run.deliver('AppendEntries', 'A', 'C');
-    run.deliver('AppendEntriesReply', 'C', 'A');
+    run.roundTrip('AppendEntries', 'A', 'C');
     run.ask(
       "matchIndex is 5 for C. Now C's reply to the repeated chunk arrives. It says that C stores everything up to 4. What is matchIndex afterward?",
       'matchIndex stays at 5, because it never decreases.',
@@ -184,8 +183,7 @@ export const mixedChunks: Scenario = {
     });
     beatAmongTwo(run);
     run.note('C stores four entries, but A has not heard of that. So it sends C a snapshot.');
-    run.deliver('InstallSnapshot', 'A', 'C');
-    run.deliver('InstallSnapshotReply', 'C', 'A');
+    run.roundTrip('InstallSnapshot', 'A', 'C');
     run.note(
       'The second chunk is in flight. Now the acknowledgment arrives, so A knows that C does not need the snapshot.',
     );
@@ -252,8 +250,7 @@ export const signOfLife: Scenario = {
   script(run) {
     compactWithout(run);
     beatAmongTwo(run);
-    run.deliver('InstallSnapshot', 'A', 'C');
-    run.deliver('InstallSnapshotReply', 'C', 'A');
+    run.roundTrip('InstallSnapshot', 'A', 'C');
     run.note("The second chunk is slow, and C's election timer runs out.");
     run.timeout('C');
     run.note(
