@@ -3,7 +3,7 @@
 import { chapters } from '../chapters/chapters.ts';
 import type { NodeState, RaftNode } from '../lib/node/contract.ts';
 import type { Chapter, Scenario } from '../lib/chapter/scenario.ts';
-import { allScenarios, record } from '../lib/chapter/scenario.ts';
+import { allScenarios, record, scenarioOf } from '../lib/chapter/scenario.ts';
 import type { Trace } from '../lib/trace/trace.ts';
 
 export interface Recorded {
@@ -21,6 +21,18 @@ export const runsOf = (chapter: Chapter): readonly Recorded[] =>
 /** The runs that a chapter shows. */
 export const shownRuns = (chapter: Chapter): readonly Recorded[] =>
   chapter.scenarios.map((scenario) => recorded(chapter, scenario));
+
+export function runNamed(chapterName: string, scenario: string): Recorded {
+  const chapter = chapterNamed(chapterName);
+  return recorded(chapter, scenarioOf(chapter, scenario));
+}
+
+/** The trace of a test's own script, with the rules of a chapter. */
+export function traceOf(chapter: string, script: Scenario['script'], nodes = ['A', 'B', 'C']) {
+  const words = { name: 'own', title: 'A run', about: 'It runs.' };
+  const outcome = { says: 'It ends.', nodes: {} };
+  return record(chapterNamed(chapter), { ...words, nodes, script, outcome }).trace;
+}
 
 /** Records each run only once, because many tests need it. */
 function recorded(chapter: Chapter, scenario: Scenario): Recorded {

@@ -1,18 +1,14 @@
 // What each challenge says about a win, and about the step at which the real rules prevent it.
 
 import test from 'tape';
-import { chapters } from '../../chapters/chapters.ts';
 import { attempt } from '../../lib/chapter/game/attempt.ts';
 import { flawOf } from '../../lib/chapter/challenge.ts';
 import { preventionIn, sayRealOutcome } from '../../lib/chapter/game/prevention.ts';
 import { findingOf } from '../../lib/chapter/game/win.ts';
-
-const all = chapters.flatMap((chapter) =>
-  (chapter.challenges ?? []).map((challenge) => ({ chapter, challenge })),
-);
+import { gameNamed, games } from './challenges-search.ts';
 
 function endingOf(name: string, moves?: readonly string[]) {
-  const { chapter, challenge } = all.find((each) => each.challenge.name === name);
+  const { chapter, challenge } = gameNamed(name);
   const won = attempt(chapter, challenge, moves ?? challenge.solution);
   const real = attempt(chapter, challenge, moves ?? challenge.solution, true);
   return { won, real, prevention: preventionIn(chapter, challenge, real) };
@@ -76,7 +72,7 @@ const preventions = {
 };
 
 test('in each challenge with a flaw, the real rules say where and how they prevent the win', (t) => {
-  for (const { challenge } of all.filter((each) => flawOf(each.challenge))) {
+  for (const { challenge } of games.filter((each) => flawOf(each.challenge))) {
     const { step, says, because } = endingOf(challenge.name).prevention;
     const condition = /has the condition “(.*)”/.exec(because)?.slice(1) ?? [];
     t.same([step, says, ...condition], preventions[challenge.name], challenge.name);
@@ -141,7 +137,7 @@ const findings = {
 };
 
 test('a win marks the entries or nodes that contradict each other, and says how', (t) => {
-  for (const { challenge } of all) {
+  for (const { challenge } of games) {
     const found = findingOf(endingOf(challenge.name).won);
     const marks = found?.marks.map(({ node, index = '' }) => `${node}${index}`).join(' ');
     t.equal(found && `${marks}: ${found.says}`, findings[challenge.name], challenge.name);

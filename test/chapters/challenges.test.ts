@@ -4,13 +4,10 @@ import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
 import { attempt } from '../../lib/chapter/game/attempt.ts';
 import { flawOf } from '../../lib/chapter/challenge.ts';
-
-const all = chapters.flatMap((chapter) =>
-  (chapter.challenges ?? []).map((challenge) => ({ chapter, challenge })),
-);
+import { games } from './challenges-search.ts';
 
 test('the solution of each challenge wins with its last move, and needs every move', (t) => {
-  for (const { chapter, challenge } of all) {
+  for (const { chapter, challenge } of games) {
     const { name, solution } = challenge;
     const { moves, wonAt } = attempt(chapter, challenge, solution);
     const made = moves.filter(({ isPossible }) => isPossible).map((move) => move.name);
@@ -25,7 +22,7 @@ test('the solution of each challenge wins with its last move, and needs every mo
 });
 
 test('where the nodes lack something, the same moves fail against the real rules', (t) => {
-  for (const { chapter, challenge } of all.filter(({ challenge }) => flawOf(challenge))) {
+  for (const { chapter, challenge } of games.filter(({ challenge }) => flawOf(challenge))) {
     const { wonAt } = attempt(chapter, challenge, challenge.solution, true);
     t.equal(wonAt, undefined, challenge.name);
   }
@@ -35,6 +32,6 @@ test('where the nodes lack something, the same moves fail against the real rules
 test('chapters 1 to 11 have at least two challenges each, with hints and with names of their own', (t) => {
   for (const { name, challenges = [] } of chapters.slice(0, 11))
     t.ok(challenges.length >= 2 && challenges.every(({ hints }) => hints.length >= 2), name);
-  t.equal(new Set(all.map(({ challenge }) => challenge.name)).size, all.length);
+  t.equal(new Set(games.map(({ challenge }) => challenge.name)).size, games.length);
   t.end();
 });

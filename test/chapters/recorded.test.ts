@@ -13,7 +13,7 @@ import {
   record,
 } from '../../lib/chapter/scenario.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
-import { frozen, ownRuns, runsOf } from '../support.ts';
+import { frozen, ownRuns, runsOf, shownRuns } from '../support.ts';
 
 for (const chapter of chapters) {
   test(`the runs of ${chapter.name} can be replayed, and violate only what they say`, (t) => {
@@ -42,36 +42,31 @@ test('everything that a run wants to tell happens in it', (t) => {
 });
 
 test('every question of a run with a page has at least two choices, and no choice twice', (t) => {
-  for (const chapter of chapters) {
-    for (const scenario of chapter.scenarios) {
-      const run = new Run(nodeOf(chapter, scenario), scenario);
-      const lacking: string[] = [];
-      run.listen(({ question, choices = [] }) => {
-        if (!question) return;
-        if (choices.length < 2 || new Set(choices).size < choices.length)
-          lacking.push(question.asks);
-      });
-      scenario.script(run);
-      t.deepEqual(lacking, [], `${chapter.name}/${scenario.name}`);
-    }
+  for (const { chapter, scenario } of chapters.flatMap(shownRuns)) {
+    const run = new Run(nodeOf(chapter, scenario), scenario);
+    const lacking: string[] = [];
+    run.listen(({ question, choices = [] }) => {
+      if (!question) return;
+      if (choices.length < 2 || new Set(choices).size < choices.length) lacking.push(question.asks);
+    });
+    scenario.script(run);
+    t.deepEqual(lacking, [], `${chapter.name}/${scenario.name}`);
   }
   t.end();
 });
 
 test('turning points are in order, one is the main one, and the first comes before any question', (t) => {
-  for (const chapter of chapters) {
-    for (const scenario of chapter.scenarios) {
-      const { header, steps } = record(chapter, scenario).trace;
-      const { turningPoints: points = [] } = header;
-      if (points.length === 0) continue;
-      const name = `${chapter.name}/${scenario.name}`;
-      const at = points.map(({ step }) => step);
-      const inOrder = [...new Set(at)].sort((one, other) => one - other);
-      const asked = steps.find(({ question }) => question)?.step ?? Infinity;
-      t.deepEqual(at, inOrder, `${name} has them in order, and no two at a step`);
-      t.equal(points.filter(({ main }) => main).length, 1, `${name} has one main point`);
-      t.ok(at[0] < asked, `${name} opens before its first question`);
-    }
+  for (const { chapter, scenario, trace } of chapters.flatMap(shownRuns)) {
+    const { header, steps } = trace;
+    const { turningPoints: points = [] } = header;
+    if (points.length === 0) continue;
+    const name = `${chapter.name}/${scenario.name}`;
+    const at = points.map(({ step }) => step);
+    const inOrder = [...new Set(at)].sort((one, other) => one - other);
+    const asked = steps.find(({ question }) => question)?.step ?? Infinity;
+    t.deepEqual(at, inOrder, `${name} has them in order, and no two at a step`);
+    t.equal(points.filter(({ main }) => main).length, 1, `${name} has one main point`);
+    t.ok(at[0] < asked, `${name} opens before its first question`);
   }
   t.end();
 });
@@ -84,23 +79,21 @@ const stalledLeader = 'slow-leader';
 
 test('in every run with a page, leaders send their heartbeats, and nobody waits much longer than a timeout', (t) => {
   const latest = { heartbeat: 100, election: electionTimeout.high - electionTimeout.low + 50 };
-  for (const chapter of chapters) {
-    for (const scenario of chapter.scenarios) {
-      if (oneAtATime.includes(scenario.name) || scenario.name === stalledLeader) continue;
-      const run = new Run(nodeOf(chapter, scenario), scenario);
-      const { cluster } = run;
-      const late = new Set<string>();
-      run.listen(() => {
-        for (const node of cluster.nodes) {
-          const isLeader = cluster.stateOf(node).role === 'leader';
-          const timer = isLeader ? 'heartbeat' : 'election';
-          const due = cluster.timerDue(node, timer) ?? Infinity;
-          if (cluster.now > due + latest[timer]) late.add(`${node}'s ${timer} timer`);
-        }
-      });
-      scenario.script(run);
-      t.deepEqual([...late], [], `${chapter.name}/${scenario.name}`);
-    }
+  for (const { chapter, scenario } of chapters.flatMap(shownRuns)) {
+    if (oneAtATime.includes(scenario.name) || scenario.name === stalledLeader) continue;
+    const run = new Run(nodeOf(chapter, scenario), scenario);
+    const { cluster } = run;
+    const late = new Set<string>();
+    run.listen(() => {
+      for (const node of cluster.nodes) {
+        const isLeader = cluster.stateOf(node).role === 'leader';
+        const timer = isLeader ? 'heartbeat' : 'election';
+        const due = cluster.timerDue(node, timer) ?? Infinity;
+        if (cluster.now > due + latest[timer]) late.add(`${node}'s ${timer} timer`);
+      }
+    });
+    scenario.script(run);
+    t.deepEqual([...late], [], `${chapter.name}/${scenario.name}`);
   }
   t.end();
 });

@@ -2,8 +2,6 @@
 
 import test from 'tape';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import type { Property } from '../../lib/checks/property.ts';
-import type { RaftNode } from '../../lib/node/contract.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { mustHold } from '../../lib/chapter/scenario.ts';
 import type { Trial } from '../../lib/trials/trial.ts';
@@ -11,17 +9,8 @@ import { tryOut } from '../../lib/trials/trial.ts';
 import { chapterNamed } from '../support.ts';
 
 /** What goes wrong in a trial of a chapter. */
-function problemIn(
-  { trials, rubric }: Chapter,
-  name: string,
-  seed: number,
-  node: RaftNode,
-  properties: readonly Property[],
-): string | undefined {
-  const trial = trials.find((each) => each.name === name);
-  if (!trial) throw new Error(`there is no trial ${name}`);
-  return tryOut(trial, node, seed, properties, rubric.abilities).problem;
-}
+const problemIn = (chapter: Chapter, trial: Trial, seed: number) =>
+  tryOut(trial, chapter.node, seed, mustHold(chapter), chapter.rubric.abilities).problem;
 
 /** Each trial is played in the first chapter that has it. `npm run zoo` plays all of them in each. */
 const played = new Set<Trial>();
@@ -29,9 +18,7 @@ for (const chapter of chapters) {
   const trials = chapter.trials.filter((trial) => !played.has(trial));
   if (trials.length === 0) continue;
   test(`${chapter.name} comes through its trials`, (t) => {
-    for (const { name } of trials) {
-      t.equal(problemIn(chapter, name, 7, chapter.node, mustHold(chapter)), undefined, name);
-    }
+    for (const trial of trials) t.equal(problemIn(chapter, trial, 7), undefined, trial.name);
     t.end();
   });
   for (const trial of trials) played.add(trial);
@@ -39,8 +26,7 @@ for (const chapter of chapters) {
 
 test('a deaf leader is replaced, whichever nodes clients ask', (t) => {
   const chapter = chapterNamed('06-partitions');
-  for (const seed of [33, 67]) {
-    t.equal(problemIn(chapter, 'deaf-leader', seed, chapter.node, mustHold(chapter)), undefined);
-  }
+  const trial = chapter.trials.find(({ name }) => name === 'deaf-leader');
+  for (const seed of [33, 67]) t.equal(problemIn(chapter, trial, seed), undefined);
   t.end();
 });

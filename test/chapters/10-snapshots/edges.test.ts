@@ -74,11 +74,11 @@ const appendCommitted = (
 const append = (prevLogIndex: number, prevLogTerm: number, ...entries: Entry[]) =>
   appendCommitted(0, prevLogIndex, prevLogTerm, ...entries);
 
-const install = (lastIncludedIndex: number, lastIncludedTerm: number, term = 3) => ({
+const install = (lastIncludedIndex: number, lastIncludedTerm: number) => ({
   type: 'InstallSnapshot',
   from: 'B',
   to: 'A',
-  term,
+  term: 3,
   lastIncludedIndex,
   lastIncludedTerm,
   offset: 0,

@@ -1,8 +1,7 @@
 // Two correct capstones that once lost points for something that they never do.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { buildSync } from 'esbuild';
@@ -10,6 +9,7 @@ import test from 'tape';
 import { root, textOf } from '../../../lib/root.ts';
 import type { Design } from '../../plain/family/design.ts';
 import { designOf } from '../../plain/family/design.ts';
+import { emptyFolder } from '../../apps/database/folders.ts';
 
 /** It retries after any rejection, and hints on every reply. It was told that it repeats itself forever. */
 const retriesBlindly: Design = {
@@ -63,8 +63,7 @@ for (const [file, text] of [
   ['raft.ts', fileOf(retriesBlindly)],
 ]) {
   test(`a correct ${file} passes every milestone`, (t) => {
-    const cwd = mkdtempSync(join(tmpdir(), 'raft-capstone-'));
-    t.teardown(() => rmSync(cwd, { recursive: true, force: true }));
+    const cwd = emptyFolder(t);
     // After an npm script, the command would work in the checkout.
     const options = {
       cwd,

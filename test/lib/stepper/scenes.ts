@@ -1,18 +1,17 @@
 // Runs as the stepper shows them, with their screens as plain text.
 
-import { record, scenarioOf } from '../../../lib/chapter/scenario.ts';
 import type { View } from '../../../lib/stepper/keys.ts';
 import { viewOf } from '../../../lib/stepper/keys.ts';
 import type { Scene } from '../../../lib/stepper/scene.ts';
 import { momentOfStep, sceneOf } from '../../../lib/stepper/scene.ts';
 import { screenOf } from '../../../lib/stepper/screen.ts';
 import { plainText } from '../../../lib/terminal/text.ts';
-import { chapterNamed } from '../../support.ts';
+import { runNamed } from '../../support.ts';
 
 /** The scene of a scenario: `03-voting`, `one-vote-a-term`. */
 export function sceneNamed(chapterName: string, scenario: string): Scene {
-  const chapter = chapterNamed(chapterName);
-  return sceneOf(chapter, record(chapter, scenarioOf(chapter, scenario)).trace);
+  const { chapter, trace } = runNamed(chapterName, scenario);
+  return sceneOf(chapter, trace);
 }
 
 /** What a screen of 80 columns shows after a step, without line breaks. */

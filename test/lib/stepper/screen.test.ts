@@ -25,7 +25,7 @@ test('every screen fits its terminal, and scrolling reaches its end', (t) => {
   for (const [index, { chapter, trace }] of chapters.flatMap(shownRuns).entries()) {
     const scene = sceneOf(chapter, trace);
     const moment = index % scene.moments.length;
-    const size = sizes[index % sizes.length] ?? never();
+    const size = sizes[index % sizes.length];
     for (const panel of ['step', 'why'] as const) {
       const view = { ...viewOf(0, moment), panel, scroll: Infinity };
       const { lines } = screenOf(scene, view, 2, size);
@@ -125,17 +125,17 @@ test('only the latest split of the network is in effect, until it heals', (t) =>
 test('a crashed node is marked, and what its disk holds is shown', (t) => {
   const scene = sceneNamed('08-persistence', 'vote-remembered');
   const stepOf = (type: string) => scene.trace.steps.find(({ act }) => act.type === type)?.step;
-  const crashed = screenAt(scene, stepOf('crash') ?? never());
+  const crashed = screenAt(scene, stepOf('crash'));
   t.ok(crashed.includes('> B (down) '));
   t.ok(crashed.includes('On disk B: currentTerm 1, votedFor A, log []'));
-  t.notOk(screenAt(scene, stepOf('restart') ?? never()).includes('On disk'));
+  t.notOk(screenAt(scene, stepOf('restart')).includes('On disk'));
   t.end();
 });
 
 test('a stalled disk and a destroyed one are told in words', (t) => {
   const { chapter, trace } = sceneNamed('08-persistence', 'vote-remembered');
   const marked = (disk: 'stalls' | 'destroyed', isIt: (step: TraceStep) => boolean) => {
-    const found = trace.steps.find(isIt) ?? never();
+    const found = trace.steps.find(isIt);
     const steps = trace.steps.map((step) => (step === found ? { ...step, disk } : step));
     return screenAt(sceneOf(chapter, { ...trace, steps }), found.step, {}, 50);
   };
@@ -164,7 +164,7 @@ test('a run opens at its first turning point, and shows each with its words, als
 
 test('a node that crashes in the middle of a step says what it did not do', (t) => {
   const scene = sceneNamed('08-persistence', 'between-two-writes');
-  const { step } = scene.trace.steps.find(({ act }) => 'crashAfter' in act) ?? never();
+  const { step } = scene.trace.steps.find(({ act }) => 'crashAfter' in act);
   t.match(
     screenAt(scene, step, {}, 40),
     /Effects .*writes to disk: log cut after 0 Prevented writes to disk: log from 1 \[t2 no-op\]; sends AppendEntriesReply/,
@@ -203,7 +203,3 @@ test('a printed run is plain text of 80 columns with every step', (t) => {
   );
   t.end();
 });
-
-function never(): never {
-  throw new Error('there is no such step');
-}

@@ -12,6 +12,7 @@ import { chapterNamed, shownRuns } from '../../support.ts';
 import { chapter, playerOf, twice } from './players.ts';
 import { sceneNamed } from './scenes.ts';
 import { longTest } from '../../tiers.ts';
+import { games } from '../../chapters/challenges-search.ts';
 
 function readerOf(scene: Scene) {
   const stages = { count: 1, at: () => stageOf(scene) };
@@ -137,15 +138,9 @@ test('a lost position says so without a tick, and b goes back to before the losi
 });
 
 longTest('every challenge is won by typing its solution', (t) => {
-  for (const each of chapters) {
-    for (const { name, solution } of each.challenges ?? []) {
-      t.ok(
-        playerOf(openChallenge(each, name))
-          .move(...solution)
-          .includes('You won!'),
-        name,
-      );
-    }
+  for (const { chapter: each, challenge } of games) {
+    const { move } = playerOf(openChallenge(each, challenge.name));
+    t.ok(move(...challenge.solution).includes('You won!'), challenge.name);
   }
   t.end();
 });

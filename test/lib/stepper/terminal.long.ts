@@ -15,11 +15,12 @@ const givenBack = '\u001b[?25h\u001b[?1049l';
 const patience = 120_000;
 
 /** Runs a command in a terminal, and then shows its exit code and whether the terminal reads lines again. */
-function inShell(command: string) {
+function inShell(t: test.Test, command: string) {
   const script =
     `unset CI NO_COLOR FORCE_COLOR NODE_DISABLE_COLORS; ${command}; echo "code $?"; ` +
     `stty -a | tr " ;" "\\n" | grep -x -e icanon -e -icanon; read wait`;
   const terminal = spawn('/bin/sh', ['-c', script], { name: 'xterm-256color' });
+  t.teardown(() => terminal.kill('SIGKILL'));
   let sent = '';
   terminal.onData((data) => (sent += data));
   return {
@@ -40,52 +41,40 @@ function inShell(command: string) {
 const skip = process.platform === 'win32';
 
 test('keys move, resizing redraws, and Ctrl-C restores the terminal', { skip }, async (t) => {
-  const { terminal, sent, shows } = inShell(stepper);
-  try {
-    await shows(/Start of 7 steps/);
-    t.ok(sent().startsWith(taken));
-    terminal.write('\u001b[C');
-    await shows(/Step 1 of 7/);
-    terminal.write('g7\rw');
-    await shows(/✗ is not the leader: role is leader/);
-    terminal.resize(60, 20);
-    await shows(/[^─]─{60}[^─]/);
-    terminal.write('\u0003');
-    await shows(/icanon\r\n$/);
-    t.equal(sent().split(givenBack)[1], 'code 0\r\nicanon\r\n');
-  } finally {
-    terminal.kill('SIGKILL');
-  }
+  const { terminal, sent, shows } = inShell(t, stepper);
+  await shows(/Start of 7 steps/);
+  t.ok(sent().startsWith(taken));
+  terminal.write('\u001b[C');
+  await shows(/Step 1 of 7/);
+  terminal.write('g7\rw');
+  await shows(/✗ is not the leader: role is leader/);
+  terminal.resize(60, 20);
+  await shows(/[^─]─{60}[^─]/);
+  terminal.write('\u0003');
+  await shows(/icanon\r\n$/);
+  t.equal(sent().split(givenBack)[1], 'code 0\r\nicanon\r\n');
 });
 
 test('a killed stepper restores the terminal, and NO_COLOR is respected', { skip }, async (t) => {
   // With `exec`, the process that is killed is the stepper itself.
-  const { terminal, sent, shows } = inShell(`sh -c 'echo "pid $$"; NO_COLOR=1 exec ${stepper}'`);
-  try {
-    await shows(/Start of 7 steps/);
-    t.notOk(/\p{Cc}\[[0-9;]*m/u.test(sent()));
-    process.kill(Number(/pid (\d+)/.exec(sent())?.[1]), 'SIGTERM');
-    await shows(/icanon\r\n$/);
-    t.equal(sent().split(givenBack)[1], 'code 143\r\nicanon\r\n');
-  } finally {
-    terminal.kill('SIGKILL');
-  }
+  const { sent, shows } = inShell(t, `sh -c 'echo "pid $$"; NO_COLOR=1 exec ${stepper}'`);
+  await shows(/Start of 7 steps/);
+  t.notOk(/\p{Cc}\[[0-9;]*m/u.test(sent()));
+  process.kill(Number(/pid (\d+)/.exec(sent())?.[1]), 'SIGTERM');
+  await shows(/icanon\r\n$/);
+  t.equal(sent().split(givenBack)[1], 'code 143\r\nicanon\r\n');
 });
 
 test('a challenge is won with arrows and by typing, even a q', { skip }, async (t) => {
-  const { terminal, sent, shows } = inShell(`${stepper} --challenge first-leader`);
-  try {
-    await shows(/0 moves · par \d/);
-    terminal.write('m\u001b[B\r');
-    await shows(/B's election timer runs out/);
-    terminal.write('mq');
-    await shows(/Move: q_/);
-    terminal.write('\u007fdel b a\rmdel b c\r');
-    await shows(/You won! 3 moves/);
-    terminal.write('q');
-    await shows(/icanon\r\n$/);
-    t.equal(sent().split(givenBack)[1], 'code 0\r\nicanon\r\n');
-  } finally {
-    terminal.kill('SIGKILL');
-  }
+  const { terminal, sent, shows } = inShell(t, `${stepper} --challenge first-leader`);
+  await shows(/0 moves · par \d/);
+  terminal.write('m\u001b[B\r');
+  await shows(/B's election timer runs out/);
+  terminal.write('mq');
+  await shows(/Move: q_/);
+  terminal.write('\u007fdel b a\rmdel b c\r');
+  await shows(/You won! 3 moves/);
+  terminal.write('q');
+  await shows(/icanon\r\n$/);
+  t.equal(sent().split(givenBack)[1], 'code 0\r\nicanon\r\n');
 });

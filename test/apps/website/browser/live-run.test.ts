@@ -6,7 +6,7 @@ import { chapter } from '../../../../chapters/03-voting/teaching/chapter.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { VotingState } from '../../../../chapters/03-voting/voting.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
-import { record, recordRun, scenarioOf } from '../../../../lib/chapter/scenario.ts';
+import { aboutOf, record, recordRun, scenarioOf } from '../../../../lib/chapter/scenario.ts';
 import { traceText } from '../../../../lib/trace/format.ts';
 import { viewOf } from '../../../../lib/stepper/keys.ts';
 import { momentOfStep, sceneOf } from '../../../../lib/stepper/scene.ts';
@@ -131,19 +131,7 @@ test("a graded run shows what a student's nodes did, and not ours", (t) => {
       return { effects, state: after };
     },
   };
-  const { nodes, outcome, title, about } = scenario;
-  const { trace } = recordRun(
-    {
-      chapter: chapter.name,
-      scenario: 'safety',
-      title,
-      about,
-      outcome,
-    },
-    own,
-    { nodes },
-    scenario.script,
-  );
+  const { trace } = recordRun(aboutOf(chapter, scenario), own, scenario, scenario.script);
   const { trace: opened, violations } = play(
     runIn(traceText(trace), 'safety.trace.jsonl', [chapter]),
   );

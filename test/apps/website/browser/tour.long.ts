@@ -1,12 +1,7 @@
 // The tour in a real browser.
 
 import { stops } from '../../../../chapters/tour/stops.ts';
-import { barriersIn, outOfSight, press, roleOf, tabTo, visit } from './in-browser.ts';
-
-const screens = [
-  { width: 1366, height: 768 },
-  { width: 390, height: 844 },
-];
+import { barriersIn, outOfSight, press, roleOf, screens, tabTo, visit } from './in-browser.ts';
 
 visit(
   'a reader who always takes the first choice finishes the tour on any screen, and sees the picture with its buttons',

@@ -1,12 +1,11 @@
 // A student downloads their work in a real browser, hands it in, and loads it again.
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chapter as roles } from '../../../../chapters/01-roles/teaching/chapter.ts';
 import { chapter as voting } from '../../../../chapters/03-voting/teaching/chapter.ts';
 import { chapter as replication } from '../../../../chapters/04-replication/teaching/chapter.ts';
 import { graded, solutionText } from '../../cli/solutions.ts';
+import { emptyFolder } from '../../database/folders.ts';
 import { visit } from './in-browser.ts';
 
 const pageOf = ({ name }) => `chapters/${name}/exercise.ts.html`;
@@ -61,8 +60,7 @@ visit(
       page.getByRole('button', { name: 'Download all work' }).click(),
     ]);
     t.ok(await hasLibrary());
-    const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-test-'));
-    t.teardown(() => rmSync(folder, { recursive: true }));
+    const folder = emptyFolder(t);
     const zip = join(folder, download.suggestedFilename());
     await download.saveAs(zip);
 

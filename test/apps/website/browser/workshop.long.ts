@@ -1,6 +1,5 @@
 // The workshop and the search in a real browser.
 
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
@@ -14,7 +13,7 @@ import { textOf as textOfFile } from '../../../../lib/root.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { solutionText, withRules } from '../../cli/solutions.ts';
-import { visit } from './in-browser.ts';
+import { barriersIn, visit } from './in-browser.ts';
 
 const first = 'chapters/01-roles/exercise.ts.html';
 const third = 'chapters/03-voting/exercise.ts.html';
@@ -223,16 +222,9 @@ for (const [width, height] of [
     first,
     async (t, live, page) => {
       await page.setViewportSize({ width, height });
-      await page.addScriptTag({ path: require.resolve('axe-core') });
       const open = async (name: string) => {
         if (width < 1000) await page.getByRole('button', { name, exact: true }).click();
-        for (const colorScheme of ['light', 'dark'] as const) {
-          await page.emulateMedia({ colorScheme });
-          const found = await page.evaluate(`axe.run().then(({ violations }) => violations
-            .filter(({ impact }) => /serious|critical/.test(impact))
-            .map(({ id, nodes }) => id + ': ' + nodes[0].html))`);
-          t.deepEqual(found, [], `no serious findings in ${colorScheme}`);
-        }
+        t.deepEqual(await barriersIn(page), [], name);
       };
       if (width < 1000) await open('Task');
       for (const [text, verdict] of [
@@ -293,10 +285,7 @@ visit(
   async (t, _, page) => {
     const task = paneOf(page, 'Task');
     await task.getByText('sendEntries(me, peer: NodeId, act)').waitFor();
-    const blank = readFileSync(
-      join(__dirname, '../../../../chapters/04-replication/exercise.ts'),
-      'utf8',
-    );
+    const blank = textOfFile(exerciseFile(replication));
     await write(page, withRules(blank, replication.steps[0].rules, solutionText(replication)));
     await says(page, 'Step 1 works: A write reaches the followers');
     await paneOf(page, 'Cluster').getByText('in the run of step 1').waitFor();

@@ -9,9 +9,8 @@ import { overlap } from '../../../../lib/story/diagram/geometry.ts';
 import { widthOf } from '../../../../lib/story/diagram/words.ts';
 import { gistOf } from '../../../../lib/story/narrator/messages.ts';
 import { textOf } from '../../../../lib/root.ts';
-import { recordRun } from '../../../../lib/chapter/scenario.ts';
 import { prologueOf } from '../../../../lib/trace/trace.ts';
-import { chapterNamed, shownRuns } from '../../../support.ts';
+import { shownRuns, traceOf } from '../../../support.ts';
 
 /** GitHub shrinks wider pictures, in pixels. */
 const githubWidth = 830;
@@ -19,10 +18,7 @@ const githubWidth = 830;
 const recorded = chapters.flatMap(shownRuns).map(({ trace }) => ({ trace, ...partsOf(trace) }));
 
 function runOf(drive: (run: Run) => void) {
-  const { name: chapter, node } = chapterNamed('05-conflict-backoff');
-  const about = { chapter, scenario: 'run', title: 'A run', about: 'It runs.' };
-  const outcome = { says: 'It ends.', nodes: {} };
-  const { trace } = recordRun({ ...about, outcome }, node, { nodes: ['A', 'B', 'C'] }, drive);
+  const trace = traceOf('05-conflict-backoff', drive);
   const { arrows, layout } = partsOf(trace);
   const drawn = arrows.map(
     ({ sent: { message, isLost } }) =>

@@ -9,10 +9,11 @@ import { momentsOf } from '../../../../lib/story/moment/moment.ts';
 import { talliesOf } from '../../../../lib/story/moment/tallies.ts';
 import { attempt, momentsOfAttempt } from '../../../../lib/chapter/game/attempt.ts';
 import { record, scenarioOf } from '../../../../lib/chapter/scenario.ts';
-import { chapterNamed, runsOf } from '../../../support.ts';
+import { flawOf } from '../../../../lib/chapter/challenge.ts';
+import { chapterNamed, runNamed, runsOf } from '../../../support.ts';
+import { games } from '../../../chapters/challenges-search.ts';
 
-const momentsIn = (chapter, name) =>
-  momentsOf(runsOf(chapterNamed(chapter)).find(({ scenario }) => scenario.name === name).trace);
+const momentsIn = (chapter, name) => momentsOf(runNamed(chapter, name).trace);
 
 const counts = (moment) =>
   talliesOf(moment, moment.before).map(
@@ -98,14 +99,11 @@ test('only the runs that break a guarantee show a contradiction', (t) => {
 });
 
 test('the moves that win a challenge raise no alarm against the real rules', (t) => {
-  for (const chapter of chapters) {
-    for (const challenge of chapter.challenges ?? []) {
-      if (!challenge.without && !challenge.variant) continue;
-      const { contradiction } = momentsOfAttempt(
-        attempt(chapter, challenge, challenge.solution, true),
-      ).at(-1);
-      t.equal(contradiction?.says, undefined, challenge.name);
-    }
+  for (const { chapter, challenge } of games.filter((each) => flawOf(each.challenge))) {
+    const { contradiction } = momentsOfAttempt(
+      attempt(chapter, challenge, challenge.solution, true),
+    ).at(-1);
+    t.equal(contradiction?.says, undefined, challenge.name);
   }
   t.end();
 });

@@ -3,12 +3,10 @@
 import test from 'tape';
 import { momentsOf } from '../../../../lib/story/moment/moment.ts';
 import { sayChangesIn } from '../../../../lib/story/narrator/summary.ts';
-import { recordRun } from '../../../../lib/chapter/scenario.ts';
-import { chapterNamed, runsOf } from '../../../support.ts';
+import { runNamed, traceOf } from '../../../support.ts';
 
 test('the no-op of an earlier term names its term', (t) => {
-  const runs = runsOf(chapterNamed('09-clients'));
-  const { trace } = runs.find(({ scenario }) => scenario.name === 'no-lease-yet');
+  const { trace } = runNamed('09-clients', 'no-lease-yet');
   t.match(
     sayChangesIn(momentsOf(trace).slice(0, 29)),
     /B becomes leader in term 2, appends entries 1 to 3, and commits the no-op of term 1\./,
@@ -17,9 +15,7 @@ test('the no-op of an earlier term names its term', (t) => {
 });
 
 test('a leader that is elected after a later term has begun is said to be late', (t) => {
-  const { trace } = runsOf(chapterNamed('12-paxos')).find(
-    ({ scenario }) => scenario.name === 'duel',
-  );
+  const { trace } = runNamed('12-paxos', 'duel');
   t.match(
     sayChangesIn(momentsOf(trace).slice(10, 16)),
     /term 4\. Only then, B becomes leader in term 2/,
@@ -28,17 +24,14 @@ test('a leader that is elected after a later term has begun is said to be late',
 });
 
 test('a leader comes before the candidate of a later term, even if it appends afterward', (t) => {
-  const { name, node } = chapterNamed('04-replication');
-  const outcome = { says: '', nodes: {} };
-  const about = { chapter: name, scenario: 'own', title: '', about: '', outcome };
-  const { trace } = recordRun(about, node, { nodes: ['A', 'B'] }, (run) => {
+  const script = (run) => {
     run.timeout('A');
     run.settle();
     run.timeout('B');
     run.request('A', 'x=1');
-  });
+  };
   t.equal(
-    sayChangesIn(momentsOf(trace)),
+    sayChangesIn(momentsOf(traceOf('04-replication', script, ['A', 'B']))),
     'A becomes leader in term 1 and appends x=1. B becomes a candidate in term 2.',
   );
   t.end();

@@ -7,12 +7,11 @@ import { momentsOf } from '../../../../lib/story/moment/moment.ts';
 import { svgOf } from '../../../../lib/story/picture/file.ts';
 import { pictureOf } from '../../../../lib/story/picture/picture.ts';
 import { sceneAt, settingOf } from '../../../../lib/story/picture/recorded.ts';
-import { nodeOf, recordRun } from '../../../../lib/chapter/scenario.ts';
+import { nodeOf } from '../../../../lib/chapter/scenario.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
 import { endingOf } from '../../../../apps/website/browser/moves.ts';
-import { figureMarker } from '../../../../apps/website/browser/figure/marker.ts';
 import { Simulation } from '../../../../apps/website/browser/playground/simulation.ts';
-import { chapterNamed, runsOf } from '../../../support.ts';
+import { chapterNamed, runNamed, traceOf } from '../../../support.ts';
 
 function sceneOf(chapter, trace, step = trace.steps.length) {
   const moments = momentsOf(trace);
@@ -30,26 +29,17 @@ function wordsIn(svg) {
 }
 
 function drawn(name, scenario, step?) {
-  const chapter = chapterNamed(name);
-  const { trace } = runsOf(chapter).find((each) => each.scenario.name === scenario);
+  const { chapter, trace } = runNamed(name, scenario);
   return wordsIn(svgOf(sceneOf(chapter, trace, step), scenario));
 }
 
 function played(name, script, nodes = ['A', 'B', 'C']) {
-  const chapter = chapterNamed(name);
-  const about = {
-    chapter: name,
-    scenario: 'own',
-    title: '',
-    about: '',
-    outcome: { says: '', nodes: {} },
-  };
-  const { trace } = recordRun(about, chapter.node, { nodes }, (run) => {
+  const electFirst = (run) => {
     run.timeout(nodes[0]);
     run.settle();
     script(run);
-  });
-  return wordsIn(svgOf(sceneOf(chapter, trace), 'own'));
+  };
+  return wordsIn(svgOf(sceneOf(chapterNamed(name), traceOf(name, electFirst, nodes)), 'own'));
 }
 
 const has = (t, words, ...wanted) =>
@@ -80,11 +70,8 @@ test('each side of a partition names its voters, if the sides count by different
 });
 
 test('two leaders that count by different lists each have their own group of voters', (t) => {
-  const chapter = chapterNamed('11-membership');
-  const scenario = chapter.scenarios.find(({ name }) => name === 'joint-consensus');
-  const { without } = figureMarker(
-    'joint-consensus | switch: Joint | without: change-one / one node is added or removed | ending: Two lead.',
-  ).rule;
+  const { chapter, scenario } = runNamed('11-membership', 'joint-consensus');
+  const without = [{ rule: 'change-one', condition: 'one node is added or removed' }];
   const { live, step } = endingOf({ ...asRecorded(chapter, scenario), without });
   const { setting, moments } = play(live);
   const words = wordsIn(svgOf(sceneAt(setting, moments, [], step), 'own'));
@@ -124,8 +111,7 @@ test('a new leader holds its lease before it may use it', (t) => {
 });
 
 test('an arrow without words has a key', (t) => {
-  const chapter = chapterNamed('05-conflict-backoff');
-  const { trace } = runsOf(chapter).find(({ scenario }) => scenario.name === 'figure-8');
+  const { chapter, trace } = runNamed('05-conflict-backoff', 'figure-8');
   for (const width of [340, 736]) {
     const wrong = trace.steps.filter(({ step }) => {
       const { shape, parcels } = pictureOf(sceneOf(chapter, trace, step), width);

@@ -1,6 +1,5 @@
 // The walkthrough of a run: the book's own, and that of anybody's trace.
 
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
@@ -14,6 +13,7 @@ import { readTrace } from '../../../../lib/trace/files.ts';
 import { finalState } from '../../../../lib/story/walkthrough/final-state.ts';
 import { emptyFolder } from '../../../apps/database/folders.ts';
 import { longTest } from '../../../tiers.ts';
+import { typed } from '../../../released/files.ts';
 
 /** What GitHub shows before any fold is opened. */
 function unfolded(text: string): string {
@@ -29,9 +29,6 @@ function unfolded(text: string): string {
 
 const headingsIn = (text: string) =>
   [...unfolded(text).matchAll(/^## (?:<a [^>]*><\/a>)*(.*)/gm)].map(([, heading]) => heading);
-
-const typed = (...args: string[]) =>
-  spawnSync(process.execPath, [join(root, 'bin/raft-notebook.js'), ...args], { encoding: 'utf8' });
 
 test('every page tells each step once in a fold, has its anchor outside, and folds no picture of the story', (t) => {
   const traces = within('traces').filter((file) => file.endsWith('.trace.jsonl'));

@@ -68,8 +68,8 @@ visit(
 );
 
 visit('a keyboard cuts one link, steps, and mends the link', paused, async (t, _, page) => {
-  const use = async (name, key = 'Tab') => {
-    await tabTo(page, name, key);
+  const use = async (name) => {
+    await tabTo(page, name);
     await page.keyboard.press('Enter');
   };
   await use('A');
