@@ -1,29 +1,22 @@
 // Three real processes: what clients are told, and what survives `kill -9`.
 
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
-import { Processes } from '../../../apps/database/processes.ts';
 import { replayBehavior } from '../../../lib/chapter/replay.ts';
-import { Client } from '../../../apps/database/client.ts';
 import { newCluster } from '../../../apps/cli/cluster.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';
-import { root } from '../../../lib/root.ts';
+import { processesOf, withProcesses } from './clusters.ts';
 
 const data = mkdtempSync(join(tmpdir(), 'cluster-'));
 // The operating system gives higher ports to connections.
 const cluster = newCluster(3, 10_000 + (process.pid % 20_000));
-writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
-const processes = new Processes(
-  cluster,
-  [join(root, 'bin/raft-notebook.js'), 'node', '--data', data],
-  () => undefined,
-);
+const processes = processesOf(cluster, data);
 const urls = cluster.voters.map((id) => processes.urlOf(id));
 const [url = ''] = urls;
 
@@ -56,9 +49,8 @@ async function redirect(): Promise<string> {
 }
 
 test('a real cluster keeps what it has acknowledged', { timeout: 120_000 }, async (t) => {
-  for (const id of cluster.voters) processes.start(id);
-  try {
-    await processes.leader(60_000);
+  t.teardown(() => rmSync(data, { recursive: true }));
+  await withProcesses(processes, async (_, client) => {
     t.deepEqual(await put('x', 'a = b?'), [200, 'a = b?']);
     t.deepEqual(await ask('x'), [200, 'a = b?']);
     const location = await redirect();
@@ -91,7 +83,6 @@ test('a real cluster keeps what it has acknowledged', { timeout: 120_000 }, asyn
     t.equal((await ask('', website))[0], 403, 'an order from a website');
     t.ok((await processes.leader()).currentTerm < 99, 'strangers change nothing');
 
-    const client = new Client(urls);
     const { id } = await processes.leader();
     await processes.fill(id);
     await client.set('x', '2');
@@ -107,8 +98,5 @@ test('a real cluster keeps what it has acknowledged', { timeout: 120_000 }, asyn
     t.equal(problem, undefined, `the rules do the same in ${steps} steps`);
     const { title } = trace.header;
     t.deepEqual(replayBehavior(trace, chapter.node, []).skipped, [], `${title} can be opened`);
-  } finally {
-    await processes.stop();
-    rmSync(data, { recursive: true });
-  }
+  });
 });

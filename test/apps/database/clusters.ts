@@ -4,26 +4,41 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import { newCluster } from '../../../apps/cli/cluster.ts';
 import { Client } from '../../../apps/database/client.ts';
+import type { ClusterFile } from '../../../apps/database/cluster-file.ts';
 import { readCluster } from '../../../apps/database/cluster-file.ts';
 import { Processes } from '../../../apps/database/processes.ts';
 import { root } from '../../../lib/root.ts';
 
+type Use = (processes: Processes, client: Client) => Promise<void>;
+
+/** Writes the file of the cluster into the folder. No node is started yet. */
+export function processesOf(cluster: ClusterFile, data: string, flags: readonly string[] = []) {
+  fs.writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
+  return new Processes(cluster, [...nodeProgram(data), ...flags], () => undefined);
+}
+
+export const nodeProgram = (data: string) => [
+  join(root, 'bin/raft-notebook.js'),
+  'node',
+  '--data',
+  data,
+];
+
 /** Runs a cluster in the folder. One that is there already gets other addresses. */
-export async function withCluster(
-  data: string,
-  flags: readonly string[],
-  use: (processes: Processes, client: Client) => Promise<void>,
-): Promise<void> {
+export async function withCluster(data: string, flags: readonly string[], use: Use): Promise<void> {
   const file = join(data, 'cluster.json');
   const fresh = newCluster(3, 22_000 + (process.pid % 800));
   const cluster = fs.existsSync(file) ? { ...readCluster(file), nodes: fresh.nodes } : fresh;
-  fs.writeFileSync(file, JSON.stringify(cluster));
-  const program = [join(root, 'bin/raft-notebook.js'), 'node', '--data', data, ...flags];
-  const processes = new Processes(cluster, program, () => undefined);
-  for (const id of cluster.voters) processes.start(id);
+  await withProcesses(processesOf(cluster, data, flags), use);
+}
+
+/** Runs the voters, from when they have a leader until `use` is done. */
+export async function withProcesses(processes: Processes, use: Use): Promise<void> {
+  const { voters } = processes.cluster;
+  for (const id of voters) processes.start(id);
   try {
     await processes.leader(60_000);
-    await use(processes, new Client(cluster.voters.map((id) => processes.urlOf(id))));
+    await use(processes, new Client(voters.map((id) => processes.urlOf(id))));
   } finally {
     await processes.stop();
   }

@@ -2,21 +2,20 @@
 // FAULT_MINUTES says for how long.
 
 import { execFile } from 'node:child_process';
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import test from 'tape';
-import { Processes } from '../../../apps/database/processes.ts';
 import type { Operation } from '../../../lib/checks/linearizability/operation.ts';
 import { explain } from '../../../lib/checks/linearizability/order.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { Client } from '../../../apps/database/client.ts';
 import { newCluster } from '../../../apps/cli/cluster.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';
-import { root } from '../../../lib/root.ts';
 import { isNightly } from '../../tiers.ts';
+import { nodeProgram, processesOf } from './clusters.ts';
 
 const durationMs = Number(process.env.FAULT_MINUTES ?? (isNightly ? 1 : 0.2)) * 60_000;
 const seed = Number(process.env.FAULT_SEED ?? Date.now() % 1_000_000);
@@ -24,9 +23,7 @@ const random = randomFrom(seed);
 
 const data = mkdtempSync(join(tmpdir(), 'faults-'));
 const cluster = newCluster(3, 15_000);
-writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
-const program = [join(root, 'bin/raft-notebook.js'), 'node', '--data', data];
-const processes = new Processes(cluster, program, () => undefined);
+const processes = processesOf(cluster, data);
 const nodes = ['A', 'B', 'C', 'D'];
 
 /** What clients did, by key. Each key is used only for a while, so that each history stays short. */
@@ -97,7 +94,7 @@ async function breakSomething(): Promise<void> {
 
 /** What a node says when it refuses to start. */
 const refusalOf = (node: string): Promise<string> =>
-  promisify(execFile)(process.execPath, [...program, node], { timeout: 30_000 }).then(
+  promisify(execFile)(process.execPath, [...nodeProgram(data), node], { timeout: 30_000 }).then(
     () => '',
     ({ stderr }) => stderr,
   );

@@ -1,7 +1,5 @@
 // In which order a host handles events, writes, and sends.
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import test from 'tape';
@@ -12,6 +10,7 @@ import { Host } from '../../../apps/database/host.ts';
 import { Recorder } from '../../../apps/database/record.ts';
 import type { RaftNode, Write } from '../../../lib/node/contract.ts';
 import { Run } from '../../../lib/cluster/run.ts';
+import { emptyFolder } from './folders.ts';
 
 /** The node of chapter 13 without its timers, so that nothing depends on the clock. */
 const timeless: RaftNode = {
@@ -28,7 +27,7 @@ test('a leader sends a command while it writes it, and sends all that wait in on
   const run = new Run(database, { nodes: ['A', 'B', 'C'] });
   elect(run, 'A', 'B', 'C');
   run.settle();
-  const folder = mkdtempSync(join(tmpdir(), 'host-'));
+  const folder = emptyFolder(t);
   const happened: string[] = [];
   const disk = new (class extends DiskFile {
     override write(writes: readonly Write[]) {
@@ -61,5 +60,4 @@ test('a leader sends a command while it writes it, and sends all that wait in on
   for (const effect of effects) if (effect.type === 'send') host.handle(effect.message);
   for (const command of ['y=2', 'z=3']) host.handle({ type: 'ClientRequest', command });
   t.deepEqual(await afterBatch(), ['2 written', '2 to B', 'x=1 answered']);
-  rmSync(folder, { recursive: true });
 });

@@ -14,15 +14,13 @@ import { newCluster } from '../../../apps/cli/cluster.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';
 import { Client } from '../../../apps/database/client.ts';
 import { readable } from '../../../apps/database/commands.ts';
-import { Processes } from '../../../apps/database/processes.ts';
-import { root } from '../../../lib/root.ts';
+import { processesOf } from './clusters.ts';
 
 const data = mkdtempSync(join(tmpdir(), 'http-'));
 const port = 21_000 + (process.pid % 10) * 10;
 // With a single voter, a busy machine causes no elections.
 const cluster = newCluster(1, port);
-const program = [join(root, 'bin/raft-notebook.js'), 'node', '--data', data];
-const processes = new Processes(cluster, program, () => undefined);
+const processes = processesOf(cluster, data);
 const client = new Client(() => processes.urls());
 
 /** The status and the body. Unlike `fetch`, it sends the path and the headers as they are. */
@@ -34,7 +32,6 @@ async function ask(method: string, path: string, body = '', headers = {}) {
 const statusOf = async (...args: Parameters<typeof ask>) => (await ask(...args))[0];
 
 test('a node starts and leads', async (t) => {
-  writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
   processes.start('A');
   t.equal((await processes.leader(60_000)).id, 'A');
 });
@@ -122,7 +119,6 @@ test('the key __proto__ of an older folder keeps its value', async (t) => {
   await processes.stop();
   rmSync(data, { recursive: true });
   const folder = mkdtempSync(join(tmpdir(), 'http-'));
-  writeFileSync(join(folder, 'cluster.json'), JSON.stringify(cluster));
   // This node starts with the entry that an older host wrote.
   const entry = { term: 1, command: '__proto__=a%20b' };
   writeFileSync(
@@ -133,8 +129,7 @@ test('the key __proto__ of an older folder keeps its value', async (t) => {
        return { ...state, currentTerm: 1, log: state.log.append([${JSON.stringify(entry)}]) };
      } };`,
   );
-  const flags = ['--data', folder, '--node', join(folder, 'old.ts')];
-  const old = new Processes(cluster, [...program, ...flags], () => undefined);
+  const old = processesOf(cluster, folder, ['--node', join(folder, 'old.ts')]);
   t.teardown(() => old.stop().then(() => rmSync(folder, { recursive: true })));
   old.start('A');
   await old.leader(60_000);

@@ -37,18 +37,8 @@ test('the status names a follower that has lost its disk, until a new node has r
 
     await processes.crash(victim);
     // A leader that was just elected refuses a change.
-    await until(() =>
-      processes.remove(victim).then(
-        () => true,
-        () => false,
-      ),
-    );
-    await until(() =>
-      processes.add('D').then(
-        () => true,
-        () => false,
-      ),
-    );
+    await until(() => succeeds(processes.remove(victim)));
+    await until(() => succeeds(processes.add('D')));
     const { id, voters } = await processes.leader();
     t.deepEqual(
       voters,
@@ -58,6 +48,12 @@ test('the status names a follower that has lost its disk, until a new node has r
     t.equal(await client.get('x'), '1');
   });
 });
+
+const succeeds = (order: Promise<void>) =>
+  order.then(
+    () => true,
+    () => false,
+  );
 
 async function until(isDone: () => Promise<boolean>): Promise<void> {
   const end = performance.now() + 40_000;

@@ -62,6 +62,8 @@ async function until(isDone, meanwhile = () => {}) {
   }
 }
 
+const sendUntil = (peers: Peers, isDone) => until(isDone, () => peers.send(message));
+
 async function listening(t, server, port = 0) {
   const sockets: Socket[] = [];
   server.on('connection', (socket) => sockets.push(socket.on('error', () => {})));
@@ -103,10 +105,7 @@ for (const [what, version, advice] of [
       b.listen(() => t.fail('a message')),
     );
     const a = peersOf('A', port, ours, (text) => said.push(text));
-    await until(
-      () => sockets.length > 1,
-      () => a.send(message),
-    );
+    await sendUntil(a, () => sockets.length > 1);
     t.deepEqual(
       said.map((text) => text.slice(0, 11)),
       ['B refuses A', 'A refuses B'],
@@ -119,10 +118,7 @@ test('an earlier release gets no messages, until it is upgraded', async (t) => {
   const [lines, said, got] = [[], [], []];
   const { port, close } = await listening(t, earlierRelease(lines));
   const a = peersOf('A', port, ours, (text) => said.push(text));
-  await until(
-    () => lines.length > 2,
-    () => a.send(message),
-  );
+  await sendUntil(a, () => lines.length > 2);
   t.ok(lines.every((line) => line.startsWith('{"secret"')));
   t.deepEqual([...a.refusals.values()], said);
   t.match(said.join('\n'), /^A refuses B, .* Upgrade raft-notebook on B, .*$/);
@@ -133,10 +129,7 @@ test('an earlier release gets no messages, until it is upgraded', async (t) => {
     peersOf('B', 0).listen((each) => got.push(each)),
     port,
   );
-  await until(
-    () => got.length > 0,
-    () => a.send(message),
-  );
+  await sendUntil(a, () => got.length > 0);
   t.equal(said.length, 1);
 });
 
@@ -160,15 +153,9 @@ test('a node that crashes or pauses before it answers gets no messages, and no b
   const server = createServer((socket) => socket.on('data', (data) => (received += data)));
   const { port, sockets } = await listening(t, server);
   const a = peersOf('A', port);
-  await until(
-    () => received !== '',
-    () => a.send(message),
-  );
+  await sendUntil(a, () => received !== '');
   sockets[0].destroy();
-  await until(
-    () => received.split('secret').length > 2,
-    () => a.send(message),
-  );
+  await sendUntil(a, () => received.split('secret').length > 2);
   t.doesNotMatch(received, /RequestVote/);
   t.equal(a.refusals.size, 0);
 });

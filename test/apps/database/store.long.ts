@@ -5,31 +5,21 @@ import { join } from 'node:path';
 import test from 'tape';
 import { newCluster } from '../../../apps/cli/cluster.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';
-import { Client } from '../../../apps/database/client.ts';
 import { lineOf } from '../../../apps/database/disk-format.ts';
 import { ownerOf } from '../../../apps/database/folder.ts';
-import { Processes } from '../../../apps/database/processes.ts';
-import { root } from '../../../lib/root.ts';
+import { processesOf, withProcesses } from './clusters.ts';
 import { emptyFolder } from './folders.ts';
 
 // With a single voter, a busy machine causes no elections.
 const cluster = newCluster(1, 24_300 + (process.pid % 10) * 10);
 
-async function withNode(data, use) {
-  fs.writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
-  const program = [join(root, 'bin/raft-notebook.js'), 'node', '--data', data];
-  const processes = new Processes(cluster, program, () => undefined);
+function withNode(data, use) {
+  const processes = processesOf(cluster, data);
   const ask = async (method, path, body?) => {
     const response = await fetch(processes.urlOf('A') + path, { method, body });
     return [response.status, (await response.text()).trimEnd()];
   };
-  processes.start('A');
-  try {
-    await processes.leader(60_000);
-    await use(ask, new Client(() => processes.urls()));
-  } finally {
-    await processes.stop();
-  }
+  return withProcesses(processes, (_, client) => use(ask, client));
 }
 
 test('a retry after 1,100 other clients and a restart is not executed again', async (t) => {

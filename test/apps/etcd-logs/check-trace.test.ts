@@ -2,7 +2,6 @@
 
 import test from 'tape';
 import type { Report } from '../../../apps/etcd-logs/check-trace.ts';
-import { allLogChecks } from '../../../apps/etcd-logs/check-trace.ts';
 import { summaryOf } from '../../../apps/etcd-logs/summary.ts';
 import { judged, linesIn } from './logs.ts';
 
@@ -24,7 +23,6 @@ test('a leader that is killed is followed by another one', async (t) => {
     '1 N1: N1 had not heard from any leader',
     '2 N2: N1 was down: it did nothing after line 549 until it restarted at line 884',
   ]);
-  t.end();
 });
 
 test('a leader that is cut off is followed by another one', async (t) => {
@@ -34,7 +32,6 @@ test('a leader that is cut off is followed by another one', async (t) => {
     leadersIn(report)[1],
     '2 N3: N4 was cut off from N3: 12 of its messages did not arrive after line 938',
   );
-  t.end();
 });
 
 test('two leaders of one term are found, and the vote that led to them', async (t) => {
@@ -46,25 +43,12 @@ test('two leaders of one term are found, and the vote that led to them', async (
     ['line 67', 'N4 leads term 1'],
   ]);
   t.equal(second?.heading, 'Also broken: One vote per term (§5.2, Fig. 2 votedFor)');
-  t.end();
 });
 
-/** The log of the killed leader with a mistake in some of its lines, by the property that the mistake breaks. */
-const mistakes: Readonly<Record<string, (line: string, number: number) => string>> = {
-  'A leader has a majority': (line, number) => (number < 24 ? refused(line) : line),
-};
-
-const refused = (line: string) => line.replace('"reject":false', '"reject":true');
-
-test('each property is checked', async (t) => {
-  const lines = linesIn('killed');
-  for (const { property } of allLogChecks) {
-    const mistake = mistakes[property.name];
-    if (!mistake) continue;
-    const { violations } = await judged(lines.map((line, index) => mistake(line, index + 1)));
-    t.ok(violations.has(property.name), property.name);
-  }
-  t.end();
+test('a leader whose votes were refused is found', async (t) => {
+  const refused = (line: string) => line.replace('"reject":false', '"reject":true');
+  const lines = linesIn('killed').map((line, index) => (index < 23 ? refused(line) : line));
+  t.ok((await judged(lines)).violations.has('A leader has a majority'));
 });
 
 test('damaged and missing lines hide nothing else, and accuse nobody', async (t) => {
@@ -86,5 +70,4 @@ test('damaged and missing lines hide nothing else, and accuse nobody', async (t)
   t.deepEqual(broken(await judged(silent)), []);
   const found = await judged(linesIn('two-leaders').filter((_, index) => index !== 5));
   t.ok(found.violations.has('Election Safety'));
-  t.end();
 });

@@ -30,7 +30,6 @@ test('the log of a split network becomes a story of a few steps', async (t) => {
     '1230 N4 stepped down because it no longer heard from a majority',
   ]);
   t.equal(trace.steps.length, 25);
-  t.end();
 });
 
 test('the story of a killed leader shows when it was down', async (t) => {
@@ -38,7 +37,6 @@ test('the story of a killed leader shows when it was down', async (t) => {
   const acts = trace.steps.map((step) => `${step.time} ${sayAct(step)}`);
   t.ok(acts.includes('549 N1 crashes'));
   t.ok(acts.includes('886 N1 restarts'));
-  t.end();
 });
 
 test('the story of a broken log says what is wrong where it happens', async (t) => {
@@ -47,5 +45,4 @@ test('the story of a broken log says what is wrong where it happens', async (t) 
   t.match(note ?? '', /breaks Election Safety: N3 leads term 1, and N4 leads term 1\.$/);
   t.match(logPage('log', [], trace), /<svg/, 'a page has a diagram');
   t.equal(report.events, 395);
-  t.end();
 });

@@ -2,10 +2,11 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { gunzipSync } from 'node:zlib';
 import type { Test } from 'tape';
 import { checks } from '../../../apps/stress/judge/checks.ts';
 import { root } from '../../../lib/root.ts';
@@ -22,6 +23,13 @@ export function scratchFolder(t: Test) {
   return folder;
 }
 
+/** For a build that all tests of a file share. */
+export function sharedFolder(prefix: string) {
+  const folder = mkdtempSync(join(tmpdir(), prefix));
+  process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
 export function startStress(t: Test, args: string[], env = {}, cwd = scratchFolder(t)) {
   const child = spawn(process.execPath, [join(root, 'bin/raft-notebook.js'), 'stress', ...args], {
     cwd,
@@ -35,6 +43,31 @@ export function startStress(t: Test, args: string[], env = {}, cwd = scratchFold
 }
 
 export const runStress = (...args: Parameters<typeof startStress>) => startStress(...args).result;
+
+/** Leaves the results in `out`. */
+export const stressLab = (t: Test, lab: string, flags: string, env = {}) =>
+  runStress(t, [lab, ...flags.split(' '), '--out', 'out'], env);
+
+export const recordingOf = ({ cwd }: { cwd: string }) => join(cwd, 'out/recording.jsonl.gz');
+
+export const unzipped = (file: string) => String(gunzipSync(readFileSync(file)));
+
+/** Changes the first place in a file that matches. */
+export function edit(file: string, at: string | RegExp, becomes: string) {
+  const before = readFileSync(file, 'utf8');
+  const after = before.replace(at, becomes);
+  if (after === before) throw new Error(`expected ${at} in ${file}`);
+  writeFileSync(file, after);
+}
+
+/** Writes each text to its path in a folder. */
+export function withFiles(folder: string, files: Record<string, string>) {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  return folder;
+}
 
 /** The rules that describe each bug. One that loses or changes entries can show in several ways. */
 export const describedBy = {

@@ -1,11 +1,11 @@
 // Of several Rafts in a repository, the most complete one is tested, and the others are listed.
 
-import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { realpathSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import test from 'tape';
 import { findLab, sayChoice } from '../../../apps/stress/lab/find.ts';
 import { folderOf } from '../../../apps/stress/lab/imports.ts';
-import { scratchFolder } from './command.ts';
+import { scratchFolder, withFiles } from './command.ts';
 
 const skeleton = `package raft
 // Send AppendEntries, set CommandValid: true, and call rf.persister.Save(state, nil).
@@ -16,12 +16,8 @@ const whole = `${elections}func f() { rf.persister.Save(nil); _ = ApplyMsg{Comma
 const padding = 'func unused() {}\n'.repeat(50);
 
 function repository(t, rafts) {
-  const top = realpathSync(scratchFolder(t));
-  for (const [folder, code] of Object.entries(rafts)) {
-    mkdirSync(join(top, folder), { recursive: true });
-    writeFileSync(join(top, folder, 'raft.go'), code);
-  }
-  return top;
+  const files = Object.entries(rafts).map(([folder, code]) => [join(folder, 'raft.go'), code]);
+  return withFiles(realpathSync(scratchFolder(t)), Object.fromEntries(files));
 }
 
 test('the most complete Raft comes first', (t) => {
@@ -57,14 +53,6 @@ test('the choice names the Raft, and any others', (t) => {
   );
   t.end();
 });
-
-function withFiles(top, files) {
-  for (const [file, code] of Object.entries(files)) {
-    mkdirSync(dirname(join(top, file)), { recursive: true });
-    writeFileSync(join(top, file), code);
-  }
-  return top;
-}
 
 test('the folder of a later lab is a service on the Raft that it imports', (t) => {
   const top = withFiles(repository(t, { 'src/raft': whole, 'src/mine': elections }), {

@@ -6,15 +6,15 @@ import * as fs from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import test from 'tape';
 import type { Test } from 'tape';
-import { root } from '../../../lib/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { buildLab } from '../../../apps/stress/lab/build.ts';
 import { findLab } from '../../../apps/stress/lab/find.ts';
+import { ownLab, withFiles } from './command.ts';
 
 /** The text of each file, by its path. */
 type Files = Record<string, string>;
@@ -34,11 +34,7 @@ const filesIn = (folder: string): Files =>
 function folderWith(t: Test, files: Files = {}): string {
   const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'a lab-')));
   t.teardown(() => fs.rmSync(folder, { recursive: true, force: true }));
-  for (const [path, text] of Object.entries(files)) {
-    fs.mkdirSync(dirname(join(folder, path)), { recursive: true });
-    fs.writeFileSync(join(folder, path), text);
-  }
-  return folder;
+  return withFiles(folder, files);
 }
 
 /** Replaces text in all paths and files. */
@@ -51,7 +47,7 @@ const edited = (files: Files, ...changes: [string | RegExp, string][]): Files =>
 const without = (files: Files, paths: RegExp): Files =>
   Object.fromEntries(Object.entries(files).filter(([path]) => !paths.test(path)));
 
-const lab = filesIn(join(root, 'test/apps/stress/lab'));
+const lab = filesIn(ownLab);
 const harness = (code: string) => `package raft\nimport "6.5840/missing"\n${code}\n`;
 
 const lab2020 = edited(

@@ -1,13 +1,11 @@
 // `stress` meets programs as they are: those that rely on details of Maelstrom, and labs that have only elections.
 
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import test from 'tape';
 import { root } from '../../../lib/root.ts';
 import { quoted } from '../../../lib/terminal/typed.ts';
-import { ownLab, runStress } from './command.ts';
+import { ownLab, runStress, unzipped } from './command.ts';
 
 const withGo = { skip: spawnSync('go', ['version']).status !== 0 };
 const envelope = [
@@ -42,7 +40,7 @@ test('a lab with only elections gets faults, and is told what was checked', with
   t.match(says, /only elections so far, and breaks none of the 4 rules/);
   t.match(says, /faults \d+ partitions?, (1 pause, )?1 kill/);
   t.doesNotMatch(says, /--names|Nothing is broken/);
-  const [header] = String(gunzipSync(readFileSync(join(cwd, 'recording.jsonl.gz')))).split('\n');
+  const [header] = unzipped(join(cwd, 'recording.jsonl.gz')).split('\n');
   t.equal(JSON.parse(header).firstServer, 0);
   const again = await runStress(t, ['recording.jsonl.gz'], {}, cwd);
   t.match(again.says, /only elections so far/);

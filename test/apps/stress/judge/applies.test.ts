@@ -190,9 +190,9 @@ test('a moment shows the applies of the proof and no others, with commands as te
     ['n1', 'b'],
     ['n2', markedUp],
   ]) {
-    tape.add({ type: 'boot', node, takenAt: 0, isStrict: true });
-    tape.add({ type: 'apply', node, index: 1, command: 'a' });
-    tape.add({ type: 'apply', node, index: 2, command: last });
+    tape.see({ type: 'boot', node, takenAt: 0, isStrict: true });
+    tape.see({ type: 'apply', node, index: 1, command: 'a' });
+    tape.see({ type: 'apply', node, index: 2, command: last });
   }
   const moment = await tape.moment();
   t.deepEqual(

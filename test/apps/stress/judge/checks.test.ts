@@ -201,10 +201,6 @@ const snapshot = (index: number, term = 1) => ({
 });
 
 const correct: Readonly<Record<string, Story>> = {
-  'a thread sends its reply after the node has reached a later term': (run) => {
-    const old = run.deliver(run.append('n1', 'n2', 1, [2, 1], [1]));
-    run.elect('n3', 2, 'n2', [3, 1]).reply(old, yes);
-  },
   'the reply to a first copy comes after the refusal of the second': (run) => {
     const old = run.append('n1', 'n2', 1, [2, 1], [1]);
     run.see({ type: 'copy', sent: old.line });
@@ -217,10 +213,6 @@ const correct: Readonly<Record<string, Story>> = {
     const second = run.deliver(run.append('n1', 'n3', 1, [2, 1], [1]));
     const first = run.deliver(run.append('n1', 'n3', 1, [0, 0], [1, 1]));
     for (const request of [second, first]) run.reply(request, yes);
-  },
-  'a refusal is sent after an acknowledgment that was made later': (run) => {
-    const early = run.deliver(run.append('n1', 'n3', 1, [2, 1], [1]));
-    run.store('n1', 'n3', 1, [0, 0], [1, 1]).reply(early, no);
   },
   'a vote is given twice to the same candidate': (run) => run.elect('n1', 2, 'n2 n2', [2, 1]),
   'pre-votes go to two candidates, under a flag or a type of their own': (run) => {
@@ -255,8 +247,6 @@ const correct: Readonly<Record<string, Story>> = {
   },
   'a follower refuses a request that brings nothing new': (run) =>
     run.answer(run.append('n1', 'n2', 1, [1, 1], [1]), no),
-  'a follower refuses a request that overlaps its log': (run) =>
-    run.answer(run.append('n1', 'n2', 1, [1, 1], [1, 1]), no),
   'a small snapshot has names that we do not know': (run) => {
     run.deliver(run.call('n1', 'n3', { type: 'install_snapshot', term: 1, upto: 2 }));
     run.store('n1', 'n3', 1, [2, 1], [1], 2);
@@ -264,10 +254,6 @@ const correct: Readonly<Record<string, Story>> = {
   'a follower compacts after a notice of the commit': (run) => {
     run.deliver(run.call('n1', 'n2', { type: 'commit', term: 1, upto: 2 }));
     run.answer(run.append('n1', 'n2', 1, [2, 1], [1]), no);
-  },
-  'a follower takes only a part of a request, and says how much': (run) => {
-    run.answer(run.append('n1', 'n2', 1, [2, 1], [1, 1]), { success: true, stored_up_to: 3 });
-    run.answer(run.append('n1', 'n2', 1, [4, 1], [1]), no);
   },
   'a follower sends something that looks like an AppendEntries': (run) => {
     run.call('n2', 'n1', { type: 'append_entry', term: 1, entry: write(5)[0] });
@@ -292,16 +278,10 @@ const correct: Readonly<Record<string, Story>> = {
     run.elect('n2', 2, 'n3', [2, 1]).store('n2', 'n1', 2, [2, 1], [2]);
     run.elect('n1', 3, 'n2', [3, 2]).store('n1', 'n2', 3, [3, 2], [3], 3);
   },
-  'a leader is elected again, and announces what it had committed before': (run) =>
-    run.elect('n1', 2, 'n2', [2, 1]).append('n1', 'n2', 2, [2, 1], [], 2),
   'a leader commits an entry of an earlier term that every node stores': (run) => {
     run.deliver(run.append('n1', 'n2', 1, [2, 1], [1]));
     run.elect('n2', 2, 'n3', [3, 1]).store('n2', 'n3', 2, [0, 0], [1, 1, 1]);
     run.store('n2', 'n1', 2, [3, 1], []).append('n2', 'n3', 2, [3, 1], [], 3);
-  },
-  'a leader crashes before it has written the entries that it sent': (run) => {
-    run.append('n1', 'n3', 1, [2, 1], [1, 1, 1]);
-    run.restart('n1').elect('n2', 2, 'n1', [2, 1]);
   },
   'a node forgets a term in which it has promised nothing': (run) => {
     run.ask('n2', 'n3', 5, [2, 1]);

@@ -12,7 +12,7 @@ class GroupTape extends Tape {
     super();
     const later = { version: 3, nodes: [], test: 'TestJoin', firstServer: 0 };
     this.lines[0] = JSON.stringify({ ...JSON.parse(this.lines[0] ?? ''), ...later });
-    for (const group of groups) this.add({ type: 'group', group, nodes: ['n1', 'n2', 'n3'] });
+    for (const group of groups) this.see({ type: 'group', group, nodes: ['n1', 'n2', 'n3'] });
   }
 
   in(group: string | undefined) {
@@ -20,20 +20,20 @@ class GroupTape extends Tape {
     return this;
   }
 
-  override add(happening: Happening) {
-    return super.add({ ...(this.group && { group: this.group }), ...happening });
+  override see(happening: Happening) {
+    return super.see({ ...(this.group && { group: this.group }), ...happening });
   }
 
   ended(more = {}) {
-    this.in(undefined).add({ type: 'end', reason: 'done', ...more });
+    this.in(undefined).see({ type: 'end', reason: 'done', ...more });
     return this.moment();
   }
 }
 
 test('two groups may have different leaders in one term', async (t) => {
   const tape = new GroupTape('the controller', 'gid 100');
-  tape.in('the controller').vote('n1', 'n2', 1);
-  tape.in('gid 100').vote('n3', 'n2', 1);
+  tape.in('the controller').elect('n1', 1, 'n2');
+  tape.in('gid 100').elect('n3', 1, 'n2');
   tape.beat('n3', 'n2', 1);
   const says = JSON.stringify((await tape.ended()).summary);
   t.doesNotMatch(says, /Broken/);
@@ -44,13 +44,13 @@ test('two groups may have different leaders in one term', async (t) => {
 
 test('the moment shows the first group that broke a rule, and nothing of the others', async (t) => {
   const tape = new GroupTape('gid 100', 'gid 101');
-  tape.in('gid 100').vote('n1', 'n2', 1);
-  tape.in('gid 101').vote('n1', 'n2', 1);
+  tape.in('gid 100').elect('n1', 1, 'n2');
+  tape.in('gid 101').elect('n1', 1, 'n2');
   for (const group of ['gid 100', undefined, 'gid 101'])
-    tape.in(group).add({ type: 'stderr', node: group ? 'n2' : 'tester', text: `said by ${group}` });
-  tape.in('gid 100').add({ type: 'kill', node: 'n2' });
-  tape.in('gid 101').vote('n3', 'n2', 1);
-  tape.in('gid 100').vote('n3', 'n2', 1);
+    tape.in(group).see({ type: 'stderr', node: group ? 'n2' : 'tester', text: `said by ${group}` });
+  tape.in('gid 100').see({ type: 'kill', node: 'n2' });
+  tape.in('gid 101').elect('n3', 1, 'n2');
+  tape.in('gid 100').elect('n3', 1, 'n2');
   const page = momentPage(await tape.ended());
   t.match(page, /Broken in gid 101: /);
   t.match(page, /<dt>gid 100<\/dt><dd>A node voted twice/, 'the other one is listed');
@@ -64,7 +64,7 @@ test('a panic shows its own group, but the stacks of a test that hangs choose no
   const stacks = [{ node: 'n2', group: 'gid 101', says: 'here', frames: [] }];
   const shown = async (reason: string) => {
     const tape = new GroupTape('gid 100', 'gid 101');
-    tape.in('gid 100').vote('n1', 'n2', 1);
+    tape.in('gid 100').elect('n1', 1, 'n2');
     return tape.ended({ reason, stacks });
   };
   const panic = await shown('panic');
@@ -83,8 +83,8 @@ test('of many groups, the first few and the one that is shown are listed', async
   const names = Array.from({ length: 12 }, (_, gid) => `gid ${gid}`);
   const tape = new GroupTape(...names);
   for (const name of names.slice(9)) {
-    tape.in(name).vote('n1', 'n2', 1);
-    tape.vote('n3', 'n2', 1);
+    tape.in(name).elect('n1', 1, 'n2');
+    tape.elect('n3', 1, 'n2');
   }
   const says = JSON.stringify((await tape.ended()).summary);
   t.match(says, /"gid 5",[^\]]*\],\["gid 9",[^\]]*\],\["5 more","a rule is broken in 2"/);

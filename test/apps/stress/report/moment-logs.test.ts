@@ -46,18 +46,13 @@ test('only a certain acknowledgment shows the log of a follower', async (t) => {
 });
 
 test('entries that a new leader may have replaced become unknown', async (t) => {
-  const tape = new Tape();
-  tape.vote('n1', 'n2', 1);
-  tape.append('n1', 'n2', 1, [0, 0], [1], { success: true });
-  tape.append('n1', 'n3', 1, [0, 0], [1], { success: true });
-  tape.append('n1', 'n2', 1, [1, 1], [1, 1]);
-  const asks = { type: 'request_vote', term: 2, last_log_index: 1, last_log_term: 1 };
-  const id = tape.pass('n3', 'n2', asks);
-  tape.pass('n2', 'n3', { type: 'request_vote_res', term: 2, vote_granted: true, in_reply_to: id });
-  tape.append('n3', 'n1', 2, [1, 1], [2, 2, 2, 2, 2, 2, 2, 2]);
-  tape.append('n3', 'n1', 2, [9, 2], [2], { success: true });
-  tape.append('n3', 'n2', 2, [1, 1], [2, 2], { success: true });
-  tape.append('n3', 'n2', 2, [3, 2], [2], { success: false });
+  const tape = new Tape().elect('n1', 1, 'n2');
+  tape.store('n1', 'n2', 1, [0, 0], [1]).store('n1', 'n3', 1, [0, 0], [1]);
+  tape.deliver(tape.append('n1', 'n2', 1, [1, 1], [1, 1]));
+  tape.elect('n3', 2, 'n2', [1, 1]);
+  tape.deliver(tape.append('n3', 'n1', 2, [1, 1], [2, 2, 2, 2, 2, 2, 2, 2]));
+  tape.store('n3', 'n1', 2, [9, 2], [2]).store('n3', 'n2', 2, [1, 1], [2, 2]);
+  tape.answer(tape.append('n3', 'n2', 2, [3, 2], [2]), { success: false });
   t.equal(rowsOf(await tape.moment())[0], 'n1 ? ? ? ? ? ? ?', 'it had sent 1 1 1 as the leader');
 });
 

@@ -31,10 +31,10 @@ test('a moment shows the proof, its deliveries, and the faults, and counts the h
 
 test('a moment stays small however much happens between its exhibits', async (t) => {
   const moment = await votesTwice(3000, (tape) => {
-    tape.add({ type: 'stderr', node: 'n1', text: 'x'.repeat(1000) });
-    tape.add({ type: 'pause', node: 'n3' });
-    tape.add({ type: 'resume', node: 'n3' });
-    tape.pass('n1', 'n2', { type: 'gossip' });
+    tape.see({ type: 'stderr', node: 'n1', text: 'x'.repeat(1000) });
+    tape.see({ type: 'pause', node: 'n3' });
+    tape.see({ type: 'resume', node: 'n3' });
+    tape.deliver(tape.call('n1', 'n2', { type: 'gossip' }));
   }).moment();
   const outputs = moment.rows.flatMap(({ stderr }) => stderr).filter(({ node }) => node === 'n1');
   t.ok(JSON.stringify(moment).length < 50_000);
@@ -47,8 +47,7 @@ test('a moment stays small however much happens between its exhibits', async (t)
 });
 
 test('a heartbeat that is part of the proof is not folded', async (t) => {
-  const tape = new Tape();
-  tape.vote('n1', 'n2', 1);
+  const tape = new Tape().elect('n1', 1, 'n2');
   for (let beat = 0; beat < 20; beat++) tape.beat('n1', 'n2', 1);
   tape.beat('n3', 'n2', 1);
   const { rows } = await tape.moment();
@@ -66,12 +65,11 @@ test('a moment knows of a node only what its own messages have shown since it st
 });
 
 test('a run that could not be judged shows the last message to each node, and its last words', async (t) => {
-  const tape = new Tape();
-  tape.vote('n1', 'n2', 1);
+  const tape = new Tape().elect('n1', 1, 'n2');
   for (let beat = 0; beat < 1000; beat++) tape.beat('n1', 'n2', 1);
-  tape.pass('c1', 'n2', { type: 'read', key: 1 });
-  tape.add({ type: 'stderr', node: 'n2', text: '\u001b[31mpanic\u001b[0m' });
-  tape.add({ type: 'end', reason: 'trouble', says: 'n2 has crashed.' });
+  tape.deliver(tape.call('c1', 'n2', { type: 'read', key: 1 }));
+  tape.see({ type: 'stderr', node: 'n2', text: '\u001b[31mpanic\u001b[0m' });
+  tape.see({ type: 'end', reason: 'trouble', says: 'n2 has crashed.' });
   const { rows, summary } = await tape.moment();
   t.equal(summary[0].heading, 'Could not judge');
   t.equal(rows.at(-2).says, 'n2 gets read from c1.');

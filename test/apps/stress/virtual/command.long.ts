@@ -4,13 +4,11 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { gunzipSync } from 'node:zlib';
 import test from 'tape';
-import { ownLab, runStress, scratchFolder, startStress } from '../command.ts';
+import { edit, ownLab, runStress, scratchFolder, startStress, unzipped } from '../command.ts';
 import { withNewGo } from './new-go.ts';
 
-const recordingIn = (cwd: string) =>
-  String(gunzipSync(readFileSync(join(cwd, 'recording.jsonl.gz'))));
+const recordingIn = (cwd: string) => unzipped(join(cwd, 'recording.jsonl.gz'));
 
 test('a clean result adds up all runs, and keeps the last', withNewGo, async (t) => {
   const args = [ownLab, '--runs', '4', '--seed', '7', '--seconds', '5', '--out', '.'];
@@ -25,9 +23,7 @@ test('a clean result adds up all runs, and keeps the last', withNewGo, async (t)
 test('the printed command repeats a failure, with the prints', withNewGo, async (t) => {
   const lab = join(scratchFolder(t), "Ann's lab");
   cpSync(ownLab, lab, { recursive: true });
-  const file = join(lab, 'src/raft/election.go');
-  const code = readFileSync(file, 'utf8').replace('startElection() {', '$&\nprintln("I run")');
-  writeFileSync(file, code);
+  edit(join(lab, 'src/raft/election.go'), 'startElection() {', '$&\nprintln("I run")');
   const env = { BUG: 'votes-twice' };
   const found = await runStress(t, [lab, '--runs', '50', '--seed', '1', '--out', '.'], env);
   t.equal(found.code, 1, found.says);

@@ -2,35 +2,38 @@
 
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import test from 'tape';
 import type { Test } from 'tape';
 import { root } from '../../../../lib/root.ts';
 import { checks } from '../../../../apps/stress/judge/checks.ts';
-import { ownLab, runStress, scratchFolder } from '../command.ts';
+import {
+  edit,
+  ownLab,
+  recordingOf,
+  runStress,
+  scratchFolder,
+  stressLab,
+  unzipped,
+} from '../command.ts';
 import { withNewGo } from './new-go.ts';
 
-/** Our test lab with our tester. `edit` changes each of its files. */
-function labWithTester(t: Test, edit = (text: string) => text) {
+/** Our test lab with our tester. `change` changes each of its files. */
+function labWithTester(t: Test, change = (text: string) => text) {
   const lab = scratchFolder(t);
   cpSync(ownLab, lab, { recursive: true });
   for (const file of ['labrpc/labrpc.go', 'raft/config.go', 'raft/raft_test.go']) {
     const text = readFileSync(join(root, 'test/apps/stress/tester', file), 'utf8');
-    writeFileSync(join(lab, 'src', file), edit(text));
+    writeFileSync(join(lab, 'src', file), change(text));
   }
   return lab;
 }
 
-const stress = (t: Test, lab: string, flags: string, env = {}) =>
-  runStress(t, [lab, ...flags.split(' '), '--out', 'out'], env);
-
-const recordingOf = ({ cwd }: { cwd: string }) => join(cwd, 'out/recording.jsonl.gz');
-const eventsOf = (run: { cwd: string }) => String(gunzipSync(readFileSync(recordingOf(run))));
+const eventsOf = (run: { cwd: string }) => unzipped(recordingOf(run));
 
 test('a correct lab passes, and the judge has seen what it applies', withNewGo, async (t) => {
   // As in the days of GOPATH.
   const lab = labWithTester(t, (text) => text.replace('"6.5840/labrpc"', '"labrpc"'));
-  const { says, code } = await stress(t, lab, '--tests 3C --runs 5 --seed 1');
+  const { says, code } = await stressLab(t, lab, '--tests 3C --runs 5 --seed 1');
   t.match(says, /TestRestarts3C 5 runs passed/);
   t.match(says, /no broken rule, and all 13 rules for messages were checked/);
   t.match(says, /[1-9]\d+ entries checked .* and [1-9]\d* snapshots/);
@@ -40,12 +43,12 @@ test('a correct lab passes, and the judge has seen what it applies', withNewGo, 
 
 test("a failure has the tester's words, and its command repeats it", withNewGo, async (t) => {
   const lab = labWithTester(t);
-  const first = await stress(t, lab, '--tests 3B --runs 10 --seed 1');
+  const first = await stressLab(t, lab, '--tests 3B --runs 10 --seed 1');
   t.match(first.says, /TestSometimesNoMajority3B [1-9] of 10 runs failed/);
   t.match(first.says, /no agreement on 2 at config\.go:\d+, raft_test\.go:\d+/);
   t.equal(first.code, 1);
   const flags = /repeat npx .*? (--tests \S+ --seed \d+)/.exec(first.says)?.[1] ?? '';
-  const again = await stress(t, lab, flags.replaceAll("'", ''));
+  const again = await stressLab(t, lab, flags.replaceAll("'", ''));
   t.ok(eventsOf(again) === eventsOf(first));
   const judged = await runStress(t, [recordingOf(first)]);
   t.match(judged.says, /TestSometimesNoMajority3B failed tester no agreement on 2/);
@@ -53,29 +56,28 @@ test("a failure has the tester's words, and its command repeats it", withNewGo, 
 });
 
 /** Its follower refuses the end of its own snapshot. */
-function labWithCircle(t: Test, edit?: (text: string) => string) {
-  const lab = labWithTester(t, edit);
-  const file = join(lab, 'src/raft/replication.go');
+function labWithCircle(t: Test, change?: (text: string) => string) {
+  const lab = labWithTester(t, change);
   const refusal = 'prev <= rf.base && rf.base > 0';
-  writeFileSync(file, readFileSync(file, 'utf8').replace(/prev < .* "ping-pong"/, refusal));
+  edit(join(lab, 'src/raft/replication.go'), /prev < .* "ping-pong"/, refusal);
   return lab;
 }
 
 test('a test that fails in a circle gets one turn of it', withNewGo, async (t) => {
-  const { says } = await stress(t, labWithCircle(t), '--tests 3C --seed 1');
+  const { says } = await stressLab(t, labWithCircle(t), '--tests 3C --seed 1');
   t.match(says, /TestRestarts3C failed .* go around in circles .* a turn begins.*10#send-a-snap/);
 });
 
 test('a test that hangs in a circle is stopped early', withNewGo, async (t) => {
   const lab = labWithCircle(t, (text) => text.replace(/try < \d+/, 'true'));
-  const { says, code } = await stress(t, lab, '--tests 3C --seed 1');
+  const { says, code } = await stressLab(t, lab, '--tests 3C --seed 1');
   t.match(says, /TestRestarts3C could not be finished .* floods the network.* around in circles/);
   t.equal(code, 1);
 });
 
 test('the judge names a broken rule in a run that the tester passes', withNewGo, async (t) => {
   const flags = '--tests 3C --runs 3 --seed 1';
-  const { says, code } = await stress(t, labWithTester(t), flags, { BUG: 'asyncapply' });
+  const { says, code } = await stressLab(t, labWithTester(t), flags, { BUG: 'asyncapply' });
   t.ok(says.includes(`tester: passed judge: ${checks.appliesInOrder.wrong}`));
   const heading = `Broken: ${checks.appliesInOrder.wrong}`;
   t.ok(says.includes(`(in virtual time) ${heading}`), 'the headline');
@@ -86,10 +88,9 @@ test('the judge names a broken rule in a run that the tester passes', withNewGo,
 
 test('a loop that polls fails no test, and go test is offered', withNewGo, async (t) => {
   const lab = labWithTester(t);
-  const file = join(lab, 'src/raft/raft.go');
   const polls = 'ticker() { for at := time.Now(); time.Since(at) < time.Millisecond; {}';
-  writeFileSync(file, readFileSync(file, 'utf8').replace('ticker() {', polls));
-  const { says, code } = await stress(t, lab, '--tests 3C --runs 2 --seed 1');
+  edit(join(lab, 'src/raft/raft.go'), 'ticker() {', polls);
+  const { says, code } = await stressLab(t, lab, '--tests 3C --runs 2 --seed 1');
   t.match(
     says,
     /\(in virtual time\) Check this: Virtual time can't run .* 2 of 2 runs could not be/,
@@ -106,7 +107,7 @@ test(
     const lab = labWithTester(t, (text) =>
       text.replace('m := range applyCh {', 'x := range applyCh { m := x'),
     );
-    const { says, code } = await stress(t, lab, '--tests 3A --seed 1');
+    const { says, code } = await stressLab(t, lab, '--tests 3A --seed 1');
     t.match(says, /TestHangs3A failed tester test timed out/);
     t.match(says, /applied not checked/);
     t.equal(code, 1);
@@ -123,7 +124,7 @@ test('tests that cannot be run get one message, and exit code 2', async (t) => {
     [withoutTests, '3C', /The course's tests are not in /],
     [changed, '3C', /we find no function\.Call\(…\) in \S+labrpc\.go/],
   ] as const) {
-    const { says, code } = await stress(t, lab, `--tests ${pattern}`);
+    const { says, code } = await stressLab(t, lab, `--tests ${pattern}`);
     t.match(says, message);
     t.equal(code, 2);
   }

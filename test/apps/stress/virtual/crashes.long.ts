@@ -1,8 +1,7 @@
 // A lab that panics, hangs, spins, or leaks gets a result with its own lines, and leaves nothing behind.
 
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import test from 'tape';
 import { sourceOf } from '../../../../apps/cli/log-files.ts';
@@ -17,10 +16,10 @@ import { runOnce } from '../../../../apps/stress/virtual/run-once.ts';
 import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
 import { runtimeEnvironment } from '../../../../apps/stress/virtual/toolchain.ts';
 import { withNewGo } from './new-go.ts';
+import { ownLab, sharedFolder } from '../command.ts';
 
-const lab = findLab(join(root, 'test/apps/stress/lab'));
-const folder = mkdtempSync(join(tmpdir(), 'crashes-'));
-process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+const lab = findLab(ownLab);
+const folder = sharedFolder('crashes-');
 
 const nodes = ['n1', 'n2', 'n3'];
 const header = {

@@ -1,8 +1,7 @@
 // Sums up a run by its messages and their times. Prints, and the events and fields that later versions add, don't count.
 
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
+import { unzipped } from '../command.ts';
 
 /** Those of the test lab and of our clients. */
 const fields = [
@@ -12,9 +11,7 @@ const fields = [
 ];
 
 export function digestOf(recording: string): string {
-  const lines = String(gunzipSync(readFileSync(recording)))
-    .trimEnd()
-    .split('\n');
+  const lines = unzipped(recording).trimEnd().split('\n');
   const hash = createHash('sha256');
   /** Other events take up lines, so a message goes by its place among the messages. */
   const places = new Map();

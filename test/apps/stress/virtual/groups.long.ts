@@ -2,7 +2,6 @@
 
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import test from 'tape';
 import type { Test } from 'tape';
 import { root } from '../../../../lib/root.ts';
@@ -11,7 +10,7 @@ import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { summaryOf } from '../../../../apps/stress/report/summary.ts';
 import { buildTests } from '../../../../apps/stress/virtual/course-tests.ts';
 import { runTest } from '../../../../apps/stress/virtual/test-run.ts';
-import { runStress, scratchFolder } from '../command.ts';
+import { runStress, scratchFolder, unzipped } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';
 import { withNewGo } from './new-go.ts';
 
@@ -25,7 +24,7 @@ async function built(t: Test, src: string) {
     const running = runTest(job, undefined, recording);
     for (const variable of Object.keys(env)) delete process.env[variable];
     const { judge } = await running;
-    const events = String(gunzipSync(readFileSync(recording)));
+    const events = unzipped(recording);
     return { judge, recording, events, says: JSON.stringify(summaryOf(judge, () => '')) };
   };
 }

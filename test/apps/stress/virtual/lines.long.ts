@@ -1,9 +1,7 @@
 // A proof leads to the faulty line of a lab. The bugs that our test lab lacks are planted in a copy of it.
 
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import test from 'tape';
 import { print } from '../../../../apps/cli/log-files.ts';
 import { root } from '../../../../lib/root.ts';
@@ -13,20 +11,15 @@ import { sayCode } from '../../../../apps/stress/report/words.ts';
 import { summaryOf } from '../../../../apps/stress/report/summary.ts';
 import { runScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
 import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
-import { ownLab, runStress } from '../command.ts';
+import { edit, ownLab, recordingOf, sharedFolder, stressLab, unzipped } from '../command.ts';
 import { withNewGo } from './new-go.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'lines-'));
-process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+const folder = sharedFolder('lines-');
 const raft = join(folder, 'lab/src/raft');
 cpSync(ownLab, join(folder, 'lab'), { recursive: true });
 cpSync(join(root, 'test/apps/stress/tester'), join(folder, 'lab/src'), { recursive: true });
 
-function plant(file: string, at: string, becomes: string) {
-  const text = readFileSync(join(raft, file), 'utf8');
-  if (!text.includes(at)) throw new Error(`expected ${at} in ${file}`);
-  writeFileSync(join(raft, file), text.replace(at, becomes));
-}
+const plant = (file: string, at: string, becomes: string) => edit(join(raft, file), at, becomes);
 
 plant(
   'replication.go',
@@ -139,16 +132,15 @@ test('a log that is not applied again is reported with an assumption', withNewGo
 });
 
 test("the course's tests and the page have the lines, too", withNewGo, async (t) => {
-  const args = [raft, '--tests', 'Restarts', '--seed', '1', '--runs', '10', '--out', 'out'];
-  const { says, cwd } = await runStress(t, args, { BUG: 'truncates-on-late-append' });
+  const flags = '--tests Restarts --seed 1 --runs 10';
+  const { says, cwd } = await stressLab(t, raft, flags, { BUG: 'truncates-on-late-append' });
   const page = readFileSync(join(cwd, 'out/moment.html'), 'utf8');
   for (const text of [says, page]) includes(t, text, sentEntries, acknowledged, 'cuts rf.log');
 });
 
 test('in real time, messages and snapshots have their lines', withNewGo, async (t) => {
-  const args = [raft, '--real-time', '--faults', 'none', '--nodes', '3', '--seconds', '3'];
-  const { cwd } = await runStress(t, [...args, '--out', 'out']);
-  const events = String(gunzipSync(readFileSync(join(cwd, 'out/recording.jsonl.gz'))));
+  const run = await stressLab(t, raft, '--real-time --faults none --nodes 3 --seconds 3');
+  const events = unzipped(recordingOf(run));
   const places = events.split('\n').map((line) => sayCode(JSON.parse(line || '{}').code));
   const sent = `sent at ${lineOf('replication.go', '.Call(')} in sendEntries`;
   includes(t, [...new Set(places)].join(), sent, acknowledged, 'Snapshot ran to its end');

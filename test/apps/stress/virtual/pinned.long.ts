@@ -10,7 +10,7 @@ import { faultsIn } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { runScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
 import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
-import { ownLab, runStress, scratchFolder } from '../command.ts';
+import { ownLab, recordingOf, scratchFolder, stressLab } from '../command.ts';
 import { digestOf } from './digest.ts';
 import { withNewGo } from './new-go.ts';
 
@@ -103,12 +103,6 @@ test("the pinned runs of the course's tests stay the same", withNewGo, async (t)
   cpSync(join(root, 'test/apps/stress/tester'), join(lab, 'src'), { recursive: true });
   for (const [seed, name, pinned] of tests) {
     const flags = `--tests ${name} --seed ${seed}`;
-    const { cwd } = await runStress(t, [
-      join(lab, 'src/raft'),
-      ...flags.split(' '),
-      '--out',
-      'out',
-    ]);
-    compare(join(cwd, 'out/recording.jsonl.gz'), pinned, flags);
+    compare(recordingOf(await stressLab(t, join(lab, 'src/raft'), flags)), pinned, flags);
   }
 });

@@ -1,18 +1,14 @@
 // Our scenario in virtual time finds each planted bug, and leaves the correct lab alone. RAFT_SEEDS tries more seeds of that.
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import test from 'tape';
 import { allFaults } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { runScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
 import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
-import { describedBy, labOnly, ownLab, virtualOnly } from '../command.ts';
+import { describedBy, labOnly, ownLab, sharedFolder, virtualOnly } from '../command.ts';
 import { withNewGo } from './new-go.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'scenario-'));
-process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+const folder = sharedFolder('scenario-');
 let program: Promise<string> | undefined;
 
 /** Another Go has other runs for the same seeds, so this is far more than any bug has needed. */

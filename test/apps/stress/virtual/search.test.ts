@@ -44,16 +44,13 @@ const trying = (changeOf, asked: Plan[] = []) =>
     }
   };
 
+const searched = (changeOf, runs: number, first = plan) =>
+  search(trying(changeOf), { plan: first, runs });
+
 test('a search stops at the first seed that fails, and otherwise shows the last', async (t) => {
-  const failing = await search(
-    trying(({ seed }) => seed >= 13 && broken('A', 5)),
-    { plan, runs: 9 },
-  );
+  const failing = await searched(({ seed }) => seed >= 13 && broken('A', 5), 9);
   t.deepEqual([failing.runs, failing.failure?.seed, failing.shown?.seed], [4, 13, 13]);
-  const clean = await search(
-    trying(() => false),
-    { plan, runs: 9 },
-  );
+  const clean = await searched(() => false, 9);
   t.deepEqual(
     [clean.runs, clean.failure, clean.shown?.seed, clean.sums.ms],
     [9, undefined, 18, 270_000],
@@ -62,13 +59,10 @@ test('a search stops at the first seed that fails, and otherwise shows the last'
 
 test('a run that cannot be judged hides no later failure, and is not hidden by clean ones', async (t) => {
   const changeOf = ({ seed }) => (seed === 11 ? trouble : seed === 15 && broken('A', 5));
-  t.equal((await search(trying(changeOf), { plan, runs: 9 })).shown?.seed, 15);
-  const short = await search(trying(changeOf), { plan, runs: 4 });
+  t.equal((await searched(changeOf, 9)).shown?.seed, 15);
+  const short = await searched(changeOf, 4);
   t.deepEqual([short.runs, short.undecided, short.shown?.seed], [4, 1, 11]);
-  const hopeless = await search(
-    trying(() => trouble),
-    { plan, runs: 100 },
-  );
+  const hopeless = await searched(() => trouble, 100);
   t.deepEqual([hopeless.runs, hopeless.isHopeless], [3, true]);
 });
 
@@ -83,10 +77,7 @@ test('a lab with only elections is not blamed for what a restart does to it', as
 });
 
 test('the seed after the highest is one that --seed accepts', async (t) => {
-  const { last } = await search(
-    trying(() => false),
-    { plan: { ...plan, seed: 999_999_999 }, runs: 2 },
-  );
+  const { last } = await searched(() => false, 2, { ...plan, seed: 999_999_999 });
   t.equal(last?.seed, 0);
 });
 
@@ -144,10 +135,7 @@ test('a run that fails sooner is not simpler if it has far more messages', async
 
 test('a run that is stopped for its memory hides nothing, and the lab is not blamed if it then ends well', async (t) => {
   const stopped = { ...trouble, exitCode: null };
-  const tally = await search(
-    trying(({ seed }) => seed === 11 && stopped),
-    { plan, runs: 30 },
-  );
+  const tally = await searched(({ seed }) => seed === 11 && stopped, 30);
   const { judge } = new Script();
   judge.see({ ms: 0, ...trouble.ending, says: 'It needed too much.' }, 2);
   t.match(

@@ -3,23 +3,21 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { guardedFolder } from '../../../../apps/stress/virtual/guard.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { summaryOf } from '../../../../apps/stress/report/summary.ts';
 import { buildTests } from '../../../../apps/stress/virtual/course-tests.ts';
 import { runTest } from '../../../../apps/stress/virtual/test-run.ts';
-import { runStress, scratchFolder } from '../command.ts';
+import { runStress, scratchFolder, sharedFolder, stressLab } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';
 import { digestOf } from './digest.ts';
 import { withNewGo } from './new-go.ts';
 
-const build = guardedFolder('raft-lab-');
-test.onFinish(() => build.remove());
+const build = sharedFolder('raft-lab-');
 let built;
 
 /** One run of the sharded service. All share one build. */
 async function runSharded(t, bug = '', seed = 1) {
-  built ??= await buildTests(findLab(join(labWithServices(t), 'shardkv')), build.path, '');
+  built ??= await buildTests(findLab(join(labWithServices(t), 'shardkv')), build, '');
   const recording = join(scratchFolder(t), 'recording.jsonl.gz');
   const job = { program: built.program, title: '', test: 'TestTwoGroups5A', servers: 0, seed };
   process.env.BUG = bug;
@@ -36,7 +34,7 @@ test(
   async (t) => {
     const kvraft = join(labWithServices(t), 'kvraft');
     const env = { BUG: 'service-repeats', PRINTS: '1' };
-    const first = await runStress(t, [kvraft, '--seed', '1', '--runs', '4', '--out', 'out'], env);
+    const first = await stressLab(t, kvraft, '--seed 1 --runs 4', env);
     t.match(first.says, /Testing the service in \S+kvraft on the Raft in \S+raft /);
     t.match(first.says, /TestUnreliable4B 4 of 4 runs failed/);
     t.match(
@@ -45,13 +43,8 @@ test(
     );
     t.equal(first.code, 1);
 
-    const command =
-      /repeat npx \S+ stress (\S+ --tests \S+ --seed \d+)/.exec(first.says)?.[1] ?? '';
-    const again = await runStress(
-      t,
-      [...command.replaceAll("'", '').split(' '), '--out', 'out'],
-      env,
-    );
+    const [, lab, flags] = /repeat npx \S+ stress (\S+) (--tests \S+ --seed \d+)/.exec(first.says);
+    const again = await stressLab(t, lab.replaceAll("'", ''), flags.replaceAll("'", ''), env);
     const [prints, printsAgain] = [first, again].map(({ cwd }) =>
       readFileSync(join(cwd, 'out/prints.txt'), 'utf8'),
     );

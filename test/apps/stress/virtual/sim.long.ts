@@ -1,8 +1,7 @@
 // What the patched runtime, package sim, and our sync promise to the programs that run in virtual time.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { root } from '../../../../lib/root.ts';
@@ -10,11 +9,11 @@ import { copyLab, virtualTimeImports } from '../../../../apps/stress/lab/copy.ts
 import { compile } from '../../../../apps/stress/lab/go.ts';
 import { runtimeEnvironment, virtualToolchain } from '../../../../apps/stress/virtual/toolchain.ts';
 import { withNewGo } from './new-go.ts';
+import { sharedFolder } from '../command.ts';
 
 const raft = join(root, 'test/apps/stress/virtual/probe');
 const lab = { raft, goMod: undefined, module: undefined, others: [] };
-const folder = mkdtempSync(join(tmpdir(), 'a probe-'));
-process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+const folder = sharedFolder('a probe-');
 
 async function build() {
   const { versions, flags } = await virtualToolchain(lab, folder);

@@ -1,13 +1,13 @@
 // Where virtual time can't be trusted, the toolchain says why in one line.
 
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import test from 'tape';
 import type { Test } from 'tape';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { NoVirtualTime, virtualToolchain } from '../../../../apps/stress/virtual/toolchain.ts';
-import { ownLab, scratchFolder } from '../command.ts';
+import { edit, ownLab, scratchFolder } from '../command.ts';
 import { withNewGo } from './new-go.ts';
 
 const goRoot = () => execFileSync('go', ['env', 'GOROOT'], { encoding: 'utf8' }).trim();
@@ -55,8 +55,7 @@ test('a Go that the patch does not fit is refused', withNewGo, async (t) => {
   mkdirSync(join(source, 'src/runtime'), { recursive: true });
   for (const file of ['runtime2.go', 'proc.go'])
     cpSync(join(goRoot(), 'src/runtime', file), join(source, 'src/runtime', file));
-  const proc = readFileSync(join(source, 'src/runtime/proc.go'), 'utf8');
-  writeFileSync(join(source, 'src/runtime/proc.go'), proc.replace('newg.startpc =', 'other ='));
+  edit(join(source, 'src/runtime/proc.go'), 'newg.startpc =', 'other =');
   t.match(await refusal(t, { source }), /^Our patch .*proc\.go is not as expected\.$/);
 
   t.match(await refusal(t, { source: goRoot() }), /^Our patch .*Go 1\.30: undefined: g\.$/);

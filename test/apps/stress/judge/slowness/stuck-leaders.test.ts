@@ -1,12 +1,11 @@
 // A leader that never backs up is accused, and the correct leaders that look most like it are not.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import test from 'tape';
 import { root } from '../../../../../lib/root.ts';
 import { checks } from '../../../../../apps/stress/judge/checks.ts';
-import { runStress, scratchFolder } from '../../command.ts';
+import { runStress, scratchFolder, unzipped } from '../../command.ts';
 import type { TimedScript } from './timed-script.ts';
 import { led, times } from './timed-script.ts';
 
@@ -28,7 +27,7 @@ test('200 ms of refusals prove nothing, because the leader may still be handling
 
 test('a stuck leader gets exit code 1, even without client operations', async (t) => {
   const file = join(scratchFolder(t), 'slower.jsonl');
-  const text = String(gunzipSync(readFileSync(brief)));
+  const text = unzipped(brief);
   writeFileSync(
     file,
     text.replace(/"ms": ?([\d.]+)/g, (_, ms) => `"ms":${20 * ms}`),
