@@ -12,7 +12,7 @@ import { absences, writes } from './absences.ts';
 import { fates, LateMessages } from './late-messages.ts';
 import { crashingOnce } from './between-writes.ts';
 import type { Abilities, ShortRun } from './trial.ts';
-import { nodesNamed, others, restartAll } from './trial.ts';
+import { logAt, nodesNamed, others, restartAll } from './trial.ts';
 
 /** The run goes on after this long, whatever it was waiting for. That is enough for 60 entries if each takes a heartbeat. */
 const patienceMs = 3000;
@@ -175,7 +175,7 @@ class Bursts {
     const { run } = this;
     const advance = crashingOnce(run, 'last');
     const extent = () => {
-      const { lastIncludedIndex, lastIndex } = logOf(run.stateOf(node));
+      const { lastIncludedIndex, lastIndex } = logAt(run, node);
       return `${lastIncludedIndex} ${lastIndex}`;
     };
     const before = extent();
@@ -259,7 +259,7 @@ class Bursts {
     const state = run.stateOf(leader);
     const { lastIndex, lastTerm } = logOf(state);
     const hasAll = (id: NodeId) => {
-      const log = logOf(run.stateOf(id));
+      const log = logAt(run, id);
       return away.includes(id) || (log.lastIndex === lastIndex && log.lastTerm === lastTerm);
     };
     const isCommitted = state.commitIndex === lastIndex || lastTerm !== state.currentTerm;

@@ -9,7 +9,7 @@ import { changeTo } from './administrator.ts';
 import { Command, currentLeader, elect, leaderOf, serve, waitFor } from './expectations.ts';
 import { crashBeforeCommit } from './logs.ts';
 import type { ShortRun, Trial } from './trial.ts';
-import { expect, isolate, miss, missedIn, nodesNamed, others, restartAll } from './trial.ts';
+import { expect, isolate, leads, miss, missedIn, nodesNamed, others, restartAll } from './trial.ts';
 
 const append = { client: 'Ann', sequence: 1, command: 'x+=a' };
 
@@ -54,8 +54,7 @@ export const retries: Trial = {
 
 /** The client asks the next leader in the moment in which it is elected. */
 function askAtOnce(run: Run): void {
-  const leader = () =>
-    run.cluster.nodes.find((id) => run.cluster.isUp(id) && run.stateOf(id).role === 'leader');
+  const leader = () => run.cluster.nodes.find((id) => run.cluster.isUp(id) && leads(run, id));
   const node = waitFor(run, 1000, leader);
   if (node !== undefined) run.request(node, append);
 }
@@ -69,7 +68,7 @@ const hastyElections = (random: Random): Timing => ({
 /** A client writes as soon as there is a new leader, and then others read at the old one. */
 function readAtOldLeader(run: Run, old: NodeId): void {
   const write = new Command(run, { client: 'Ben', sequence: 2, command: 'x=2' });
-  const next = () => others(run, old).find((id) => run.stateOf(id).role === 'leader');
+  const next = () => others(run, old).find((id) => leads(run, id));
   const id = waitFor(run, 1000, next);
   if (id === undefined) return;
   write.sendTo({ id, term: run.stateOf(id).currentTerm ?? 0 });

@@ -7,7 +7,7 @@ import type { Run } from '../cluster/run.ts';
 import { isChanging, isJoint, votersOf } from './administrator.ts';
 import { goOnWithFewest } from './interruptions.ts';
 import type { Abilities, Trial } from './trial.ts';
-import { nodesNamed } from './trial.ts';
+import { leads, nodesNamed } from './trial.ts';
 
 /** How long the administrators are busy. In between, they stop as soon as a change is under way. */
 const busyMs = { low: 2000, high: 2600 };
@@ -44,7 +44,7 @@ export const constantChanges: Trial = {
 /** Tells a leader to replace most of the members or, above all in the middle of a change, to hand over. */
 function giveOrder(run: Run, random: Random, { clients, transfers }: Abilities): void {
   const { nodes } = run.cluster;
-  const leader = nodes.findLast((id) => run.stateOf(id).role === 'leader');
+  const leader = nodes.findLast((id) => leads(run, id));
   if (random.chance(0.05)) run.heal();
   if (leader === undefined) return;
   const read = random.pick(['index', 'lease'] as const);

@@ -6,7 +6,7 @@ import type { NodeId } from '../node/contract.ts';
 import { changeTo } from './administrator.ts';
 import { elect, leaderWithinMs, replicate, stillLeads, waitFor } from './expectations.ts';
 import type { Trial } from './trial.ts';
-import { expect, isolate, miss, nodesNamed, others, restartAll } from './trial.ts';
+import { expect, isolate, leads, miss, nodesNamed, others, restartAll } from './trial.ts';
 
 export const deafLeader: Trial = {
   name: 'deaf-leader',
@@ -25,9 +25,7 @@ export const deafLeader: Trial = {
       const unheard = others(run, id, ...heard);
       for (const each of unheard) run.cut(each, id);
       const isReplaced = () =>
-        others(run, id).some(
-          (each) => run.cluster.isUp(each) && run.stateOf(each).role === 'leader',
-        );
+        others(run, id).some((each) => run.cluster.isUp(each) && leads(run, each));
       if (waitFor(run, leaderWithinMs, isReplaced)) return id;
       // It has stepped down. Without PreVote, it may ask for votes so often that those who grant them never time out.
       if (run.stateOf(id).role === 'candidate') {

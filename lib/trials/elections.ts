@@ -2,9 +2,10 @@
 
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
+import { beat } from './exchange.ts';
 import { elect, keepLeader, leaderWithinMs, stillLeads, waitFor } from './expectations.ts';
 import type { Trial } from './trial.ts';
-import { expect, isolate, miss, missedIn, nodesNamed, others } from './trial.ts';
+import { expect, isolate, leads, miss, missedIn, nodesNamed, others } from './trial.ts';
 
 export const leaderCrashes: Trial = {
   name: 'leader-crashes',
@@ -44,7 +45,7 @@ export const oldLeader: Trial = {
       const isContested = stillLeads(run, old);
       run.heal();
       // The old leader is heard first.
-      run.attempt({ type: 'timeout', node: old.id, timer: 'heartbeat' });
+      beat(run, old.id);
       elect(run);
       if (isContested && !stillLeads(run, next))
         miss(`${next.id} led term ${next.term}, and gave way to ${old.id} of term ${old.term}`);
@@ -57,9 +58,7 @@ const electNobody = (run: Run, forMs: number, ...groups: NodeId[][]) =>
     const { nodes } = run.cluster;
     const tooFew = groups.filter((group) => 2 * group.length <= nodes.length).flat();
     run.partition(...groups);
-    const leader = waitFor(run, forMs, () =>
-      tooFew.find((id) => run.stateOf(id).role === 'leader'),
-    );
+    const leader = waitFor(run, forMs, () => tooFew.find((id) => leads(run, id)));
     const group = groups.find((each) => leader !== undefined && each.includes(leader));
     if (group)
       miss(`${leader} leads, but it reaches only ${group.length} of ${nodes.length} nodes`);

@@ -71,6 +71,16 @@ export function exchange(
 export const beat = (run: Run, node: NodeId) =>
   run.attempt({ type: 'timeout', node, timer: 'heartbeat' });
 
+/** A client sends a command that no other step of the run has. */
+export const write = (run: Run, node: NodeId) =>
+  run.attempt({ type: 'request', node, command: `x=${run.steps}` });
+
+/** Adds every message in flight to those that are late, and returns them all. */
+export function holdBack({ cluster }: Run, late = new Set<number>()): Set<number> {
+  for (const { id } of cluster.inFlight) late.add(id);
+  return late;
+}
+
 interface Conversation {
   /** Messages that do not arrive yet. */
   readonly late?: Set<number>;

@@ -4,7 +4,7 @@ import type { Run } from '../cluster/run.ts';
 import type { Load } from '../cluster/schedule.ts';
 import type { ClientAnswer, ClientCommand, NodeId, NodeState } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
-import { expect, miss, missedIn } from './trial.ts';
+import { expect, logAt, miss, missedIn } from './trial.ts';
 
 /** Once nothing disturbs it, a cluster follows one leader within this time. */
 export const leaderWithinMs = 3000;
@@ -173,7 +173,7 @@ export class Command {
       const isSent = this.asked && stillLeads(run, this.asked);
       const leader = (isSent && this.asked) || currentLeader(run, among);
       if (!isSent) this.sendTo(leader);
-      const { lastIndex } = logOf(run.stateOf(leader.id));
+      const { lastIndex } = logAt(run, leader.id);
       const withinMs = appliedWithinMs + repairPerEntryMs * lastIndex;
       let waitedMs = 0;
       let deadlineMs = withinMs;

@@ -5,7 +5,6 @@ import type { Random } from '../cluster/random.ts';
 import { randomFrom } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { logOf } from '../node/log.ts';
 import {
   appliedWithinMs,
   Command,
@@ -18,7 +17,7 @@ import {
 } from './expectations.ts';
 import { stormyTiming } from './mixes.ts';
 import type { Trial } from './trial.ts';
-import { expect, isolate, miss, nodesNamed, others, restartAll } from './trial.ts';
+import { expect, isolate, logAt, miss, nodesNamed, others, restartAll } from './trial.ts';
 
 /** A node misses some commands, which change this many keys. Returns the leader. */
 function missCommands(run: Run, away: NodeId, count: number, keys: number): NodeId {
@@ -151,7 +150,7 @@ function writeOn(run: Run): void {
 function electFromSnapshot(run: Run): void {
   const followers = () => others(run, currentLeader(run).id);
   const isCompacted = (id: NodeId) => {
-    const { lastIncludedIndex, lastIndex } = logOf(run.stateOf(id));
+    const { lastIncludedIndex, lastIndex } = logAt(run, id);
     return lastIncludedIndex > 0 && lastIncludedIndex === lastIndex;
   };
   // Each node decides by itself when to compact its log, so it may never happen.
@@ -241,8 +240,7 @@ export const shortLogs: Trial = {
   nodes: () => nodesNamed(3),
   play: (run) =>
     expect(run, 'The log grows forever.', (run) => {
-      const keepingAll = () =>
-        others(run).find((id) => logOf(run.stateOf(id)).lastIncludedIndex === 0);
+      const keepingAll = () => others(run).find((id) => logAt(run, id).lastIncludedIndex === 0);
       for (let value = 1; value <= mostCommands && keepingAll(); value++) {
         run.request(currentLeader(run).id, `x=${value}`);
         // No follower falls behind, so none gets the leader's snapshot in place of taking its own.

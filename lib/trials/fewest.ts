@@ -1,13 +1,13 @@
 // Demands progress of the fewest nodes that are enough for the configuration of the moment, while all others are away.
 
 import { isMajority, sayVoters } from '../checks/quorums.ts';
+import { isUpToDate } from '../checks/steps.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
 import type { Configuration } from '../node/log.ts';
-import { logOf } from '../node/log.ts';
 import { list } from '../trace/words.ts';
 import { asWhole } from './expectations.ts';
-import { missedIn, others, restartAll } from './trial.ts';
+import { leads, logAt, missedIn, others, restartAll } from './trial.ts';
 
 export interface Outage {
   /** What becomes of the nodes that are not needed. */
@@ -51,8 +51,7 @@ function bringBack(run: Run): void {
 const groupsOf = (run: Run, id: NodeId): Configuration =>
   run.stateOf(id).configuration ?? [run.cluster.nodes];
 
-const leadersAmong = (run: Run, nodes: readonly NodeId[]) =>
-  nodes.filter((id) => run.stateOf(id).role === 'leader');
+const leadersAmong = (run: Run, nodes: readonly NodeId[]) => nodes.filter((id) => leads(run, id));
 
 /**
  * The node by whose configuration these nodes are enough; undefined if a correct Raft may stop with only them.
@@ -66,16 +65,9 @@ export function decidingNode(run: Run, nodes: readonly NodeId[]): NodeId | undef
   const leaders = leadersAmong(run, nodes);
   if (leaders.length > 0) return leaders.every((id) => hasMajority(id)) ? leaders[0] : undefined;
   return nodes.find((id) => {
-    const voters = nodes.filter((voter) => isUpToDate(run, id, voter));
+    const voters = nodes.filter((voter) => isUpToDate(run.stateOf(id), run.stateOf(voter)));
     return groupsOf(run, id).flat().includes(id) && hasMajority(id, voters);
   });
-}
-
-/** Whether the log of a candidate is at least as up to date as that of a voter (§5.4.1). */
-function isUpToDate(run: Run, candidate: NodeId, voter: NodeId): boolean {
-  const theirs = logOf(run.stateOf(candidate));
-  const own = logOf(run.stateOf(voter));
-  return (theirs.lastTerm - own.lastTerm || theirs.lastIndex - own.lastIndex) >= 0;
 }
 
 /** The fewest of these nodes that are enough, or else all of them. Among equals, those with the shortest logs have the most to do. */
@@ -87,7 +79,7 @@ export function fewestOf(
   const isUnwanted = (some: readonly NodeId[]) =>
     Number(leadersAmong(run, some).length > 0 !== (leader === 'stays'));
   const entries = (some: readonly NodeId[]) =>
-    some.reduce((sum, id) => sum + logOf(run.stateOf(id)).lastIndex, 0);
+    some.reduce((sum, id) => sum + logAt(run, id).lastIndex, 0);
   const [fewest = nodes] = nodes
     .reduce<NodeId[][]>((sets, id) => sets.flatMap((set) => [set, [...set, id]]), [[]])
     .filter((some) => decidingNode(run, some) !== undefined)

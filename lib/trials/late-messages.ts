@@ -3,7 +3,7 @@
 import type { Run } from '../cluster/run.ts';
 import type { Envelope } from '../cluster/step.ts';
 import type { NodeId } from '../node/contract.ts';
-import { beat, converse, startElection } from './exchange.ts';
+import { beat, converse, holdBack, startElection } from './exchange.ts';
 import type { Abilities } from './trial.ts';
 import { others } from './trial.ts';
 
@@ -106,7 +106,7 @@ export class LateMessages {
       // Some nodes stand by their leader until their own election timer runs out.
       const voters = tries === 1 ? group.filter((id) => id !== node) : [];
       for (const id of voters) run.attempt({ type: 'timeout', node: id, timer: 'election' });
-      this.hold();
+      holdBack(this.run, this.late);
       startElection(run, group, node);
       converse(run, group, { late, copied: () => this.isCopying, until });
     }
@@ -122,7 +122,7 @@ export class LateMessages {
   private beat(leader: NodeId, group: readonly NodeId[]): void {
     beat(this.run, leader);
     converse(this.run, group, { late: this.late, copied: () => this.isCopying });
-    this.hold();
+    holdBack(this.run, this.late);
   }
 
   private write(node: NodeId, count: number): void {
@@ -134,9 +134,5 @@ export class LateMessages {
     if (!this.abilities.restarts) return;
     this.run.crash(node);
     this.run.restart(node);
-  }
-
-  private hold(): void {
-    for (const { id } of this.run.cluster.inFlight) this.late.add(id);
   }
 }

@@ -6,9 +6,9 @@ import type { Run } from '../cluster/run.ts';
 import type { Envelope } from '../cluster/step.ts';
 import type { Message, NodeId } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
-import { beat, converse, startElection } from './exchange.ts';
+import { beat, converse, holdBack, startElection, write } from './exchange.ts';
 import type { ShortRun } from './trial.ts';
-import { nodesNamed } from './trial.ts';
+import { leads, nodesNamed } from './trial.ts';
 
 /** A leads, then B, and then A again. Only now do the heartbeats of its first term arrive. */
 export const lateHeartbeats: ShortRun = {
@@ -40,7 +40,7 @@ export const lateRejections: ShortRun = {
   play(run, seed) {
     const { nodes } = run.cluster;
     const append = (node: NodeId, group: readonly NodeId[]) => {
-      run.attempt({ type: 'request', node, command: `x=${run.steps}` });
+      write(run, node);
       beat(run, node);
       converse(run, group);
       run.dropAll();
@@ -76,16 +76,15 @@ export const sentTooFarBack: ShortRun = {
   play(run) {
     const { cluster } = run;
     const late = new Set<number>();
-    const holdBack = () => cluster.inFlight.forEach(({ id }) => late.add(id));
     const deliver = (envelope: Envelope) =>
       run.attempt({ type: 'deliver', message: cluster.addressOf(envelope) });
     const request = (node: NodeId) => {
-      run.attempt({ type: 'request', node, command: `x=${run.steps}` });
+      write(run, node);
       beat(run, node);
     };
     const elect = (node: NodeId) => {
       startElection(run, cluster.nodes, node);
-      const until = () => run.stateOf(node).role === 'leader';
+      const until = () => leads(run, node);
       converse(run, cluster.nodes, { late, until });
     };
     const copied = ({ type, to }: Message) => type === 'AppendEntries' && to === 'C';
@@ -100,14 +99,14 @@ export const sentTooFarBack: ShortRun = {
     const old = [...cluster.inFlight];
     elect('C');
     request('C');
-    holdBack();
+    holdBack(run, late);
     elect('A');
     request('A');
     converse(run, ['A', 'B'], { late });
     for (const envelope of old.reverse()) {
       if (!run.violation) deliver(envelope)?.sent?.forEach(deliver);
     }
-    holdBack();
+    holdBack(run, late);
     beat(run, 'A');
     converse(run, cluster.nodes, { late });
   },

@@ -3,10 +3,9 @@
 import type { Random } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { Message } from '../node/contract.ts';
-import { logOf } from '../node/log.ts';
-import { beat, converse, exchange, startElection } from './exchange.ts';
+import { beat, converse, exchange, startElection, write } from './exchange.ts';
 import type { Abilities, ShortRun } from './trial.ts';
-import { nodesNamed } from './trial.ts';
+import { logAt, nodesNamed } from './trial.ts';
 
 export const lateSnapshots: ShortRun = {
   name: 'late-snapshots',
@@ -50,7 +49,7 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
       for (let left = random.between(1, 4); left > 0; left--) ask();
       exchange(run, random, near, { arrive: 1, duplicate: 0, most: 60, late });
     }
-    run.attempt({ type: 'timeout', node: leader, timer: 'heartbeat' });
+    beat(run, leader);
     const most = random.between(1, 12);
     exchange(run, random, nodes, { arrive: 0.9, duplicate: 0.4, most, late, crashes: 0.3 });
     for (const { id, message } of [...cluster.inFlight]) {
@@ -82,12 +81,10 @@ function repeatSnapshot(run: Run): void {
   const { nodes } = run.cluster;
   startElection(run, nodes, 'A');
   converse(run, nodes);
-  const append = () => run.attempt({ type: 'request', node: 'A', command: `x=${run.steps}` });
-  const isCompacted = () =>
-    logOf(run.stateOf('A')).lastIncludedIndex > logOf(run.stateOf('C')).lastIndex;
+  const isCompacted = () => logAt(run, 'A').lastIncludedIndex > logAt(run, 'C').lastIndex;
   // Nobody is asked to compact its log, so it may never happen.
   for (let count = 0; count < 40 && !isCompacted() && !run.violation; count++) {
-    append();
+    write(run, 'A');
     beat(run, 'A');
     converse(run, ['A', 'B']);
     run.dropAll();
@@ -100,7 +97,7 @@ function repeatSnapshot(run: Run): void {
     }
   };
   rounds(3, ({ type }) => type === 'InstallSnapshot');
-  append();
+  write(run, 'A');
   rounds(2);
   converse(run, nodes);
 }
@@ -118,8 +115,8 @@ function askCompactedVoter(run: Run): void {
   converse(run, run.cluster.nodes);
   run.partition(['A', 'B'], ['C']);
   const isCompacted = () => {
-    const { lastIncludedIndex, lastIndex } = logOf(run.stateOf('B'));
-    return lastIncludedIndex === lastIndex && lastIndex > logOf(run.stateOf('C')).lastIndex;
+    const { lastIncludedIndex, lastIndex } = logAt(run, 'B');
+    return lastIncludedIndex === lastIndex && lastIndex > logAt(run, 'C').lastIndex;
   };
   for (let count = 0; count < 40 && !isCompacted() && !run.violation; count++) {
     run.attempt({ type: 'request', node: 'A', command: `x=${count}` });

@@ -2,7 +2,6 @@
 
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { logOf } from '../node/log.ts';
 import {
   appliedWithinMs,
   Command,
@@ -14,7 +13,7 @@ import {
   waitFor,
 } from './expectations.ts';
 import type { Trial } from './trial.ts';
-import { expect, isolate, miss, nodesNamed, others } from './trial.ts';
+import { expect, isolate, logAt, miss, nodesNamed, others } from './trial.ts';
 
 export const replicates: Trial = {
   name: 'replicates',
@@ -54,7 +53,7 @@ export const longerButOlder: Trial = {
     run.crash(third);
     run.heal();
     expect(run, 'A node with an old log becomes leader.', (run) => {
-      const lastTermOf = (id: NodeId) => logOf(run.stateOf(id)).lastTerm;
+      const lastTermOf = (id: NodeId) => logAt(run, id).lastTerm;
       const isOlder = lastTermOf(first) < lastTermOf(second);
       const { id } = elect(run, undefined, 2 * leaderWithinMs);
       if (isOlder && id === first) miss(`${first} leads, although the log of ${second} was newer`);
@@ -70,7 +69,7 @@ export function crashBeforeCommit(run: Run, command: Command): void {
   const followers = others(run, leader.id).filter((id) => run.cluster.isUp(id));
   for (const id of followers) run.cut(id, leader.id);
   command.sendTo(leader);
-  const stores = (id: NodeId) => logOf(run.stateOf(id)).lastIndex >= (command.index ?? Infinity);
+  const stores = (id: NodeId) => logAt(run, id).lastIndex >= (command.index ?? Infinity);
   waitFor(run, 100, () => followers.every(stores));
   run.crash(leader.id);
   run.heal();
@@ -133,7 +132,7 @@ export const inheritedEntries: Trial = {
     crashBeforeCommit(run, new Command(run, 'x=1'));
     expect(run, 'An entry stays uncommitted until a client sends another command.', (run) => {
       const { id } = elect(run);
-      const { lastIndex } = logOf(run.stateOf(id));
+      const { lastIndex } = logAt(run, id);
       const committed = () => run.stateOf(id).commitIndex ?? 0;
       if (waitFor(run, appliedWithinMs, () => committed() >= lastIndex)) return;
       miss(`${id} leads and stores ${lastIndex} entries, but commits only ${committed()}`);

@@ -3,7 +3,6 @@
 import { electionTimeout } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { logOf } from '../node/log.ts';
 import { areVoters, changeTo, stopOthers, votersOf } from './administrator.ts';
 import {
   appliedWithinMs,
@@ -17,7 +16,7 @@ import {
 } from './expectations.ts';
 import { interruptChanges } from './interruptions.ts';
 import type { Trial } from './trial.ts';
-import { expect, isolate, miss, nodesNamed, others, restartAll } from './trial.ts';
+import { expect, isolate, leads, logAt, miss, nodesNamed, others, restartAll } from './trial.ts';
 
 const leaderId = (run: Run): NodeId => currentLeader(run).id;
 const followers = (run: Run): NodeId[] => others(run, leaderId(run));
@@ -129,7 +128,7 @@ export const newMemberLeads: Trial = {
     changeWithout(run, unaware, added);
     isolate(run, other);
     run.request(leader, 'x=2');
-    const lastIndexOf = (id: NodeId) => logOf(run.stateOf(id)).lastIndex;
+    const lastIndexOf = (id: NodeId) => logAt(run, id).lastIndex;
     waitFor(run, 100, () => lastIndexOf(added) > lastIndexOf(other));
     run.crash(leader);
     run.dropAll();
@@ -139,12 +138,7 @@ export const newMemberLeads: Trial = {
       run,
       'No leader is elected: a node must also vote for a candidate outside its configuration.',
       (run) => {
-        if (
-          waitFor(run, 6000, () =>
-            others(run, leader).some((id) => run.stateOf(id).role === 'leader'),
-          )
-        )
-          return;
+        if (waitFor(run, 6000, () => others(run, leader).some((id) => leads(run, id)))) return;
         miss(
           `only ${added} can win, and it needs the vote of ${unaware}, whose configuration lacks it`,
         );

@@ -3,9 +3,9 @@
 import type { Random } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { exchange, startElection } from './exchange.ts';
+import { beat, exchange, startElection, write } from './exchange.ts';
 import type { ShortRun } from './trial.ts';
-import { nodesNamed } from './trial.ts';
+import { leads, nodesNamed } from './trial.ts';
 
 export const oldTail: ShortRun = {
   name: 'old-tail',
@@ -28,9 +28,7 @@ function replaceOldTail(run: Run, random: Random): void {
   const among = (group: readonly NodeId[]) =>
     exchange(run, random, group, { arrive: 1, duplicate: 0, most: 200 });
   const append = (node: NodeId, low: number, high: number) => {
-    for (let left = random.between(low, high); left > 0; left--) {
-      run.attempt({ type: 'request', node, command: `x=${run.steps}` });
-    }
+    for (let left = random.between(low, high); left > 0; left--) write(run, node);
   };
   startElection(run, nodes, first);
   among(nodes);
@@ -63,7 +61,7 @@ function replaceOldTail(run: Run, random: Random): void {
   startElection(run, others, last);
   // Its first entries may be lost. Then the others hear only its heartbeats.
   const isHeard = random.chance(0.5);
-  const until = () => !isHeard && run.stateOf(last).role === 'leader';
+  const until = () => !isHeard && leads(run, last);
   exchange(run, random, others, { arrive: 1, duplicate: 0, most: 200, until });
   append(last, 0, 2);
   if (isHeard) among(others);
@@ -71,7 +69,7 @@ function replaceOldTail(run: Run, random: Random): void {
   const late = new Set<number>();
   const isShort = random.chance(0.5);
   for (let beats = 0; beats < 3 && !run.violation; beats++) {
-    run.attempt({ type: 'timeout', node: last, timer: 'heartbeat' });
+    beat(run, last);
     exchange(run, random, nodes, { arrive: 1, duplicate: 0, most: 200, late, isShort });
   }
 }

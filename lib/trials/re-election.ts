@@ -4,9 +4,9 @@ import type { Random } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
 import { isRead } from '../node/key-value.ts';
-import { exchange, startElection } from './exchange.ts';
+import { beat, exchange, holdBack, startElection } from './exchange.ts';
 import type { ShortRun } from './trial.ts';
-import { nodesNamed } from './trial.ts';
+import { leads, nodesNamed } from './trial.ts';
 
 export const readsAfterElection: ShortRun = {
   name: 'reads-after-election',
@@ -37,15 +37,14 @@ function readAfterElection(run: Run, random: Random): void {
       command,
       ...(isRead(command) && { read: 'index' }),
     });
-  const beat = (node: NodeId) => run.attempt({ type: 'timeout', node, timer: 'heartbeat' });
   startElection(run, nodes, first);
   among(...nodes);
   for (let beats = random.between(3, 9); beats > 0; beats--) {
-    beat(first);
+    beat(run, first);
     among(...nodes);
   }
-  beat(first);
-  for (const { id } of run.cluster.inFlight) late.add(id);
+  beat(run, first);
+  holdBack(run, late);
   // The others miss these. Two of them come again when they would do something else.
   const commands = [
     ['Dan', 1, 'x+=0'],
@@ -68,7 +67,7 @@ function readAfterElection(run: Run, random: Random): void {
   }
   const next = random.pick(near.slice(0, 2));
   startElection(run, next === first ? nodes : [next, ...far], next);
-  const until = () => run.stateOf(next).role === 'leader';
+  const until = () => leads(run, next);
   exchange(run, random, [next, ...far], { arrive: 1, duplicate: 0, most: 100, late, until });
   ask(next, 'Ben', 1, 'x?');
   among(next, ...far);
@@ -84,9 +83,9 @@ function readAfterElection(run: Run, random: Random): void {
   ask(next, 'Dan', 1, 'x+=0');
   among(next, ...far);
   // Once the first leader follows the next one, it has no lease.
-  beat(next);
+  beat(run, next);
   among(...nodes);
-  beat(next);
+  beat(run, next);
   among(...nodes);
   const read = { client: 'Eve', sequence: 1, command: 'x?', read: 'lease' } as const;
   run.attempt({ type: 'request', node: first, ...read });

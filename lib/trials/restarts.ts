@@ -1,10 +1,9 @@
 // The trial of a power failure: all nodes crash at once and restart, and everything that clients were told is still true.
 
 import type { Run } from '../cluster/run.ts';
-import { logOf } from '../node/log.ts';
 import { Command, currentLeader, replicate } from './expectations.ts';
 import type { Trial } from './trial.ts';
-import { expect, miss, nodesNamed } from './trial.ts';
+import { expect, logAt, miss, nodesNamed } from './trial.ts';
 
 export const powerFailure: Trial = {
   name: 'power-failure',
@@ -38,7 +37,7 @@ const survive = (run: Run, key: string) =>
     replicate(run, `${key}=3`);
     const { index = 0, request } = before;
     for (const id of run.cluster.nodes) {
-      const log = logOf(run.stateOf(id));
+      const log = logAt(run, id);
       if (index <= log.lastIncludedIndex || log.entryAt(index)?.command === request.command)
         continue;
       miss(

@@ -2,7 +2,7 @@
 
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { converse, startElection } from './exchange.ts';
+import { converse, holdBack, startElection } from './exchange.ts';
 import type { ShortRun } from './trial.ts';
 import { nodesNamed } from './trial.ts';
 
@@ -35,20 +35,18 @@ export const rivalOfSuccessor: ShortRun = {
     const handOver = () =>
       run.attempt({ type: 'deliver', message: { type: 'TimeoutNow', from: 'A', to: 'B' } });
     if (seed % 2 === 1) handOver();
-    stand(run, 'C', inFlight(run));
+    stand(run, 'C', holdBack(run));
     handOver();
     askEverybody(run);
   },
 };
-
-const inFlight = ({ cluster }: Run) => new Set(cluster.inFlight.map(({ id }) => id));
 
 /** A node becomes a candidate, after a pre-vote if it needs one. Returns all messages that have not arrived by then. */
 function stand(run: Run, candidate: NodeId, late = new Set<number>()): Set<number> {
   const { nodes } = run.cluster;
   startElection(run, nodes, candidate);
   converse(run, nodes, { late, until: () => run.stateOf(candidate).role === 'candidate' });
-  return inFlight(run);
+  return holdBack(run);
 }
 
 /** A node that hears from a leader may refuse only for now, so nobody does any more. */

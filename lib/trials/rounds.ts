@@ -7,10 +7,10 @@ import type { Run } from '../cluster/run.ts';
 import type { Act } from '../cluster/step.ts';
 import type { NodeId } from '../node/contract.ts';
 import type { Exchange } from './exchange.ts';
-import { bestOf, exchange, startElection } from './exchange.ts';
+import { beat, bestOf, exchange, holdBack, startElection } from './exchange.ts';
 import { elect, replicate, serve } from './expectations.ts';
 import type { Abilities, ShortRun, Trial } from './trial.ts';
-import { nodesNamed } from './trial.ts';
+import { leads, nodesNamed } from './trial.ts';
 
 /** Once the members have changed, there may be too few of them to go on, so these runs have no goal. */
 const roundsOf = (name: string, size: number, runs: number): ShortRun => ({
@@ -98,10 +98,10 @@ function rounds(run: Run, random: Random, count: number, abilities: Abilities): 
     // Sometimes, the first messages of a new leader are late.
     const isAlone = !goesOn && (isLeft || random.chance(alone));
     const isSilent = isAlone || random.chance(0.5);
-    const until = () => isSilent && run.stateOf(candidate).role === 'leader';
+    const until = () => isSilent && leads(run, candidate);
     exchange(run, random, group, { arrive, duplicate, late, until, crashes });
     for (const id of group) {
-      if (run.stateOf(id).role !== 'leader') continue;
+      if (!leads(run, id)) continue;
       told = lead(run, random, { id, group, isAlone, arrive, duplicate, crashes, commands, ask });
     }
     for (const envelope of [...cluster.inFlight]) {
@@ -135,11 +135,11 @@ function asking(run: Run, random: Random): Leader['ask'] {
 /** A leader that has heard from nobody steps down (thesis §6.2), and then gets replies that were late. */
 function stepDown(run: Run, random: Random, chances: Exchange): void {
   const { nodes } = run.cluster;
-  const leader = nodes.find((id) => run.stateOf(id).role === 'leader');
+  const leader = nodes.find((id) => leads(run, id));
   if (leader === undefined) return;
   run.attempt({ type: 'timeout', node: leader, timer: 'election' });
   run.attempt({ type: 'timeout', node: leader, timer: 'election' });
-  if (run.stateOf(leader).role !== 'leader') exchange(run, random, nodes, { ...chances, most: 9 });
+  if (!leads(run, leader)) exchange(run, random, nodes, { ...chances, most: 9 });
 }
 
 /** The first leader begins to change the members, so that the next ones find an unfinished change in their logs. */
@@ -158,9 +158,7 @@ function changeMembers(run: Run, random: Random): void {
 /** By the time that a node no longer waits for a leader, that leader has sent some heartbeats (thesis §6.4.1). */
 function letLeasesEnd(run: Run): void {
   for (const node of run.cluster.nodes) {
-    for (let sent = 0; sent < electionTimeout.low; sent += heartbeatInterval) {
-      run.attempt({ type: 'timeout', node, timer: 'heartbeat' });
-    }
+    for (let sent = 0; sent < electionTimeout.low; sent += heartbeatInterval) beat(run, node);
   }
 }
 
@@ -182,8 +180,8 @@ function lead(run: Run, random: Random, leader: Leader): readonly NodeId[] {
   // Sometimes, the entries do not arrive in time, and the next heartbeat does.
   const isLate = random.chance(0.3);
   if (!isLate) exchange(run, random, hears, chances);
-  const late = new Set(isLate ? cluster.inFlight.map((each) => each.id) : []);
-  if (isLate || random.chance(0.5)) run.attempt({ type: 'timeout', node: id, timer: 'heartbeat' });
+  const late = isLate ? holdBack(run) : new Set<number>();
+  if (isLate || random.chance(0.5)) beat(run, id);
   // Some that missed the entries hear the heartbeat.
   const hearing = !isAlone && random.chance(0.5) ? group : hears;
   exchange(run, random, hearing, { ...chances, late });

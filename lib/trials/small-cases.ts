@@ -3,10 +3,9 @@
 
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { logOf } from '../node/log.ts';
-import { beat, converse, startElection } from './exchange.ts';
+import { beat, converse, holdBack, startElection, write } from './exchange.ts';
 import type { SmallCases } from './trial.ts';
-import { endless, miss, nodesNamed, others } from './trial.ts';
+import { endless, leads, logAt, miss, nodesNamed, others } from './trial.ts';
 
 /** No case has a longer log. */
 const maxEntries = 3;
@@ -21,13 +20,6 @@ const maxElections = 3;
 const maxSteps = 200;
 
 const upTo = (last: number) => Array.from({ length: last + 1 }, (_, each) => each);
-
-const logAt = (run: Run, id: NodeId) => logOf(run.stateOf(id));
-
-const leads = (run: Run, id: NodeId) => run.stateOf(id).role === 'leader';
-
-const holdBack = (run: Run, late: Set<number>) =>
-  run.cluster.inFlight.forEach(({ id }) => late.add(id));
 
 function casesOf<Case>(
   about: Pick<SmallCases, 'name' | 'covers'>,
@@ -59,9 +51,8 @@ function elect(run: Run, candidate: NodeId, voters: readonly NodeId[], late: Set
 
 /** Clients fill a leader's log. A no-op takes the place of a command. */
 function fill(run: Run, node: NodeId, length: number): void {
-  for (let left = length - logAt(run, node).lastIndex; left > 0 && !run.violation; left--) {
-    run.attempt({ type: 'request', node, command: `x=${run.steps}` });
-  }
+  for (let left = length - logAt(run, node).lastIndex; left > 0 && !run.violation; left--)
+    write(run, node);
   // Some leaders collect commands until their heartbeat is due.
   if (logAt(run, node).lastIndex < length) beat(run, node);
   if (logAt(run, node).lastIndex !== length) miss(`${node} does not have ${length} entries`);

@@ -20,7 +20,7 @@ import { withFewest } from './fewest.ts';
 import { goOn, unhurried } from './interruptions.ts';
 import type { Mix } from './mixes.ts';
 import type { Abilities } from './trial.ts';
-import { expect, isolate, miss, others } from './trial.ts';
+import { expect, isolate, leads, miss, others } from './trial.ts';
 
 /** Long enough for several elections. */
 const stormMs = 1500;
@@ -84,7 +84,7 @@ export class Storm {
     const orders = changes && mix.hasOrders && { administerEveryMs: 150, transfers };
     const away = mix.isOneAway && mix.size > 2 ? run.random.pick(run.cluster.nodes) : undefined;
     for (let timeMs = 0; timeMs < stormMs; timeMs += phaseMs) {
-      const leader = run.cluster.nodes.findLast((id) => run.stateOf(id).role === 'leader');
+      const leader = run.cluster.nodes.findLast((id) => leads(run, id));
       if (mix.partitions === 'around the leader' && leader !== undefined) isolate(run, leader);
       if (away !== undefined) for (const id of others(run, away)) run.cut(id, away);
       run.runFor(phaseMs, { ...faultsOf(mix), ...orders, clients });
@@ -147,7 +147,7 @@ const faultsOf = ({ isLossy, crashes, partitions }: Mix): Faults => ({
 function askForOthers(run: Run): void {
   const { cluster, random } = run;
   for (const id of cluster.nodes) {
-    if (!cluster.isUp(id) || run.stateOf(id).role !== 'leader') continue;
+    if (!cluster.isUp(id) || !leads(run, id)) continue;
     const voters = new Set(votersOf(run, id));
     for (const node of [random.pick(cluster.nodes), random.pick(cluster.nodes)])
       if (!voters.delete(node)) voters.add(node);

@@ -4,11 +4,10 @@ import type { Random } from '../cluster/random.ts';
 import { randomFrom } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { logOf } from '../node/log.ts';
 import { votersOf } from './administrator.ts';
 import { currentLeader, elect, leaderOf, serve, stillLeads, waitFor } from './expectations.ts';
 import type { Abilities, Trial } from './trial.ts';
-import { expect, miss, nodesNamed, others } from './trial.ts';
+import { expect, leads, logAt, miss, nodesNamed, others } from './trial.ts';
 
 export const underLoad: Trial = {
   name: 'handing-over-under-load',
@@ -44,9 +43,9 @@ const handOver = (run: Run) =>
         run.runFor(3);
       }
     };
-    const lastIndexOf = (id: NodeId) => logOf(run.stateOf(id)).lastIndex;
+    const lastIndexOf = (id: NodeId) => logAt(run, id).lastIndex;
     const hasTakenOver = () =>
-      waitFor(run, stillLeads(run, leader) ? 0 : 100, () => run.stateOf(target).role === 'leader');
+      waitFor(run, stillLeads(run, leader) ? 0 : 100, () => leads(run, target));
     ask(10);
     run.transfer(leader.id, target);
     const backlog = lastIndexOf(leader.id);
@@ -93,9 +92,9 @@ const askEveryMs = 60;
  * Administrators repeat their requests without waiting for an answer, and others ask for something else at the same time. In some
  * rounds, the node that should take over is down.
  */
-export function insist(run: Run, random: Random, { changes }: Abilities, rounds = 4): void {
+function insist(run: Run, random: Random, { changes }: Abilities): void {
   const { nodes } = run.cluster;
-  for (let round = 0; round < rounds && !run.violation; round++) {
+  for (let round = 0; round < 4 && !run.violation; round++) {
     const first = elect(run).id;
     const target = random.pick(votersOf(run, first).filter((id) => id !== first));
     const isDown = round % 2 === 1;

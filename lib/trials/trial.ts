@@ -7,6 +7,8 @@ import type { RunOptions } from '../cluster/run.ts';
 import { Run } from '../cluster/run.ts';
 import type { Step } from '../cluster/step.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
+import type { Log } from '../node/log.ts';
+import { logOf } from '../node/log.ts';
 
 /** What the nodes of a chapter are made for. A trial asks nothing else of them. */
 export interface Abilities {
@@ -136,6 +138,10 @@ export const nodesNamed = (count: number): readonly NodeId[] =>
 /** All nodes but these. */
 export const others = ({ cluster }: Run, ...ids: readonly NodeId[]): NodeId[] =>
   cluster.nodes.filter((id) => !ids.includes(id));
+
+export const leads = (run: Run, id: NodeId): boolean => run.stateOf(id).role === 'leader';
+
+export const logAt = (run: Run, id: NodeId): Log => logOf(run.stateOf(id));
 
 /** Cuts one node off from all others, which still hear each other. */
 export const isolate = (run: Run, id: NodeId): Step => run.partition([id], others(run, id));
