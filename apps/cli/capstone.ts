@@ -11,7 +11,7 @@ import type { ProgramFlags } from '../grader/programs.ts';
 import { Workers } from '../grader/workers.ts';
 import { testsOf } from '../../lib/grader/results.ts';
 import type { Report, TestResult } from '../../lib/grader/report/report.ts';
-import { counts, forStudent, mainFailureOf, scoreOf } from '../../lib/grader/report/report.ts';
+import { counts, forStudent, mainFailureOf, scoreIn } from '../../lib/grader/report/report.ts';
 import { barred, writeFailure, writeText } from '../../lib/grader/report/text.ts';
 import type { RuleInfo } from '../../lib/rules/rule.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
@@ -55,8 +55,7 @@ const testsIn = ({ name }: Assignment, report: Report): TestResult[] =>
 function sayStage(stage: Assignment, report: Report): string {
   if (isFlawless(stage, report.tests)) return `✓ ${stage.title}\n`;
   const tests = testsIn(stage, report);
-  const { points, maxPoints } = scoreOf(tests);
-  const head = `✓ ${stage.title}, but with ${points} of ${maxPoints} points`;
+  const head = `✓ ${stage.title}, but with ${scoreIn(tests)}`;
   return [head, ...barred(mainFailureOf(tests)?.verdict ?? ''), ''].join('\n');
 }
 

@@ -12,13 +12,13 @@ import { topicFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { confined, NotRun } from './confined.ts';
+import type { Choice } from './intake/choose.ts';
 import { choose, isCalledExercise, namedBy } from './intake/choose.ts';
 import type { Contents, Found } from './intake/contents.ts';
 import { contentsOf } from './intake/contents.ts';
 import { withImports } from './intake/imports.ts';
 import type { Folder } from './intake/items.ts';
 import { folderOf, isZip, itemAt, NoWork, Refused } from './intake/items.ts';
-import type { OwnProgram } from './intake/own-program.ts';
 import { isBlank, isCalledRaft, languageOf, ownProgramIn } from './intake/own-program.ts';
 import { isSource, readSource } from './intake/sources.ts';
 
@@ -186,7 +186,7 @@ async function ownProgramFor({ files }: Contents, { chapters: [first], isCapston
 /** One program for all that is asked. Throws NotRun if it must not run, or cannot. */
 async function ownSubmission(
   title: string,
-  { found, note }: OwnProgram,
+  { found, note }: Choice,
   { files, problems }: Contents,
   { chapters: stages, allowsUnsandboxed }: Asked,
   shown: (path: Found['path']) => string,

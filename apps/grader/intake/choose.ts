@@ -76,15 +76,16 @@ export async function choose(
     (one, other) => gapsIn(one.text) - gapsIn(other.text),
   );
   if (!best) return undefined;
-  const shown = ({ found }: typeof best) => oneLine(found.path.join('/'), 80);
-  const rivals = others.filter(({ text }) => text !== best.text).map(shown);
+  const rivals = others.filter(({ text }) => text !== best.text).map(({ found }) => found);
   if (rivals.length === 0) return { found: best.found };
-  const listed = list([
-    ...rivals.slice(0, 2),
-    ...(rivals.length > 2 ? [`${rivals.length - 2} more`] : []),
-  ]);
-  const note = `It is unclear which file is meant. ${shown(best)} was graded, and not ${listed}.`;
+  const note = `It is unclear which file is meant. ${sayFiles([best.found])} was graded, and not ${sayFiles(rivals, 2)}.`;
   return { found: best.found, note };
+}
+
+/** `a.ts, b.ts, and 3 more`. */
+export function sayFiles(files: readonly Found[], most = 3): string {
+  const names = files.slice(0, most).map(({ path }) => oneLine(path.join('/'), 80));
+  return list(files.length > most ? [...names, `${files.length - most} more`] : names);
 }
 
 export const looksLikeNode = (text: string): boolean =>

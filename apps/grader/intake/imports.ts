@@ -53,8 +53,8 @@ const allowedIn = (chapter: Chapter): string[] => [
 ];
 
 /** A submission that is nothing but this text. */
-export const submittedText = (chapter: Chapter, text: string, name = 'exercise.ts'): Submitted => ({
-  files: new Map([[placeOf(chapter), { name, text }]]),
+export const submittedText = (chapter: Chapter, text: string): Submitted => ({
+  files: new Map([[placeOf(chapter), { name: 'exercise.ts', text }]]),
   place: placeOf(chapter),
   allowed: allowedIn(chapter),
   root,

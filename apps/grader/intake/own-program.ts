@@ -1,10 +1,9 @@
 // Chooses the Raft that a student has written from a blank file, in any of our languages, among all that they have handed in.
 
-import { oneLine } from '../../../lib/grader/report/clean.ts';
 import { textOf } from '../../../lib/root.ts';
 import { inSideFolder } from '../../../lib/side-folders.ts';
-import { list } from '../../../lib/trace/words.ts';
-import { isCalledExercise, looksLikeNode, maxCandidates, namedBy } from './choose.ts';
+import type { Choice } from './choose.ts';
+import { isCalledExercise, looksLikeNode, maxCandidates, namedBy, sayFiles } from './choose.ts';
 import type { Found } from './contents.ts';
 import { isSource, originalStemOf, pathsIn, readSource, stemOf } from './sources.ts';
 
@@ -72,12 +71,6 @@ const asTypeScript = (path: Found['path']) => path.join('/').replace(/\.js$/, '.
 const rankOf = (found: Found) =>
   Number(!isCalledRaft(found)) + Number(stemOf(bare(found)) !== 'raft');
 
-export interface OwnProgram {
-  readonly found: Found;
-  /** Which other files could have been meant. */
-  readonly note?: string;
-}
-
 /**
  * Undefined if none is begun. A zip file has no times that can be trusted, so among equal names, the longest program is taken.
  * `alsoMeant` are other files for the note.
@@ -85,7 +78,7 @@ export interface OwnProgram {
 export async function ownProgramIn(
   all: readonly Found[],
   alsoMeant: readonly Found[] = [],
-): Promise<OwnProgram | undefined> {
+): Promise<Choice | undefined> {
   const begun: { found: Found; text: string }[] = [];
   const candidates = candidatesIn(all).sort((one, other) => rankOf(one) - rankOf(other));
   for (const found of candidates.slice(0, maxCandidates)) {
@@ -108,16 +101,11 @@ export async function ownProgramIn(
         codeOf(other.text).length - codeOf(one.text).length,
     );
   if (!best) return undefined;
-  const shown = ({ path }: Found) => oneLine(path.join('/'), 80);
   const rivals = [
     ...others.filter(({ text }) => text !== best.text).map(({ found }) => found),
     ...alsoMeant,
-  ].map(shown);
+  ];
   if (rivals.length === 0) return { found: best.found };
-  const listed = list([
-    ...rivals.slice(0, 3),
-    ...(rivals.length > 3 ? [`${rivals.length - 3} more`] : []),
-  ]);
-  const note = `Several programs are begun. ${shown(best.found)} was taken, and not ${listed}. If another is meant, grade that file by itself.`;
+  const note = `Several programs are begun. ${sayFiles([best.found])} was taken, and not ${sayFiles(rivals)}. If another is meant, grade that file by itself.`;
   return { found: best.found, note };
 }

@@ -11,8 +11,6 @@ import { writeTap } from './tap.ts';
 import { writeText } from './text.ts';
 
 export interface Format {
-  /** One line, for a list of formats. */
-  readonly says: string;
   /** Of a file in this format, without the dot. */
   readonly extension: string;
   /** The whole report. A partial one is as good: what has not run is `missing`. */
@@ -34,19 +32,11 @@ export type FormatName = (typeof formatNames)[number];
 const hiding = (write: Format['write']) => (report: Report) => write(forStudent(report));
 
 export const formats: Readonly<Record<FormatName, Format>> = {
-  text: { says: 'for people', extension: 'txt', write: hiding(writeText) },
-  html: { says: 'a page for a browser', extension: 'html', write: hiding(writeHtml) },
-  tap: { says: 'TAP, with a subtest for each chapter', extension: 'tap', write: hiding(writeTap) },
-  gradescope: { says: "Gradescope's results.json", extension: 'json', write: writeGradescope },
-  classroom: {
-    says: "GitHub Classroom's result",
-    extension: 'json',
-    write: hiding(writeClassroom),
-  },
-  junit: { says: 'JUnit XML', extension: 'xml', write: hiding(writeJUnit) },
-  exercism: {
-    says: "Exercism's results.json, version 3",
-    extension: 'json',
-    write: hiding(writeExercism),
-  },
+  text: { extension: 'txt', write: hiding(writeText) },
+  html: { extension: 'html', write: hiding(writeHtml) },
+  tap: { extension: 'tap', write: hiding(writeTap) },
+  gradescope: { extension: 'json', write: writeGradescope },
+  classroom: { extension: 'json', write: hiding(writeClassroom) },
+  junit: { extension: 'xml', write: hiding(writeJUnit) },
+  exercism: { extension: 'json', write: hiding(writeExercism) },
 };

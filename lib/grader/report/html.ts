@@ -1,7 +1,7 @@
 // The report as a page for a browser: every test that ran, what is wrong, and a picture of the run that shows it.
 
 import type { Report, TestResult } from './report.ts';
-import { byChapter, counts, filesOf, mainFailureOf, scoreOf, whatRan } from './report.ts';
+import { byChapter, counts, filesOf, mainFailureOf, scoreIn, whatRan } from './report.ts';
 import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 import { escaped } from './junit.ts';
 import { topicOf } from './manifest.ts';
@@ -83,11 +83,6 @@ function chapterLines(tests: readonly TestResult[]): string[] {
       ]),
   ];
 }
-
-const scoreIn = (tests: readonly TestResult[]): string => {
-  const { points, maxPoints } = scoreOf(tests);
-  return `${points} of ${maxPoints} points`;
-};
 
 const headOf = (test: TestResult): string =>
   `${counts(test) ? '✓' : '✗'} ${escaped(oneLine(test.name))} (${test.points} of ${test.maxPoints})`;

@@ -94,6 +94,11 @@ export const scoreOf = (tests: readonly TestResult[]): Score => ({
   maxPoints: sum(tests.map(({ maxPoints }) => maxPoints)),
 });
 
+export function scoreIn(tests: readonly TestResult[]): string {
+  const { points, maxPoints } = scoreOf(tests);
+  return `${points} of ${maxPoints} points`;
+}
+
 const sum = (numbers: readonly number[]): number =>
   Math.round(numbers.reduce((total, each) => total + each, 0) * 1000) / 1000;
 

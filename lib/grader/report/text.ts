@@ -3,7 +3,7 @@
 import type { Style } from '../../terminal/text.ts';
 import { plainText, styled, wrap } from '../../terminal/text.ts';
 import type { Report, Status, TestResult } from './report.ts';
-import { counts, filesOf, mainFailureIn, scoreOf, whatRan } from './report.ts';
+import { counts, filesOf, mainFailureIn, scoreIn, whatRan } from './report.ts';
 import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 
 const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
@@ -39,7 +39,7 @@ export function writeText(report: Report, { color = false, only }: Options = {})
         .map((file) => `Graded file: ${oneLine(file)}`),
     ],
     ...shown.map(([chapter, those]) => [
-      styled('strong', `${oneLine(chapter)}: ${points(those)}`),
+      styled('strong', `${oneLine(chapter)}: ${scoreIn(those)}`),
       ...those.flatMap((test) => testLines(test, said)),
       ...those.flatMap(notesOf).flatMap((note) => wrapped(note, '  │ ')),
     ]),
@@ -145,12 +145,7 @@ function closing({ seed, tests }: Report): string[] {
   ];
   const good = tests.length > 0 && tests.every(counts);
   return [
-    styled(good ? 'good' : 'bad', `${points(tests)}: ${counted.join(', ')}.`),
+    styled(good ? 'good' : 'bad', `${scoreIn(tests)}: ${counted.join(', ')}.`),
     ...(seed === undefined ? [] : [`Graded with --seed ${seed}.`]),
   ];
-}
-
-function points(tests: readonly TestResult[]): string {
-  const score = scoreOf(tests);
-  return `${score.points} of ${score.maxPoints} points`;
 }

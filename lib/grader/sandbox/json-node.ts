@@ -270,7 +270,8 @@ function isSameJson(one: unknown, other: unknown): boolean {
   );
 }
 
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+export const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null;
 
 const hasPrivate = (answer: unknown): answer is Pick<NodeOutput, 'state'> =>
   isObject(answer) && 'state' in answer && isObject(answer.state) && '$private' in answer.state;

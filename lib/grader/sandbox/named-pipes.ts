@@ -34,13 +34,10 @@ export class NamedPipes implements Pipes {
 
   constructor({ command, folder, env }: Launch) {
     const home = mkdtempSync(join(tmpdir(), 'raft-node-'));
-    const inHome = (name: string) => join(home, name);
-    const [alive, input, output, errors] = ['alive', 'in', 'out', 'errors'].map(inHome) as [
-      string,
-      string,
-      string,
-      string,
-    ];
+    const alive = join(home, 'alive');
+    const input = join(home, 'in');
+    const output = join(home, 'out');
+    const errors = join(home, 'errors');
     execFileSync('mkfifo', [alive, input, output]);
     this.alive = openSync(alive, O_RDWR);
     this.input = openSync(input, O_RDWR | O_NONBLOCK);

@@ -10,7 +10,7 @@ import type { NodeAnswer } from '../../trace/trace.gen.ts';
 import { sayEffect, sayValue } from '../../trace/words.ts';
 import { ContractError } from './errors.ts';
 import type { NodeOutput, Question } from './json-node.ts';
-import { JsonNode, requestOf } from './json-node.ts';
+import { isObject, JsonNode, requestOf } from './json-node.ts';
 import type { Launch, SystemLimits } from './pipes.ts';
 import {
   pipesTo,
@@ -165,8 +165,6 @@ const isAnswer = (value: unknown): value is NodeAnswer =>
   'state' in value &&
   isObject(value.state) &&
   (!('effects' in value) || (Array.isArray(value.effects) && value.effects.every(isObject)));
-
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
 /** How two answers differ in more than the order of their effects. */
 function differenceOf(one: NodeAnswer, other: NodeAnswer): string | undefined {

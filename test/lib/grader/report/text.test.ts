@@ -94,10 +94,10 @@ test('nothing that a submission says looks like a verdict or a score', (t) => {
   t.end();
 });
 
-test('every format has a description and a file extension, and ends its text with a line end', (t) => {
+test('every format has a file extension, and ends its text with a line end', (t) => {
   for (const name of formatNames) {
-    const { write, says, extension } = formats[name];
-    t.ok(says !== '' && /^[a-z]+$/.test(extension), name);
+    const { write, extension } = formats[name];
+    t.ok(/^[a-z]+$/.test(extension), name);
     t.ok(write(honest).endsWith('\n'), `${name} ends with a line end`);
   }
   t.end();
