@@ -5,20 +5,17 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { blankFiles } from '../../../apps/grader/intake/own-program.ts';
-import { root, textOf } from '../../../lib/root.ts';
+import { textOf } from '../../../lib/root.ts';
 import { quoted } from '../../../lib/terminal/typed.ts';
 import { nodeAfter } from '../../chapters/capstone/partial.ts';
 import { holding, zipped } from '../grader/handed-in.ts';
+import { bin, outsideNpm, typedIn } from './command.ts';
 
 const skip = spawnSync('sh', ['-c', 'command -v python3 && command -v go']).status !== 0;
 const temporary = holding({});
 
-function typed(cwd: string, line: string) {
-  // After an npm script, the command would work in the checkout.
-  const env = { ...process.env, npm_package_name: '', TMPDIR: temporary, SECRET: 'secret' };
-  const args = [join(root, 'bin/raft-notebook.js'), ...line.split(' ')];
-  return spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
-}
+const typed = (cwd: string, line: string) =>
+  typedIn(cwd, line.split(' '), { TMPDIR: temporary, SECRET: 'secret' });
 
 const jsonAt = (...path: string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
 const rowsIn = (home: string) =>
@@ -114,9 +111,9 @@ test("the commands in a student's result work from the course's folder", (t) => 
   const home = holding({
     "class/Zoë O'Neil $HOME.ts": programs.ts.replace('2 * count >', '2 * count >='),
   });
-  const env = { ...process.env, npm_package_name: '' };
-  const npx = `npx() { shift; "${process.execPath}" "${join(root, 'bin/raft-notebook.js')}" "$@"; }`;
-  const shell = (line) => spawnSync('sh', ['-c', `${npx}; ${line}`], { cwd: home, env });
+  const npx = `npx() { shift; "${process.execPath}" "${bin}" "$@"; }`;
+  const shell = (line) =>
+    spawnSync('sh', ['-c', `${npx}; ${line}`], { cwd: home, env: outsideNpm });
   const out = `-week  1's "best"`;
   shell(
     `npx raft-notebook grade class --all --chapter elect --skip-types --out ${quoted(`./${out}`)}`,

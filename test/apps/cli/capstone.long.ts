@@ -1,22 +1,17 @@
 // The capstone in a student's project, from the blank files on.
 
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { appendFileSync, cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { spawnSync } from 'node:child_process';
+import { appendFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { root } from '../../../lib/root.ts';
 import { forgettingTimer, nodeAfter } from '../../chapters/capstone/partial.ts';
+import { typedIn, watchIn } from './command.ts';
+import { holding } from '../grader/handed-in.ts';
 
-const bin = join(root, 'bin/raft-notebook.js');
-const project = mkdtempSync(join(tmpdir(), 'raft-capstone-'));
-test.onFinish(() => rmSync(project, { recursive: true, force: true }));
+const project = holding({});
 
-// After an npm script, the command would work in the checkout.
-const options = { cwd: project, env: { ...process.env, npm_package_name: '' } };
-const typed = (...args: string[]) =>
-  spawnSync(process.execPath, [bin, ...args], { ...options, encoding: 'utf8' });
+const typed = (...args: string[]) => typedIn(project, args);
 const write = (text: string) =>
   writeFileSync(join(project, 'capstone/raft.ts'), text.replaceAll('../../', 'raft-notebook/'));
 
@@ -93,17 +88,10 @@ test('one milestone is graded by itself', (t) => {
 
 test('watch checks again after a save, and progress says how far it is', async (t) => {
   write('');
-  const child = spawn(process.execPath, [bin, 'watch', 'capstone'], options);
-  t.teardown(() => void child.kill());
-  let said = '';
-  child.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()));
-  const until = async (text: string) => {
-    while (!said.includes(text)) await once(child.stdout, 'data');
-  };
+  const { child, until } = watchIn(t, project, ['capstone']);
   await until('Milestone 1');
   write(nodeAfter(1));
-  await until('Milestone 2');
-  t.match(said, /✓ Elect[^]*the state needs the field log/);
+  t.match(await until('Milestone 2'), /✓ Elect[^]*the state needs the field log/);
   child.kill();
   for (const name of readdirSync(join(project, 'chapters')).slice(1))
     rmSync(join(project, 'chapters', name), { recursive: true });

@@ -5,9 +5,9 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../lib/root.ts';
 import { scratchFolder } from '../stress/command.ts';
 import { votesTwice } from '../stress/report/moments.ts';
+import { bin, outsideNpm } from './command.ts';
 
 test('a reader that stops early changes no exit code, and ends a watch', async (t) => {
   const cwd = scratchFolder(t);
@@ -22,11 +22,11 @@ test('a reader that stops early changes no exit code, and ends a watch', async (
     ['hint --hepl', 2],
     ['no-such-command', 2],
   ] as const) {
-    const child = spawn(
-      process.execPath,
-      [join(root, 'bin/raft-notebook.js'), ...args.split(' ')],
-      { cwd, env: { ...process.env, npm_package_name: '' }, timeout: 120_000 },
-    );
+    const child = spawn(process.execPath, [bin, ...args.split(' ')], {
+      cwd,
+      env: outsideNpm,
+      timeout: 120_000,
+    });
     child.stdout.destroy();
     child.stderr.destroy();
     t.deepEqual(await once(child, 'exit'), [expected, null], args);

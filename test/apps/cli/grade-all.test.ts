@@ -1,16 +1,15 @@
 // `npm run grade -- FOLDER --all`: results for a whole course, also after an interruption and after somebody withdrew.
 
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import type { Row } from '../../../apps/grader/summary.ts';
 import { chapterNamed } from '../../support.ts';
+import { holding } from '../grader/handed-in.ts';
 import { solutionText } from './solutions.ts';
 import { graded } from './in-process.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-grade-all-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+const folder = holding({});
 
 const home = join(folder, 'handed-in');
 const out = join(folder, 'graded');

@@ -1,20 +1,20 @@
 // `npm run grade` where there is nothing to grade: a student gets a result, and an instructor a message.
 
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { UsageError } from '../../../lib/terminal/flags.ts';
+import { holding } from '../grader/handed-in.ts';
 import { graded } from './in-process.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-grade-one-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+const folder = holding({
+  'submission/my-voting.py': '',
+  'submission/my-voting.md': '',
+  'my-voting.ts': '',
+});
 
 const wrong = join(folder, 'submission');
-mkdirSync(wrong);
-writeFileSync(join(wrong, 'my-voting.py'), '');
-writeFileSync(join(folder, 'my-voting.ts'), '');
-writeFileSync(join(wrong, 'my-voting.md'), '');
+
 const out = join(folder, 'results', 'results.json');
 const asked = ['--chapter', '3', '--format', 'gradescope', '--out', out];
 

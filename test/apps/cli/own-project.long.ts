@@ -1,27 +1,24 @@
 // A student's project has none of a checkout's scripts and files, so nothing that a student reads may name them.
 
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { filesUnder, pageFiles } from '../../../apps/website/markdown/files.ts';
 import { pageNamed } from '../../../apps/cli/notebook.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
+import { typedIn } from './command.ts';
+import { holding } from '../grader/handed-in.ts';
 import { solutionText } from './solutions.ts';
 
-const project = mkdtempSync(join(tmpdir(), 'raft-project-'));
-test.onFinish(() => rmSync(project, { recursive: true, force: true }));
+const project = holding({});
 
 const filesIn = (folder: string) =>
   filesUnder(folder).filter((file) => statSync(join(folder, file)).isFile());
 
 /** As npx starts it there. */
 function typed(...args: string[]): string {
-  const env = { ...process.env, npm_package_name: 'my-raft', npm_command: 'exec' };
-  const bin = join(root, 'bin/raft-notebook.js');
-  const ran = spawnSync(process.execPath, [bin, ...args], { cwd: project, env, encoding: 'utf8' });
+  const ran = typedIn(project, args, { npm_package_name: 'my-raft', npm_command: 'exec' });
   return ran.stdout + ran.stderr;
 }
 

@@ -1,7 +1,6 @@
 // What `npm run grade` gives for unfinished exercises, type errors, and the points of an earlier version.
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { passed, testsOf } from '../../../lib/grader/results.ts';
@@ -10,10 +9,10 @@ import { scoreOf } from '../../../lib/grader/report/report.ts';
 import { solutionText } from '../../../apps/grader/exercises.ts';
 import { pointsFor } from '../../../apps/grader/points.ts';
 import { chapterNamed } from '../../support.ts';
+import { holding } from '../grader/handed-in.ts';
 import { graded, gradedInSandbox } from './in-process.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-points-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+const folder = holding({});
 
 const voting = chapterNamed('03-voting');
 const exercise = readFileSync('chapters/03-voting/exercise.ts', 'utf8');

@@ -1,22 +1,19 @@
 // `run --exercise` takes no Python or Go, and says what does.
 
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
 import test from 'tape';
-import { root, textOf } from '../../../lib/root.ts';
+import { textOf } from '../../../lib/root.ts';
 import { quoted } from '../../../lib/terminal/typed.ts';
 import { holding } from '../grader/handed-in.ts';
+import { bin, outsideNpm } from './command.ts';
 
 const skip = process.platform === 'win32';
 
 test('the command that it recommends for a program grades that program', { skip }, (t) => {
   const cwd = holding({ 'my node/node.py': textOf('starters/python/node.py') });
-  const notebook = [process.execPath, join(root, 'bin/raft-notebook.js')]
-    .map((each) => quoted(each))
-    .join(' ');
-  const env = { ...process.env, npm_package_name: '' };
+  const notebook = [process.execPath, bin].map((each) => quoted(each)).join(' ');
   const typed = (line) =>
-    spawnSync(`${notebook} ${line}`, { cwd, env, shell: true, encoding: 'utf8' });
+    spawnSync(`${notebook} ${line}`, { cwd, env: outsideNpm, shell: true, encoding: 'utf8' });
   const [ofFile, ofFolder] = ['my node/node.py', 'my node'].map((path) =>
     typed(`run 1 --exercise '${path}'`),
   );

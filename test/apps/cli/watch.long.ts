@@ -1,9 +1,6 @@
 // The two stages of `watch` end with the result of `grade`, whatever a save brings.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { chapter as roles } from '../../../chapters/01-roles/teaching/chapter.ts';
@@ -12,13 +9,13 @@ import { courseAt } from '../../../apps/grader/course.ts';
 import { grade } from '../../../apps/grader/grade.ts';
 import { submissionAt } from '../../../apps/grader/submissions.ts';
 import { Workers } from '../../../apps/grader/workers.ts';
-import { root } from '../../../lib/root.ts';
+import { watchIn } from './command.ts';
+import { holding } from '../grader/handed-in.ts';
 import { solutionText } from './solutions.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-watch-'));
+const folder = holding({});
 const file = join(folder, 'exercise.ts');
 const workers = new Workers(1);
-test.onFinish(() => rmSync(folder, { recursive: true }));
 
 /** The tests of a report, without their times. */
 async function graded(chapter, text: string, options = {}) {
@@ -70,19 +67,10 @@ test('a cancelled grading has no result, and the next one is not affected', asyn
 
 test('watch says that it checks, and a save ends the check of an endless loop', async (t) => {
   writeFileSync(file, leader('for (;;);'));
-  const child = spawn(process.execPath, [join(root, 'bin/raft-notebook.js'), 'watch', '1', file], {
-    cwd: folder,
-    env: { PATH: process.env.PATH },
-  });
-  t.teardown(() => void child.kill());
-  let said = '';
-  child.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()));
-  const until = async (text: string) => {
-    while (!said.includes(text)) await once(child.stdout, 'data');
-  };
+  const { until } = watchIn(t, folder, ['1', file]);
   await until('Checking');
   writeFileSync(file, leader(lead));
-  await until('is solved');
+  const said = await until('is solved');
   const last = said.slice(said.lastIndexOf('exercise.ts…'));
   t.match(last, /Nothing wrong so far[^]*points[^]*is solved/);
   t.doesNotMatch(last, /too long/);

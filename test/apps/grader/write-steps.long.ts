@@ -13,16 +13,12 @@ import { readTrace } from '../../../lib/trace/files.ts';
 import { statesOf } from '../../../lib/trace/trace.ts';
 import { withEdits } from '../../bugs/edited.ts';
 import { loaded, nodeAfter } from '../../chapters/capstone/partial.ts';
+import { typedIn } from '../cli/command.ts';
 
 const project = mkdtempSync(join(tmpdir(), "raft's steps "));
 test.onFinish(() => rmSync(project, { recursive: true, force: true }));
 
-// After an npm script, the command would work in the checkout.
-const options = { cwd: project, env: { ...process.env, npm_package_name: '' } };
-const typed = (...args: string[]) =>
-  String(
-    spawnSync(process.execPath, [join(root, 'bin/raft-notebook.js'), ...args], options).stdout,
-  );
+const typed = (...args: string[]) => typedIn(project, args).stdout;
 
 /** Types each line once the debugger has said what it waits for. Returns all that it says. */
 async function session(command: string, cwd: string, ...turns: [awaited: RegExp, line: string][]) {

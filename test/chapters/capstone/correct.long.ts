@@ -1,15 +1,15 @@
 // Two correct capstones that once lost points for something that they never do.
 
-import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { buildSync } from 'esbuild';
 import test from 'tape';
 import { root, textOf } from '../../../lib/root.ts';
+import { typedIn } from '../../apps/cli/command.ts';
+import { emptyFolder } from '../../apps/database/folders.ts';
 import type { Design } from '../../plain/family/design.ts';
 import { designOf } from '../../plain/family/design.ts';
-import { emptyFolder } from '../../apps/database/folders.ts';
 
 /** It retries after any rejection, and hints on every reply. It was told that it repeats itself forever. */
 const retriesBlindly: Design = {
@@ -64,17 +64,9 @@ for (const [file, text] of [
 ]) {
   test(`a correct ${file} passes every milestone`, (t) => {
     const cwd = emptyFolder(t);
-    // After an npm script, the command would work in the checkout.
-    const options = {
-      cwd,
-      env: { ...process.env, npm_package_name: '' },
-      encoding: 'utf8',
-    } as const;
-    const typed = (...args: string[]) =>
-      spawnSync(process.execPath, [join(root, 'bin/raft-notebook.js'), ...args], options);
-    typed('init', '.');
+    typedIn(cwd, ['init', '.']);
     writeFileSync(join(cwd, 'capstone', file), text);
-    const { status, stdout } = typed('grade', 'capstone', '--seed', '1');
+    const { status, stdout } = typedIn(cwd, ['grade', 'capstone', '--seed', '1']);
     t.equal(status, 0);
     t.ok(stdout.includes(`capstone/${file} passes every milestone`), stdout);
     t.end();

@@ -1,8 +1,5 @@
 // Whatever a node returns, it gets a result. What the grader cannot read gets one sentence that says what to change.
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { writeRun } from '../../../apps/grader/write-run.ts';
@@ -13,12 +10,12 @@ import { traceOf } from '../../../lib/grader/trace.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
 import { graded } from '../../../tools/zoo.ts';
+import { holding } from '../../apps/grader/handed-in.ts';
 import figure2 from '../../plain/figure-2.ts';
 import { pythonWith } from '../../plain/python.ts';
 import { troubleWith } from './malformed.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-contract-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+const folder = holding({});
 
 test('a node with malformed states and effects always gets a result', (t) => {
   const seeds = Array.from({ length: 30 }, (_, seed) => seed);

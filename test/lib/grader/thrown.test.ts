@@ -1,8 +1,7 @@
 // An exception has the file and the line of the student's own code, in every language.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { grade } from '../../../apps/api/grade.ts';
@@ -12,11 +11,11 @@ import { submissionAt } from '../../../apps/grader/submissions.ts';
 import { textOf } from '../../../lib/root.ts';
 import { ProgramEnded } from '../../../lib/grader/sandbox/process.ts';
 import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
+import { holding } from '../../apps/grader/handed-in.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-thrown-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+const folder = holding({});
 
 const lineOf = (text: string, part: string) =>
   1 + text.split('\n').findIndex((line) => line.includes(part));

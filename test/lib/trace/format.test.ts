@@ -1,7 +1,6 @@
 // Trace files: what is written can be read again, and a file that is not a trace gives one clear error.
 
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import test from 'tape';
@@ -63,14 +62,13 @@ test('an error names the line and what was expected there', (t) => {
 });
 
 test('a trace that could not be read again is not written at all', (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-'));
+  const folder = scratchFolder(t);
   const { header, steps } = readTrace(file);
   const target = join(folder, 'run.jsonl');
   writeFileSync(target, 'before');
   t.throws(() => writeTrace({ header, steps: steps.slice(1) }, target), TraceError);
   t.deepEqual(readdirSync(folder), ['run.jsonl']);
   t.equal(readFileSync(target, 'utf8'), 'before');
-  rmSync(folder, { recursive: true });
   t.end();
 });
 

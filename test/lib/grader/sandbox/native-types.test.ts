@@ -1,7 +1,5 @@
 // The native compiler passes only what TypeScript 6 passes, and sees no file that a submission must not see.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import test from 'tape';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
@@ -9,6 +7,7 @@ import { root } from '../../../../lib/root.ts';
 import { NativeCompiler } from '../../../../lib/grader/sandbox/native-compiler.ts';
 import { passesNatively } from '../../../../lib/grader/sandbox/native-types.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
+import { holding } from '../../../apps/grader/handed-in.ts';
 import { chapterNamed } from '../../../support.ts';
 
 const chapter = chapterNamed('03-voting');
@@ -22,10 +21,8 @@ test('the native compiler passes a solution, but not with a wrong type or a forb
 });
 
 test('no import and no reference shows the native compiler a file of somebody else', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-types-'));
-  t.teardown(() => rmSync(folder, { recursive: true }));
-  const file = join(folder, 'other.ts');
-  writeFileSync(file, 'export type Secret = 1;\ndeclare global { type Leaked = 1 }\n');
+  const other = 'export type Secret = 1;\ndeclare global { type Leaked = 1 }\n';
+  const file = join(holding({ 'other.ts': other }), 'other.ts');
   const fromOurs = `${root}/lib/${relative(join(root, 'lib'), file)}`;
   // Each of these has no mistake if the file is read.
   for (const text of [

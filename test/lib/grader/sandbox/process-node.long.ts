@@ -1,15 +1,14 @@
 // A program in another language is a node like any other. If it does not speak the protocol, one message says what it did.
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { ContractError } from '../../../../lib/grader/sandbox/errors.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
+import { holding } from '../../../apps/grader/handed-in.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-process-'));
-test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
+const folder = holding({});
 
 const answer = (term: string | number) =>
   `printf '{"state":{"id":"A","currentTerm":%s},"effects":[]}\\n' ${term}`;
