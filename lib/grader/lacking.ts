@@ -26,6 +26,8 @@ export class Lacking {
   /** By the place of a field, such as `entry.client`: what to change. */
   private readonly missed = new Map<string, string>();
   private readonly present = new Set<string>();
+  /** By command, whether its latest request named a client. The answer to any other needs no client. */
+  private readonly isNamed = new Map<string, boolean>();
 
   constructor(abilities: Abilities) {
     this.abilities = abilities;
@@ -66,6 +68,7 @@ export class Lacking {
     const request = requestIn(event);
     if (!request) return;
     const { command, client, sequence } = request;
+    this.isNamed.set(command, client !== undefined);
     const entry = logOf(state).entryAt(logOf(before).lastIndex + 1);
     if (!entry) return;
     const text = JSON.stringify(entry, (_, value: unknown) =>
@@ -129,7 +132,8 @@ export class Lacking {
     }
     if (effect.type === 'persist' && this.abilities.restarts) this.seeWrite(effect.fields, state);
     if (effect.type !== 'answer' || !effect.applied || !this.present.has('entry.client')) return;
-    const { client, sequence, result } = effect;
+    const { command, client, sequence, result } = effect;
+    if (client === undefined && !this.isNamed.get(command)) return;
     const needs = (name: string) => `an answer to a named client needs the field ${name}`;
     this.note('answer.client', typeof client === 'string', needs('client'));
     this.note('answer.sequence', typeof sequence === 'number', needs('sequence'));

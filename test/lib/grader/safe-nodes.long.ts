@@ -23,30 +23,30 @@ const withSnapshots = 'figure-2+check-quorum+prevote+sessions+snapshots';
 const retries = /^(retry-after-snapshot|late-snapshots)$/;
 
 /** It compacts early and appends each retry again, so only the sessions of a snapshot can tell that one was executed. */
-const otherNames = nodeWith({
-  ...designOf(3, ['check-quorum', 'prevote', 'sessions', 'snapshots']),
-  names: 'other',
-  snapshotSessions: 'clients',
-  entriesPerSnapshot: 4,
-  trailingEntries: 0,
-  repeats: 'appended',
-  alsoSaves: 'nothing',
-});
+const withOtherNames = (seed) =>
+  nodeWith({
+    ...designOf(seed, ['check-quorum', 'prevote', 'sessions', 'snapshots']),
+    names: 'other',
+    snapshotSessions: 'clients',
+    entriesPerSnapshot: 4,
+    trailingEntries: 0,
+    repeats: 'appended',
+    alsoSaves: 'nothing',
+  });
 
 test('a snapshot may keep its sessions under another name', (t) => {
-  const outcome = outcomeOf(withSnapshots, otherNames, retries);
+  const outcome = outcomeOf(withSnapshots, withOtherNames(3), retries);
   t.deepEqual(outcome, { contract: undefined, unsafe: undefined, harms: [] });
   t.end();
 });
 
 test('a node that loses those sessions in a crash is unsafe', (t) => {
-  const forgetful = {
-    step: otherNames.step,
-    init: (...given) => ({ ...otherNames.init(...given), lastReplies: {} }),
-  };
-  const { contract, unsafe } = outcomeOf(withSnapshots, forgetful, retries);
-  t.equal(contract, undefined);
-  t.ok(unsafe, unsafe);
+  for (const node of [3, 24].map(withOtherNames)) {
+    const init = (...given) => ({ ...node.init(...given), lastReplies: {} });
+    const { contract, unsafe } = outcomeOf(withSnapshots, { step: node.step, init }, retries);
+    t.equal(contract, undefined, 'it is not told that a field is missing');
+    t.ok(unsafe, unsafe);
+  }
   t.end();
 });
 
