@@ -5,6 +5,8 @@ import { chapters } from '../../../chapters/chapters.ts';
 import { allPowers, diskPowers, movesIn } from '../../../lib/cluster/moves.ts';
 import { sceneAt } from '../../../lib/story/picture/recorded.ts';
 import { chapterNumber } from '../../../lib/chapter/files.ts';
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { chapterOf } from '../../../lib/chapter/assignment.ts';
 import type { FigureMarker } from './figure/marker.ts';
 import type { Place } from './address.ts';
 import { addressOf, correctionIn, hasAddress } from './address.ts';
@@ -165,10 +167,14 @@ export function Live({ original, shared, warning, isBorrowed, marker }: Props) {
       {hasDetails && (
         <Details
           {...{ live, played, moment, go, change, ...watching }}
-          protocol={inSite(`traces/${original.live.chapter.name}/protocol.html`)}
+          protocol={protocolOf(original.live.chapter)}
           open={(file) => void open(file).catch(report)}
         />
       )}
     </article>
   );
 }
+
+/** The page with the code of a chapter's rules. Chapter 14 and the capstone's milestones have none of their own. */
+const protocolOf = (chapter: Assignment): string =>
+  inSite(`traces/${(chapter.rulesFrom ?? chapterOf(chapter)).name}/protocol.html`);

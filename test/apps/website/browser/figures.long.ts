@@ -290,3 +290,13 @@ visit('a log of a real cluster opens, also gzipped', lesson, async (t, live, pag
   await press(log, 'Forward');
   t.ok(await log.getByText('step 1 of 14').isVisible());
 });
+
+visit(
+  'in a chapter without rules of its own, a rule links to its code in the earlier one',
+  'chapters/14-operations/index.html',
+  async (t, live) => {
+    await press(live, 'Details');
+    const link = live.locator('.rules a[href*="#code-"]').first();
+    t.match(await link.getAttribute('href'), /traces\/11-membership\/protocol\.html#code-/);
+  },
+);
