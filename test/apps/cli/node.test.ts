@@ -5,12 +5,13 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { newCluster } from '../../../apps/cli/cluster.ts';
+import { port } from '../database/clusters.ts';
 import { root } from '../../../lib/root.ts';
 import { emptyFolder } from '../database/folders.ts';
 
 test('a node that refuses its folder says why, changes nothing, and has exit code 2', (t) => {
   const data = emptyFolder(t);
-  const cluster = newCluster(1, 23_000 + (process.pid % 800));
+  const cluster = newCluster(1, port);
   writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
   mkdirSync(join(data, 'A'));
   const disk = join(data, 'A/disk.log');

@@ -11,11 +11,11 @@ import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { replayBehavior } from '../../../lib/chapter/replay.ts';
 import { newCluster } from '../../../apps/cli/cluster.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';
-import { processesOf, withProcesses } from './clusters.ts';
+import { port, processesOf, withProcesses } from './clusters.ts';
 
 const data = mkdtempSync(join(tmpdir(), 'cluster-'));
 // The operating system gives higher ports to connections.
-const cluster = newCluster(3, 10_000 + (process.pid % 20_000));
+const cluster = newCluster(3, port);
 const processes = processesOf(cluster, data);
 const urls = cluster.voters.map((id) => processes.urlOf(id));
 const [url = ''] = urls;

@@ -11,6 +11,14 @@ import { root } from '../../../lib/root.ts';
 
 type Use = (processes: Processes, client: Client) => Promise<void>;
 
+const slot = process.pid % 400;
+
+/**
+ * The `--port` of this process's clusters. Tests run in several processes at once, often with adjacent IDs, and a cluster takes
+ * the ports right after this one and those 100 higher.
+ */
+export const port = 17_000 + 200 * Math.floor(slot / 10) + 10 * (slot % 10);
+
 /** Writes the file of the cluster into the folder. No node is started yet. */
 export function processesOf(cluster: ClusterFile, data: string, flags: readonly string[] = []) {
   fs.writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
@@ -27,7 +35,7 @@ export const nodeProgram = (data: string) => [
 /** Runs a cluster in the folder. One that is there already gets other addresses. */
 export async function withCluster(data: string, flags: readonly string[], use: Use): Promise<void> {
   const file = join(data, 'cluster.json');
-  const fresh = newCluster(3, 22_000 + (process.pid % 800));
+  const fresh = newCluster(3, port);
   const cluster = fs.existsSync(file) ? { ...readCluster(file), nodes: fresh.nodes } : fresh;
   await withProcesses(processesOf(cluster, data, flags), use);
 }

@@ -14,10 +14,9 @@ import { newCluster } from '../../../apps/cli/cluster.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';
 import { Client } from '../../../apps/database/client.ts';
 import { readable } from '../../../apps/database/commands.ts';
-import { processesOf } from './clusters.ts';
+import { port, processesOf } from './clusters.ts';
 
 const data = mkdtempSync(join(tmpdir(), 'http-'));
-const port = 21_000 + (process.pid % 10) * 10;
 // With a single voter, a busy machine causes no elections.
 const cluster = newCluster(1, port);
 const processes = processesOf(cluster, data);

@@ -10,7 +10,7 @@ import type { Test } from 'tape';
 import test from 'tape';
 import { root } from '../../../lib/root.ts';
 
-const port = 21_300 + (process.pid % 10) * 10;
+const port = 14_300 + (process.pid % 10) * 10;
 
 const launch = (t: Test, ...args: string[]) => run(t, 'cluster', '--port', `${port}`, ...args);
 

@@ -7,11 +7,11 @@ import { newCluster } from '../../../apps/cli/cluster.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';
 import { lineOf } from '../../../apps/database/disk-format.ts';
 import { ownerOf } from '../../../apps/database/folder.ts';
-import { processesOf, withProcesses } from './clusters.ts';
+import { port, processesOf, withProcesses } from './clusters.ts';
 import { emptyFolder } from './folders.ts';
 
 // With a single voter, a busy machine causes no elections.
-const cluster = newCluster(1, 24_300 + (process.pid % 10) * 10);
+const cluster = newCluster(1, port);
 
 function withNode(data, use) {
   const processes = processesOf(cluster, data);
