@@ -14,7 +14,7 @@ export function sessionOf<Session extends { readonly sequence: number }>(
 interface SnapshotData {
   readonly term: number;
   readonly lastIncludedIndex: number;
-  readonly data: string;
+  readonly data: readonly unknown[];
 }
 
 /** Chapter 10: true if the snapshot is complete with this chunk. */
