@@ -92,7 +92,7 @@ const askEveryMs = 60;
  * Administrators repeat their requests without waiting for an answer, and others ask for something else at the same time. In some
  * rounds, the node that should take over is down.
  */
-function insist(run: Run, random: Random, { changes }: Abilities): void {
+export function insist(run: Run, random: Random, { changes }: Abilities): void {
   const { nodes } = run.cluster;
   for (let round = 0; round < 4 && !run.violation; round++) {
     const first = elect(run).id;
