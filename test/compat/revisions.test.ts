@@ -1,0 +1,12 @@
+// An old link is replayed without the rules that came after it.
+
+import test from 'tape';
+import { partsSince } from '../../compat/revisions.ts';
+import { chapterNamed } from '../support.ts';
+
+test('a link without a revision keeps the rules that its chapter began with', (t) => {
+  const lacking = (name) => partsSince(1, chapterNamed(name)).map(({ rule }) => rule);
+  t.ok(lacking('11-membership').includes('read-alone'));
+  t.deepEqual(lacking('14-operations'), ['catch-up']);
+  t.end();
+});
