@@ -1,37 +1,38 @@
 // The goals and checks of chapter 1, Roles, as a tape suite. `npm run generate` writes this file.
 // Run it on a submission with: npx raft-notebook test 1 FILE
+// Or set SUBMISSION=FILE, and run this file with tsx. Without a submission, it tests our solution.
 
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { missed, broken } = underTest(1);
+const { reaches, keeps } = underTest(1);
 
 // The leader crashes, and so does the next one. Each time, the others soon follow a new leader, which stays. (§5.2)
 // Its code is in lib/trials/elections.ts.
 test("Goal: Another node replaces a leader that crashes", async (t) => {
-  t.equal(missed('leader-crashes'), undefined);
+  reaches(t, 'leader-crashes');
 });
 
 // Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
-  t.equal(missed('recovery'), undefined);
+  reaches(t, 'recovery');
 });
 
 // A leader has its heartbeat timer running, and every other node its election timer. (§5.2, Fig. 2 Followers 2, Leaders 1)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: Nobody waits forever", async (t) => {
-  t.equal(broken('Nobody waits forever'), undefined);
+  keeps(t, 'Nobody waits forever');
 });
 
 // A node that hears from the current leader is a follower and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: A node follows the leader", async (t) => {
-  t.equal(broken('A node follows the leader'), undefined);
+  keeps(t, 'A node follows the leader');
 });
 
 // A leader sends a heartbeat to every other node as soon as it is elected. (§5.2, Fig. 2 Leaders 1)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: A new leader speaks up", async (t) => {
-  t.equal(broken('A new leader speaks up'), undefined);
+  keeps(t, 'A new leader speaks up');
 });

@@ -1,355 +1,356 @@
 // The goals and checks of chapter 5, Conflict backoff, as a tape suite. `npm run generate` writes this file.
 // Run it on a submission with: npx raft-notebook test 5 FILE
+// Or set SUBMISSION=FILE, and run this file with tsx. Without a submission, it tests our solution.
 
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { missed, broken } = underTest(5);
+const { reaches, keeps } = underTest(5);
 
 // A leader is cut off and appends entries that nobody else gets. Two leaders later, it comes back, and ends up with the same log as the others. (§5.3, Fig. 7)
 // Its code is in lib/trials/logs.ts.
 test("Goal: A log with wrong and missing entries is repaired", async (t) => {
-  t.equal(missed('repairs-logs'), undefined);
+  reaches(t, 'repairs-logs');
 });
 
 // Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
-  t.equal(missed('recovery'), undefined);
+  reaches(t, 'recovery');
 });
 
 // Two of five nodes crash while they lead. One of the other three was cut off and has missed an election. These three elect a leader. (§5.1, §5.2)
 // Its code is in lib/trials/elections.ts.
 test("Goal: Nodes in different terms elect a leader", async (t) => {
-  t.equal(missed('scattered-terms'), undefined);
+  reaches(t, 'scattered-terms');
 });
 
 // No message is lost. A leader is elected and stays. When it crashes, the next one stays, too, and serves its clients. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/steady.ts.
 test("Goal: A leader stays", async (t) => {
-  t.equal(missed('steady-leader'), undefined);
+  reaches(t, 'steady-leader');
 });
 
 // Four nodes are split into two halves, so nobody can win. When the network heals, somebody does. (§5.2, Fig. 2 Candidates 2)
 // Its code is in lib/trials/elections.ts.
 test("Goal: Half is not a majority", async (t) => {
-  t.equal(missed('even-split'), undefined);
+  reaches(t, 'even-split');
 });
 
 // One node has the longer log, and the other the newer one. The node with the newer log is elected. (§5.4.1)
 // Its code is in lib/trials/logs.ts.
 test("Goal: A newer log wins over a longer one", async (t) => {
-  t.equal(missed('longer-but-older'), undefined);
+  reaches(t, 'longer-but-older');
 });
 
 // A leader has its heartbeat timer running, and every other node its election timer. (§5.2, Fig. 2 Followers 2, Leaders 1)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: Nobody waits forever", async (t) => {
-  t.equal(broken('Nobody waits forever'), undefined);
+  keeps(t, 'Nobody waits forever');
 });
 
 // A node that hears from the current leader is a follower and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: A node follows the leader", async (t) => {
-  t.equal(broken('A node follows the leader'), undefined);
+  keeps(t, 'A node follows the leader');
 });
 
 // A leader sends a heartbeat to every other node as soon as it is elected. (§5.2, Fig. 2 Leaders 1)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: A new leader speaks up", async (t) => {
-  t.equal(broken('A new leader speaks up'), undefined);
+  keeps(t, 'A new leader speaks up');
 });
 
 // A node's currentTerm never goes back. (§5.1, Fig. 2 currentTerm)
 // Its code is in lib/checks/election-properties.ts.
 test("Safety: Terms never decrease", async (t) => {
-  t.equal(broken('Terms never decrease'), undefined);
+  keeps(t, 'Terms never decrease');
 });
 
 // A node that stands for election starts a new term. A rejected message is no reason to stand. (§5.2, Fig. 2 Followers 2, Candidates 1)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: An election starts a new term", async (t) => {
-  t.equal(broken('An election starts a new term'), undefined);
+  keeps(t, 'An election starts a new term');
 });
 
 // A node that receives a message from a newer term adopts that term. Only a candidate may be ignored, by a node that hears from a leader. (§5.1, §6, Fig. 2 All Servers 2)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: A newer term is adopted", async (t) => {
-  t.equal(broken('A newer term is adopted'), undefined);
+  keeps(t, 'A newer term is adopted');
 });
 
 // A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
 // Its code is in lib/checks/reply-properties.ts.
 test("Paper: A leader survives a late rejection", async (t) => {
-  t.equal(broken('A leader survives a late rejection'), undefined);
+  keeps(t, 'A leader survives a late rejection');
 });
 
 // A node replies with its own term, so that a leader or a candidate of an older term learns of the newer one. (§5.1, Fig. 2 Results)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: A reply tells the current term", async (t) => {
-  t.equal(broken('A reply tells the current term'), undefined);
+  keeps(t, 'A reply tells the current term');
 });
 
 // A node rejects entries and heartbeats if their term is older than its own. (§5.1, Fig. 2 AppendEntries 1)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: A leader of an older term changes nothing", async (t) => {
-  t.equal(broken('A leader of an older term changes nothing'), undefined);
+  keeps(t, 'A leader of an older term changes nothing');
 });
 
 // At most one leader is elected in a term. (§5.2, Fig. 3)
 // Its code is in lib/checks/election-properties.ts.
 test("Safety: Election Safety", async (t) => {
-  t.equal(broken('Election Safety'), undefined);
+  keeps(t, 'Election Safety');
 });
 
 // A candidate leads only when a quorum has sent it a vote in its term. During joint consensus, that is a majority of each group. (§5.2, §6, Fig. 2 Candidates 2)
 // Its code is in lib/checks/vote-properties.ts.
 test("Safety: A leader has a majority", async (t) => {
-  t.equal(broken('A leader has a majority'), undefined);
+  keeps(t, 'A leader has a majority');
 });
 
 // In each term, at most one candidate can count the vote of a node. (§5.2, Fig. 2 RequestVote 2)
 // Its code is in lib/checks/vote-properties.ts.
 test("Safety: A vote counts for one candidate", async (t) => {
-  t.equal(broken('A vote counts for one candidate'), undefined);
+  keeps(t, 'A vote counts for one candidate');
 });
 
 // A node votes for at most one candidate in a term, itself included. (§5.2, Fig. 2 votedFor)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: One vote per term", async (t) => {
-  t.equal(broken('One vote per term'), undefined);
+  keeps(t, 'One vote per term');
 });
 
 // A candidate or a leader has voted for itself in its term. (§5.2, Fig. 2 Candidates 1)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: A candidate votes for itself", async (t) => {
-  t.equal(broken('A candidate votes for itself'), undefined);
+  keeps(t, 'A candidate votes for itself');
 });
 
 // A node remembers its vote until the next term. (§5.2, Fig. 2 votedFor)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: A vote is kept", async (t) => {
-  t.equal(broken('A vote is kept'), undefined);
+  keeps(t, 'A vote is kept');
 });
 
 // A candidate that is refused a vote goes on until it wins, somebody else does, or its election timer runs out. (§5.2)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: A candidate waits while it can still win", async (t) => {
-  t.equal(broken('A candidate waits while it can still win'), undefined);
+  keeps(t, 'A candidate waits while it can still win');
 });
 
 // A node that votes for another gives it a whole election timeout to win. (§5.2, Fig. 2 Followers 2)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: A voter resets its election timer", async (t) => {
-  t.equal(broken('A voter resets its election timer'), undefined);
+  keeps(t, 'A voter resets its election timer');
 });
 
 // A node that refuses a vote or a pre-vote keeps waiting as before. (§5.2, Fig. 2 Followers 2)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: A refusal does not reset the election timer", async (t) => {
-  t.equal(broken('A refusal does not reset the election timer'), undefined);
+  keeps(t, 'A refusal does not reset the election timer');
 });
 
 // A node whose election timer runs out asks all others for votes, in a new term, or for pre-votes. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: An election timeout starts an election", async (t) => {
-  t.equal(broken('An election timeout starts an election'), undefined);
+  keeps(t, 'An election timeout starts an election');
 });
 
 // A node that can vote for a candidate does so, unless it hears from a leader. (§5.2, §5.4.1, §6, Fig. 2 RequestVote 2)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: A vote is refused only for a reason", async (t) => {
-  t.equal(broken('A vote is refused only for a reason'), undefined);
+  keeps(t, 'A vote is refused only for a reason');
 });
 
 // A node rejects a request for a vote if its term is older than its own. (§5.1, Fig. 2 RequestVote 1)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: A candidate of an older term gets no vote", async (t) => {
-  t.equal(broken('A candidate of an older term gets no vote'), undefined);
+  keeps(t, 'A candidate of an older term gets no vote');
 });
 
 // A leader never overwrites or deletes entries in its log; it only appends. (§5.3, Fig. 3)
 // Its code is in lib/checks/log-properties.ts.
 test("Safety: Leader Append-Only", async (t) => {
-  t.equal(broken('Leader Append-Only'), undefined);
+  keeps(t, 'Leader Append-Only');
 });
 
 // If two logs have an entry with the same index and term, they are identical up to there. (§5.3, Fig. 3)
 // Its code is in lib/checks/log-properties.ts.
 test("Safety: Log Matching", async (t) => {
-  t.equal(broken('Log Matching'), undefined);
+  keeps(t, 'Log Matching');
 });
 
 // If an entry is committed in a term, the leaders of all later terms have it. (§5.4, Fig. 3)
 // Its code is in lib/checks/log-properties.ts.
 test("Safety: Leader Completeness", async (t) => {
-  t.equal(broken('Leader Completeness'), undefined);
+  keeps(t, 'Leader Completeness');
 });
 
 // No two nodes ever apply different entries at the same index. (§5.4.3, Fig. 3)
 // Its code is in lib/checks/log-properties.ts.
 test("Safety: State Machine Safety", async (t) => {
-  t.equal(broken('State Machine Safety'), undefined);
+  keeps(t, 'State Machine Safety');
 });
 
 // A node votes only for a candidate whose log is at least as up to date as its own. (§5.4.1, Fig. 2 RequestVote 2)
 // Its code is in lib/checks/message-properties.ts.
 test("Safety: Only an up-to-date candidate gets a vote", async (t) => {
-  t.equal(broken('Only an up-to-date candidate gets a vote'), undefined);
+  keeps(t, 'Only an up-to-date candidate gets a vote');
 });
 
 // A leader whose term is over cannot change the log of a node that knows a newer term. (§5.1, §5.4.3, Fig. 2 AppendEntries 1)
 // Its code is in lib/checks/message-properties.ts.
 test("Safety: Entries from an older term are rejected", async (t) => {
-  t.equal(broken('Entries from an older term are rejected'), undefined);
+  keeps(t, 'Entries from an older term are rejected');
 });
 
 // A leader does not trust what it knew in an earlier term, because another leader may have replaced those entries. (Fig. 2 Volatile state on leaders)
 // Its code is in lib/checks/leader-properties.ts.
 test("Safety: matchIndex starts over in each term", async (t) => {
-  t.equal(broken('matchIndex starts over in each term'), undefined);
+  keeps(t, 'matchIndex starts over in each term');
 });
 
 // A follower stores everything that its leader counts as stored by it. (§5.3, Fig. 2 matchIndex)
 // Its code is in lib/checks/leader-properties.ts.
 test("Safety: matchIndex is true", async (t) => {
-  t.equal(broken('matchIndex is true'), undefined);
+  keeps(t, 'matchIndex is true');
 });
 
 // A leader learns nothing about a log from a reply to something that it sent in an earlier term. (§5.1, §5.3, Fig. 2 matchIndex)
 // Its code is in lib/checks/leader-properties.ts.
 test("Safety: A reply counts only in the term of its request", async (t) => {
-  t.equal(broken('A reply counts only in the term of its request'), undefined);
+  keeps(t, 'A reply counts only in the term of its request');
 });
 
 // A leader commits an entry only when every quorum contains a node that has stored it. (§5.3, Fig. 2 Leaders 4)
 // Its code is in lib/checks/leader-properties.ts.
 test("Safety: A committed entry is stored", async (t) => {
-  t.equal(broken('A committed entry is stored'), undefined);
+  keeps(t, 'A committed entry is stored');
 });
 
 // A node deletes entries only if its leader sends others. Otherwise, it could delete one that is committed. (§5.3, Fig. 2 AppendEntries 3)
 // Its code is in lib/checks/follower-properties.ts.
 test("Safety: Only a conflict deletes entries", async (t) => {
-  t.equal(broken('Only a conflict deletes entries'), undefined);
+  keeps(t, 'Only a conflict deletes entries');
 });
 
 // A node never deletes or changes an entry that it knows to be committed. (§5.3, §5.4)
 // Its code is in lib/checks/apply-properties.ts.
 test("Safety: A committed entry stays", async (t) => {
-  t.equal(broken('A committed entry stays'), undefined);
+  keeps(t, 'A committed entry stays');
 });
 
 // The log of any other node grows only by what a leader sends. (§5.3, Fig. 2 Leaders 2)
 // Its code is in lib/checks/follower-properties.ts.
 test("Safety: Only a leader creates entries", async (t) => {
-  t.equal(broken('Only a leader creates entries'), undefined);
+  keeps(t, 'Only a leader creates entries');
 });
 
 // A node sends entries only in a term in which it was elected. (§5.1, §5.3)
 // Its code is in lib/checks/follower-properties.ts.
 test("Safety: Entries come from the leader of their term", async (t) => {
-  t.equal(broken('Entries come from the leader of their term'), undefined);
+  keeps(t, 'Entries come from the leader of their term');
 });
 
 // A node that does not lead raises its commitIndex no further than a leader whose message it has received. (§5.3, Fig. 2 AppendEntries 5)
 // Its code is in lib/checks/follower-properties.ts.
 test("Safety: A follower commits only what its leader has committed", async (t) => {
-  t.equal(broken('A follower commits only what its leader has committed'), undefined);
+  keeps(t, 'A follower commits only what its leader has committed');
 });
 
 // The commitIndex of a node is never beyond the end of its log. (§5.3, Fig. 2 AppendEntries 5)
 // Its code is in lib/checks/follower-properties.ts.
 test("Safety: A committed entry is in the log", async (t) => {
-  t.equal(broken('A committed entry is in the log'), undefined);
+  keeps(t, 'A committed entry is in the log');
 });
 
 // After a message of its leader, a follower commits only entries that the leader has, too. (§5.3, Fig. 2 AppendEntries 2 and 5)
 // Its code is in lib/checks/heartbeat-properties.ts.
 test("Safety: Only entries that match the leader count", async (t) => {
-  t.equal(broken('Only entries that match the leader count'), undefined);
+  keeps(t, 'Only entries that match the leader count');
 });
 
 // A node applies the committed entries of its log one after the other, each once. (§5.3, Fig. 2 All Servers 1)
 // Its code is in lib/checks/apply-properties.ts.
 test("Safety: Each entry is applied once, in order", async (t) => {
-  t.equal(broken('Each entry is applied once, in order'), undefined);
+  keeps(t, 'Each entry is applied once, in order');
 });
 
 // The state machine holds the result of the applied entries. A client's numbered command counts once, no matter how often it is in the log. (§2, §5.3, §8, thesis §6.3)
 // Its code is in lib/checks/client-properties.ts.
 test("Safety: The state machine follows the log", async (t) => {
-  t.equal(broken('The state machine follows the log'), undefined);
+  keeps(t, 'The state machine follows the log');
 });
 
 // Two nodes that have applied the same entries are in the same state. (§5.4.3, §2)
 // Its code is in lib/checks/apply-properties.ts.
 test("Safety: State machines agree", async (t) => {
-  t.equal(broken('State machines agree'), undefined);
+  keeps(t, 'State machines agree');
 });
 
 // A node tells a client that a command was applied only if it is committed. (§5.3, §8, Fig. 2 Leaders 2)
 // Its code is in lib/checks/apply-properties.ts.
 test("Safety: A client hears only of committed commands", async (t) => {
-  t.equal(broken('A client hears only of committed commands'), undefined);
+  keeps(t, 'A client hears only of committed commands');
 });
 
 // A follower accepts a heartbeat only if its log matches at prevLogIndex. (§5.3, Fig. 2 AppendEntries 2)
 // Its code is in lib/checks/heartbeat-properties.ts.
 test("Paper: A heartbeat is checked like entries", async (t) => {
-  t.equal(broken('A heartbeat is checked like entries'), undefined);
+  keeps(t, 'A heartbeat is checked like entries');
 });
 
 // Followers are passive. A node sends entries, heartbeats, and snapshots only while it leads. (§5.1, §5.2)
 // Its code is in lib/checks/follower-properties.ts.
 test("Paper: Only a leader sends entries", async (t) => {
-  t.equal(broken('Only a leader sends entries'), undefined);
+  keeps(t, 'Only a leader sends entries');
 });
 
 // A leader begins its term without knowing what any follower stores. (Fig. 2 matchIndex)
 // Its code is in lib/checks/leader-properties.ts.
 test("Paper: A new leader knows nothing yet", async (t) => {
-  t.equal(broken('A new leader knows nothing yet'), undefined);
+  keeps(t, 'A new leader knows nothing yet');
 });
 
 // While it leads a term, a leader never forgets how much a follower stores. (Fig. 2 matchIndex)
 // Its code is in lib/checks/leader-properties.ts.
 test("Paper: matchIndex only grows", async (t) => {
-  t.equal(broken('matchIndex only grows'), undefined);
+  keeps(t, 'matchIndex only grows');
 });
 
 // When a leader learns that a follower stores more, it sends the entries after that next. Otherwise, it would send them forever. (§5.3, Fig. 2 Leaders 3)
 // Its code is in lib/checks/leader-properties.ts.
 test("Paper: An acknowledgment moves nextIndex on", async (t) => {
-  t.equal(broken('An acknowledgment moves nextIndex on'), undefined);
+  keeps(t, 'An acknowledgment moves nextIndex on');
 });
 
 // A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever. (§5.2, §5.3, Fig. 2 Leaders 1 and 3)
 // Its code is in lib/checks/reply-properties.ts.
 test("Paper: A leader does not repeat itself forever", async (t) => {
-  t.equal(broken('A leader does not repeat itself forever'), undefined);
+  keeps(t, 'A leader does not repeat itself forever');
 });
 
 // nextIndex is at least 1, and at most one more than the last index of the leader. (§5.3, Fig. 2 nextIndex)
 // Its code is in lib/checks/reply-properties.ts.
 test("Paper: nextIndex is an index to send from", async (t) => {
-  t.equal(broken('nextIndex is an index to send from'), undefined);
+  keeps(t, 'nextIndex is an index to send from');
 });
 
 // A running node does not lower its commitIndex because a message has a lower one. (Fig. 2 commitIndex, AppendEntries 5)
 // Its code is in lib/checks/follower-properties.ts.
 test("Paper: commitIndex only grows", async (t) => {
-  t.equal(broken('commitIndex only grows'), undefined);
+  keeps(t, 'commitIndex only grows');
 });
 
 // A node tells a client that a command was applied only after it applied it. (Fig. 2 Leaders 2)
 // Its code is in lib/checks/apply-properties.ts.
 test("Paper: A command is applied before it is answered", async (t) => {
-  t.equal(broken('A command is applied before it is answered'), undefined);
+  keeps(t, 'A command is applied before it is answered');
 });
 
 // A node that is not the leader sends its clients to the leader that it hears from. Otherwise, it names an earlier leader, or none. (§5.1, §8)
 // Its code is in lib/checks/apply-properties.ts.
 test("Paper: Clients are sent to a leader", async (t) => {
-  t.equal(broken('Clients are sent to a leader'), undefined);
+  keeps(t, 'Clients are sent to a leader');
 });

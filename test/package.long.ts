@@ -26,6 +26,7 @@ import { root, textOf } from '../lib/root.ts';
 import { writeExamples } from './apps/api/examples.ts';
 import { solutionText } from './apps/cli/solutions.ts';
 import { filesIn } from './apps/database/folders.ts';
+import { forgetful, isShownIn, samples } from './grading-guide.ts';
 import { chapterNamed } from './support.ts';
 
 const home = realpathSync.native(mkdtempSync(join(tmpdir(), 'raft-package-')));
@@ -212,6 +213,18 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   t.match(node(folder, bin, ...course).stdout, /35 of 35 points/);
   const tape = join(folder, 'node_modules/tape/bin/tape');
   t.match(node(folder, tape, 'my course/03-voting/course.ts').stdout, /# pass +1\n/);
+
+  writeFileSync(join(folder, 'ada.ts'), forgetful);
+  const [, suite] = /^SUBMISSION=ada\.ts npx tsx (.*)$/m.exec(textOf('docs/grading.md'));
+  const withTsx = spawnSync(process.execPath, [require.resolve('tsx/cli'), suite], {
+    cwd: folder,
+    env: { ...env, SUBMISSION: 'ada.ts' },
+    encoding: 'utf8',
+  });
+  for (const { status, stdout } of [withTsx, node(folder, bin, 'test', '3', 'ada.ts')]) {
+    t.equal(status, 1);
+    isShownIn(t, samples.tap, stdout);
+  }
 
   const examples = writeExamples(folder);
   const strict = ['--noEmit', '--strict', '--module', 'nodenext', '--allowImportingTsExtensions'];

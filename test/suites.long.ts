@@ -1,12 +1,19 @@
-// The suite of each chapter passes for that chapter's rules.
+// The suite of each chapter passes for that chapter's rules, says whose node it tests, and prints what the manual shows.
 
+import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { Parser } from 'tap-parser';
 import test from 'tape';
+import '../bin/refresh.js';
 import { suiteFileAt } from '../apps/grader/suite-file.ts';
 import { assignmentNamed } from '../chapters/assignments.ts';
 import { gradedChapters } from '../chapters/chapters.ts';
 import { runSuite } from '../lib/grader/suite.ts';
-import { root } from '../lib/root.ts';
+import { writeTap } from '../lib/grader/report/tap.ts';
+import { root, textOf } from '../lib/root.ts';
+import { holding } from './apps/grader/handed-in.ts';
+import { forgetful, isShownIn, samples } from './grading-guide.ts';
+import { everyReport } from './lib/grader/report/reports.ts';
 
 for (const { name, node, rubric } of gradedChapters) {
   test(`the suite of ${name} passes`, async (t) => {
@@ -17,5 +24,120 @@ for (const { name, node, rubric } of gradedChapters) {
       results.filter(({ status }) => status !== 'passed'),
       [],
     );
+  });
+}
+
+const [tsx, tape] = [require.resolve('tsx/cli'), join(root, 'node_modules/tape/bin/tape')];
+const [bin, voting] = [join(root, 'bin/raft-notebook.js'), join(root, 'suites/03-voting.ts')];
+const exercise = join(root, 'chapters/03-voting/exercise.ts');
+const cwd = holding({
+  'ada.ts': forgetful,
+  'fixed.ts': textOf('chapters/03-voting/voting.ts'),
+  'helper.js': '',
+  '03-voting/course.ts': `import test from 'tape';
+    import { underTest } from 'raft-notebook';
+    test('values', async (t) => t.deepEqual({ a: 'x: y' }, 'two\\nlines'));
+    test('throws', () => { throw new Error('one\\n\\ntwo'); });
+    test('late', async (t) => underTest(3).keeps(t, 'A vote counts for one candidate'));`,
+});
+const ran = (args: string[], env = {}) =>
+  spawnSync(process.execPath, args, { cwd, env: { ...process.env, ...env }, encoding: 'utf8' });
+
+test('the guide to grading shows what its commands print', (t) => {
+  const [grade, story, suite] = [
+    ...textOf('docs/grading.md').matchAll(/^npx raft-notebook (.*)/gm),
+  ].map(([, args]) => args);
+  const printed = (args: string) => ran([bin, ...args.split(' ')]).stdout;
+  isShownIn(t, `${samples.list}\n${samples.verdict}`, printed(grade));
+  isShownIn(t, samples.story, printed(story));
+  isShownIn(t, samples.tap, printed(suite));
+  isShownIn(t, samples.fixed, printed(grade.replace('ada', 'fixed')));
+  for (const runner of [tsx, tape]) {
+    const { status, stdout } = ran([runner, voting], { SUBMISSION: 'ada.ts' });
+    t.equal(status, 1);
+    isShownIn(t, samples.tap, stdout);
+  }
+  t.end();
+});
+
+test('without a submission, a suite says first and last that it tests our solution', (t) => {
+  for (const args of [
+    [tsx, voting],
+    [tape, voting, 'helper.js'],
+    [bin, 'test', '3'],
+  ]) {
+    const { status, stdout } = ran(args);
+    t.equal(status, 0);
+    t.match(
+      stdout,
+      /^TAP version 13\n# Testing our own solution[^]*\n# Tested our own solution.*\n$/,
+    );
+    t.doesNotMatch(stdout, /should be/);
+  }
+  t.end();
+});
+
+test('a submission that a suite would ignore is refused, with a command that tests it', (t) => {
+  for (const [args, env] of [
+    [[tape, voting, exercise]],
+    [[tsx, voting, 'ada.ts']],
+    [[tsx, voting, 'ada.zip']],
+    [[tsx, voting, '.']],
+    [[tsx, voting, 'ada.ts'], { SUBMISSION: 'fixed.ts' }],
+    [[tsx, voting], { SUBMISSION: '' }],
+    [[bin, 'test', '3'], { SUBMISSION: 'ada.ts' }],
+    [[bin, 'test', '3'], { SUBMISSION: '' }],
+  ]) {
+    const { status, stdout, stderr } = ran(args, env);
+    t.deepEqual([status, stdout], [2, '']);
+    t.match(stderr, /npx raft-notebook test \S+ \S+/);
+  }
+  const [, told] = /npx raft-notebook (.*)/.exec(ran([tape, voting, exercise]).stderr);
+  const { stdout } = ran([
+    bin,
+    ...told.match(/"[^"]*"|'[^']*'|\S+/g).map((arg) => arg.replace(/['"]/g, '')),
+  ]);
+  t.match(
+    stdout,
+    /start-election is still to be written[^]*# pass +0\n[^]*# Tested .*exercise\.ts.*\n$/,
+  );
+  t.end();
+});
+
+test('a missing submission or a wrong seed gets one message', (t) => {
+  const missing = ran([tsx, voting], { SUBMISSION: 'bob.ts' });
+  const seeded = ran([tsx, voting], { SEED: 'x' });
+  t.match(missing.stdout, /\nBail out! There is no file or folder bob\.ts\.\n$/);
+  t.match(seeded.stderr, /^SEED must be a whole number/);
+  t.deepEqual([missing.status, seeded.status], [2, 2]);
+  t.end();
+});
+
+test('a suite that asks for its node inside a test gets the submission, too', (t) => {
+  t.match(
+    ran([bin, 'test', '03-voting/course.ts', 'ada.ts']).stdout,
+    /\nnot ok 3 shows no violation/,
+  );
+  t.end();
+});
+
+// On Windows, prove is a batch file, if it is there at all.
+if (process.platform !== 'win32') {
+  const skip = !process.env.NO_SKIPS && spawnSync('prove', ['--version']).status !== 0;
+  test('prove reads all of our TAP, and counts as many tests as tap-parser', { skip }, (t) => {
+    for (const tap of [
+      ran([tsx, voting], { SUBMISSION: 'ada.ts' }).stdout,
+      ran([bin, 'test', '3', exercise]).stdout,
+      ran([bin, 'test', '03-voting/course.ts', 'ada.ts']).stdout,
+      ran([bin, 'grade', 'ada.ts', '--chapter', '3', '--seed', '1', '--format', 'tap']).stdout,
+      ...everyReport.flatMap(([, report]) => (report.tests.length > 0 ? writeTap(report) : [])),
+    ]) {
+      const [, { ok, count }] = Parser.parse(tap).find(([type]) => type === 'complete');
+      const file = join(holding({ 't.tap': tap }), 't.tap');
+      const { stdout } = spawnSync('prove', ['-e', 'cat', file], { encoding: 'utf8' });
+      t.doesNotMatch(stdout, /Parse errors/);
+      t.match(stdout, new RegExp(`Tests=${count},.*\nResult: ${ok ? 'PASS' : 'FAIL'}`));
+    }
+    t.end();
   });
 }

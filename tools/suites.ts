@@ -42,9 +42,10 @@ function suiteOf(
   const checks = rubric.checks.filter(({ stake }) => stake !== 'difference');
   const parts = [
     `// The goals and checks of chapter ${number}, ${title}, as a tape suite. \`npm run generate\` writes this file.\n` +
-      `// Run it on a submission with: npx raft-notebook test ${number} FILE`,
+      `// Run it on a submission with: npx raft-notebook test ${number} FILE\n` +
+      '// Or set SUBMISSION=FILE, and run this file with tsx. Without a submission, it tests our solution.',
     "import test from 'tape';\nimport { underTest } from 'raft-notebook';",
-    `const { missed, broken } = underTest(${number});`,
+    `const { reaches, keeps } = underTest(${number});`,
     ...rubric.goals.map((goal) => test(`Goal: ${goal.title}`, goal, codeOfGoal(goal))),
     ...checks.map((check) =>
       test(

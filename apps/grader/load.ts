@@ -1,7 +1,7 @@
 // Loads the node of a submission: into the sandbox, or as a process.
 
 import { runToEnd } from '../../lib/grader/sandbox/command.ts';
-import { LimitError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
+import { LimitError, NoRoomError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
 import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
 import type { Program } from '../../lib/grader/sandbox/process-node.ts';
 import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
@@ -9,6 +9,7 @@ import { limitBehind } from '../../lib/grader/sandbox/process.ts';
 import { programOf } from '../../lib/grader/sandbox/program.ts';
 import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
+import type { Source } from '../../lib/grader/words.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { doubtAbout } from './outdated.ts';
@@ -38,6 +39,7 @@ export async function namedNode(
     if (submitted) return await nodeOf(submitted);
     throw new ProgramError('it has no exercise');
   } catch (error) {
+    if (error instanceof NoRoomError) throw new UsageError(error.message);
     if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
     const place = error instanceof ProgramError ? error.place : undefined;
     throw new UsageError(
@@ -46,11 +48,18 @@ export async function namedNode(
   }
 }
 
+/** The file that has the rules of a submission. A program in another language has none. */
+export function sourceOf(submitted: Submitted | Program | undefined): Source | undefined {
+  const file = submitted && 'files' in submitted ? submitted.files.get(submitted.place) : undefined;
+  return file && { file: file.name, text: file.text };
+}
+
 /** The node in a file, a folder, or a zip file. Throws UsageError. */
-export async function nodeAt(path: string, assignment: Assignment): Promise<JsonNode> {
+export async function nodeAt(path: string, assignment: Assignment) {
   const { submissionAt } = await import('./submissions.ts');
   const { exercises } = await submissionAt(path, { chapters: [assignment] });
-  return namedNode(exercises.get(assignment)?.submitted, path);
+  const submitted = exercises.get(assignment)?.submitted;
+  return { node: await namedNode(submitted, path), source: sourceOf(submitted) };
 }
 
 /** The program after it was compiled. Throws BuildError if it cannot be. */

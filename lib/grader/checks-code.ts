@@ -5,8 +5,6 @@ import type { Trial } from '../trials/trial.ts';
 
 const quoted = (text: string) => `'${text.replaceAll("'", "\\'")}'`;
 
-export const codeOfGoal = ({ name }: Pick<Trial, 'name'>): string =>
-  `t.equal(missed(${quoted(name)}), undefined);`;
+export const codeOfGoal = ({ name }: Pick<Trial, 'name'>): string => `reaches(t, ${quoted(name)});`;
 
-export const codeOfCheck = ({ property }: Check): string =>
-  `t.equal(broken(${quoted(property.name)}), undefined);`;
+export const codeOfCheck = ({ property }: Check): string => `keeps(t, ${quoted(property.name)});`;

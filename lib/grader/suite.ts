@@ -15,7 +15,8 @@ import { runTests } from './harness.ts';
 import { passed } from './results.ts';
 import { explainedOnlyIfSame } from './trace.ts';
 import type { Subject, UnderTest } from './under-test.ts';
-import { underTestOf, whileGrading } from './under-test.ts';
+import { sayWhose, underTestOf, Unmet, whileGrading } from './under-test.ts';
+import type { Source } from './words.ts';
 
 export type Start = UnderTest['start'];
 
@@ -40,6 +41,9 @@ interface Options {
   /** The tests whose runs are not stored: `03-voting/after-a-crash`. */
   readonly hidden?: readonly string[] | undefined;
   readonly onTap?: ((text: string) => void) | undefined;
+  /** What the TAP calls the submission, and the file in which it gives the line of a cause. */
+  readonly title?: string | undefined;
+  readonly source?: Source | undefined;
 }
 
 export interface SuiteResult extends Unscored {
@@ -60,28 +64,35 @@ export async function runSuite(
   suite: Suite | SuiteFile,
   node: RaftNode,
   seed: number,
-  { write, hidden = [], onTap }: Options = {},
+  { write, hidden = [], onTap, title: submission = 'a submission', source }: Options = {},
 ): Promise<SuiteResult[]> {
   const file = typeof suite === 'function' ? undefined : suite;
   let latest: ShownRun | undefined;
   const runs = new Map<Ran, ShownRun>();
-  const subject: Subject = { node, seed, show: (run) => void (latest = run) };
-  const all = await runTests(
-    (tape) => {
-      const loaded = file ? whileGrading(subject, () => file.load(tape)) : { default: suite };
-      const { default: exported } = loaded as { readonly default?: Suite };
-      exported?.(
-        (name, play) => tape(name, endingByItself(play)),
-        underTestOf(assignment, () => subject).start,
-      );
-    },
-    {
-      onStart: () => (latest = undefined),
-      onFailure: (test) => latest && runs.set(test, { ...latest, acts: [...latest.acts] }),
-      onTap,
-    },
+  const explains = onTap !== undefined;
+  const subject: Subject = { node, seed, source, explains, show: (run) => void (latest = run) };
+  const whose = sayWhose(assignment, node === assignment.node ? undefined : submission, seed);
+  const all = await whileGrading(subject, () =>
+    runTests(
+      (tape) => {
+        const loaded = file ? file.load(tape) : { default: suite };
+        const { default: exported } = loaded as { readonly default?: Suite };
+        exported?.(
+          (name, play) => tape(name, endingByItself(play)),
+          underTestOf(assignment, () => subject).start,
+        );
+      },
+      {
+        onStart: () => (latest = undefined),
+        onFailure: (test) => latest && runs.set(test, { ...latest, acts: [...latest.acts] }),
+        onTap:
+          onTap &&
+          ((text) =>
+            onTap(text.startsWith('TAP version') ? `${text}# Testing ${whose}\n` : forProve(text))),
+      },
+    ),
   );
-  return all.map((test, place) => {
+  const results = all.map((test, place): SuiteResult => {
     const { name: title, code, failed } = test;
     const name = idOf(title);
     const formerId = `${assignment.name}/${hyphenated(formerIdWords(title))}`;
@@ -103,7 +114,14 @@ export async function runSuite(
       ).trace;
     return { ...result, status: 'failed', ...said, ...(trace && write(trace)) };
   });
+  for (const { command } of results)
+    if (command !== undefined) onTap?.(`# See this run: ${command}\n`);
+  if (results.length > 0) onTap?.(`# Tested ${whose}\n`);
+  return results;
 }
+
+/** `prove` reads only a part of YAML: it knows `|`, but stops at tape's `|-`. */
+const forProve = (tap: string) => tap.replace(/^( {4}\w+: \|)-$/gm, '$1');
 
 const hyphenated = (words: readonly string[] | null) => (words ?? ['test']).join('-').slice(0, 200);
 
@@ -135,7 +153,9 @@ function sayFailed(failed: Failed, file: SuiteFile | undefined) {
       : [`expected: ${value(expected)}`, `actual:   ${value(actual)}`];
   const stack = error instanceof Error ? (error.stack ?? '') : '';
   const [, line] = (file && /^:(\d+)/.exec(stack.split(file.path)[1] ?? '')) ?? [];
-  const [verdict = '', ...more] = (thrown?.message ?? name).split('\n');
+  const [verdict = '', ...more] = (
+    error instanceof Unmet ? error.message : (thrown?.message ?? name)
+  ).split('\n');
   return {
     verdict,
     details: [

@@ -1,0 +1,47 @@
+// Explains one failing run of a tape suite as the grader would: the harm, the facts in a shortened run, and the cause.
+
+import type { Assignment } from '../chapter/assignment.ts';
+import type { Check } from '../checks/stakes.ts';
+import type { RaftNode } from '../node/contract.ts';
+import { byRule } from '../rules/by-rule.ts';
+import { explain } from './explain.ts';
+import type { Failure } from './judge-by-rubric.ts';
+import { judge } from './judge-by-rubric.ts';
+import type { Plan } from './plans.ts';
+import { JsonNode } from './sandbox/json-node.ts';
+import type { Source } from './words.ts';
+import { sayExplained, sayHarm } from './words.ts';
+
+export interface Diagnosis {
+  readonly says: string;
+  /** The run whose steps it counts. */
+  readonly shortest?: Failure;
+}
+
+/** Without a check, the run misses its goal, or a node throws in it. Undefined if the grader has nothing to add. */
+export function diagnoseRun(
+  assignment: Assignment,
+  { node, source }: { readonly node: RaftNode; readonly source?: Source | undefined },
+  plan: Plan,
+  check: Check | undefined,
+): Diagnosis | undefined {
+  const rubric = { ...assignment.rubric, checks: check ? [check] : [] };
+  // In a drawn run, the grader would look only at safety.
+  const { isDrawn: _isDrawn, ...known } = plan;
+  // A single run has too few messages to tell whether the node has misnamed one.
+  const { contract: _, ...verdict } = judge({ ...assignment, rubric }, node, plan.seed, {
+    plans: [known],
+  });
+  if (verdict.gap !== undefined) return { says: `The rule ${verdict.gap} is still to be written.` };
+  const departures = verdict.departures.filter((each) => each.check === check);
+  const explanation = explain(
+    assignment,
+    node,
+    { ...verdict, departures, ...(check && { missed: new Map() }) },
+    () => (node instanceof JsonNode ? node.byRule() : byRule(node)),
+  );
+  if (!explanation) return undefined;
+  const { shortest } = explanation;
+  const details = sayExplained(assignment, explanation, source, []);
+  return { says: `${sayHarm(shortest)}\n${details}`, shortest };
+}
