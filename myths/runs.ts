@@ -9,7 +9,7 @@ import {
 import { electionSafety } from '../lib/checks/election-properties.ts';
 import type { Property } from '../lib/checks/property.ts';
 import { Run } from '../lib/cluster/run.ts';
-import type { Step } from '../lib/cluster/step.ts';
+import type { Act, Step } from '../lib/cluster/step.ts';
 import type { Problem } from '../lib/search/exhaustive/problem.ts';
 import { explore } from '../lib/search/exhaustive/search.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
@@ -46,6 +46,11 @@ export function searchedTrace(myth: RefutedBySearch): Trace {
   if (counterexample?.violation.property !== myth.breaks) {
     throw new Error(`${myth.name} should break ${myth.breaks}, but the search was ${outcome}`);
   }
+  return refutingTrace(myth, counterexample.acts);
+}
+
+/** The trace of the acts that a search has found. */
+export function refutingTrace(myth: RefutedBySearch, acts: readonly Act[]): Trace {
   const about = {
     ...aboutOf(myth),
     outcome: {
@@ -54,8 +59,8 @@ export function searchedTrace(myth: RefutedBySearch): Trace {
       violates: myth.breaks,
     },
   };
-  const { node, nodes } = problem;
-  return told(myth, recordActs(about, node, { nodes }, counterexample.acts).trace);
+  const { node, nodes } = problemOf(myth);
+  return told(myth, recordActs(about, node, { nodes }, acts).trace);
 }
 
 /** A run that shows what a myth costs. Steps in which nothing changes are folded. */

@@ -1,33 +1,75 @@
-// Runs test files in a process of `npm test`, which names them one by one.
+// Runs test files in a process of `npm test`, which names them one by one, and gets their results as messages.
 
 import { once } from 'node:events';
-import { resolve } from 'node:path';
+import { resolve, sep } from 'node:path';
+import { inspect } from 'node:util';
 import test from 'tape';
 import { root } from '../lib/root.ts';
 import { cpuSecondsOfChildren } from './bench/process.ts';
 
+/** What this process tells `npm test`. With `next`, it asks for a file. */
+export type TestEvent =
+  | {
+      readonly type: 'next';
+      readonly passed: number;
+      readonly skipped: number;
+      readonly cpuSeconds: number;
+    }
+  | { readonly type: 'test' | 'comment' | 'failure'; readonly text: string };
+
+/** A row of tape's object stream. A comment is a plain string there. */
+interface Row {
+  readonly type: 'test' | 'assert' | 'end';
+  readonly name: string;
+  readonly ok?: boolean;
+  readonly skip?: boolean | string;
+  readonly operator?: string;
+  readonly expected?: unknown;
+  readonly actual?: unknown;
+  readonly error?: unknown;
+  readonly at?: string;
+}
+
+const tell = (event: TestEvent) => process.send?.(event);
+
 /** The CPU time of this process. Only Linux also tells that of the children that have ended. */
-function cpuSeconds(): number {
+function cpuSecondsSoFar(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6 + (cpuSecondsOfChildren() || 0);
 }
 
-/** Adds the tests of the next file, so that they run after this one. */
-async function addNextFile(t: test.Test): Promise<void> {
-  const named = once(process, 'message');
-  process.send?.('next');
-  const [file] = (await named) as [string];
-  if (file === '') return;
-  t.comment(file);
-  const startSeconds = cpuSeconds();
-  const startMs = performance.now();
-  require(resolve(root, file));
-  test('next file', (next) => {
-    const cpu = (cpuSeconds() - startSeconds).toFixed(1);
-    const elapsed = ((performance.now() - startMs) / 1000).toFixed(1);
-    if (process.argv.includes('--times')) next.comment(`${elapsed} s, ${cpu} s of CPU: ${file}`);
-    return addNextFile(next);
-  });
+function sayFailure({ name, operator, expected, actual, error, at }: Row): string {
+  if (operator === 'fail') return name;
+  if (operator === 'error') return inspect(error ?? actual);
+  const say = (value: unknown) => inspect(value, { depth: 6 });
+  const values =
+    operator === 'ok' ? [] : [`expected: ${say(expected)}`, `actual:   ${say(actual)}`];
+  return [name, ...values, ...(at ? [`at ${at.replaceAll(root + sep, '')}`] : [])].join('\n');
 }
 
-test('next file', addNextFile);
+let counts = { passed: 0, skipped: 0 };
+
+test.createStream({ objectMode: true }).on('data', (row: Row | string) => {
+  if (typeof row === 'string') tell({ type: 'comment', text: row });
+  else if (row.skip) counts.skipped++;
+  else if (row.type === 'test') tell({ type: 'test', text: row.name });
+  else if (row.ok) counts.passed++;
+  else if (row.type === 'assert') tell({ type: 'failure', text: sayFailure(row) });
+});
+
+/** Adds the tests of the next file, so that they run after this one. */
+async function addNextFile(startSeconds: number): Promise<void> {
+  const named = once(process, 'message');
+  const nowSeconds = cpuSecondsSoFar();
+  tell({ type: 'next', ...counts, cpuSeconds: nowSeconds - startSeconds });
+  counts = { passed: 0, skipped: 0 };
+  const [file] = (await named) as [string];
+  if (file === '') return;
+  try {
+    require(resolve(root, file));
+  } finally {
+    test('the file loads', () => addNextFile(nowSeconds));
+  }
+}
+
+test('the file loads', () => addNextFile(0));

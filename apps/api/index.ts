@@ -13,5 +13,7 @@ export type { Trace } from '../../lib/trace/trace.ts';
 export type { Against, Grade } from './grade.ts';
 export { grade, gradeFile, properties, solution } from './grade.ts';
 export * from './node.ts';
-export { record, render, writeWalkthrough } from './traces.ts';
+export { readTrace, writeTrace } from '../../lib/trace/files.ts';
+export type { Replay } from './traces.ts';
+export { record, render, replay, writeWalkthrough } from './traces.ts';
 export { underTest } from './suite.ts';

@@ -1,5 +1,12 @@
-// Records a run from a program, and renders it.
+// Records a run from a program, replays it, and renders it.
 
+import { gradedChapters } from '../../chapters/chapters.ts';
+import { chapterIn } from '../../myths/myths.ts';
+import { clusterOf, firstMismatch } from '../../lib/chapter/replay.ts';
+import type { RuleNode } from '../../lib/rules/node.ts';
+import { hasPart, lacking, partName, partsOf } from '../../lib/rules/node.ts';
+import type { Mismatch } from '../../lib/trace/mismatch.ts';
+import { sayMismatch } from '../../lib/trace/mismatch.ts';
 import { describeViolation } from '../../lib/checks/property.ts';
 import type { RunOptions } from '../../lib/cluster/run.ts';
 import { diagramOf } from '../../lib/story/diagram/diagram.ts';
@@ -8,7 +15,8 @@ import type { NodeWith } from '../../lib/grader/waiting-run.ts';
 import { WaitingRun } from '../../lib/grader/waiting-run.ts';
 import type { NodeState, RaftNode } from '../../lib/node/contract.ts';
 import { chapterOf } from '../../lib/chapter/assignment.ts';
-import { nodeOf, recordFresh } from '../../lib/chapter/scenario.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
+import { nodeOf, recordActs, recordFresh } from '../../lib/chapter/scenario.ts';
 import { sceneOf } from '../../lib/stepper/scene.ts';
 import { printRun } from '../../lib/stepper/screen.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
@@ -19,8 +27,31 @@ import { assignmentOf } from './grade.ts';
 
 interface Recording extends RunOptions {
   readonly title?: string;
-  /** The chapter whose stepper opens the trace. By default, that of Figure 2. */
+  /** The chapter whose stepper opens the trace. By default, the one with the node's rules, or else that of Figure 2. */
   readonly chapter?: Against;
+}
+
+const hasRules = (node: RaftNode): node is RuleNode => 'rules' in node && 'explain' in node;
+
+/** The chapter whose rules are most like those of a node, such as a solved exercise. Undefined if none is much like them. */
+function chapterLike(node: RaftNode): Chapter | undefined {
+  if (!hasRules(node)) return undefined;
+  // Two chapters may have the same names, so the rules themselves count, too.
+  const marksOf = (some: RuleNode) => [...partsOf(some).map(partName), ...some.rules];
+  const own = new Set(marksOf(node));
+  const distance = (chapter: Chapter) =>
+    marksOf(chapter.node).reduce((sum, mark) => sum + (own.has(mark) ? -1 : 1), own.size);
+  const [nearest] = gradedChapters.toSorted((one, other) => distance(one) - distance(other));
+  const known = node.rules.filter(({ name }) => nearest && hasPart(nearest.node, { rule: name }));
+  return 2 * known.length > node.rules.length ? nearest : undefined;
+}
+
+/** The one rule or condition that was taken out of the chapter's node to make this one, if that is how it was made. */
+function partLeftOut(node: RaftNode, ours: RuleNode) {
+  if (!hasRules(node)) return undefined;
+  const part = partsOf(ours).find((each) => !hasPart(node, each));
+  const namesOf = (some: RuleNode) => partsOf(some).map(partName).join();
+  return part && namesOf(lacking(ours, part)) === namesOf(node) ? part : undefined;
 }
 
 /** Starts a run, lets `drive` act on it, and returns everything that happened. */
@@ -37,9 +68,11 @@ export function record(
   drive: (run: WaitingRun) => void,
 ): Trace {
   const { title = 'A recorded run' } = options;
-  const chapter = chapterOf(assignmentOf(options.chapter ?? 'figure-2'));
+  const chapter = chapterOf(assignmentOf(options.chapter ?? chapterLike(node)?.name ?? 'figure-2'));
+  const without = partLeftOut(node, chapter.node);
   const about = {
     chapter: chapter.name,
+    ...(without && { without }),
     scenario: 'recorded',
     title,
     about: title,
@@ -50,12 +83,29 @@ export function record(
       nodes: {},
     },
   };
-  const run = new WaitingRun(explainedOnlyIfSame(node, chapter.node), options);
+  const run = new WaitingRun(explainedOnlyIfSame(node, nodeOf(chapter, about)), options);
   const trace = recordFresh(about, run, options, () => drive(run));
   const { violation } = run;
   if (!violation) return trace;
   const says = describeViolation(violation).replace(/\s*\n\s*/g, ' ');
   return { ...trace, header: { ...trace.header, outcome: { says, nodes: {} }, violation } };
+}
+
+export interface Replay {
+  /** Whether every state and every effect is as recorded. */
+  readonly ok: boolean;
+  readonly mismatch: Mismatch | undefined;
+  /** The result in words. */
+  readonly text: string;
+}
+
+const rulesOf = ({ header }: Trace): RuleNode => nodeOf(chapterIn(header), header);
+
+/** Gives the acts of a trace to a node, by default to the rules of its chapter, and compares each step with the recording. */
+export function replay(trace: Trace, node: RaftNode = rulesOf(trace)): Replay {
+  const mismatch = firstMismatch(trace, node);
+  const text = mismatch ? sayMismatch(trace, mismatch) : 'Every step repeats.';
+  return { ok: !mismatch, mismatch, text };
 }
 
 /** A trace as plain text, as a space-time diagram, or as the file that the stepper and the notebook open. */
@@ -64,20 +114,22 @@ export function render(trace: Trace, format: 'text' | 'svg' | 'jsonl'): string {
   if (format === 'jsonl') return formatTrace(trace, 'the trace');
   if (format !== 'text')
     throw new Error(`Expected text, svg, or jsonl; found '${String(format)}'.`);
-  return printRun(sceneOf(assignmentOf(trace.header.chapter), trace));
+  return printRun(sceneOf(chapterIn(trace.header), trace));
 }
 
-/** Writes a trace as an illustrated story in Markdown, with its pictures beside that file. Returns the paths of all files. */
-export function writeWalkthrough(trace: Trace, file: string): string[] {
+/**
+ * Writes a trace as an illustrated story in Markdown, with its pictures beside that file. Returns the paths of all files. The story
+ * names the rules of the trace's chapter, or those of `node`.
+ */
+export function writeWalkthrough(trace: Trace, file: string, node?: RuleNode): string[] {
   if (!/\.md$/i.test(file))
     throw new Error(`Expected a file whose name ends in .md; found '${file}'.`);
+  if (!node) return writePage(trace, rulesOf(trace), file);
+  const { ok, text } = replay(trace, node);
+  if (!ok) throw new Error(`These rules do not repeat the run. ${text}`);
   const { header } = trace;
-  const chapter = chapterOf(assignmentOf(header.chapter));
-  if (header.myth === undefined) return writePage(trace, nodeOf(chapter, header), file);
-  // The rules of a myth have the names of ours, but do something else.
-  const steps = trace.steps.map((step) => {
-    const { fired: _fired, ...unexplained } = step;
-    return unexplained;
-  });
-  return writePage({ header, steps }, chapter.node, file);
+  const acts = trace.steps.map(({ act }) => act);
+  const again = recordActs(header, node, clusterOf(header), acts).trace;
+  const steps = trace.steps.map((step, at) => ({ ...step, ...again.steps[at], time: step.time }));
+  return writePage({ header, steps }, node, file);
 }

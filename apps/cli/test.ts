@@ -1,4 +1,4 @@
-// `raft-notebook test 3 ada.ts`: runs a tape suite on a submission, and prints TAP.
+// `raft-notebook test 3 ada.ts`: runs a tape suite on a submission, or replays a trace through it, and prints TAP.
 
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -37,11 +37,59 @@ function assignmentFrom(text: string): Assignment {
   return (name === capstone ? milestones.at(-1) : assignmentNamed(name)) ?? gradedChapterFrom(text);
 }
 
+/** Without a path or a command, there is no submission. */
+async function loaded(path: string | undefined, assignment: Assignment, flags: Flags) {
+  const asked = {
+    chapters: [assignment],
+    isCapstone: milestones.includes(assignment),
+    allowsUnsandboxed: flags.allowUnsandboxed,
+  };
+  const commands = commandsFrom(flags, asked);
+  const scratch = mkdtempSync(join(tmpdir(), 'raft-test-'));
+  process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
+  const submission = commands
+    ? await programAt(path ?? '.', asked, commands, scratch)
+    : path !== undefined && (await submissionAt(path, asked));
+  const node =
+    submission &&
+    (await namedNode(submission.exercises.get(assignment)?.submitted, submission.title));
+  return { submission, node };
+}
+
+/** Returns whether the run repeats. */
+async function replayFile(file: string, path: string | undefined, flags: Flags): Promise<boolean> {
+  const { storedRunAt, testTrace } = await import('./test-trace.ts');
+  if (path !== undefined && isTraceName(path))
+    throw new UsageError(
+      `Replay one trace at a time. After ${file}, only a submission can follow.`,
+    );
+  const stored = storedRunAt(file);
+  const { chapter } = flags;
+  const assignment = chapter ?? stored.chapter.rulesFrom ?? stored.chapter;
+  const { submission, node } = await loaded(path, assignment, flags);
+  if (!submission || !node)
+    return testTrace(
+      stored,
+      chapter && { node: chapter.node, title: `the rules of ${chapter.name}` },
+    );
+  try {
+    return testTrace(stored, { node, title: submission.title });
+  } finally {
+    node.stop();
+    await submission.close?.();
+  }
+}
+
+const isTraceName = (name: string): boolean => /\.(trace|jsonl?)(\.gz|\.txt)?$/i.test(name);
+
 export const command = subcommand(
   'test',
-  'Runs a tape suite on a submission, or on our solution, and prints TAP.',
+  'Tests a submission, or our solution, with a tape suite or a recorded run, and prints TAP.',
 )
-  .argument('<suite>', 'a file such as 03-voting/course.ts, or a chapter for our own checks')
+  .argument(
+    '<suite>',
+    'a chapter for our own checks, a file such as 03-voting/course.ts, or a trace to replay, such as my-run.trace.jsonl',
+  )
   .argument('[submission]', 'a file, a folder, or a zip file; without it, our solution')
   .option(
     '--chapter <chapter>',
@@ -53,6 +101,10 @@ export const command = subcommand(
   .option('--exec <command>', 'test a program in any language, which this starts in the folder')
   .option('--build <command>', 'compile the program first')
   .action(async (suite: string, path: string | undefined, flags: Flags) => {
+    if (isTraceName(suite)) {
+      process.exitCode = (await replayFile(suite, path, flags)) ? 0 : 1;
+      return;
+    }
     const isFile = /\.[cm]?[jt]s$/i.test(suite);
     const file = isFile ? suite : join(root, 'suites', `${gradedChapterFrom(suite).name}.ts`);
     if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
@@ -63,23 +115,10 @@ export const command = subcommand(
     const assignment = assignmentNamed(named?.name ?? '');
     if (!assignment)
       throw new UsageError(`Say which chapter ${file} tests: --chapter N, capstone, or figure-2.`);
-    const asked = {
-      chapters: [assignment],
-      isCapstone: milestones.includes(assignment),
-      allowsUnsandboxed: flags.allowUnsandboxed,
-    };
-    const commands = commandsFrom(flags, asked);
-    const scratch = mkdtempSync(join(tmpdir(), 'raft-test-'));
-    process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
-    const submission = commands
-      ? await programAt(path ?? '.', asked, commands, scratch)
-      : path !== undefined && (await submissionAt(path, asked));
-    const node =
-      submission &&
-      (await namedNode(submission.exercises.get(assignment)?.submitted, submission.title));
+    const { submission, node } = await loaded(path, assignment, flags);
     const results = await suiteFileAt(file)
-      .then((loaded) =>
-        runSuite(assignment, loaded, node || assignment.node, flags.seed, {
+      .then((tests) =>
+        runSuite(assignment, tests, node || assignment.node, flags.seed, {
           onTap: (text) => void process.stdout.write(text),
           write: (trace) =>
             writeRun(trace, { folder: inProject('graded/runs') }, trace.header.steps),

@@ -3,9 +3,12 @@
 import type { Property, Violation } from '../checks/property.ts';
 import { Run } from '../cluster/run.ts';
 import type { FieldDifference } from '../node/canonical.ts';
-import { differences, sameContent } from '../node/canonical.ts';
+import { differences } from '../node/canonical.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Trace, TraceStep } from '../trace/trace.ts';
+import { statesOf } from '../trace/trace.ts';
+import type { Mismatch } from '../trace/mismatch.ts';
+import { mismatchIn } from '../trace/mismatch.ts';
 import type { ClusterOptions } from '../cluster/cluster.ts';
 import { recordRun } from './scenario.ts';
 
@@ -51,11 +54,7 @@ export function replayBehavior(
 /** One round of what happens by itself: every message arrives that can, and each leader sends heartbeats. */
 function repeat(run: Run): void {
   const { cluster } = run;
-  for (const envelope of [...cluster.inFlight]) {
-    const { from, to } = envelope.message;
-    const arrives = cluster.isUp(to) && cluster.connected(from, to);
-    run.act({ type: arrives ? 'deliver' : 'drop', message: cluster.addressOf(envelope) });
-  }
+  run.deliverAll();
   for (const node of cluster.nodes) {
     if (run.stateOf(node).role === 'leader') {
       run.attempt({ type: 'timeout', node, timer: 'heartbeat' });
@@ -63,13 +62,39 @@ function repeat(run: Run): void {
   }
 }
 
-/** The first step at which a node does something other than what was recorded; 0 if a node already starts differently. */
-export function differsAt({ header, steps }: Trace, node: RaftNode): number | undefined {
-  const { trace } = recordRun(header, node, clusterOf(header), (run) => {
-    for (const { act } of steps) if (!run.attempt(act)) break;
-  });
-  if (!sameContent(trace.header.initial, header.initial)) return 0;
-  const did = ({ event, effects, changed }: Partial<TraceStep> = {}) => [event, effects, changed];
-  const at = steps.findIndex((step, place) => !sameContent(did(step), did(trace.steps[place])));
-  return at < 0 ? undefined : at + 1;
+/**
+ * Gives a node the acts of a trace, and finds the first state or effect that is not as recorded. Times, notes, and the names of
+ * rules are not compared, because they are not what a node does.
+ */
+export function firstMismatch(trace: Trace, node: RaftNode): Mismatch | undefined {
+  const { header, steps } = trace;
+  const states = statesOf(trace);
+  // A step that throws is recorded as one that does nothing, so a recorded failure may hide an error.
+  const mayThrow = (header.violation ?? header.findings ?? header.outcome.violates) !== undefined;
+  let step = 0;
+  try {
+    const { trace: replay, run } = recordRun(header, node, clusterOf(header), () => {});
+    const atStart = mismatchIn(0, header.initial, replay.header.initial, 'initial');
+    if (atStart) return atStart;
+    for (const recorded of steps) {
+      const before = states[step++]?.[recorded.node ?? ''];
+      const { error } = run.act(recorded.act);
+      const did = ({ event, changed, effects }: Partial<TraceStep> = {}) => ({
+        event,
+        state: { ...before, ...changed },
+        effects,
+      });
+      const mismatch = mismatchIn(step, did(recorded), did(replay.steps.at(-1)));
+      if (error !== undefined && (mismatch || !mayThrow)) throw new Error(error);
+      if (mismatch) return mismatch;
+    }
+    return undefined;
+  } catch (error) {
+    const replayed = error instanceof Error ? error.message : String(error);
+    return { step, field: 'error', recorded: undefined, replayed };
+  }
 }
+
+/** The number of that step; 0 if a node already starts differently. */
+export const differsAt = (trace: Trace, node: RaftNode): number | undefined =>
+  firstMismatch(trace, node)?.step;

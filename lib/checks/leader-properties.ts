@@ -123,14 +123,16 @@ function commitWatch(
       }
     }
     const { commitIndex = 0, role } = state;
-    if (role !== 'leader' || commitIndex <= (before?.state.commitIndex ?? 0)) return undefined;
+    // What a node had committed when the run began is no decision that we have seen.
+    if (!before || role !== 'leader' || commitIndex <= (before.state.commitIndex ?? 0))
+      return undefined;
     const storedBy = (index: number) => {
       const known = new Set(replicas.get(`${index} ${log.termAt(index)}`));
       for (const [id, other] of logs) if (other.lastIncludedIndex >= index) known.add(id);
       return known;
     };
     // A leader may have counted just before it changed the configuration.
-    const groups: Configuration[] = [groupsOf(state), ...(before ? [groupsOf(before.state)] : [])];
+    const groups: Configuration[] = [groupsOf(state), groupsOf(before.state)];
     const says = judge(state, log, storedBy, (known) =>
       groups.some((each) => meetsMajorities(each, known)),
     );

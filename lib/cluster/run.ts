@@ -61,7 +61,8 @@ export class Run {
     this.random = randomFrom(seed ?? 0);
     this.cluster = new Cluster(node, timing(this.random, seed ?? 0), options);
     this.check = checkerOf(properties);
-    for (const id of nodes) this.check({ step: 0, node: id, state: this.stateOf(id) });
+    const atStart = nodes.map((id) => this.check({ step: 0, node: id, state: this.stateOf(id) }));
+    this.violation = atStart.find((found) => found !== undefined);
   }
 
   /** How many steps there were so far. */
@@ -310,8 +311,11 @@ export class Run {
     if (shown !== choices[0]) this.refuted.push(`${question?.asks} The run says: ${shown}`);
   }
 
+  /** A message to a crashed node, or over a cut link, is lost. */
   private deliverEnvelope(envelope: Envelope): void {
-    this.act({ type: 'deliver', message: this.cluster.addressOf(envelope) });
+    const { from, to } = envelope.message;
+    const arrives = this.cluster.isUp(to) && this.cluster.connected(from, to);
+    this.act({ type: arrives ? 'deliver' : 'drop', message: this.cluster.addressOf(envelope) });
   }
 
   private withCrash(act: Act): Act {

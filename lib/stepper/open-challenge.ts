@@ -91,7 +91,9 @@ export function toldScene({ scene, game }: Stage): Scene {
     story,
     ...(isBroken && run.violation && { violation: run.violation }),
   };
-  return { ...scene, trace: { header: told, steps } };
+  // To replay, a trace must also say which rules ran it.
+  const stored = { ...played.trace.header, ...told, outcome: { says, nodes: {} } };
+  return { ...scene, trace: { header: told, steps }, recorded: { header: stored, steps } };
 }
 
 /** The last moment of a challenge, the goals, and the possible moves or the lesson. */

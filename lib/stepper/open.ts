@@ -40,7 +40,10 @@ export const withStepperFlags = (command: Command): Command =>
     .option('--print', 'print the scenario as plain text, or all scenarios')
     .option('--challenge [name]', "play this challenge, or the chapter's first")
     .option('--moves <moves>', "begin the challenge with these moves: 'timeout A, talk A B'")
-    .option('--out <file.md>', 'write the run as a story with pictures, and do not open it');
+    .option(
+      '--out <file>',
+      'do not open the run, but write it: FILE.md as a story with pictures, or FILE.trace.jsonl as a trace',
+    );
 
 /** The command line of a chapter. */
 export const stepper = (chapter: Chapter, write = writeOut) =>
@@ -69,7 +72,7 @@ export async function open(
 ): Promise<void> {
   const { write = writeOut, record: traceOf = (scenario) => record(chapter, scenario).trace } =
     opening;
-  if (flags.out !== undefined) expectPage(flags.out, flags);
+  if (flags.out !== undefined) expectOut(flags.out, flags);
   if (flags.list) return write(listOf(chapter));
   if (flags.challenge !== undefined) return play(chapter, flags.challenge, flags, write);
   if (flags.moves !== undefined) throw new UsageError('--moves needs --challenge.');
@@ -98,22 +101,31 @@ async function play(
   return canDraw(flags) ? draw(stages, session) : write(printChallenge(session.stage));
 }
 
-function expectPage(file: string, flags: StepperFlags): void {
+const isTraceFile = (file: string): boolean => /\.jsonl$/i.test(file);
+
+function expectOut(file: string, flags: StepperFlags): void {
   const other = (['list', 'step', 'print'] as const).find((flag) => flags[flag] !== undefined);
   if (other) throw new UsageError(`--out writes a whole run to a file; leave out --${other}.`);
+  if (isTraceFile(file)) return mustBeReplaceable(file, 'trace', [flags.trace]);
   if (!/\.md$/i.test(file))
-    throw new UsageError(`--out needs a file whose name ends in .md, not ${quoted(file)}.`);
+    throw new UsageError(
+      `--out needs a file whose name ends in .md or .jsonl, not ${quoted(file)}.`,
+    );
   mustBeReplaceable(file, 'story', [flags.trace]);
   mustBeReplaceable(file.replace(/md$/i, 'svg'), 'picture');
 }
 
 async function writeOutTo(
   file: string,
-  { trace, node }: Scene,
+  { trace, recorded, node }: Scene,
   write: typeof writeOut,
 ): Promise<void> {
   const { writePage } = await import('../story/walkthrough/write.ts');
   try {
+    if (isTraceFile(file)) {
+      (await import('../trace/files.ts')).writeTrace(recorded, file);
+      return write(`Wrote ${quoted(file)}.\n`);
+    }
     const { length } = writePage(trace, node, file);
     write(`Wrote ${quoted(file)}, and ${length - 1} pictures beside it.\n`);
   } catch (error) {

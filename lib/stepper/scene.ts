@@ -23,6 +23,8 @@ export type Moment = { readonly step: number; readonly point?: TurningPoint | un
 
 export interface Scene extends Table {
   readonly chapter: Chapter;
+  /** The trace as the nodes made it, which `trace` has tidied up for reading. Only this one replays. */
+  readonly recorded: Trace;
   readonly moments: readonly Moment[];
   /** What the narrator knows, by the number of steps that have happened, as are `disks` and `inFlight`. */
   readonly known: readonly Known[];
@@ -37,6 +39,7 @@ export function sceneOf(chapter: Chapter, recorded: Trace, named?: readonly Turn
   const states = statesOf(trace);
   const scene = {
     chapter,
+    recorded,
     trace,
     node: nodeOf(chapter, trace.header),
     moments: stopsOf(trace).map((moment) => ({

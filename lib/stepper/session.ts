@@ -32,7 +32,7 @@ interface PlayBinding extends KeyWords {
   readonly exists?: (session: Session) => boolean;
   /** Whether the last line names it. */
   readonly isUseful: (session: Session) => boolean;
-  readonly press: (session: Session) => Session;
+  readonly press: (session: Session, stages: Stages) => Session;
 }
 
 const hasWon = ({ stage: { game } }: Session) => game !== undefined && isWon(game);
@@ -144,6 +144,13 @@ const playBindings: readonly PlayBinding[] = [
     isUseful: () => true,
     press: (session) => turnTo(session, session.page === 'lesson' ? undefined : 'lesson'),
   },
+  {
+    keys: ['x'],
+    help: ['x', 'export this run as a trace file, with your moves'],
+    hint: ['x', 'export'],
+    isUseful: ({ before, stage }) => before !== undefined && !stage.game,
+    press: (session, { save }) => (save ? notify(session, save(session.stage)) : session),
+  },
 ];
 
 export const playKeysOf = (session: Session): PlayBinding[] =>
@@ -160,7 +167,7 @@ export function pressIn(now: Session, key: string, stages: Stages, maxScroll: nu
   const { page, stage } = session;
   if (typeof page === 'object') return choose(session, page, key);
   const binding = playKeysOf(session).find(({ keys }) => keys.includes(key));
-  if (binding && view.typed === undefined) return binding.press(session);
+  if (binding && view.typed === undefined) return binding.press(session, stages);
   const next = press(view, key, { scenes: stages.count, moments: stage.scene.moments, maxScroll });
   if (next.scene !== view.scene) return sessionOf(stages, next);
   const staysOnPage = key !== 'escape' && next.moment === view.moment && next.panel === view.panel;

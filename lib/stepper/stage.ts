@@ -9,6 +9,8 @@ import type { Challenge } from '../chapter/challenge.ts';
 import { clusterOf, differsAt } from '../chapter/replay.ts';
 import type { Prevention } from '../chapter/game/prevention.ts';
 import { recordRun } from '../chapter/scenario.ts';
+import type { Violation } from '../checks/property.ts';
+import type { TraceHeader } from '../trace/trace.ts';
 import type { Scene } from './scene.ts';
 import { sceneOf } from './scene.ts';
 
@@ -42,6 +44,8 @@ export interface Game {
 export interface Stages {
   readonly count: number;
   at(index: number): Stage;
+  /** Stores the run of a stage, and says where. */
+  readonly save?: (stage: Stage) => string;
 }
 
 /** A run that the reader can take over at any step, if the rules of its scene have made it. */
@@ -78,7 +82,33 @@ function turnIn({ chapter, trace: { header, steps }, node, moments }: Scene, ste
     const points = moments.flatMap(({ point }) => (point && point.step <= step ? point : []));
     const taken = { header: { ...header, outcome, steps: all.length }, steps: all };
     const scene = sceneOf(chapter, taken, points);
-    return { scene, turnAt: (later) => turnIn(scene, later) };
+    const recorded = { header: takenOver(taken.header, run.violation), steps: all };
+    return { scene: { ...scene, recorded }, turnAt: (later) => turnIn(scene, later) };
   };
   return { step, world: worldOf(replay().run.cluster), powers, make };
+}
+
+/** The header of a run with a reader's moves. Its author's story no longer holds. */
+function takenOver(header: TraceHeader, violation: Violation | undefined): TraceHeader {
+  const {
+    story: _story,
+    turningPoints: _points,
+    findings: _findings,
+    violation: _old,
+    ...kept
+  } = header;
+  const says = violation
+    ? `This violates ${violation.property}.`
+    : "None of the chapter's safety properties is broken.";
+  return {
+    ...kept,
+    scenario: 'my-run',
+    title: 'My run',
+    about:
+      header.scenario === 'my-run'
+        ? header.about
+        : `It begins like “${header.title}”, and goes on with moves that were made in the stepper.`,
+    outcome: { ...header.outcome, says },
+    ...(violation && { violation }),
+  };
 }

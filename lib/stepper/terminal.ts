@@ -2,6 +2,7 @@
 
 import type { Key } from 'node:readline';
 import { emitKeypressEvents } from 'node:readline';
+import { saveRun } from './save.ts';
 import type { Session } from './session.ts';
 import { pressIn, quits } from './session.ts';
 import { sessionScreen } from './session-screen.ts';
@@ -40,7 +41,7 @@ export function stepThrough(stages: Stages, first: Session): Promise<void> {
     const onKey = (text: string | undefined, pressed: Key) => {
       const name = nameOf(text, pressed);
       if (quits(session, name)) return quit();
-      session = pressIn(session, name, stages, maxScroll);
+      session = pressIn(session, name, { ...stages, save: saveRun }, maxScroll);
       draw();
     };
     const quit = () => {

@@ -1,7 +1,7 @@
 // Reads and writes trace files, and writes any file whole or not at all.
 
 import { randomUUID } from 'node:crypto';
-import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { isGzipped } from '../lines.ts';
@@ -24,9 +24,12 @@ export function readTrace(file: string): Trace {
   return parseTrace(text, file);
 }
 
-/** Writes a trace file. Throws TraceError when it is no trace. */
-export const writeTrace = (trace: Trace, file: string): void =>
-  writeWhole(file, formatTrace(trace, file));
+/** Writes a trace file, and makes its folder. Throws TraceError when it is no trace. */
+export function writeTrace(trace: Trace, file: string): void {
+  const text = formatTrace(trace, file);
+  mkdirSync(dirname(file), { recursive: true });
+  writeWhole(file, text);
+}
 
 /** True for a device or a pipe, and for `/dev/stdout` and the like even if they lead to a file. */
 export function isStream(file: string): boolean {

@@ -1,37 +1,35 @@
 // The runs of every chapter: they keep what they promise, and together they exercise every rule.
 
+import { readdirSync } from 'node:fs';
 import test from 'tape';
+import { root, textOf } from '../../lib/root.ts';
 import { chapters, gradedChapters } from '../../chapters/chapters.ts';
 import { electionTimeout } from '../../lib/cluster/random.ts';
 import { Run } from '../../lib/cluster/run.ts';
-import { differsAt, replayBehavior } from '../../lib/chapter/replay.ts';
-import {
-  allScenarios,
-  mustHold,
-  nodeOf,
-  propertyNamed,
-  record,
-} from '../../lib/chapter/scenario.ts';
+import { differsAt } from '../../lib/chapter/replay.ts';
+import { allScenarios, nodeOf, record } from '../../lib/chapter/scenario.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
-import { frozen, ownRuns, runsOf, shownRuns } from '../support.ts';
+import { ownRuns, runsOf, shownRuns } from '../support.ts';
 
-for (const chapter of chapters) {
-  test(`the runs of ${chapter.name} can be replayed, and violate only what they say`, (t) => {
-    for (const { scenario, trace } of runsOf(chapter)) {
-      const { name, outcome } = scenario;
-      const { violates } = outcome;
-      formatTrace(trace, name);
-      const node = frozen(nodeOf(chapter, scenario));
-      const properties =
-        violates === undefined ? mustHold(chapter) : [propertyNamed(violates, chapters)];
-      const { violation, unreached, skipped } = replayBehavior(trace, node, properties);
-      t.equal(violation?.property, violates, name);
-      t.equal(JSON.stringify([...unreached, ...skipped]), '[]', 'it reaches its outcome');
-      t.equal(differsAt(trace, node), undefined, 'and does the same at every step');
-    }
-    t.end();
-  });
-}
+test('every chapter has the tests that replay its stored traces, and no other folder of traces looks like a chapter', (t) => {
+  const names = chapters.map(({ name }) => name);
+  for (const name of names)
+    t.ok(textOf(`test/chapters/${name}/chapter.test.ts`).includes(`testChapter('${name}')`), name);
+  t.deepEqual(
+    readdirSync(`${root}/traces`).filter((name) => /^\d/.test(name)),
+    names,
+  );
+  t.end();
+});
+
+test('a run that only the tests need can be stored and replayed, too', (t) => {
+  for (const { chapter, scenario, trace } of chapters.flatMap(runsOf)) {
+    if (chapter.scenarios.includes(scenario)) continue;
+    formatTrace(trace, scenario.name);
+    t.equal(differsAt(trace, nodeOf(chapter, scenario)), undefined, scenario.name);
+  }
+  t.end();
+});
 
 test('everything that a run wants to tell happens in it', (t) => {
   for (const chapter of chapters) {

@@ -1,25 +1,41 @@
 // Each myth goes wrong as its page says, and the real rules do not.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import test from 'tape';
 import type { Act } from '../../lib/cluster/step.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { replayBehavior } from '../../lib/chapter/replay.ts';
 import { runActs } from '../../lib/search/shorten.ts';
-import { formatTrace } from '../../lib/trace/format.ts';
 import type { RefutedBySearch } from '../../myths/myth.ts';
 import { isSearched } from '../../myths/myth.ts';
 import { myths, searchedMyths, variantMyths } from '../../myths/myths.ts';
-import { measure, paperProperties } from '../../myths/runs.ts';
-import { committedTrace, mythTraceFile, realNode } from '../../apps/website/markdown/myth-pages.ts';
+import { measure, paperProperties, refutingTrace } from '../../myths/runs.ts';
+import { committedTrace, realNode } from '../../apps/website/markdown/myth-pages.ts';
 import { mythTrace } from '../../apps/website/markdown/myth-traces.ts';
 import { costs } from '../../myths/costs.ts';
+import { replayFolder, sayShare } from '../stored-traces.ts';
 
 /** The property that a node breaks under a schedule; acts that cannot happen are left out. */
 const brokenBy = (node: RaftNode, nodes: readonly string[], acts: readonly Act[]) =>
   runActs({ node, nodes, properties: paperProperties }, acts).violation?.property;
 
 const actsOf = (myth: RefutedBySearch) => committedTrace(myth).steps.map(({ act }) => act);
+
+/** The searches that take a tenth of a second. For the others, the stored acts stand in. */
+const quick = ['lowest-id-is-promoted', 'single-node-mode', 'minority-goes-on-writing'];
+
+test("the stored traces of the myths replay through today's rules", (t) => {
+  const runs = variantMyths.map((myth) => ({
+    ...myth,
+    again: () =>
+      isSearched(myth) && !quick.includes(myth.name)
+        ? refutingTrace(myth, actsOf(myth))
+        : mythTrace(myth),
+  }));
+  const replayed = replayFolder(t, 'traces/myths', runs, 'npm run generate -- myths pages');
+  t.comment(`Myths: ${sayShare(replayed, runs.length, 'trace')} replayed`);
+  t.end();
+});
 
 test('each myth violates its property at the last step of its run, and the real rules do not', (t) => {
   for (const myth of searchedMyths) {
@@ -75,28 +91,7 @@ test('the run of each myth has its turning points, in order, and its page tells 
   t.end();
 });
 
-/** The searches that take a tenth of a second. */
-const quick = ['lowest-id-is-promoted', 'single-node-mode', 'minority-goes-on-writing'];
-
-test('searching or recording again gives the committed trace, byte for byte', (t) => {
-  for (const myth of variantMyths) {
-    if (isSearched(myth) && !quick.includes(myth.name)) continue;
-    const file = mythTraceFile(myth);
-    const now = formatTrace(mythTrace(myth), file);
-    t.ok(
-      now === readFileSync(file, 'utf8'),
-      `${file} is fresh; otherwise: npm run generate -- myths`,
-    );
-  }
-  t.end();
-});
-
-test('every trace of a myth belongs to one, and names are unique', (t) => {
-  const files = readdirSync('traces/myths').filter((file) => file.endsWith('.trace.jsonl'));
-  t.deepEqual(
-    files.map((file) => `traces/myths/${file}`),
-    variantMyths.map(mythTraceFile).sort(),
-  );
+test('the names of myths are unique', (t) => {
   t.equal(new Set(myths.map(({ name }) => name)).size, myths.length);
   t.end();
 });

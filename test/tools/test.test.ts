@@ -1,16 +1,71 @@
 // `npm test` must not take a broken run for a good one.
 
+import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import test from 'tape';
+import { textOf } from '../../lib/root.ts';
+import { sayArea, sayFailures } from '../../tools/test-report.ts';
+import { longTest } from '../tiers.ts';
 import { runFiles } from '../../tools/test.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
 
-test('a test file that ends its process counts as a failed test', async (t) => {
-  const file = join(emptyFolder(t), 'quits.ts');
-  writeFileSync(file, 'process.exit(0);');
-  const printed: string[] = [];
-  const counts = await runFiles([file], (text) => printed.push(text));
-  t.deepEqual(counts, { passed: 0, failed: 1 });
-  t.match(printed.join(''), /quits\.ts\nnot ok/, 'and is named');
+async function resultsOf(t, ...texts) {
+  const folder = emptyFolder(t);
+  const files = texts.map((text, place) => {
+    const file = join(folder, `${place}.ts`);
+    writeFileSync(
+      file,
+      `const test = require(${JSON.stringify(require.resolve('tape'))}); ${text}`,
+    );
+    return file;
+  });
+  const results = [];
+  await runFiles(files, (result) => (results[files.indexOf(result.file)] = result));
+  return results;
+}
+
+test('a file that exits, throws, or never ends has failed, and the other files still run', async (t) => {
+  const results = await resultsOf(
+    t,
+    'process.exit(0);',
+    "throw new Error('it does not load');",
+    "test('hangs', () => {});",
+    "test('adds', async (t) => { t.pass(); t.equal(1 + 1, 3, 'the sum'); t.fail('too'); });",
+    "test('passes', async (t) => t.pass()); test('needs Go', { skip: true }, () => {});",
+  );
+  t.deepEqual(
+    results.map(({ failures }) => failures.length > 0),
+    [true, true, true, true, false],
+  );
+  const said = results.map((each) =>
+    stripVTControlCharacters(sayFailures(each, 'npm test -- it', 1)),
+  );
+  t.match(said[1], /it does not load/);
+  t.match(said[2], /^✗ hangs/);
+  t.match(
+    said[3],
+    /^✗ adds\n +the sum\n +expected: 3\n +actual: +2\n.*\n  Run it again, and see 1 more: npm test -- it$/,
+  );
+  t.equal(
+    stripVTControlCharacters(sayArea('test/lib/x/', results.slice(3))),
+    '✗ lib/x: 2 passed, 2 failed, 1 skipped',
+  );
 });
+
+longTest(
+  'npm test -- 7 tests that chapter, and prints the line that the README shows',
+  async (t) => {
+    const { status, stdout } = spawnSync('npm test --silent -- 7', {
+      shell: true,
+      encoding: 'utf8',
+    });
+    t.equal(status, 0);
+    t.match(
+      stdout,
+      /^✓ 7 PreVote: \d+ traces replayed, \d+ goals reached\n\n\d+ passed, 0 failed\n$/,
+    );
+    t.ok(textOf('README.md').includes(stdout.split('\n')[0]));
+  },
+);

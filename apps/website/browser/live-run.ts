@@ -2,7 +2,7 @@
 // change, so that every moment of it can be shown, shared, and undone.
 
 import { chapters } from '../../../chapters/chapters.ts';
-import type { Violation } from '../../../lib/checks/property.ts';
+import type { NodeStep, Violation } from '../../../lib/checks/property.ts';
 import { checkerOf } from '../../../lib/checks/checker.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { nodeStepOf } from '../../../lib/cluster/run.ts';
@@ -97,19 +97,20 @@ function replay({ chapter, scenario, upTo, moves, without, own, verdict }: LiveR
     ...violated,
   ]);
   const checkers = [...properties].map((property) => checkerOf([property]));
+  const checkStep = (now: NodeStep) => {
+    for (const check of checkers) {
+      const found = check(now);
+      if (found && !violations.has(found.property)) violations.set(found.property, found);
+    }
+  };
   const watch = (run: Run) => {
     worlds.push(worldOf(run.cluster));
-    for (const node of run.cluster.nodes) {
-      for (const check of checkers) check({ step: 0, node, state: run.stateOf(node) });
-    }
+    for (const node of run.cluster.nodes) checkStep({ step: 0, node, state: run.stateOf(node) });
     run.listen((step) => {
       worlds.push(worldOf(run.cluster));
       if (step.choices) choices.set(run.steps, step.choices);
       const now = nodeStepOf(run.steps, step, run.cluster);
-      for (const check of now ? checkers : []) {
-        const found = now && check(now);
-        if (found && !violations.has(found.property)) violations.set(found.property, found);
-      }
+      if (now) checkStep(now);
       if (run.violation?.later.step === run.steps && !violations.has(run.violation.property)) {
         violations.set(run.violation.property, run.violation);
       }

@@ -34,7 +34,7 @@ export const learnedIsChosen = agreement<Acceptance>({
   name: 'What is learned is chosen',
   paper: 'Paxos Made Simple §2.2, §2.3',
   says: 'A node learns that a value is chosen only after a majority has accepted it in one term.',
-  shows({ node, state }) {
+  shows({ step, node, state }) {
     if (!isPaxos(state)) return [];
     const { accepted, chosen, peers } = state;
     const claims: Acceptance[] = [];
@@ -43,7 +43,8 @@ export const learnedIsChosen = agreement<Acceptance>({
       const says = `${node} accepts ${command} in term ${term}`;
       claims.push({ about: `${node} in term ${term}`, is: command, says, term });
     }
-    if (chosen !== null) {
+    // At the start of a run, not every node's acceptance has been seen yet.
+    if (chosen !== null && step > 0) {
       const says = `${node} learns that ${chosen} is chosen`;
       const majority = Math.floor((peers.length + 1) / 2) + 1;
       claims.push({ about: `what ${node} learns`, is: chosen, says, majority });

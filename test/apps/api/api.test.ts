@@ -1,10 +1,13 @@
 // The public API says what is wrong with its arguments, and its page names all of it. test/package.long.ts runs the examples.
 
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import test from 'tape';
 import * as api from '../../../apps/api/index.ts';
 import { within } from '../../../apps/website/markdown/files.ts';
 import { textOf } from '../../../lib/root.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
+import { emptyFolder } from '../database/folders.ts';
 
 test('docs/api.md names every function and class, and each method that it lists exists', (t) => {
   const page = textOf('docs/api.md');
@@ -87,4 +90,58 @@ test('docs/api.md lists everything of a Log that the rules of a chapter use', (t
     [],
   );
   t.end();
+});
+
+const election = (node) =>
+  api.record(node, { nodes: ['A', 'B', 'C'] }, (run) => {
+    run.timeout('A');
+    run.settle();
+  });
+
+test('a recording names the chapter of its node, and what the node lacks, so that it replays', async (t) => {
+  for (let number = 1; number <= 13; number++) {
+    const trace = election(api.solution(number));
+    t.deepEqual([Number.parseInt(trace.header.chapter), api.replay(trace).ok], [number, true]);
+  }
+  const lacking = election(api.solution(3).without('become-leader', 'has votes from a majority'));
+  t.ok(api.replay(lacking).ok);
+  t.deepEqual(api.replay(lacking, api.solution(3)).mismatch, {
+    step: 1,
+    field: 'state.role',
+    recorded: 'leader',
+    replayed: 'candidate',
+  });
+  t.equal(election(api.solution('figure-2')).header.chapter, '08-persistence');
+});
+
+test("a walkthrough names a node's own rules, but only if they repeat the run", async (t) => {
+  const node = api.solution(3).edited('grant-vote', (rule) => ({ ...rule, name: 'say-yes' }));
+  const file = join(emptyFolder(t), 'run.md');
+  api.writeWalkthrough(election(node), file, node);
+  t.match(readFileSync(file, 'utf8'), /`say-yes`/);
+  t.throws(() => api.writeWalkthrough(election(node), file, api.solution(2)), /do not repeat/);
+});
+
+test('settle loses the messages that cannot arrive', async (t) => {
+  for (const fault of [(run) => run.crash('A'), (run) => run.cut('B', 'A')]) {
+    const run = new api.Run(api.solution(3), { nodes: ['A', 'B', 'C'] });
+    run.timeout('B');
+    fault(run);
+    run.settle();
+    t.deepEqual([run.leaders(), run.cluster.inFlight], [['B'], []]);
+  }
+});
+
+test('a run that starts with logs that break Log Matching has a violation at step 0', async (t) => {
+  const having = (...terms) => ({
+    currentTerm: 5,
+    log: api.Log.of(terms.map((term) => ({ term, command: 'x=1' }))),
+  });
+  const start = { A: having(1, 1, 3, 3, 3, 5), B: having(1, 1, 2, 2, 3) };
+  const { violation } = new api.Run(api.solution(6), {
+    nodes: ['A', 'B', 'C'],
+    start,
+    properties: api.properties(6),
+  });
+  t.deepEqual([violation?.property, violation?.later.step], ['Log Matching', 0]);
 });

@@ -1,0 +1,5 @@
+// The stored traces and the goals of this chapter.
+
+import { testChapter } from '../book.ts';
+
+testChapter('12-paxos');

@@ -1,0 +1,49 @@
+// The tests that every chapter has: its stored traces replay, its runs end as they say, and its node reaches its goals.
+
+import test from 'tape';
+import { chapters } from '../../chapters/chapters.ts';
+import { chapterNumber } from '../../lib/chapter/files.ts';
+import { replayBehavior } from '../../lib/chapter/replay.ts';
+import { allScenarios, mustHold, nodeOf, propertyNamed } from '../../lib/chapter/scenario.ts';
+import { tryOut } from '../../lib/trials/trial.ts';
+import { replayFolder, sayShare } from '../stored-traces.ts';
+import { chapterNamed, frozen, runNamed } from '../support.ts';
+
+export function testChapter(name: string): void {
+  const chapter = chapterNamed(name);
+  const { title, node, scenarios, trials, rubric, rulesFrom } = chapter;
+  let replayed = 0;
+
+  test(`the stored traces of ${name} replay through today's rules`, async (t) => {
+    const runs = scenarios.map((scenario) => ({
+      name: scenario.name,
+      node: nodeOf(chapter, scenario),
+      again: () => runNamed(name, scenario.name).trace,
+    }));
+    replayed = replayFolder(t, `traces/${name}`, runs, 'npm run walkthroughs');
+  });
+
+  for (const scenario of allScenarios(chapter))
+    test(`the run ${name}/${scenario.name} ends as it says`, async (t) => {
+      const { violates } = scenario.outcome;
+      const { violation, unreached, skipped } = replayBehavior(
+        runNamed(name, scenario.name).trace,
+        frozen(nodeOf(chapter, scenario)),
+        violates === undefined ? mustHold(chapter) : [propertyNamed(violates, chapters)],
+      );
+      t.equal(violation?.property, violates, 'it violates only what it says');
+      t.deepEqual([...unreached, ...skipped], [], 'it reaches its outcome');
+    });
+
+  test(`the node of ${name} reaches its goals`, async (t) => {
+    // A chapter without rules of its own has no goals of its own.
+    const reached = (rulesFrom ? [] : trials).filter((trial) => {
+      const { problem } = tryOut(trial, node, 7, mustHold(chapter), rubric.abilities);
+      t.equal(problem, undefined, trial.name);
+      return problem === undefined;
+    });
+    const traces = `${sayShare(replayed, scenarios.length, 'trace')} replayed`;
+    const goals = rulesFrom ? '' : `, ${sayShare(reached.length, trials.length, 'goal')} reached`;
+    t.comment(`${chapterNumber(name)} ${title}: ${traces}${goals}`);
+  });
+}

@@ -1,0 +1,38 @@
+// What the stepper saves can be read again, and replays.
+
+import test from 'tape';
+import { readTrace, replay } from '../../../apps/api/index.ts';
+import { chapters } from '../../../chapters/chapters.ts';
+import { viewOf } from '../../../lib/stepper/keys.ts';
+import { openChallenge } from '../../../lib/stepper/open-challenge.ts';
+import { saveRun } from '../../../lib/stepper/save.ts';
+import { sceneOf } from '../../../lib/stepper/scene.ts';
+import { pressIn, sessionOf } from '../../../lib/stepper/session.ts';
+import { stageOf } from '../../../lib/stepper/stage.ts';
+import { emptyFolder } from '../../apps/database/folders.ts';
+import { runNamed } from '../../support.ts';
+
+test('x saves a run with the moves of its reader, and never replaces a file', async (t) => {
+  const home = process.cwd();
+  t.teardown(() => process.chdir(home));
+  process.chdir(emptyFolder(t));
+  const { chapter, trace } = runNamed('07-prevote', 'outvoted');
+  const stages = { count: 1, at: () => stageOf(sceneOf(chapter, trace)), save: saveRun };
+  const keys = ['m', ...'crash b', 'return', 'x', 'x'];
+  const { view } = keys.reduce(
+    (now, key) => pressIn(now, key, stages, 0),
+    sessionOf(stages, viewOf()),
+  );
+  t.match(view.notice, /test my-run-2.trace.jsonl$/);
+  const saved = readTrace('my-run.trace.jsonl');
+  t.deepEqual(saved.steps.at(-1).act, { type: 'crash', node: 'B' });
+  t.deepEqual([replay(saved).ok, saved.header.story], [true, undefined]);
+
+  for (const each of chapters)
+    for (const { name, solution } of each.challenges ?? []) {
+      const said = saveRun(
+        openChallenge(each, name, solution.slice(0, 2).join(', ')).session.stage,
+      );
+      t.equal(replay(readTrace(said.split(' ').at(-1))).mismatch, undefined, name);
+    }
+});
