@@ -1,5 +1,6 @@
 // Mistakes about the disk: something is not written, or too late, or in the wrong order.
 
+import type { Actions } from '../../lib/rules/rule.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import { nodeFromRules, inserting, replacing } from '../../lib/rules/node.ts';
 import * as chapter4 from '../../chapters/04-replication/replication.ts';
@@ -41,7 +42,7 @@ export const persistence: readonly Bug[] = [
     ...inChapter8(chapter7.startElection, {
       then(me, event, act) {
         act.persist({ currentTerm: me.currentTerm + 1, votedFor: null });
-        chapter7.startElection.then(me, event, act);
+        chapter7.startElection.then(me, event, act as Actions);
       },
     }),
   },

@@ -76,7 +76,7 @@ export const snapshots: readonly Bug[] = [
     node: protocol.edited('start-election', (old) => ({
       ...old,
       then(me, event, act) {
-        const { log } = me;
+        const log = me.log as Log;
         if (log.lastIndex === log.lastIncludedIndex)
           me.log = Log.empty.compactedTo(log.lastIndex, 0);
         old.then(me, event, act);

@@ -1,0 +1,14 @@
+// An editor shows no error in a fresh clone. The linter can't tell, because it leaves out the tests that tools/ imports.
+
+import { spawnSync } from 'node:child_process';
+import test from 'tape';
+import { root } from '../lib/root.ts';
+
+for (const project of ['.', 'apps/website/browser'])
+  test(`npx tsc --noEmit -p ${project} finds no error`, (t) => {
+    const args = [require.resolve('typescript/bin/tsc'), '--noEmit', '-p', project];
+    const { status, stdout } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
+    t.equal(stdout, '', 'it prints nothing');
+    t.equal(status, 0, 'it succeeds');
+    t.end();
+  });
