@@ -5,6 +5,7 @@ import pdb
 import re
 import sys
 import tokenize
+import types
 
 
 class Debugger(pdb.Pdb):
@@ -37,4 +38,7 @@ elif "json.loads(" in source:
     debugger.rcLines += [f"break {line}", "continue"]
 sys.argv, sys.path[0] = [program], os.path.dirname(program)
 sys.stdin = open(request, encoding="utf-8")
-debugger.run(compile(source, program, "exec"), {"__name__": "__main__", "__file__": program})
+# dataclasses, typing, and pickle look for a class's module in sys.modules, where they would find this file.
+main = sys.modules["__main__"] = types.ModuleType("__main__")
+main.__file__ = program
+debugger.run(compile(source, program, "exec"), vars(main))

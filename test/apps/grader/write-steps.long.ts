@@ -24,9 +24,12 @@ const typed = (...args: string[]) => typedIn(project, args).stdout;
 async function session(command: string, cwd: string, ...turns: [awaited: RegExp, line: string][]) {
   const child = spawn('sh', ['-c', command], { cwd, timeout: 120_000 });
   let said = '';
+  let answered = 0;
   child.stdout.on('data', (chunk: Buffer) => {
     said += chunk.toString();
-    if (turns[0]?.[0].test(said)) child.stdin.write(`${turns.shift()?.[1]}\n`);
+    if (!turns[0]?.[0].test(said.slice(answered))) return;
+    answered = said.length;
+    child.stdin.write(`${turns.shift()?.[1]}\n`);
   });
   await once(child, 'close');
   return said;
@@ -97,9 +100,10 @@ test('a result for a platform offers no debugger', (t) => {
 });
 
 const start = { id: 'A', peers: [] };
+const state = { ...start, role: 'candidate' };
 const requests = new Map([
   [0, JSON.stringify({ init: start })],
-  [1, JSON.stringify({ step: { state: start, event: { type: 'ElectionTimeout' } } })],
+  [1, JSON.stringify({ step: { state, event: { type: 'ElectionTimeout' } } })],
 ]);
 
 const minorOf = (command: string) =>
@@ -113,7 +117,7 @@ const isUsable = {
 
 for (const [ending, tool, prompt, functions] of [
   ['py', 'python3', /\(Pdb\)/, [/raft.py\(\d+\)init\(\)/, /raft.py\(\d+\)step\(\)/]],
-  ['go', 'dlv', /=>/, [/> main.initialize\(\)/, /> main.step\(\)/]],
+  ['go', 'dlv', /=>/, [/> .*main.initialize\(\)/, /> .*main.step\(\)/]],
 ] as const) {
   const skip = !isUsable[tool];
   const piped = tool === 'dlv' ? ' --allow-non-terminal-interactive' : '';
@@ -138,3 +142,84 @@ for (const [ending, tool, prompt, functions] of [
     }
   });
 }
+
+/** The command that takes a step of this program in its debugger. */
+function debugging(name: string, text: string): string {
+  const program = join(project, name);
+  writeFileSync(program, text);
+  // Only the compiled command writes a debug.cjs that plain Node can run.
+  const compiled: { writeSteps: typeof writeSteps } = require(
+    join(root, 'dist/apps/grader/write-steps.js'),
+  );
+  return (
+    compiled.writeSteps(requests, { folder: project, program }, 'chapter', 1).debug?.command ?? ''
+  );
+}
+
+test('a program in pdb is the module __main__', { skip: !isUsable.python3 }, async (t) => {
+  const text = `from __future__ import annotations
+import pickle, typing, __main__
+from dataclasses import dataclass
+from typing import ClassVar
+
+@dataclass
+class Entry:
+    first: ClassVar[int] = 1
+    term: int
+    previous: Entry
+
+print(pickle.loads(pickle.dumps(Entry(2, None))), typing.get_type_hints(Entry)["previous"], vars(__main__) is globals())
+${textOf('starters/capstone/raft.py')}`;
+  const said = await session(debugging('main.py', text), '.', [/\(Pdb\)/, 'c']);
+  t.match(said, /Entry\(term=2, previous=None\) <class '__main__.Entry'> True/);
+  t.match(said, /main.py\(\d+\)step\(\)[^]*"effects"/);
+});
+
+/** The commands in a column of the lesson's table, from top to bottom. */
+function lessonCommands(column: number): string[] {
+  const [, section = ''] = textOf('chapters/capstone/README.md').split('step in a debugger\n');
+  const rows = /(^\|.*\n)+/m.exec(section)?.[0].trim().split('\n').slice(2) ?? [];
+  return rows.flatMap(
+    (row) =>
+      row
+        .split('|')
+        [column + 2]?.split('`')
+        .filter((_, at) => at % 2) ?? [],
+  );
+}
+
+for (const [column, { ending, skip, flags = '', stop, prompt }] of [
+  { ending: 'ts', skip: false, stop: /> ?\d+ [^]*debug> $/, prompt: /\n[^]*debug> $/ },
+  { ending: 'py', skip: !isUsable.python3, stop: /\(Pdb\) $/, prompt: /\(Pdb\) $/ },
+  {
+    ending: 'go',
+    skip: !isUsable.dlv,
+    flags: ' --allow-non-terminal-interactive',
+    stop: /\(dlv\) $/,
+    prompt: /\(dlv\) $/,
+  },
+].entries())
+  test(`the lesson's commands work from the first stop in raft.${ending}`, { skip }, async (t) => {
+    // The starter, with a few statements to step through, and with the end of its step on line 80.
+    const [head = '', tail = ''] = textOf(`starters/capstone/raft.${ending}`)
+      .replaceAll('../../', 'raft-notebook/')
+      .split(/^(?=[ \t]+return .*effects)/m);
+    const statement = {
+      ts: 'effects.length = 0;',
+      py: '    effects = []',
+      go: 'effects = effects[:0]',
+    }[ending];
+    const text = head + `${statement}\n`.repeat(80 - head.split('\n').length) + tail;
+    const turns = lessonCommands(column).map((line, at, all): [RegExp, string] => [
+      /^[nsc]$/.test(all[at - 1] ?? 'c') ? stop : prompt,
+      line,
+    ]);
+    const said = await session(
+      `${debugging(`lesson.${ending}`, text)}${flags} 2>&1`,
+      '.',
+      ...turns,
+    );
+    t.doesNotMatch(said, /Error|failed/, 'no command fails');
+    t.equal(said.match(/candidate/g)?.length, 2, 'it shows the state, and then the role');
+    t.match(said, /(break in|>) .*lesson\.\w+[:(]80\b/, 'it stops on line 80');
+  });
