@@ -2,12 +2,12 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { Argument } from 'commander';
-import { gapsOf, listsRules, rulesWrittenIn } from '../../lib/exercise/gaps.ts';
+import { gapsOf, listsRules, rulesWrittenIn, todosIn } from '../../lib/exercise/gaps.ts';
 import { savedText } from '../../lib/saved-text.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { typed } from '../../lib/terminal/typed.ts';
-import { subcommand, named } from '../../lib/terminal/flags.ts';
+import { subcommand, named, UsageError } from '../../lib/terminal/flags.ts';
 import { beside, wrap } from '../../lib/terminal/text.ts';
 import { aboutChapter, gradedChapterFrom } from './choose-chapter.ts';
 import { inProject } from './project.ts';
@@ -16,44 +16,77 @@ const levels = ['1', '2', '3'];
 
 export const command = subcommand('hint', "Helps with the gaps of a chapter's exercise.")
   .argument('<chapter>', aboutChapter, gradedChapterFrom)
-  .argument('[rule]', 'the rule to write; without it, all gaps are listed')
+  .argument('[rule]', 'the rule to write; without it, the gaps that are left are listed')
   .addArgument(new Argument('[level]', 'a higher level says more').choices(levels).default('1'))
   .action((chapter: Chapter, rule: string | undefined, level: string) => {
+    const file = inProject(exerciseFile(chapter));
     process.stdout.write(
-      rule === undefined
-        ? listOf(chapter, inProject(exerciseFile(chapter)))
-        : hintOf(chapter, rule, level),
+      rule === undefined ? listOf(chapter, file) : hintOf(chapter, rule, level, file),
     );
   });
 
-/** The gaps of the student's file, which may be from an earlier release, or else those of today's exercise. */
+const writtenIn = (file: string) => (existsSync(file) ? savedText(readFileSync(file)) : '');
+
+/** The gaps that are left in the student's file, which may be from an earlier release, or else those of today's exercise. */
 export function listOf(chapter: Chapter, file = ''): string {
-  const written = existsSync(file) ? savedText(readFileSync(file)) : '';
-  const rules = gapsOf(chapter, listsRules(written) ? written : undefined).map(({ rule }) => rule);
+  const written = writtenIn(file);
+  const all = gapsOf(chapter, listsRules(written) ? written : undefined).map(({ rule }) => rule);
+  const todos = todosIn(written);
+  const number = chapterNumber(chapter.name);
+  if (listsRules(written) && todos.size === 0)
+    return [
+      `Chapter ${number}, ${chapter.title}: no gaps are left in ${exerciseFile(chapter)}`,
+      `To check it: ${typed('watch')} ${number}`,
+      '',
+      ...wrap(
+        `If a test fails, there are hints for ${all.map(({ name }) => name).join(', ')}.`,
+        80,
+      ),
+      `For a hint: ${typed('hint')} ${number} ${all[0]?.name}`,
+      '',
+    ].join('\n');
+  const left = all.filter(({ name }) => todos.has(name));
+  const rules = left.length > 0 ? left : all;
   const inSteps = chapter.steps?.flatMap((step) => step.rules);
   const firstOther = inSteps && rules.find(({ name }) => !inSteps.includes(name));
   const width = Math.max(...rules.map(({ name }) => name.length)) + 2;
   const headingOf = (rule: string) =>
-    (chapter.steps ?? []).flatMap(({ goal, rules: [first] }, place) =>
-      first === rule ? [`Step ${place + 1}: ${goal}`] : [],
+    (chapter.steps ?? []).flatMap((step, place) =>
+      rules.find(({ name }) => step.rules.includes(name))?.name === rule
+        ? [`Step ${place + 1}: ${step.goal}`]
+        : [],
     );
   return [
-    `Chapter ${chapterNumber(chapter.name)}, ${chapter.title}: the gaps in ${exerciseFile(chapter)}`,
+    `Chapter ${number}, ${chapter.title}: the gaps in ${exerciseFile(chapter)}`,
     '',
     ...rules.flatMap(({ name, says }) => [
       ...(name === firstOther?.name ? ['Also in your file:'] : headingOf(name)),
       ...beside(`  ${name.padEnd(width)}`, says, 80),
     ]),
     '',
-    `For a hint: ${typed('hint')} ${chapterNumber(chapter.name)} ${rules[0]?.name}`,
+    `For a hint: ${typed('hint')} ${number} ${rules[0]?.name}`,
     '',
   ].join('\n');
 }
 
+/** The rule whose hints cover a function such as `majority`: its todo names the rule. Once it is written, the hints that call it do. */
+function ruleOfFunction(chapter: Chapter, name: string, written: string): string | undefined {
+  if (!/^\w+$/.test(name)) return undefined;
+  const declaration = written
+    .split(/^(?:export )?(?:const|function) /m)
+    .find((text) => text.split(/\W/, 1)[0] === name);
+  const [inTodo] = todosIn(declaration ?? '').keys();
+  const call = RegExp(`(?<![.\\w])${name}\\(`);
+  return inTodo ?? rulesWrittenIn(chapter).find(({ hint }) => call.test(hint.join(' ')))?.rule.name;
+}
+
 /** One hint for a rule. Throws UsageError if the exercise has no such gap. */
-export function hintOf(chapter: Chapter, name: string, level: string): string {
+export function hintOf(chapter: Chapter, name: string, level: string, file = ''): string {
   // An exercise from an earlier release also asks for the rules that now come finished.
   const gaps = rulesWrittenIn(chapter).map((gap) => ({ name: gap.rule.name, ...gap }));
+  const meant = ruleOfFunction(chapter, name, writtenIn(file));
+  if (meant !== undefined && !gaps.some((gap) => gap.name === name))
+    throw new UsageError(`There is no gap '${name}'. Did you mean ${meant}?`);
   const { rule, hint } = named(name, gaps, 'gap');
   const next = levels[levels.indexOf(level) + 1];
   return [

@@ -2,9 +2,13 @@
 
 import test from 'tape';
 import { hintOf, listOf } from '../../../apps/cli/hint.ts';
+import { gradedChapters } from '../../../chapters/chapters.ts';
+import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { todosIn } from '../../../lib/exercise/gaps.ts';
 import { textOf } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
+import { holding } from '../grader/handed-in.ts';
+import { typedIn } from './command.ts';
 
 const voting = chapterNamed('03-voting');
 const plain = (text: string) => text.replace(/\s+/g, ' ');
@@ -44,5 +48,47 @@ test('the list has every gap of an exercise from an earlier release', (t) => {
   const file = 'test/released/6ed37a5d/blank-10.ts.txt';
   const list = listOf(chapterNamed('10-snapshots'), file);
   for (const rule of todosIn(textOf(file)).keys()) t.ok(list.includes(`\n  ${rule} `), rule);
+  t.end();
+});
+
+/** What `hint` lists in a project that has this text as the exercise of a chapter. */
+const listed = (chapter: string, text: string) =>
+  typedIn(holding({ [`chapters/${chapter}/exercise.ts`]: text }), ['hint', chapter]).stdout;
+
+test('a solved exercise has no gaps, but its rules still have hints', (t) => {
+  const list = listed('03-voting', textOf('chapters/03-voting/voting.ts'));
+  t.match(list, /no gaps are left in/);
+  t.match(list, /watch 3\n[^]*become-leader[^]*hint 3 start-election/);
+  t.end();
+});
+
+test('a rule that is written is no gap, and the rest of its step keeps the heading', (t) => {
+  const chapter = chapterNamed('04-replication');
+  const step = chapter.steps?.find(({ rules }) => rules.length > 1);
+  const [written, next] = step?.rules ?? [];
+  const list = listed(
+    chapter.name,
+    textOf(exerciseFile(chapter)).replaceAll(`todo('${written}')`, 'true'),
+  );
+  t.notOk(list.includes(`\n  ${written} `), `${written} is not listed`);
+  t.ok(list.includes(`${step?.goal}\n  ${next} `), `${next} follows the heading`);
+  t.end();
+});
+
+test('the name of a function in an exercise leads to the rule that has its hints', (t) => {
+  t.throws(() => hintOf(voting, 'majority', '1'), /Did you mean become-leader\?/);
+  for (const chapter of gradedChapters)
+    for (const declaration of textOf(exerciseFile(chapter)).split(
+      /^(?:export )?(?:const|function) /m,
+    )) {
+      const [name = ''] = declaration.split(/\W/);
+      const [rule] = todosIn(declaration).keys();
+      if (rule && rule !== name)
+        t.throws(
+          () => hintOf(chapter, name, '1', exerciseFile(chapter)),
+          RegExp(`Did you mean ${rule}\\?`),
+          `${chapter.name}: ${name}`,
+        );
+    }
   t.end();
 });
