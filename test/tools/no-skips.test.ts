@@ -2,6 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
+import { root } from '../../lib/root.ts';
 import { hasBrowser } from '../../tools/browser.ts';
 import { withNewGo } from '../apps/stress/virtual/new-go.ts';
 
@@ -10,5 +11,16 @@ test('every tool that a test needs is installed', { skip: !process.env.NO_SKIPS 
   t.equal(spawnSync('python3', ['--version']).status, 0, 'Python');
   // No test opens a browser on Windows.
   if (process.platform !== 'win32') t.ok(hasBrowser(), 'Chromium or Chrome');
+  t.end();
+});
+
+test('looking for a tool that is missing prints nothing', (t) => {
+  const script = `require('./tools/browser.ts').hasBrowser();
+    console.log(require('./test/apps/stress/virtual/new-go.ts').withNewGo.skip);`;
+  const { stdout } = spawnSync(process.execPath, ['-r', './tools/register.js', '-e', script], {
+    cwd: root,
+    env: { PATH: '' },
+  });
+  t.equal(String(stdout), 'true\n');
   t.end();
 });
