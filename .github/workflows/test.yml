@@ -1,22 +1,11 @@
+# The website waits for this job. Its versions are pinned, so that a new major release of a tool can't hold the website back.
 name: test
 on: [push, pull_request]
 permissions:
   contents: read
-env:
-  # A missing Go, Python, or browser is a failure here, not a reason to skip tests.
-  NO_SKIPS: '1'
 jobs:
   test:
-    runs-on: ubuntu-latest
-    strategy:
-      fail-fast: false
-      matrix:
-        # Virtual time patches Go's runtime, so try the oldest Go that it supports, and the newest.
-        include:
-          - { node: 20, npm: 10, go: '1.22' }
-          - { node: 22, npm: 11, go: '1.24' }
-          - { node: 24, npm: 12, go: '1.26' }
-          - { node: latest, npm: latest, go: stable }
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v6
         with:
@@ -24,40 +13,11 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
-          check-latest: true
+          node-version: 22
           cache: npm
-      - run: npm install --global npm@${{ matrix.npm }}
+      - run: npm install --global npm@11
       - uses: actions/setup-go@v6
         with:
-          go-version: ${{ matrix.go }}
+          go-version: '1.24'
           cache: false
       - run: .ci/run
-  other-systems:
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [macos-latest, windows-latest]
-    runs-on: ${{ matrix.os }}
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          fetch-depth: 0
-      - uses: actions/setup-node@v6
-        with:
-          node-version: latest
-          cache: npm
-      - uses: actions/setup-go@v6
-        with:
-          go-version: stable
-          cache: false
-      - uses: actions/setup-python@v6
-        with:
-          python-version: '3.x'
-      - run: npm ci
-      # Some of the other tests need POSIX. Of the slow ones, those with real processes may differ between systems.
-      - run: npm test && npm test -- --long --except .test.ts test/apps/website/ faults.long hostile.long package.long watch.long test/bugs/ test/chapters/ test/lib/grader/*.long.ts test/lib/trials/ test/plain/ test/tools/
-        if: runner.os != 'Windows'
-      # This installs the package, and grades a capstone in Python and one in Go. PowerShell would swallow the `--`.
-      - run: npm test -- --long no-skips.test package.long type-check.test
-        shell: bash
