@@ -18,7 +18,11 @@ process.on('uncaughtException', (error) => {
 require('./refresh.js');
 if (!existsSync(join(__dirname, '../dist'))) {
   console.error(
-    'raft-notebook was installed without being built, as happens when npm has ignore-scripts=true. Remove node_modules, and repeat the install with --ignore-scripts=false.',
+    `raft-notebook was installed without being built, because npm blocked or ignored its prepare script.
+Make a tarball, which needs no script to install. In a clone of raft-notebook, run:
+  npm ci
+  npm pack --ignore-scripts=false
+Then repeat your npm install with the path of that .tgz file.`,
   );
   process.exit(3);
 }

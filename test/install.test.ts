@@ -8,12 +8,19 @@ import { parse } from 'yaml';
 import { root, textOf } from '../lib/root.ts';
 import { holding } from './apps/grader/handed-in.ts';
 
-test('a package that was not built names ignore-scripts', (t) => {
+test('a package that was not built gives the commands of the manual', (t) => {
   const bin = join(holding({}), 'bin');
   cpSync(join(root, 'bin'), bin, { recursive: true });
   const { status, stderr } = spawnSync(process.execPath, [join(bin, 'raft-notebook.js')]);
   t.equal(status, 3);
-  t.match(String(stderr), /without being built.* --ignore-scripts=false/);
+  t.match(String(stderr), /without being built.* blocked or ignored/);
+  const commands = String(stderr)
+    .match(/(?<=^  )npm .*/gm)
+    ?.join('\n');
+  t.ok(
+    textOf('docs/install.md').includes(`\n${commands}\n`),
+    'docs/install.md has the same commands',
+  );
   t.end();
 });
 
@@ -53,5 +60,14 @@ test('the website is published only after the tests of that commit have passed',
   t.deepEqual(Object.keys(pages.on), ['workflow_run']);
   t.deepEqual(pages.on.workflow_run.workflows, [tests.name]);
   t.match(pages.jobs.publish.if, /conclusion == 'success' &&.*head_sha == github\.sha$/);
+  t.end();
+});
+
+test('the website waits only for one job on Linux, whose versions are pinned', (t) => {
+  const { jobs } = parse(textOf('.github/workflows/test.yml'));
+  t.deepEqual(Object.keys(jobs), ['test']);
+  t.match(jobs.test['runs-on'], /^ubuntu-\d/);
+  t.doesNotMatch(JSON.stringify(jobs), /latest|stable|matrix/);
+  t.equal(jobs.test.steps.at(-1).run, '.ci/run');
   t.end();
 });
