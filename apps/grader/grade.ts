@@ -6,6 +6,7 @@ import type { Unscored } from '../../lib/grader/report/manifest.ts';
 import { settle } from '../../lib/grader/report/manifest.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
+import { UsageError } from '../../lib/terminal/flags.ts';
 import type { Course } from './course.ts';
 import type { JobResult } from './job.ts';
 import { pointsFor } from './points.ts';
@@ -97,7 +98,8 @@ async function gradeChapter(
     beside(),
   ]);
   signal?.throwIfAborted();
-  if ('failed' in played) throw new Error(played.failed);
+  if ('failed' in played)
+    throw played.hasNoRoom ? new UsageError(played.failed) : new Error(played.failed);
   const results =
     'results' in played
       ? played.results

@@ -42,5 +42,5 @@ export type JobResult =
   | { readonly results: readonly Unscored[] }
   /** The limit at which the submission was stopped. */
   | { readonly stopped: string }
-  /** What went wrong in the grader. It must not become a grade. */
-  | { readonly failed: string };
+  /** What went wrong in the grader, and whether this computer's limit on memory is why. It must not become a grade. */
+  | { readonly failed: string; readonly hasNoRoom?: true };

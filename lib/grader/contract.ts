@@ -40,6 +40,8 @@ export class ContractKeeper implements RaftNode {
   gap: string | undefined;
   /** The latest limit at which it was stopped. */
   limit: LimitError | undefined;
+  /** Those of all limits so far. A run keeps only the message of an error. */
+  readonly limitMessages = new Set<string>();
   private readonly node: RaftNode;
   private readonly chapter: Chapter;
   private readonly expected: object;
@@ -114,7 +116,10 @@ export class ContractKeeper implements RaftNode {
     } catch (error) {
       if (error instanceof ContractError) this.fail(error.message);
       if (error instanceof GapError) this.gap ??= error.gap;
-      if (error instanceof LimitError) this.limit = error;
+      if (error instanceof LimitError) {
+        this.limit = error;
+        this.limitMessages.add(error.message);
+      }
       throw error;
     }
   }

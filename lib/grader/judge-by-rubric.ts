@@ -25,6 +25,8 @@ export interface Failure extends Schedule {
   /** A check that is broken, or a node that throws. */
   readonly violation?: Violation;
   readonly check?: Check;
+  /** Whether the node did not throw by itself, but was stopped at a limit. */
+  readonly isAtLimit?: true;
   /** Otherwise: what did not happen in time. */
   readonly problem?: string;
   readonly expectation?: Expectation;
@@ -121,7 +123,7 @@ export function judge(
     checks = isUnsafe ? [] : checks.filter((check) => !broken.has(check));
     throws += played.throws;
     unread ??= played.unread;
-    const failure = failureIn(plan, played, node.limit);
+    const failure = failureIn(plan, played, node.limitMessages);
     if (played.threw && !isDrawn) threw ??= failure;
     if (failure && goal && played.stopped && !missed.has(goal)) missed.set(goal, failure);
     else if (failure && !isDrawn && (played.threw || !goal)) throwing ??= failure;
@@ -182,15 +184,14 @@ const upTo = (violation: Violation, plan: Plan, played: Played) => ({
 });
 
 /** What went wrong in a run, apart from checks. If a node threw, that explains the rest. */
-function failureIn(plan: Plan, played: Played, limit: Error | undefined): Failure | undefined {
+function failureIn(plan: Plan, played: Played, limits: ReadonlySet<string>): Failure | undefined {
   const { threw, stopped } = played;
   if (threw) {
     const { error, violation } = threw;
-    const harm =
-      error === limit?.message
-        ? `A step is stopped, because ${error}.`
-        : `A node fails in a step: ${error}`;
-    return { ...upTo(violation, plan, played), harm };
+    const failure = upTo(violation, plan, played);
+    return limits.has(error)
+      ? { ...failure, harm: `A step is stopped, because ${error}.`, isAtLimit: true }
+      : { ...failure, harm: `A node fails in a step: ${error}` };
   }
   if (!stopped) return undefined;
   const failure = { ...scheduleOf(plan, played), plan, problem: stopped.message };

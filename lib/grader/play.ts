@@ -11,7 +11,7 @@ import type { Act } from '../cluster/step.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Rubric } from '../chapter/rubric.ts';
 import { startingFrom } from '../chapter/start.ts';
-import { endless, maxSteps, Missed, startOf } from '../trials/trial.ts';
+import { floodIn, Missed, startOf } from '../trials/trial.ts';
 import type { Plan } from './plans.ts';
 
 /** Why a run ended early, if not because of something that did not happen. */
@@ -71,7 +71,8 @@ function playAndWatch(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watc
       // A node that throws has done nothing in that step. Trials stop as soon as a run has a violation.
       run.violation = goal ? undefined : watch.unsafe;
       if (error !== undefined && throws.length >= watching.maxThrows) throw new Abandoned(error);
-      if (run.steps > maxSteps) throw new Abandoned(endless());
+      const flood = floodIn(run);
+      if (flood !== undefined) throw new Abandoned(flood);
     });
     trial.play(run, seed, abilities);
     isComplete = throws.length === 0 && !watch.unread;

@@ -7,9 +7,9 @@ import { ThrownError } from './sandbox/errors.ts';
 import { startingFrom } from '../chapter/start.ts';
 import type { Failure, Verdict } from './judge-by-rubric.ts';
 
-/** A node that throws when it starts has no run. */
-const mayBeThrown = ({ violation, acts }: Failure): boolean =>
-  violation ? violation.property === nodeError : acts.length === 0;
+/** A node that throws when it starts has no run. A step that is stopped has no line, and would take long again. */
+const mayBeThrown = ({ violation, acts, isAtLimit }: Failure): boolean =>
+  violation ? violation.property === nodeError && !isAtLimit : acts.length === 0;
 
 export const hasThrown = ({ missed, departures }: Verdict): boolean =>
   [...missed.values(), ...departures].some(mayBeThrown);

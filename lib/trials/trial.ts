@@ -111,8 +111,21 @@ export const startOf = (
 /** The longest run of our own nodes has a third of this. */
 export const maxSteps = 12_000;
 
+/** Each step looks through the messages in flight, so a flood would take minutes to get to `maxSteps`. */
+export const maxInFlight = 3000;
+
+const flooded = (when: string) =>
+  `the nodes send more and more messages, so the run is stopped ${when}`;
+
+/** Why a run has to be stopped now; undefined if it may go on. */
+export function floodIn({ steps, cluster }: Run): string | undefined {
+  if (steps > maxSteps) return endless();
+  if (cluster.inFlight.length <= maxInFlight) return undefined;
+  return flooded(`with more than ${maxInFlight.toLocaleString('en-US')} in flight`);
+}
+
 export const endless = (limit = maxSteps): string =>
-  `the nodes send more and more messages, so the run is stopped after ${limit.toLocaleString('en-US')} steps`;
+  flooded(`after ${limit.toLocaleString('en-US')} steps`);
 
 /** One run of a trial, the same for the same seed. It also fails if a property is violated. */
 export function tryOut(
@@ -124,7 +137,8 @@ export function tryOut(
 ): { readonly run: Run; readonly problem: string | undefined; readonly harm?: string } {
   const run = startOf(trial, node, seed, properties);
   run.listen(() => {
-    if (run.steps > maxSteps) miss(endless(), 'The network is flooded.');
+    const flood = floodIn(run);
+    if (flood !== undefined) miss(flood, 'The network is flooded.');
   });
   const missed = missedIn(() => trial.play(run, seed, abilities));
   if (run.violation) return { run, problem: describeViolation(run.violation) };

@@ -5,6 +5,7 @@ import type { Context } from 'node:vm';
 import { GapError } from '../../exercise/todo.ts';
 import type { NodeEvent, NodeState, StepResult } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
+import { LimitError } from './errors.ts';
 import type { Ask } from './inside.ts';
 import type { NodeOutput, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
@@ -30,6 +31,8 @@ export class DirectNode extends JsonNode {
   private readonly own = new WeakMap<NodeState, NodeState>();
   private readonly answers = new Map<string, string>();
   private steps = 0;
+  /** Set once the program has reached a limit of V8. That takes long each time, and the sandbox has other limits. */
+  private fatal: LimitError | undefined;
 
   /** Loads a program (program.ts). Undefined if that fails. */
   static load(program: string, during: During): DirectNode | undefined {
@@ -52,6 +55,7 @@ export class DirectNode extends JsonNode {
    * If not, the program remembers something besides its state, or its state is no plain data.
    */
   isPure(): boolean {
+    if (this.fatal) return false;
     try {
       const again = this.load(newGlobals());
       return [...this.answers]
@@ -64,6 +68,7 @@ export class DirectNode extends JsonNode {
 
   /** Passes objects, because writing and reading JSON would take longer than the step itself. */
   override step(state: NodeState, event: NodeEvent): StepResult<NodeState> {
+    if (this.fatal) throw this.fatal;
     const known = this.own.get(state);
     const before = known ?? this.program.stateIn(this.textOf(state));
     if (!known) this.own.set(state, before);
@@ -78,7 +83,8 @@ export class DirectNode extends JsonNode {
       return { ...result, state: after };
     } catch (error) {
       // The program has classes of its own.
-      const { message: threw, gap } = error as Partial<GapError>;
+      const { message: threw, gap, name } = error as Partial<GapError>;
+      if (name === 'RangeError') this.fatal = new LimitError(threw ?? name, { isFinal: true });
       const said = gap === undefined ? { threw } : { gap };
       this.answers.set(asked ?? questionOf(before, event), JSON.stringify(said));
       throw gap === undefined ? new Error(threw, { cause: error }) : new GapError(gap);

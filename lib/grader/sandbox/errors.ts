@@ -33,9 +33,15 @@ export class ProgramError extends Error {
 /** The node cannot keep the contract at all, so nothing else is judged. */
 export class ContractError extends Error {}
 
+/** This computer gives the sandbox no memory. That says nothing about the submission, so it must not become a grade. */
+export class NoRoomError extends Error {}
+
 /** How a message names a limit: `more than 300,000 characters`. */
 export const moreThan = (limit: number, unit: string): string =>
   `more than ${limit.toLocaleString('en')} ${unit}`;
+
+/** Filling the memory takes long, so a node that has done it this often is not asked again. */
+export const maxStepsOutOfMemory = 5;
 
 /** The node was stopped at a limit of time, memory, or size. */
 export class LimitError extends Error {

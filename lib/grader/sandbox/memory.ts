@@ -32,6 +32,11 @@ export class Memory {
     new Uint32Array(memory.buffer, (last + 1) * pageBytes).fill(untouched);
   }
 
+  /** It grows when the engine needs more, and never shrinks. */
+  get bytes(): number {
+    return this.memory.buffer.byteLength;
+  }
+
   save(): void {
     const piece = (from: number, to: number): Piece => ({
       at: from * pageBytes,

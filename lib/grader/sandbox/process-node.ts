@@ -8,12 +8,13 @@ import { differences } from '../../node/canonical.ts';
 import { compareEffects } from '../../chapter/effects.ts';
 import type { NodeAnswer } from '../../trace/trace.gen.ts';
 import { sayEffect, sayValue } from '../../trace/words.ts';
-import { ContractError } from './errors.ts';
+import { ContractError, LimitError, maxStepsOutOfMemory } from './errors.ts';
 import type { NodeOutput, Question } from './json-node.ts';
 import { isObject, JsonNode, requestOf } from './json-node.ts';
 import type { Launch, SystemLimits } from './pipes.ts';
 import {
   pipesTo,
+  isOutOfMemory,
   Process,
   ProgramEnded,
   shortened,
@@ -55,6 +56,7 @@ export class ProcessNode extends JsonNode {
   private readonly spares: Process[];
   private requests = 0;
   private waitedMs = 0;
+  private stepsOutOfMemory = 0;
   private broken: ContractError | undefined;
 
   constructor(program: Program, limits = usualLimits, connect = pipesTo) {
@@ -74,6 +76,10 @@ export class ProcessNode extends JsonNode {
   /** Throws ContractError if the program does not speak the protocol, and ProgramEnded if it fails in a step. */
   protected ask(question: Question): NodeOutput {
     if (this.broken) throw this.broken;
+    if (this.stepsOutOfMemory >= maxStepsOutOfMemory)
+      throw new LimitError(`it has run out of memory in ${maxStepsOutOfMemory} steps`, {
+        isFinal: true,
+      });
     const { id, event } = question;
     const isInit = event === '';
     const request = requestOf(question);
@@ -85,7 +91,10 @@ export class ProcessNode extends JsonNode {
     } catch (error) {
       if (error instanceof ProgramEnded)
         this.crash ??= { during: isInit ? 'start' : 'step', says: error.message };
-      if (error instanceof ProgramEnded && !isInit) throw error;
+      if (error instanceof ProgramEnded && !isInit) {
+        if (isOutOfMemory(error.message)) this.stepsOutOfMemory += 1;
+        throw error;
+      }
       if (error instanceof ProgramEnded) [this.brokenAt] = error.places;
       this.wasTooSlow = error instanceof TooSlow;
       const message = error instanceof Error ? error.message : String(error);

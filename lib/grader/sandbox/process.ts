@@ -102,11 +102,14 @@ export class Process {
   }
 }
 
+/** Whether the errors of a program say so, in the words of Python, Go, or the system. */
+export const isOutOfMemory = (errors: string): boolean =>
+  /MemoryError|out of memory|cannot allocate memory/i.test(errors);
+
 /** The end of a message, if the errors of a program show that the system has stopped it at one of these limits. */
 export function limitBehind(errors: string, limits: SystemLimits | undefined): string {
   if (!limits) return '';
-  if (/MemoryError|out of memory|cannot allocate memory/i.test(errors))
-    return ` (a process may use ${limits.memoryMegabytes} MB)`;
+  if (isOutOfMemory(errors)) return ` (a process may use ${limits.memoryMegabytes} MB)`;
   return /file too large/i.test(errors) ? ` (a file may have ${limits.fileMegabytes} MB)` : '';
 }
 

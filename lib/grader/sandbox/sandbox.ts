@@ -8,13 +8,21 @@ import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-e
 import { newQuickJSWASMModule, newVariant, RELEASE_SYNC } from 'quickjs-emscripten';
 import type { NodeId } from '../../node/contract.ts';
 import type { Place } from './errors.ts';
-import { LimitError, moreThan, ProgramError, ThrownError } from './errors.ts';
+import {
+  LimitError,
+  maxStepsOutOfMemory,
+  moreThan,
+  NoRoomError,
+  ProgramError,
+  ThrownError,
+} from './errors.ts';
 import type { NodeOutput, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
 import { Memory } from './memory.ts';
 import type { SourceMap } from './places.ts';
 import { placesInBundle } from './places.ts';
 import { positionsIn, printing, scriptOf } from './script.ts';
+import { stopwatch } from './stopwatch.ts';
 
 /** An interrupt comes after 10,000 jumps and calls. So these limits count work, and a busy machine changes nothing. */
 const limits = {
@@ -27,6 +35,13 @@ const limits = {
   interruptsPerStep: 300,
   interruptsInAll: 10_000,
 };
+
+/** Copying a long list or string is a single call, so a loop that does it can run for hours within the limits above. */
+const maxMs = { perStep: 2000, toLoad: 5000, inStoppedSteps: 5000 };
+
+const space = (bytes: number) => moreThan(bytes / 1_000_000, 'MB');
+
+const time = (ms: number) => moreThan(ms / 1000, 's of CPU time');
 
 const work = (interrupts: number) => moreThan(10_000 * interrupts, 'jumps and calls');
 
@@ -53,10 +68,34 @@ async function newEngine(): Promise<QuickJSWASMModule> {
   idleEngine ??= newQuickJSWASMModule(RELEASE_SYNC);
   // In a browser, a download that has failed can succeed the next time.
   await idleEngine.catch(() => (idleEngine = undefined));
-  // The engine does not count all that it allocates, so its own limit is not enough.
-  const wasmMemory = new WebAssembly.Memory({ initial: 256, maximum: limits.memoryPages });
-  return newQuickJSWASMModule(newVariant(RELEASE_SYNC, { wasmMemory }));
+  return newQuickJSWASMModule(newVariant(RELEASE_SYNC, { wasmMemory: newMemory() }));
 }
+
+/** The engine does not count all that it allocates, so its own limit is not enough. */
+function newMemory(): WebAssembly.Memory {
+  try {
+    return new WebAssembly.Memory({ initial: 256, maximum: limits.memoryPages });
+  } catch (cause) {
+    throw new NoRoomError(
+      'The sandbox cannot reserve its memory. WebAssembly needs many GB of addresses, though it uses few of them. If virtual memory is limited (ulimit -v), lift that limit, or set NODE_OPTIONS=--disable-wasm-trap-handler.',
+      { cause },
+    );
+  }
+}
+
+const loading = {
+  when: 'to load',
+  interrupts: limits.interruptsToLoad,
+  bytes: limits.bytesToLoad,
+  ms: maxMs.toLoad,
+};
+
+const stepping = {
+  when: 'in one step',
+  interrupts: limits.interruptsPerStep,
+  bytes: limits.bytesPerStep,
+  ms: maxMs.perStep,
+};
 
 export class Sandbox extends JsonNode {
   private readonly context: QuickJSContext;
@@ -64,7 +103,11 @@ export class Sandbox extends JsonNode {
   private readonly program: QuickJSHandle;
   private readonly map: SourceMap | undefined;
   private interrupts = 0;
-  private maxInterrupts = limits.interruptsToLoad;
+  /** The current call into the engine. */
+  private call = { allowed: loading, interruptsBefore: 0, elapsedMs: stopwatch() };
+  /** The limit at which that call was interrupted. */
+  private exceeded: string | undefined;
+  private readonly stopped = { steps: 0, outOfMemory: 0, ms: 0 };
   private fatal: LimitError | undefined;
   private asking: NodeId | undefined;
 
@@ -84,7 +127,7 @@ export class Sandbox extends JsonNode {
     const runtime = engine.newRuntime({
       memoryLimitBytes: limits.bytesToLoad,
       maxStackSizeBytes: limits.stackBytes,
-      interruptHandler: () => ++this.interrupts > this.maxInterrupts,
+      interruptHandler: () => this.mustStop(),
     });
     this.context = runtime.newContext();
     this.memory = new Memory(engine.getWasmMemory());
@@ -97,7 +140,7 @@ export class Sandbox extends JsonNode {
       context.setProp(context.global, 'print', context.newFunction('print', hear));
     }
     const script = scriptOf(print ? printing + program : program);
-    this.program = this.attempt('to load', () =>
+    this.program = this.attempt(loading, () =>
       this.context.evalCode(script, 'submission.js', { type: 'global', strip: !map }),
     );
     if (this.context.typeof(this.program) === 'string') {
@@ -115,21 +158,22 @@ export class Sandbox extends JsonNode {
     if (this.fatal) throw this.fatal;
     this.memory.reset();
     this.asking = question.id;
-    this.maxInterrupts = this.interrupts + limits.interruptsPerStep;
     const { context } = this;
     // Nothing needs to be freed, because the next step begins with a reset.
     const asked = context.newString(
       this.linesFor(this.map ? { ...question, want: { careful: true, stack: true } } : question),
     );
     const text = context.getString(
-      this.attempt('in one step', () =>
-        context.callFunction(this.program, context.undefined, asked),
-      ),
+      this.attempt(stepping, () => context.callFunction(this.program, context.undefined, asked)),
     );
     try {
       return this.answerIn(text, (stack) => this.placesIn(stack));
     } catch (error) {
       if (!(error instanceof ThrownError)) throw error;
+      // The engine throws null if it has no room even for an error.
+      const isFull = error.message === 'null' && this.memory.bytes > limits.bytesPerStep;
+      if (isFull || ['out of memory', 'string too long'].includes(error.message))
+        throw this.limitReached();
       throw new ThrownError(withNumber(error.message, limits.bytesPerStep), error.places);
     }
   }
@@ -139,7 +183,9 @@ export class Sandbox extends JsonNode {
   }
 
   /** The result of a call into the engine. Throws LimitError if the program was stopped. */
-  private attempt(when: 'to load' | 'in one step', call: () => CallResult): QuickJSHandle {
+  private attempt(allowed: typeof loading, call: () => CallResult): QuickJSHandle {
+    this.call = { allowed, interruptsBefore: this.interrupts, elapsedMs: stopwatch() };
+    this.exceeded = undefined;
     let result: CallResult;
     try {
       result = call();
@@ -148,18 +194,43 @@ export class Sandbox extends JsonNode {
       throw (this.fatal = new LimitError(says, { isFinal: true }));
     }
     if (!result.error) return result.value;
-    if (this.interrupts > limits.interruptsInAll) {
-      const says = `its steps take too long: ${work(limits.interruptsInAll)} together`;
-      throw (this.fatal = new LimitError(says, { isFinal: true }));
-    }
-    const [interrupts, bytes] =
-      when === 'to load'
-        ? [limits.interruptsToLoad, limits.bytesToLoad]
-        : [limits.interruptsPerStep, limits.bytesPerStep];
-    throw new LimitError(
-      this.interrupts > this.maxInterrupts
-        ? `it takes too long: ${work(interrupts)} ${when}`
-        : `it needs too much memory: ${moreThan(bytes / 1_000_000, 'MB')} ${when}`,
+    throw this.limitReached();
+  }
+
+  private mustStop(): boolean {
+    const { allowed, interruptsBefore, elapsedMs } = this.call;
+    if (++this.interrupts - interruptsBefore > allowed.interrupts)
+      this.exceeded = work(allowed.interrupts);
+    else if (elapsedMs() > allowed.ms) this.exceeded = time(allowed.ms);
+    return this.exceeded !== undefined;
+  }
+
+  /** Counts a call that was interrupted or ran out of memory, and says why it has no result. */
+  private limitReached(): LimitError {
+    const { stopped, exceeded } = this;
+    const { allowed, elapsedMs } = this.call;
+    stopped.steps += 1;
+    stopped.ms += elapsedMs();
+    if (exceeded === undefined) stopped.outOfMemory += 1;
+    const usedUp = this.usedUp();
+    if (usedUp !== undefined) return (this.fatal = new LimitError(usedUp, { isFinal: true }));
+    return new LimitError(
+      exceeded === undefined
+        ? `it needs too much memory: ${space(allowed.bytes)} ${allowed.when}`
+        : `it takes too long: ${exceeded} ${allowed.when}`,
     );
+  }
+
+  /** The limit on all steps together that is reached, if one is. */
+  private usedUp(): string | undefined {
+    const { steps, outOfMemory, ms } = this.stopped;
+    if (this.interrupts > limits.interruptsInAll)
+      return `its steps take too long: ${work(limits.interruptsInAll)} together`;
+    if (outOfMemory >= maxStepsOutOfMemory)
+      return `it needs too much memory: ${space(limits.bytesPerStep)} in each of ${outOfMemory} steps`;
+    // The first may have been in a small case, where it is not reported.
+    if (steps > 1 && ms > maxMs.inStoppedSteps)
+      return `its steps take too long: ${time(maxMs.inStoppedSteps)} in those that were stopped`;
+    return undefined;
   }
 }

@@ -29,6 +29,16 @@ const prelude = `'use strict';
   delete globalThis.Intl;
   String.prototype.localeCompare = function (other) { return this < other ? -1 : this > other ? 1 : 0 };
   Number.prototype.toLocaleString = function () { return String(this) };
+  // QuickJS looks at its limits only after many jumps, so a call that can make a lot out of nothing has to count as more than one.
+  // Only QuickJS has InternalError.
+  for (const [{ prototype }, name] of [[String, 'repeat'], [String, 'padStart'], [String, 'padEnd'], [Array, 'fill']]) {
+    const make = prototype[name];
+    if (typeof InternalError === 'function') prototype[name] = function (...given) {
+      const made = make.apply(this, given);
+      for (let left = made.length; left > 200; left -= 200);
+      return made;
+    };
+  }
 }
 globalThis.structuredClone = (value) =>
   typeof value !== 'object' || value === null ? value

@@ -38,6 +38,7 @@ test('a program that only its author runs needs no sandbox', async (t) => {
 
 test('a program is left to the sandbox if that may come to another verdict', async (t) => {
   t.equal(await play('me.currentTerm = ++steps', 'let steps = 0;'), undefined, 'hidden memory');
+  t.equal(await play("for (let text = 'x'; ; ) text += text"), undefined, 'a limit of V8');
   t.equal(await play("me.known.push('x')"), undefined, 'a step that changes its state');
   t.equal(await play('me.known = new Set(me.known)'), undefined, 'no plain data');
   t.equal(await play('', 'missing();'), undefined, 'an error while it is loaded');
