@@ -1,13 +1,13 @@
 // The README, CONTRIBUTING, and the list of commands name every folder of lib/, every command, and every package, and nothing that is gone.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { chapter as voting } from '../chapters/03-voting/teaching/chapter.ts';
-import { root } from '../lib/root.ts';
+import { root, textOf } from '../lib/root.ts';
 import { solutionText } from './apps/cli/solutions.ts';
+import { emptyFolder } from './apps/database/folders.ts';
 import { longTest } from './tiers.ts';
 
 const text = ['README.md', 'docs/commands.md', 'docs/architecture.md', 'CONTRIBUTING.md']
@@ -74,7 +74,7 @@ test('every file that the documentation names exists', (t) => {
 test('the README quotes the walkthrough as it is, with the right pictures', (t) => {
   const page = readFileSync(join(root, 'traces/05-conflict-backoff/figure-8.md'), 'utf8');
   const quotes = [...text.matchAll(/^> \*\*(.*)\.\*\* (.*)\n>\n> !.*\/(.*\.svg)\)$/gm)];
-  t.equal(quotes.length, 2);
+  t.equal(quotes.length, 1);
   for (const [, ...parts] of quotes)
     t.ok(
       page.split('\n## ').some((section) => parts.every((part) => section.includes(part))),
@@ -83,14 +83,34 @@ test('the README quotes the walkthrough as it is, with the right pictures', (t) 
   t.end();
 });
 
-longTest('the verdict in the README is what the grader says', (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-readme-'));
-  const file = join(folder, 'exercise.ts');
-  writeFileSync(file, solutionText(voting).replace('me.votedFor = request.from;', ''));
-  const command = [join(root, 'bin/raft-notebook.js'), 'grade', file, '--chapter', '3'];
-  const { stdout } = spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8' });
-  const [, quoted] = /```text\n(✗.*?) …\n```/s.exec(text);
-  t.equal(stdout.slice(stdout.lastIndexOf('✗')).slice(0, quoted.length), quoted);
-  rmSync(folder, { recursive: true });
-  t.end();
-});
+longTest(
+  'each command in the README prints what it shows, and ts-node does what tsx does',
+  async (t) => {
+    const folder = emptyFolder(t);
+    writeFileSync(
+      join(folder, 'exercise.ts'),
+      solutionText(voting).replace('me.votedFor = request.from;', ''),
+    );
+    const type = (line) => {
+      // What a reader would write in the checkout goes into a folder of the test.
+      const moved = line.replace(
+        /chapters\/03-voting\/(?=exercise)|(?<= )(?=my-run|report)/g,
+        `${folder}/`,
+      );
+      const { stdout } = spawnSync(moved, { cwd: root, shell: true, encoding: 'utf8' });
+      return stdout.replaceAll(`${folder}/`, '');
+    };
+    type('npx tsx chapters/03-voting/run.ts --out my-run.trace.jsonl');
+    const examples = [...textOf('README.md').matchAll(/^\$ (.*)\n([^]*?)(?=^\$ |^```)/gm)];
+    t.equal(examples.length, 5);
+    for (const [, line, shown] of examples) {
+      const printed = type(line);
+      t.deepEqual(
+        shown.split('…').filter((part) => !printed.includes(part)),
+        [],
+        line,
+      );
+      if (line.startsWith('npx tsx')) t.equal(type(line.replace('tsx', 'ts-node')), printed);
+    }
+  },
+);

@@ -5,7 +5,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import test from 'tape';
-import { textOf } from '../../lib/root.ts';
 import { sayArea, sayFailures } from '../../tools/test-report.ts';
 import { longTest } from '../tiers.ts';
 import { runFiles } from '../../tools/test.ts';
@@ -54,18 +53,14 @@ test('a file that exits, throws, or never ends has failed, and the other files s
   );
 });
 
-longTest(
-  'npm test -- 7 tests that chapter, and prints the line that the README shows',
-  async (t) => {
-    const { status, stdout } = spawnSync('npm test --silent -- 7', {
-      shell: true,
-      encoding: 'utf8',
-    });
-    t.equal(status, 0);
-    t.match(
-      stdout,
-      /^✓ 7 PreVote: \d+ traces replayed, \d+ goals reached\n\n\d+ passed, 0 failed\n$/,
-    );
-    t.ok(textOf('README.md').includes(stdout.split('\n')[0]));
-  },
-);
+longTest('npm test -- 7 tests that chapter, and nothing else', async (t) => {
+  const { status, stdout } = spawnSync('npm test --silent -- 7', {
+    shell: true,
+    encoding: 'utf8',
+  });
+  t.equal(status, 0);
+  t.match(
+    stdout,
+    /^✓ 7 PreVote: \d+ traces replayed, \d+ goals reached\n\n\d+ passed, 0 failed\n$/,
+  );
+});
