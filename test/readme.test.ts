@@ -103,7 +103,9 @@ longTest(
     type('npx tsx chapters/03-voting/run.ts --out my-run.trace.jsonl');
     const examples = [...textOf('README.md').matchAll(/^\$ (.*)\n([^]*?)(?=^\$ |^```)/gm)];
     t.equal(examples.length, 5);
-    for (const [, line, shown] of examples) {
+    for (const [, command, shown] of examples) {
+    // Without a terminal, a flag stands in for the keys.
+    const line = command.replace(/run\.ts$/, '$& --step 2');
       const printed = type(line);
       t.deepEqual(
         shown.split('…').filter((part) => !printed.includes(part)),

@@ -8,7 +8,7 @@ import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
 import { isFeatureName } from '../../chapters/features.ts';
 import { suiteError } from '../grader/course.ts';
 import { namedBy } from '../grader/intake/choose.ts';
-import { namedNode } from '../grader/load.ts';
+import { namedNode, sourceOf } from '../grader/load.ts';
 import type { ProgramFlags } from '../grader/programs.ts';
 import { commandsFrom, programAt } from '../grader/programs.ts';
 import { submissionAt } from '../grader/submissions.ts';
@@ -19,6 +19,7 @@ import { counts } from '../../lib/grader/report/report.ts';
 import { root } from '../../lib/root.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { seedFrom, subcommand, UsageError } from '../../lib/terminal/flags.ts';
+import { quoted } from '../../lib/terminal/typed.ts';
 import { capstone } from './capstone.ts';
 import { aboutUnsandboxed } from './grade.ts';
 import { gradedChapterFrom, featuresFrom } from './choose-chapter.ts';
@@ -101,6 +102,11 @@ export const command = subcommand(
   .option('--exec <command>', 'test a program in any language, which this starts in the folder')
   .option('--build <command>', 'compile the program first')
   .action(async (suite: string, path: string | undefined, flags: Flags) => {
+    const { SUBMISSION: ignored } = process.env;
+    if (ignored !== undefined && path === undefined && flags.exec === undefined)
+      throw new UsageError(
+        `This command does not read SUBMISSION. Unset it to test our solution, or run: npx raft-notebook test ${quoted(suite)} ${quoted(ignored || 'FILE')}`,
+      );
     if (isTraceName(suite)) {
       process.exitCode = (await replayFile(suite, path, flags)) ? 0 : 1;
       return;
@@ -119,6 +125,10 @@ export const command = subcommand(
     const results = await suiteFileAt(file)
       .then((tests) =>
         runSuite(assignment, tests, node || assignment.node, flags.seed, {
+          ...(submission && {
+            title: submission.title,
+            source: sourceOf(submission.exercises.get(assignment)?.submitted),
+          }),
           onTap: (text) => void process.stdout.write(text),
           write: (trace) =>
             writeRun(trace, { folder: inProject('graded/runs') }, trace.header.steps),
@@ -132,7 +142,5 @@ export const command = subcommand(
         if (submission) await submission.close?.();
       });
     if (results.length === 0) throw new UsageError(`${file} has no tests.`);
-    for (const { command } of results)
-      if (command !== undefined) console.log(`# See this run: ${command}`);
     process.exitCode = results.every(counts) ? 0 : 1;
   });
