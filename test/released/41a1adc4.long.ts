@@ -3,16 +3,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { Run } from '../../apps/api/index.ts';
 import { replayRecords } from '../../apps/cli/replay.ts';
 import { correctionIn, isDamaged, placeIn } from '../../apps/website/browser/address.ts';
 import { play } from '../../apps/website/browser/live-run.ts';
 import { runIn } from '../../apps/website/browser/opened.ts';
-import { open, setupOf } from '../../apps/website/browser/playground/address.ts';
 import { chapters } from '../../chapters/chapters.ts';
-import { sameContent } from '../../lib/node/canonical.ts';
 import { textOf } from '../../lib/root.ts';
-import { attempt } from '../../lib/chapter/game/attempt.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import { withRules } from '../apps/cli/solutions.ts';
 import { graded, gradedInSandbox } from '../apps/cli/in-process.ts';
@@ -22,7 +18,6 @@ import { visit } from '../apps/website/browser/in-browser.ts';
 import { chapterNamed } from '../support.ts';
 import { isNightly } from '../tiers.ts';
 import { filesOf, typed } from './files.ts';
-import { differenceFrom } from './steps.ts';
 
 const { hasStepsOf, pathOf, stored, storedJson } = filesOf('41a1adc4');
 const links = storedJson('links/links.json');
@@ -69,29 +64,6 @@ test("a link to a figure with a reader's own moves leads to the same run", (t) =
     hasStepsOf(t, play(place.live).trace, `links/${link}.trace.jsonl.gz`);
     t.doesNotMatch(correctionIn(place) ?? '', /may differ/);
   }
-  t.end();
-});
-
-test('a link to the playground with a cut and a wiped disk leads to the same run', (t) => {
-  const then = storedJson('links/playground.json.gz');
-  const { shared, warning } = open(hashOf('playground'));
-  t.equal(warning, undefined);
-  const { acts } = shared.simulation.run;
-  const at = then.acts.findIndex((act, place) => !sameContent(act, acts[place]));
-  if (at >= 0) t.deepEqual(acts[at], then.acts[at], `the link first differs at act ${at + 1}`);
-  else t.equal(acts.length, then.acts.length);
-  const again = new Run(setupOf(shared.options).node, { nodes: then.nodes });
-  t.equal(differenceFrom(then, again), undefined);
-  t.end();
-});
-
-test('the moves in a link to a challenge win it with the same steps', (t) => {
-  const chapter = chapterNamed('14-operations');
-  const challenge = chapter.challenges.find(({ name }) => name === 'lost-disk-write');
-  const moves = new URLSearchParams(hashOf('lost-disk-write')).get('moves').split(',');
-  const { trace, wonAt } = attempt(chapter, challenge, moves);
-  hasStepsOf(t, trace, 'links/lost-disk-write.trace.jsonl.gz');
-  t.notEqual(wonAt, undefined);
   t.end();
 });
 

@@ -12,8 +12,8 @@ import { visit } from '../apps/website/browser/in-browser.ts';
 import { chapterNamed } from '../support.ts';
 import { filesOf, typed } from './files.ts';
 
-/** Earlier releases have not stored all of these lists. */
-const latest = ['41a1adc4', 'f3cd4f9e'];
+/** Earlier releases have not stored all of these lists. Of exports and blank exercises, 0f9dca37 has only the new ones. */
+const latest = ['41a1adc4', 'f3cd4f9e', '0f9dca37'];
 
 test('every public import path exports all that it did', (t) => {
   const exported = latest.flatMap((release) =>
@@ -70,11 +70,11 @@ test('every subcommand and every npm script is there, with all of its flags', as
 });
 
 for (const release of latest) {
-  const { chapterNames, stored, storedJson } = filesOf(release);
+  const { stored, storedJson } = filesOf(release);
 
   test(`a blank exercise of ${release} has the gaps that it had`, (t) => {
     const gaps = storedJson('gaps.json');
-    for (const chapter of chapterNames()) {
+    for (const chapter of Object.keys(gaps)) {
       const text = stored(`blank/chapters/${chapter}/exercise.ts.gz`);
       const names = gapsOf(chapterNamed(chapter), text).map(({ rule }) => rule.name);
       t.deepEqual(names.toSorted(), gaps[chapter].toSorted(), chapter);

@@ -22,8 +22,8 @@ const inOrder = (_: string, value: unknown) =>
     : value;
 
 /** Not `canonical`, because stored digests must outlast every change to our own code. */
-const digestOf = (value: unknown) =>
-  createHash('sha1').update(JSON.stringify(value, inOrder)).digest('hex').slice(0, 4);
+export const digestOf = (value: unknown, digits = 4) =>
+  createHash('sha1').update(JSON.stringify(value, inOrder)).digest('hex').slice(0, digits);
 
 export const digestsOf = ({ after, effects = [] }: Step, fields: readonly string[]) => ({
   state: digestOf(fields.map((field) => after?.[field])),

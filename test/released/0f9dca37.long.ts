@@ -1,0 +1,114 @@
+// What people wrote against commit 0f9dca37, or stored with it, still works. That commit has made the files in the folder of its name.
+
+import { join } from 'node:path';
+import test from 'tape';
+import '../../bin/refresh.js';
+import { suiteFileAt } from '../../apps/grader/suite-file.ts';
+import { play } from '../../apps/website/browser/live-run.ts';
+import { runIn } from '../../apps/website/browser/opened.ts';
+import { mythTraceFile } from '../../apps/website/markdown/myth-pages.ts';
+import { assignmentNamed } from '../../chapters/assignments.ts';
+import { chapters } from '../../chapters/chapters.ts';
+import { record, scenarioOf } from '../../lib/chapter/scenario.ts';
+import { passed, testsOf } from '../../lib/grader/results.ts';
+import { runSuite } from '../../lib/grader/suite.ts';
+import { root, textOf } from '../../lib/root.ts';
+import { variantMyths } from '../../myths/myths.ts';
+import { graded } from '../apps/cli/in-process.ts';
+import { releasedFolder } from '../apps/database/folders.ts';
+import { visit } from '../apps/website/browser/in-browser.ts';
+import { chapterNamed } from '../support.ts';
+import { filesOf, typed } from './files.ts';
+import { digestOf, happenedIn } from './steps.ts';
+
+const { chapterNames, hasStepsOf, stored, storedJson } = filesOf('0f9dca37');
+
+const scenarioActs = storedJson('scenario-acts.json.gz');
+const digestOfActs = (steps) =>
+  digestOf(
+    steps.map(({ act }) => act),
+    8,
+  );
+
+// A link has only the name of a scenario and the number of a step.
+test('every scenario of a chapter keeps its name and its acts', (t) => {
+  for (const [chapterName, digests] of Object.entries(scenarioActs.chapters)) {
+    const chapter = chapterNamed(chapterName);
+    for (const [name, digest] of Object.entries(digests)) {
+      const { steps } = record(chapter, scenarioOf(chapter, name)).trace;
+      t.equal(digestOfActs(steps), digest, `${chapterName}/${name}`);
+    }
+  }
+  t.end();
+});
+
+test('the recorded run of every myth keeps its name and its acts', (t) => {
+  for (const [name, digest] of Object.entries(scenarioActs.myths)) {
+    const myth = variantMyths.find((each) => each.name === name);
+    t.equal(myth && digestOfActs(happenedIn(textOf(mythTraceFile(myth)))), digest, name);
+  }
+  t.end();
+});
+
+test('every graded test keeps its id and its name', (t) => {
+  for (const [against, tests] of Object.entries(storedJson('graded-tests.json.gz'))) {
+    const assignment = assignmentNamed(against);
+    const now = testsOf(assignment).map((each) => passed(assignment, each));
+    for (const { id, name } of tests) t.equal(now.find((each) => each.id === id)?.name, name, id);
+  }
+  t.end();
+});
+
+test("a copy of a chapter's tape suite passes", async (t) => {
+  const folder = releasedFolder(t, '0f9dca37/suites');
+  for (const chapter of chapterNames()) {
+    const text = stored(`suites/${chapter}.ts.gz`);
+    // test/suites.long.ts runs those that have not changed.
+    if (text === textOf(`suites/${chapter}.ts`)) {
+      t.skip(`${chapter} is the suite of today`);
+      continue;
+    }
+    const assignment = assignmentNamed(chapter);
+    const suite = await suiteFileAt(join(folder, `${chapter}.ts`));
+    const results = await runSuite(assignment, suite, assignment.node, 1);
+    const failed = results.filter(({ status }) => status !== 'passed');
+    t.deepEqual([results.length, failed], [text.match(/^test\(/gm).length, []], chapter);
+  }
+});
+
+test('a course grades the capstone with its points and its own test', async (t) => {
+  const course = releasedFolder(t, '0f9dca37/course');
+  const file = join(root, 'test/plain/figure-2.ts');
+  const { text } = await graded(file, '--chapter', 'capstone', '--course', course, '--skip-types');
+  t.match(text, /✓ .*A command survives a power failure/);
+});
+
+for (const name of ['default-chapter', 'other-rules', 'lease', 'violation']) {
+  test(`the trace "${name}" of record() opens with all of its steps`, (t) => {
+    const file = `recorded/${name}.trace.jsonl.gz`;
+    hasStepsOf(t, play(runIn(stored(file), file, chapters)).trace, file);
+    const path = join(releasedFolder(t, '0f9dca37/recorded'), `${name}.trace.jsonl`);
+    const { stdout, stderr } = typed('run', path, '--print');
+    t.equal(stderr, '');
+    t.match(stdout, new RegExp(`^Step ${happenedIn(stored(file)).length}\\b`, 'm'));
+    t.end();
+  });
+}
+
+visit(
+  'challenges that were won with timeouts stay won, and a solved exercise stays solved',
+  'index.html',
+  async (t, _live, page, { address }) => {
+    const saved = storedJson('local-storage.json.gz');
+    await page.evaluate((items) => void Object.assign(localStorage, items), saved);
+    await page.reload();
+    const onward = await page.getByRole('link', { name: /Continue/ }).getAttribute('href');
+    t.ok(onward.endsWith(JSON.parse(saved.continue).page), onward);
+    await page.goto(`${address}challenges/index.html`);
+    for (const [name, moves] of Object.entries(JSON.parse(saved.won)))
+      await page.locator(`[data-challenge="${name}"]`).getByText(`won in ${moves}`).waitFor();
+    await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
+    const verdict = page.getByRole('complementary', { name: 'Verdict' });
+    await verdict.getByText('Solved').waitFor({ timeout: 120_000 });
+  },
+);

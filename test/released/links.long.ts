@@ -1,0 +1,68 @@
+// A link that a release has made leads to the run that it led to there. Each link of 0f9dca37 has a reader's "Time out" in it.
+
+import test from 'tape';
+import { Run } from '../../apps/api/index.ts';
+import { correctionIn, placeIn } from '../../apps/website/browser/address.ts';
+import { play } from '../../apps/website/browser/live-run.ts';
+import { open, setupOf } from '../../apps/website/browser/playground/address.ts';
+import { attempt } from '../../lib/chapter/game/attempt.ts';
+import { sameContent } from '../../lib/node/canonical.ts';
+import { chapterNamed } from '../support.ts';
+import { filesOf } from './files.ts';
+import { differenceFrom } from './steps.ts';
+
+const hashOf = (release: string, link: string) =>
+  filesOf(release).storedJson('links/links.json')[link].address.split('#')[1];
+
+for (const [release, link, chapter] of [
+  ['f3cd4f9e', 'borrowed', '05-conflict-backoff'],
+  ['f3cd4f9e', 'switched-off', '11-membership'],
+  ['0f9dca37', 'figure-03-voting', '03-voting'],
+  ['0f9dca37', 'figure-07-prevote', '07-prevote'],
+  ['0f9dca37', 'figure-09-clients', '09-clients'],
+]) {
+  test(`the link "${link}" of ${release} leads to the same run of a figure`, (t) => {
+    const place = placeIn(hashOf(release, link), chapterNamed(chapter));
+    filesOf(release).hasStepsOf(t, play(place.live).trace, `links/${link}.trace.jsonl.gz`);
+    t.equal(correctionIn(place), undefined);
+    t.end();
+  });
+}
+
+for (const [release, link] of [
+  ['41a1adc4', 'playground'],
+  ['0f9dca37', 'playground-03-voting'],
+  ['0f9dca37', 'playground-07-prevote'],
+  ['0f9dca37', 'playground-09-clients'],
+]) {
+  test(`the link "${link}" of ${release} leads to the same run of the playground`, (t) => {
+    const then = filesOf(release).storedJson(`links/${link}.json.gz`);
+    const { shared, warning } = open(hashOf(release, link));
+    t.equal(warning, undefined);
+    const { acts } = shared.simulation.run;
+    const at = then.acts.findIndex((act, place) => !sameContent(act, acts[place]));
+    if (at >= 0) t.deepEqual(acts[at], then.acts[at], `the link first differs at act ${at + 1}`);
+    else t.equal(acts.length, then.acts.length);
+    const again = new Run(setupOf(shared.options).node, { nodes: then.nodes });
+    t.equal(differenceFrom(then, again), undefined);
+    t.end();
+  });
+}
+
+for (const [release, link, chapterName] of [
+  ['41a1adc4', 'lost-disk-write', '14-operations'],
+  ['0f9dca37', 'first-leader', '01-roles'],
+  ['0f9dca37', 'stale-read', '09-clients'],
+  ['0f9dca37', 'stopped-clock', '09-clients'],
+  ['0f9dca37', 'three-way-tie', '07-prevote'],
+]) {
+  test(`the moves in a link of ${release} win the challenge ${link} with the same steps`, (t) => {
+    const chapter = chapterNamed(chapterName);
+    const challenge = chapter.challenges.find(({ name }) => name === link);
+    const moves = new URLSearchParams(hashOf(release, link)).get('moves').split(',');
+    const { trace, wonAt } = attempt(chapter, challenge, moves);
+    filesOf(release).hasStepsOf(t, trace, `links/${link}.trace.jsonl.gz`);
+    t.notEqual(wonAt, undefined);
+    t.end();
+  });
+}
