@@ -104,8 +104,8 @@ longTest(
     const examples = [...textOf('README.md').matchAll(/^\$ (.*)\n([^]*?)(?=^\$ |^```)/gm)];
     t.equal(examples.length, 5);
     for (const [, command, shown] of examples) {
-    // Without a terminal, a flag stands in for the keys.
-    const line = command.replace(/run\.ts$/, '$& --step 2');
+      // Without a terminal, a flag stands in for the keys.
+      const line = command.replace(/run\.ts$/, '$& --step 2');
       const printed = type(line);
       t.deepEqual(
         shown.split('…').filter((part) => !printed.includes(part)),

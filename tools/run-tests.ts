@@ -41,10 +41,15 @@ function cpuSecondsSoFar(): number {
 function sayFailure({ name, operator, expected, actual, error, at }: Row): string {
   if (operator === 'fail') return name;
   if (operator === 'error') return inspect(error ?? actual);
-  const say = (value: unknown) => inspect(value, { depth: 6 });
+  const say = (value: unknown) => inspect(value, { depth: 6, maxStringLength: 4000 });
   const values =
     operator === 'ok' ? [] : [`expected: ${say(expected)}`, `actual:   ${say(actual)}`];
-  return [name, ...values, ...(at ? [`at ${at.replaceAll(root + sep, '')}`] : [])].join('\n');
+  // The default name of a failed match repeats its whole input.
+  return [
+    name.replace(/ Input: [^]*/, ''),
+    ...values,
+    ...(at ? [`at ${at.replaceAll(root + sep, '')}`] : []),
+  ].join('\n');
 }
 
 let counts = { passed: 0, skipped: 0 };

@@ -63,7 +63,7 @@ export function testTrace({ file, trace, rules }: StoredRun, { node, title } = r
           : `To find out whether a node is correct, use ${typed('grade')}.`,
       ]
     : [
-        `${steps} ${steps === 1 ? 'step' : 'steps'} replayed, with the same states and effects. Safety was not checked.`,
+        `${steps} ${steps === 1 ? 'step' : 'steps'} replayed, with the same states and effects. A replay doesn't check safety; a suite does.`,
         ...(broken === undefined ? [] : [`The recording says that this run breaks "${broken}".`]),
       ];
   // In the name of a test, `# TODO` would turn a failure into a pass.

@@ -84,7 +84,10 @@ export function sayExplained(
   const end = [
     ...(error === undefined ? [] : ['', shortened(`The search for the cause failed: ${error}`)]),
     ...(check && !linksToHarm && hasHarmRun(assignment, check)
-      ? ['See how this does harm:', `  npx raft-notebook run ${harmRunOf(check.property)}`]
+      ? [
+          'See the harm in another faulty node:',
+          `  npx raft-notebook run ${harmRunOf(check.property)}`,
+        ]
       : []),
   ];
   const lines = [

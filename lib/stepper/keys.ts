@@ -130,7 +130,7 @@ function goTo(view: View, { moments, scenes }: Reach, moment: number): View {
   if (moment < 0) return { ...view, notice: 'This is the start of the run.' };
   if (moment >= moments.length) {
     const next = view.scene + 1 < scenes ? 's shows the next run.' : 'q quits.';
-    return { ...view, notice: `This is the end of the run. ${next}` };
+    return { ...view, notice: `This is the end of the run. m makes a move, and ${next}` };
   }
   return { ...view, moment, panel: view.panel === 'help' ? 'step' : view.panel, scroll: 0 };
 }

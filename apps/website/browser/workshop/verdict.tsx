@@ -132,7 +132,9 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
           </p>
         ))}
       <p class="next">
-        {failed?.harm !== undefined && <a href={inSite(failed.harm)}>See how this does harm</a>}
+        {failed?.harm !== undefined && (
+          <a href={inSite(failed.harm)}>See the harm in another faulty node</a>
+        )}
         {todo !== undefined && (
           <button type="button" class="main" onClick={() => toRule(todo)}>
             Next rule: {todo}

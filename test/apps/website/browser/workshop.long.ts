@@ -50,7 +50,7 @@ visit(
     await write(page, solution.replace(/me.votedFor === null \|\| .*from/, 'true'));
     await says(page, 'The cause is in grant-vote');
     await live.getByText('This is where grant-vote goes wrong').waitFor();
-    const harm = verdictOf(page).getByRole('link', { name: 'See how this does harm' });
+    const harm = verdictOf(page).getByRole('link', { name: 'See the harm in another faulty node' });
     const address = new URL((await harm.getAttribute('href')) ?? '', page.url());
     t.ok((await page.request.get(address.href)).ok(), 'a link leads to the harm');
     t.doesNotMatch(await textOf(verdictOf(page)), /npx/);

@@ -199,9 +199,9 @@ test('the order of the nodes in the header does not change the story', (t) => {
   t.end();
 });
 
-test('the API does not explain the steps of a myth by our rules', (t) => {
+test('the API explains the steps of a myth by the rules of that myth', (t) => {
   const trace = readTrace(join(root, 'traces/myths/longest-log-leads.trace.jsonl'));
-  t.doesNotMatch(pageOf(t, trace), /`grant-vote`/);
+  t.match(pageOf(t, trace), /`grant-vote` \(not in the paper: a myth\)/);
   t.end();
 });
 
