@@ -42,6 +42,9 @@ type Writable<T> = { -readonly [Field in keyof T]: T[Field] };
 
 const nothing: readonly Effect[] = [];
 
+/** Long enough for a pre-vote, a vote, and the winner's first heartbeat, even with the playground's slow messages. */
+const headStartMs = 110;
+
 export class Cluster {
   /** The virtual clock, in milliseconds since the start. It never goes back. */
   now = 0;
@@ -176,15 +179,25 @@ export class Cluster {
     return this.handle(act, server, envelope.message, envelope);
   }
 
-  /** Lets a running timer run out, no earlier than it is due. */
+  /** Lets a running timer run out, no earlier than it is due, unless a reader times out this node alone. */
   private timeout(act: Extract<Act, { type: 'timeout' }>): Step {
     const { node, timer } = act;
     const server = this.server(node);
     const dueAt = server.timers.get(timer);
     if (dueAt === undefined) throw new ImpossibleAct(`${node} has no ${timer} timer running`);
     server.timers.delete(timer);
-    this.advanceTo(dueAt);
+    // A lease may rest on the timers of a node that hears from a leader, so they never run out early (expire.ts).
+    if (!act.alone || server.state.hearsLeader) this.advanceTo(dueAt);
+    if (act.alone) this.postponeElections();
     return this.handle(act, server, timeoutEvent[timer]);
+  }
+
+  /** Restarts the election timers that are about to run out, or that a script has left overdue. */
+  private postponeElections(): void {
+    for (const server of this.servers.values()) {
+      const dueAt = server.timers.get('election') ?? Infinity;
+      if (dueAt < this.now + headStartMs) this.startTimer(server, 'election');
+    }
   }
 
   /** What a client or an administrator asks a node for. */

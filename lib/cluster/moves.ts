@@ -4,6 +4,7 @@ import type { ClientCommand, NodeId, RaftNode } from '../node/contract.ts';
 import { timerNames } from '../node/contract.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import { list } from '../trace/words.ts';
+import { leadUpTo } from './expire.ts';
 import { link } from './network.ts';
 import type { Run } from './run.ts';
 import type { Act } from './step.ts';
@@ -12,6 +13,8 @@ import { islandsOf, worldOf } from './world.ts';
 
 /** What a player may do besides delivering messages and letting timers run out. */
 export interface Powers {
+  /** "Time out" is `expire`, which times out one node alone, instead of `timeout`, which moves everybody's clock to that timer. */
+  readonly expire?: boolean;
   readonly drop?: boolean;
   readonly copy?: boolean;
   readonly crash?: boolean;
@@ -29,7 +32,7 @@ export interface Powers {
 
 export interface Move {
   /**
-   * `deliver RequestVote A B`, `drop …`, and `copy …`, with a 2 at the end for the second oldest such message; `timeout A`,
+   * `deliver RequestVote A B`, `drop …`, and `copy …`, with a 2 at the end for the second oldest such message; `timeout A` or `expire A`,
    * `heartbeat A`, and `contact A` for the timers; `crash A`, `restart A`, `wipe A`, `cut A`, and `heal`; `ask A x=1` or `ask A Ann x?`;
    * `change A to A B C` and `transfer A B`.
    */
@@ -45,7 +48,7 @@ export interface Move {
 export function allPowers(rules: readonly RuleInfo[], count = 1): Powers {
   const listens = (event: string) => rules.some(({ on }) => on === event);
   return {
-    ...{ drop: true, copy: true, crash: true, restart: true, cut: true },
+    ...{ expire: true, drop: true, copy: true, crash: true, restart: true, cut: true },
     requests: listens('ClientRequest') ? [{ command: `x=${count}` }] : [],
     voters: listens('ChangeConfiguration') ? 'one more or less' : [],
     transfer: listens('TransferLeadership'),
@@ -107,7 +110,9 @@ function nodeMoves(world: World, powers: Powers, node: NodeId): Move[] {
       // A heartbeat timer that is left over from an earlier term does nothing.
       if (world.due[node]?.[timer] === undefined || (timer === 'heartbeat' && !leads)) continue;
       const [verb, label] = timerWords[timer];
-      offer(verb, label, { type: 'timeout', node, timer });
+      const act: Act = { type: 'timeout', node, timer };
+      if (timer === 'election' && powers.expire) offer('expire', label, { ...act, alone: true });
+      else offer(verb, label, act);
     }
     for (const request of powers.requests ?? []) {
       const { client, command } = request;
@@ -171,6 +176,7 @@ export function makeMove(run: Run, powers: Powers, name: string): boolean {
   const before = run.steps;
   if (verb !== 'talk') {
     const move = movesIn(worldOf(run.cluster), powers).find((each) => each.name === name);
+    if (move) leadUpTo(run, move.act);
     return move !== undefined && run.attempt(move.act) !== undefined;
   }
   while (run.steps < before + maxTalkSteps) {

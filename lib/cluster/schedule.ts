@@ -2,7 +2,7 @@
 // at random. It is deterministic, so a seed gives the same run on every machine.
 
 import type { Violation } from '../checks/property.ts';
-import type { NodeId } from '../node/contract.ts';
+import type { NodeId, TimerName } from '../node/contract.ts';
 import { timerNames } from '../node/contract.ts';
 import type { Clients } from './clients.ts';
 import type { Cluster } from './cluster.ts';
@@ -103,6 +103,23 @@ export function nextAct(cluster: Cluster, random: Random): Act | undefined {
 /** When that happens, in virtual milliseconds. */
 export const nextDueAt = (cluster: Cluster): number => nextDue(cluster)?.at ?? Infinity;
 
+/**
+ * What happens next while a node receives nothing and no election timer runs out. Undefined when nothing else is due before that
+ * node's election timer.
+ */
+export function nextActWhileWaiting(
+  cluster: Cluster,
+  random: Random,
+  node: NodeId,
+): Act | undefined {
+  const due = nextDue(cluster, ['heartbeat', 'contact']);
+  if (!due || due.at > (cluster.timerDue(node, 'election') ?? -Infinity)) return undefined;
+  const [act] = actsFor(cluster, due, random, {});
+  return act?.type === 'deliver' && act.message.to === node
+    ? { type: 'drop', message: act.message }
+    : act;
+}
+
 function recurringActs(cluster: Cluster, random: Random, during: Faults & Load): Recurring[] {
   const up = () => cluster.nodes.filter((node) => cluster.isUp(node));
   const down = () => cluster.nodes.filter((node) => !cluster.isUp(node));
@@ -139,7 +156,7 @@ interface Due {
 }
 
 /** The message or timer that is due first; messages come before timers, and older ones before newer ones. */
-function nextDue(cluster: Cluster): Due | undefined {
+function nextDue(cluster: Cluster, timers: readonly TimerName[] = timerNames): Due | undefined {
   let first: Envelope | undefined;
   for (const envelope of cluster.inFlight) {
     if (!first || envelope.dueAt < first.dueAt) first = envelope;
@@ -147,7 +164,7 @@ function nextDue(cluster: Cluster): Due | undefined {
   let at = first?.dueAt ?? Infinity;
   let what: Due['what'] | undefined = first;
   for (const node of cluster.nodes) {
-    for (const timer of timerNames) {
+    for (const timer of timers) {
       const dueAt = cluster.timerDue(node, timer) ?? Infinity;
       if (dueAt >= at) continue;
       at = dueAt;

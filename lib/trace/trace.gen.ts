@@ -374,6 +374,10 @@ export interface TimeoutAct {
   type: 'timeout';
   node: NodeName;
   timer: TimerName;
+  /**
+   * A reader timed out this node alone. The timer runs out at once, unless the node hears from a leader. Other nodes' election timers restart if they are about to run out.
+   */
+  alone?: true;
   crashAfter?: CrashAfter;
 }
 export interface RequestAct {

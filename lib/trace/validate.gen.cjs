@@ -2827,7 +2827,7 @@ const schema121 = {"$id":"TraceStep","$ref":"trace.schema.json#/$defs/TraceStep"
 const schema62 = {"title":"TraceStep","description":"One act of the world and, when a node handled an event, what the node did.","type":"object","additionalProperties":false,"required":["step","time","act"],"properties":{"step":{"type":"integer","minimum":1},"time":{"type":"number","minimum":0,"description":"Virtual milliseconds."},"act":{"$ref":"#/$defs/Act"},"message":{"type":"integer","minimum":1,"description":"The id of the message that was delivered, dropped or duplicated."},"copy":{"type":"integer","minimum":1,"description":"The id of the duplicate."},"node":{"$ref":"#/$defs/NodeName"},"event":{"$ref":"#/$defs/EventRecord"},"fired":{"type":"array","items":{"$ref":"#/$defs/VerdictRecord"}},"effects":{"type":"array","items":{"$ref":"#/$defs/EffectRecord"}},"changed":{"description":"The fields of the node that changed, with their new values.","type":"object","additionalProperties":true},"others":{"description":"There when a step stands for many events of a log: what has changed on other nodes since the step before.","type":"object","additionalProperties":{"type":"object","additionalProperties":true}},"note":{"type":"string","minLength":1,"description":"The narrator's words."},"question":{"$ref":"#/$defs/Question"},"disk":{"enum":["stalls","destroyed"],"description":"There when the author says what becomes of the node's disk. If it stalls, the write of this step lasts until the node acts again, or one of the messages that it sent in this step moves."},"prologue":{"const":true,"description":"There when the step only leads up to what the run is about."}}};
 const schema100 = {"title":"VerdictRecord","description":"A rule that did something: it fired, or did something else because the named condition refused it.","type":"object","additionalProperties":false,"required":["rule"],"properties":{"rule":{"type":"string"},"refused":{"type":"string"}}};
 const schema113 = {"title":"Question","description":"Asked before the step is shown; the answer is revealed with it.","type":"object","additionalProperties":false,"required":["asks","answer"],"properties":{"asks":{"type":"string","minLength":1},"answer":{"type":"string","minLength":1}}};
-const schema63 = {"title":"Act","description":"What happened to the world.","type":"object","discriminator":{"propertyName":"type"},"required":["type"],"oneOf":[{"title":"DeliverAct","type":"object","additionalProperties":false,"required":["type","message"],"properties":{"type":{"const":"deliver"},"message":{"$ref":"#/$defs/Address"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"LossAct","type":"object","additionalProperties":false,"required":["type","message"],"properties":{"type":{"enum":["drop","duplicate"]},"message":{"$ref":"#/$defs/Address"}}},{"title":"TimeoutAct","type":"object","additionalProperties":false,"required":["type","node","timer"],"properties":{"type":{"const":"timeout"},"node":{"$ref":"#/$defs/NodeName"},"timer":{"$ref":"#/$defs/TimerName"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"RequestAct","type":"object","additionalProperties":false,"required":["type","node","command"],"properties":{"type":{"const":"request"},"node":{"$ref":"#/$defs/NodeName"},"command":{"type":"string"},"client":{"$ref":"#/$defs/ClientName"},"sequence":{"$ref":"#/$defs/Sequence"},"read":{"$ref":"#/$defs/Read"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"ChangeAct","type":"object","additionalProperties":false,"required":["type","node","voters"],"properties":{"type":{"const":"change"},"node":{"$ref":"#/$defs/NodeName"},"voters":{"type":"array","items":{"$ref":"#/$defs/NodeName"}},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"TransferAct","type":"object","additionalProperties":false,"required":["type","node","target"],"properties":{"type":{"const":"transfer"},"node":{"$ref":"#/$defs/NodeName"},"target":{"$ref":"#/$defs/NodeName"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"PartitionAct","type":"object","additionalProperties":false,"required":["type","groups"],"properties":{"type":{"const":"partition"},"groups":{"type":"array","items":{"type":"array","items":{"$ref":"#/$defs/NodeName"}}}}},{"title":"CutAct","type":"object","additionalProperties":false,"required":["type","from","to"],"properties":{"type":{"const":"cut"},"from":{"$ref":"#/$defs/NodeName"},"to":{"$ref":"#/$defs/NodeName"}}},{"title":"HealAct","type":"object","additionalProperties":false,"required":["type"],"properties":{"type":{"const":"heal"}}},{"title":"NodeAct","type":"object","additionalProperties":false,"required":["type","node"],"properties":{"type":{"const":"crash"},"node":{"$ref":"#/$defs/NodeName"}}},{"title":"RestartAct","type":"object","additionalProperties":false,"required":["type","node"],"properties":{"type":{"const":"restart"},"node":{"$ref":"#/$defs/NodeName"},"disk":{"enum":["lost","forced"],"description":"There if the disk is not as the crash left it. If it is lost, the node starts empty under its old name. If it is forced, an operator has appended an entry in a new term that makes the node the only voter."}}},{"title":"ObservedAct","description":"What the log of a real system shows, in words. The simulated cluster cannot do it.","type":"object","additionalProperties":false,"required":["type","says"],"properties":{"type":{"const":"observed"},"says":{"type":"string","minLength":1}}}]};
+const schema63 = {"title":"Act","description":"What happened to the world.","type":"object","discriminator":{"propertyName":"type"},"required":["type"],"oneOf":[{"title":"DeliverAct","type":"object","additionalProperties":false,"required":["type","message"],"properties":{"type":{"const":"deliver"},"message":{"$ref":"#/$defs/Address"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"LossAct","type":"object","additionalProperties":false,"required":["type","message"],"properties":{"type":{"enum":["drop","duplicate"]},"message":{"$ref":"#/$defs/Address"}}},{"title":"TimeoutAct","type":"object","additionalProperties":false,"required":["type","node","timer"],"properties":{"type":{"const":"timeout"},"node":{"$ref":"#/$defs/NodeName"},"timer":{"$ref":"#/$defs/TimerName"},"alone":{"description":"A reader timed out this node alone. The timer runs out at once, unless the node hears from a leader. Other nodes' election timers restart if they are about to run out.","const":true},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"RequestAct","type":"object","additionalProperties":false,"required":["type","node","command"],"properties":{"type":{"const":"request"},"node":{"$ref":"#/$defs/NodeName"},"command":{"type":"string"},"client":{"$ref":"#/$defs/ClientName"},"sequence":{"$ref":"#/$defs/Sequence"},"read":{"$ref":"#/$defs/Read"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"ChangeAct","type":"object","additionalProperties":false,"required":["type","node","voters"],"properties":{"type":{"const":"change"},"node":{"$ref":"#/$defs/NodeName"},"voters":{"type":"array","items":{"$ref":"#/$defs/NodeName"}},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"TransferAct","type":"object","additionalProperties":false,"required":["type","node","target"],"properties":{"type":{"const":"transfer"},"node":{"$ref":"#/$defs/NodeName"},"target":{"$ref":"#/$defs/NodeName"},"crashAfter":{"$ref":"#/$defs/CrashAfter"}}},{"title":"PartitionAct","type":"object","additionalProperties":false,"required":["type","groups"],"properties":{"type":{"const":"partition"},"groups":{"type":"array","items":{"type":"array","items":{"$ref":"#/$defs/NodeName"}}}}},{"title":"CutAct","type":"object","additionalProperties":false,"required":["type","from","to"],"properties":{"type":{"const":"cut"},"from":{"$ref":"#/$defs/NodeName"},"to":{"$ref":"#/$defs/NodeName"}}},{"title":"HealAct","type":"object","additionalProperties":false,"required":["type"],"properties":{"type":{"const":"heal"}}},{"title":"NodeAct","type":"object","additionalProperties":false,"required":["type","node"],"properties":{"type":{"const":"crash"},"node":{"$ref":"#/$defs/NodeName"}}},{"title":"RestartAct","type":"object","additionalProperties":false,"required":["type","node"],"properties":{"type":{"const":"restart"},"node":{"$ref":"#/$defs/NodeName"},"disk":{"enum":["lost","forced"],"description":"There if the disk is not as the crash left it. If it is lost, the node starts empty under its old name. If it is forced, an operator has appended an entry in a new term that makes the node the only voter."}}},{"title":"ObservedAct","description":"What the log of a real system shows, in words. The simulated cluster cannot do it.","type":"object","additionalProperties":false,"required":["type","says"],"properties":{"type":{"const":"observed"},"says":{"type":"string","minLength":1}}}]};
 const schema67 = {"title":"CrashAfter","type":"integer","minimum":0,"description":"There when the node crashes in the middle: after it has carried out this many effects. The step then holds these effects only, and of the changes those that were written to disk."};
 const schema69 = {"title":"TimerName","enum":["election","heartbeat","contact"]};
 const schema74 = {"title":"Read","enum":["index","lease"],"description":"How a command that only reads may be answered without an entry in the log."};
@@ -3272,7 +3272,7 @@ vErrors.push(err20);
 errors++;
 }
 for(const key3 in data){
-if(!((((key3 === "type") || (key3 === "node")) || (key3 === "timer")) || (key3 === "crashAfter"))){
+if(!(((((key3 === "type") || (key3 === "node")) || (key3 === "timer")) || (key3 === "alone")) || (key3 === "crashAfter"))){
 const err21 = {instancePath,schemaPath:"#/oneOf/2/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key3},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err21];
@@ -3333,10 +3333,9 @@ vErrors.push(err25);
 errors++;
 }
 }
-if(data.crashAfter !== undefined){
-let data10 = data.crashAfter;
-if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-const err26 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(data.alone !== undefined){
+if(true !== data.alone){
+const err26 = {instancePath:instancePath+"/alone",schemaPath:"#/oneOf/2/properties/alone/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err26];
 }
@@ -3345,9 +3344,11 @@ vErrors.push(err26);
 }
 errors++;
 }
-if((typeof data10 == "number") && (isFinite(data10))){
-if(data10 < 0 || isNaN(data10)){
-const err27 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data.crashAfter !== undefined){
+let data11 = data.crashAfter;
+if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
+const err27 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err27];
 }
@@ -3356,16 +3357,27 @@ vErrors.push(err27);
 }
 errors++;
 }
-}
-}
-}
-else {
-const err28 = {instancePath,schemaPath:"#/oneOf/2/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if((typeof data11 == "number") && (isFinite(data11))){
+if(data11 < 0 || isNaN(data11)){
+const err28 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err28];
 }
 else {
 vErrors.push(err28);
+}
+errors++;
+}
+}
+}
+}
+else {
+const err29 = {instancePath,schemaPath:"#/oneOf/2/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err29];
+}
+else {
+vErrors.push(err29);
 }
 errors++;
 }
@@ -3376,17 +3388,7 @@ props0 = true;
 else if(tag0 === "request"){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.type === undefined){
-const err29 = {instancePath,schemaPath:"#/oneOf/3/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
-if(vErrors === null){
-vErrors = [err29];
-}
-else {
-vErrors.push(err29);
-}
-errors++;
-}
-if(data.node === undefined){
-const err30 = {instancePath,schemaPath:"#/oneOf/3/required",keyword:"required",params:{missingProperty: "node"},message:"must have required property '"+"node"+"'"};
+const err30 = {instancePath,schemaPath:"#/oneOf/3/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
 if(vErrors === null){
 vErrors = [err30];
 }
@@ -3395,8 +3397,8 @@ vErrors.push(err30);
 }
 errors++;
 }
-if(data.command === undefined){
-const err31 = {instancePath,schemaPath:"#/oneOf/3/required",keyword:"required",params:{missingProperty: "command"},message:"must have required property '"+"command"+"'"};
+if(data.node === undefined){
+const err31 = {instancePath,schemaPath:"#/oneOf/3/required",keyword:"required",params:{missingProperty: "node"},message:"must have required property '"+"node"+"'"};
 if(vErrors === null){
 vErrors = [err31];
 }
@@ -3405,9 +3407,8 @@ vErrors.push(err31);
 }
 errors++;
 }
-for(const key4 in data){
-if(!(((((((key4 === "type") || (key4 === "node")) || (key4 === "command")) || (key4 === "client")) || (key4 === "sequence")) || (key4 === "read")) || (key4 === "crashAfter"))){
-const err32 = {instancePath,schemaPath:"#/oneOf/3/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key4},message:"must NOT have additional properties"};
+if(data.command === undefined){
+const err32 = {instancePath,schemaPath:"#/oneOf/3/required",keyword:"required",params:{missingProperty: "command"},message:"must have required property '"+"command"+"'"};
 if(vErrors === null){
 vErrors = [err32];
 }
@@ -3416,10 +3417,9 @@ vErrors.push(err32);
 }
 errors++;
 }
-}
-if(data.type !== undefined){
-if("request" !== data.type){
-const err33 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/3/properties/type/const",keyword:"const",params:{allowedValue: "request"},message:"must be equal to constant"};
+for(const key4 in data){
+if(!(((((((key4 === "type") || (key4 === "node")) || (key4 === "command")) || (key4 === "client")) || (key4 === "sequence")) || (key4 === "read")) || (key4 === "crashAfter"))){
+const err33 = {instancePath,schemaPath:"#/oneOf/3/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key4},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err33];
 }
@@ -3429,11 +3429,9 @@ vErrors.push(err33);
 errors++;
 }
 }
-if(data.node !== undefined){
-let data12 = data.node;
-if(typeof data12 === "string"){
-if(!pattern7.test(data12)){
-const err34 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+if(data.type !== undefined){
+if("request" !== data.type){
+const err34 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/3/properties/type/const",keyword:"const",params:{allowedValue: "request"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err34];
 }
@@ -3443,8 +3441,11 @@ vErrors.push(err34);
 errors++;
 }
 }
-else {
-const err35 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.node !== undefined){
+let data13 = data.node;
+if(typeof data13 === "string"){
+if(!pattern7.test(data13)){
+const err35 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err35];
 }
@@ -3454,9 +3455,8 @@ vErrors.push(err35);
 errors++;
 }
 }
-if(data.command !== undefined){
-if(typeof data.command !== "string"){
-const err36 = {instancePath:instancePath+"/command",schemaPath:"#/oneOf/3/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"};
+else {
+const err36 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err36];
 }
@@ -3466,11 +3466,9 @@ vErrors.push(err36);
 errors++;
 }
 }
-if(data.client !== undefined){
-let data14 = data.client;
-if(typeof data14 === "string"){
-if(!pattern11.test(data14)){
-const err37 = {instancePath:instancePath+"/client",schemaPath:"#/$defs/ClientName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z][A-Za-z0-9-]*$"},message:"must match pattern \""+"^[A-Za-z][A-Za-z0-9-]*$"+"\""};
+if(data.command !== undefined){
+if(typeof data.command !== "string"){
+const err37 = {instancePath:instancePath+"/command",schemaPath:"#/oneOf/3/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err37];
 }
@@ -3480,8 +3478,11 @@ vErrors.push(err37);
 errors++;
 }
 }
-else {
-const err38 = {instancePath:instancePath+"/client",schemaPath:"#/$defs/ClientName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.client !== undefined){
+let data15 = data.client;
+if(typeof data15 === "string"){
+if(!pattern11.test(data15)){
+const err38 = {instancePath:instancePath+"/client",schemaPath:"#/$defs/ClientName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z][A-Za-z0-9-]*$"},message:"must match pattern \""+"^[A-Za-z][A-Za-z0-9-]*$"+"\""};
 if(vErrors === null){
 vErrors = [err38];
 }
@@ -3491,10 +3492,8 @@ vErrors.push(err38);
 errors++;
 }
 }
-if(data.sequence !== undefined){
-let data15 = data.sequence;
-if(!(((typeof data15 == "number") && (!(data15 % 1) && !isNaN(data15))) && (isFinite(data15)))){
-const err39 = {instancePath:instancePath+"/sequence",schemaPath:"#/$defs/Sequence/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+else {
+const err39 = {instancePath:instancePath+"/client",schemaPath:"#/$defs/ClientName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err39];
 }
@@ -3503,9 +3502,11 @@ vErrors.push(err39);
 }
 errors++;
 }
-if((typeof data15 == "number") && (isFinite(data15))){
-if(data15 < 1 || isNaN(data15)){
-const err40 = {instancePath:instancePath+"/sequence",schemaPath:"#/$defs/Sequence/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"};
+}
+if(data.sequence !== undefined){
+let data16 = data.sequence;
+if(!(((typeof data16 == "number") && (!(data16 % 1) && !isNaN(data16))) && (isFinite(data16)))){
+const err40 = {instancePath:instancePath+"/sequence",schemaPath:"#/$defs/Sequence/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err40];
 }
@@ -3514,12 +3515,9 @@ vErrors.push(err40);
 }
 errors++;
 }
-}
-}
-if(data.read !== undefined){
-let data16 = data.read;
-if(!((data16 === "index") || (data16 === "lease"))){
-const err41 = {instancePath:instancePath+"/read",schemaPath:"#/$defs/Read/enum",keyword:"enum",params:{allowedValues: schema74.enum},message:"must be equal to one of the allowed values"};
+if((typeof data16 == "number") && (isFinite(data16))){
+if(data16 < 1 || isNaN(data16)){
+const err41 = {instancePath:instancePath+"/sequence",schemaPath:"#/$defs/Sequence/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"};
 if(vErrors === null){
 vErrors = [err41];
 }
@@ -3529,10 +3527,11 @@ vErrors.push(err41);
 errors++;
 }
 }
-if(data.crashAfter !== undefined){
-let data17 = data.crashAfter;
-if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
-const err42 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+}
+if(data.read !== undefined){
+let data17 = data.read;
+if(!((data17 === "index") || (data17 === "lease"))){
+const err42 = {instancePath:instancePath+"/read",schemaPath:"#/$defs/Read/enum",keyword:"enum",params:{allowedValues: schema74.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err42];
 }
@@ -3541,9 +3540,11 @@ vErrors.push(err42);
 }
 errors++;
 }
-if((typeof data17 == "number") && (isFinite(data17))){
-if(data17 < 0 || isNaN(data17)){
-const err43 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data.crashAfter !== undefined){
+let data18 = data.crashAfter;
+if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
+const err43 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err43];
 }
@@ -3552,16 +3553,27 @@ vErrors.push(err43);
 }
 errors++;
 }
-}
-}
-}
-else {
-const err44 = {instancePath,schemaPath:"#/oneOf/3/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if((typeof data18 == "number") && (isFinite(data18))){
+if(data18 < 0 || isNaN(data18)){
+const err44 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err44];
 }
 else {
 vErrors.push(err44);
+}
+errors++;
+}
+}
+}
+}
+else {
+const err45 = {instancePath,schemaPath:"#/oneOf/3/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err45];
+}
+else {
+vErrors.push(err45);
 }
 errors++;
 }
@@ -3572,17 +3584,7 @@ props0 = true;
 else if(tag0 === "change"){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.type === undefined){
-const err45 = {instancePath,schemaPath:"#/oneOf/4/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
-if(vErrors === null){
-vErrors = [err45];
-}
-else {
-vErrors.push(err45);
-}
-errors++;
-}
-if(data.node === undefined){
-const err46 = {instancePath,schemaPath:"#/oneOf/4/required",keyword:"required",params:{missingProperty: "node"},message:"must have required property '"+"node"+"'"};
+const err46 = {instancePath,schemaPath:"#/oneOf/4/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
 if(vErrors === null){
 vErrors = [err46];
 }
@@ -3591,8 +3593,8 @@ vErrors.push(err46);
 }
 errors++;
 }
-if(data.voters === undefined){
-const err47 = {instancePath,schemaPath:"#/oneOf/4/required",keyword:"required",params:{missingProperty: "voters"},message:"must have required property '"+"voters"+"'"};
+if(data.node === undefined){
+const err47 = {instancePath,schemaPath:"#/oneOf/4/required",keyword:"required",params:{missingProperty: "node"},message:"must have required property '"+"node"+"'"};
 if(vErrors === null){
 vErrors = [err47];
 }
@@ -3601,9 +3603,8 @@ vErrors.push(err47);
 }
 errors++;
 }
-for(const key5 in data){
-if(!((((key5 === "type") || (key5 === "node")) || (key5 === "voters")) || (key5 === "crashAfter"))){
-const err48 = {instancePath,schemaPath:"#/oneOf/4/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key5},message:"must NOT have additional properties"};
+if(data.voters === undefined){
+const err48 = {instancePath,schemaPath:"#/oneOf/4/required",keyword:"required",params:{missingProperty: "voters"},message:"must have required property '"+"voters"+"'"};
 if(vErrors === null){
 vErrors = [err48];
 }
@@ -3612,10 +3613,9 @@ vErrors.push(err48);
 }
 errors++;
 }
-}
-if(data.type !== undefined){
-if("change" !== data.type){
-const err49 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/4/properties/type/const",keyword:"const",params:{allowedValue: "change"},message:"must be equal to constant"};
+for(const key5 in data){
+if(!((((key5 === "type") || (key5 === "node")) || (key5 === "voters")) || (key5 === "crashAfter"))){
+const err49 = {instancePath,schemaPath:"#/oneOf/4/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key5},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err49];
 }
@@ -3625,11 +3625,9 @@ vErrors.push(err49);
 errors++;
 }
 }
-if(data.node !== undefined){
-let data19 = data.node;
-if(typeof data19 === "string"){
-if(!pattern7.test(data19)){
-const err50 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+if(data.type !== undefined){
+if("change" !== data.type){
+const err50 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/4/properties/type/const",keyword:"const",params:{allowedValue: "change"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err50];
 }
@@ -3639,8 +3637,11 @@ vErrors.push(err50);
 errors++;
 }
 }
-else {
-const err51 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.node !== undefined){
+let data20 = data.node;
+if(typeof data20 === "string"){
+if(!pattern7.test(data20)){
+const err51 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err51];
 }
@@ -3650,15 +3651,8 @@ vErrors.push(err51);
 errors++;
 }
 }
-if(data.voters !== undefined){
-let data20 = data.voters;
-if(Array.isArray(data20)){
-const len0 = data20.length;
-for(let i0=0; i0<len0; i0++){
-let data21 = data20[i0];
-if(typeof data21 === "string"){
-if(!pattern7.test(data21)){
-const err52 = {instancePath:instancePath+"/voters/" + i0,schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+else {
+const err52 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err52];
 }
@@ -3668,8 +3662,15 @@ vErrors.push(err52);
 errors++;
 }
 }
-else {
-const err53 = {instancePath:instancePath+"/voters/" + i0,schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.voters !== undefined){
+let data21 = data.voters;
+if(Array.isArray(data21)){
+const len0 = data21.length;
+for(let i0=0; i0<len0; i0++){
+let data22 = data21[i0];
+if(typeof data22 === "string"){
+if(!pattern7.test(data22)){
+const err53 = {instancePath:instancePath+"/voters/" + i0,schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err53];
 }
@@ -3679,9 +3680,8 @@ vErrors.push(err53);
 errors++;
 }
 }
-}
 else {
-const err54 = {instancePath:instancePath+"/voters",schemaPath:"#/oneOf/4/properties/voters/type",keyword:"type",params:{type: "array"},message:"must be array"};
+const err54 = {instancePath:instancePath+"/voters/" + i0,schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err54];
 }
@@ -3691,10 +3691,9 @@ vErrors.push(err54);
 errors++;
 }
 }
-if(data.crashAfter !== undefined){
-let data22 = data.crashAfter;
-if(!(((typeof data22 == "number") && (!(data22 % 1) && !isNaN(data22))) && (isFinite(data22)))){
-const err55 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+}
+else {
+const err55 = {instancePath:instancePath+"/voters",schemaPath:"#/oneOf/4/properties/voters/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err55];
 }
@@ -3703,9 +3702,11 @@ vErrors.push(err55);
 }
 errors++;
 }
-if((typeof data22 == "number") && (isFinite(data22))){
-if(data22 < 0 || isNaN(data22)){
-const err56 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data.crashAfter !== undefined){
+let data23 = data.crashAfter;
+if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
+const err56 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err56];
 }
@@ -3714,16 +3715,27 @@ vErrors.push(err56);
 }
 errors++;
 }
-}
-}
-}
-else {
-const err57 = {instancePath,schemaPath:"#/oneOf/4/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if((typeof data23 == "number") && (isFinite(data23))){
+if(data23 < 0 || isNaN(data23)){
+const err57 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err57];
 }
 else {
 vErrors.push(err57);
+}
+errors++;
+}
+}
+}
+}
+else {
+const err58 = {instancePath,schemaPath:"#/oneOf/4/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err58];
+}
+else {
+vErrors.push(err58);
 }
 errors++;
 }
@@ -3734,17 +3746,7 @@ props0 = true;
 else if(tag0 === "transfer"){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.type === undefined){
-const err58 = {instancePath,schemaPath:"#/oneOf/5/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
-if(vErrors === null){
-vErrors = [err58];
-}
-else {
-vErrors.push(err58);
-}
-errors++;
-}
-if(data.node === undefined){
-const err59 = {instancePath,schemaPath:"#/oneOf/5/required",keyword:"required",params:{missingProperty: "node"},message:"must have required property '"+"node"+"'"};
+const err59 = {instancePath,schemaPath:"#/oneOf/5/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
 if(vErrors === null){
 vErrors = [err59];
 }
@@ -3753,8 +3755,8 @@ vErrors.push(err59);
 }
 errors++;
 }
-if(data.target === undefined){
-const err60 = {instancePath,schemaPath:"#/oneOf/5/required",keyword:"required",params:{missingProperty: "target"},message:"must have required property '"+"target"+"'"};
+if(data.node === undefined){
+const err60 = {instancePath,schemaPath:"#/oneOf/5/required",keyword:"required",params:{missingProperty: "node"},message:"must have required property '"+"node"+"'"};
 if(vErrors === null){
 vErrors = [err60];
 }
@@ -3763,9 +3765,8 @@ vErrors.push(err60);
 }
 errors++;
 }
-for(const key6 in data){
-if(!((((key6 === "type") || (key6 === "node")) || (key6 === "target")) || (key6 === "crashAfter"))){
-const err61 = {instancePath,schemaPath:"#/oneOf/5/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key6},message:"must NOT have additional properties"};
+if(data.target === undefined){
+const err61 = {instancePath,schemaPath:"#/oneOf/5/required",keyword:"required",params:{missingProperty: "target"},message:"must have required property '"+"target"+"'"};
 if(vErrors === null){
 vErrors = [err61];
 }
@@ -3774,10 +3775,9 @@ vErrors.push(err61);
 }
 errors++;
 }
-}
-if(data.type !== undefined){
-if("transfer" !== data.type){
-const err62 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/5/properties/type/const",keyword:"const",params:{allowedValue: "transfer"},message:"must be equal to constant"};
+for(const key6 in data){
+if(!((((key6 === "type") || (key6 === "node")) || (key6 === "target")) || (key6 === "crashAfter"))){
+const err62 = {instancePath,schemaPath:"#/oneOf/5/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key6},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err62];
 }
@@ -3787,11 +3787,9 @@ vErrors.push(err62);
 errors++;
 }
 }
-if(data.node !== undefined){
-let data24 = data.node;
-if(typeof data24 === "string"){
-if(!pattern7.test(data24)){
-const err63 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+if(data.type !== undefined){
+if("transfer" !== data.type){
+const err63 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/5/properties/type/const",keyword:"const",params:{allowedValue: "transfer"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err63];
 }
@@ -3801,8 +3799,11 @@ vErrors.push(err63);
 errors++;
 }
 }
-else {
-const err64 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.node !== undefined){
+let data25 = data.node;
+if(typeof data25 === "string"){
+if(!pattern7.test(data25)){
+const err64 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err64];
 }
@@ -3812,11 +3813,8 @@ vErrors.push(err64);
 errors++;
 }
 }
-if(data.target !== undefined){
-let data25 = data.target;
-if(typeof data25 === "string"){
-if(!pattern7.test(data25)){
-const err65 = {instancePath:instancePath+"/target",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+else {
+const err65 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err65];
 }
@@ -3826,8 +3824,11 @@ vErrors.push(err65);
 errors++;
 }
 }
-else {
-const err66 = {instancePath:instancePath+"/target",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.target !== undefined){
+let data26 = data.target;
+if(typeof data26 === "string"){
+if(!pattern7.test(data26)){
+const err66 = {instancePath:instancePath+"/target",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err66];
 }
@@ -3837,10 +3838,8 @@ vErrors.push(err66);
 errors++;
 }
 }
-if(data.crashAfter !== undefined){
-let data26 = data.crashAfter;
-if(!(((typeof data26 == "number") && (!(data26 % 1) && !isNaN(data26))) && (isFinite(data26)))){
-const err67 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+else {
+const err67 = {instancePath:instancePath+"/target",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err67];
 }
@@ -3849,9 +3848,11 @@ vErrors.push(err67);
 }
 errors++;
 }
-if((typeof data26 == "number") && (isFinite(data26))){
-if(data26 < 0 || isNaN(data26)){
-const err68 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data.crashAfter !== undefined){
+let data27 = data.crashAfter;
+if(!(((typeof data27 == "number") && (!(data27 % 1) && !isNaN(data27))) && (isFinite(data27)))){
+const err68 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err68];
 }
@@ -3860,16 +3861,27 @@ vErrors.push(err68);
 }
 errors++;
 }
-}
-}
-}
-else {
-const err69 = {instancePath,schemaPath:"#/oneOf/5/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if((typeof data27 == "number") && (isFinite(data27))){
+if(data27 < 0 || isNaN(data27)){
+const err69 = {instancePath:instancePath+"/crashAfter",schemaPath:"#/$defs/CrashAfter/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err69];
 }
 else {
 vErrors.push(err69);
+}
+errors++;
+}
+}
+}
+}
+else {
+const err70 = {instancePath,schemaPath:"#/oneOf/5/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err70];
+}
+else {
+vErrors.push(err70);
 }
 errors++;
 }
@@ -3880,17 +3892,7 @@ props0 = true;
 else if(tag0 === "partition"){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.type === undefined){
-const err70 = {instancePath,schemaPath:"#/oneOf/6/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
-if(vErrors === null){
-vErrors = [err70];
-}
-else {
-vErrors.push(err70);
-}
-errors++;
-}
-if(data.groups === undefined){
-const err71 = {instancePath,schemaPath:"#/oneOf/6/required",keyword:"required",params:{missingProperty: "groups"},message:"must have required property '"+"groups"+"'"};
+const err71 = {instancePath,schemaPath:"#/oneOf/6/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
 if(vErrors === null){
 vErrors = [err71];
 }
@@ -3899,9 +3901,8 @@ vErrors.push(err71);
 }
 errors++;
 }
-for(const key7 in data){
-if(!((key7 === "type") || (key7 === "groups"))){
-const err72 = {instancePath,schemaPath:"#/oneOf/6/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key7},message:"must NOT have additional properties"};
+if(data.groups === undefined){
+const err72 = {instancePath,schemaPath:"#/oneOf/6/required",keyword:"required",params:{missingProperty: "groups"},message:"must have required property '"+"groups"+"'"};
 if(vErrors === null){
 vErrors = [err72];
 }
@@ -3910,10 +3911,9 @@ vErrors.push(err72);
 }
 errors++;
 }
-}
-if(data.type !== undefined){
-if("partition" !== data.type){
-const err73 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/6/properties/type/const",keyword:"const",params:{allowedValue: "partition"},message:"must be equal to constant"};
+for(const key7 in data){
+if(!((key7 === "type") || (key7 === "groups"))){
+const err73 = {instancePath,schemaPath:"#/oneOf/6/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key7},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err73];
 }
@@ -3923,19 +3923,9 @@ vErrors.push(err73);
 errors++;
 }
 }
-if(data.groups !== undefined){
-let data28 = data.groups;
-if(Array.isArray(data28)){
-const len1 = data28.length;
-for(let i1=0; i1<len1; i1++){
-let data29 = data28[i1];
-if(Array.isArray(data29)){
-const len2 = data29.length;
-for(let i2=0; i2<len2; i2++){
-let data30 = data29[i2];
-if(typeof data30 === "string"){
-if(!pattern7.test(data30)){
-const err74 = {instancePath:instancePath+"/groups/" + i1+"/" + i2,schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+if(data.type !== undefined){
+if("partition" !== data.type){
+const err74 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/6/properties/type/const",keyword:"const",params:{allowedValue: "partition"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err74];
 }
@@ -3945,8 +3935,19 @@ vErrors.push(err74);
 errors++;
 }
 }
-else {
-const err75 = {instancePath:instancePath+"/groups/" + i1+"/" + i2,schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.groups !== undefined){
+let data29 = data.groups;
+if(Array.isArray(data29)){
+const len1 = data29.length;
+for(let i1=0; i1<len1; i1++){
+let data30 = data29[i1];
+if(Array.isArray(data30)){
+const len2 = data30.length;
+for(let i2=0; i2<len2; i2++){
+let data31 = data30[i2];
+if(typeof data31 === "string"){
+if(!pattern7.test(data31)){
+const err75 = {instancePath:instancePath+"/groups/" + i1+"/" + i2,schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err75];
 }
@@ -3956,9 +3957,8 @@ vErrors.push(err75);
 errors++;
 }
 }
-}
 else {
-const err76 = {instancePath:instancePath+"/groups/" + i1,schemaPath:"#/oneOf/6/properties/groups/items/type",keyword:"type",params:{type: "array"},message:"must be array"};
+const err76 = {instancePath:instancePath+"/groups/" + i1+"/" + i2,schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err76];
 }
@@ -3970,7 +3970,7 @@ errors++;
 }
 }
 else {
-const err77 = {instancePath:instancePath+"/groups",schemaPath:"#/oneOf/6/properties/groups/type",keyword:"type",params:{type: "array"},message:"must be array"};
+const err77 = {instancePath:instancePath+"/groups/" + i1,schemaPath:"#/oneOf/6/properties/groups/items/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err77];
 }
@@ -3982,12 +3982,24 @@ errors++;
 }
 }
 else {
-const err78 = {instancePath,schemaPath:"#/oneOf/6/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err78 = {instancePath:instancePath+"/groups",schemaPath:"#/oneOf/6/properties/groups/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err78];
 }
 else {
 vErrors.push(err78);
+}
+errors++;
+}
+}
+}
+else {
+const err79 = {instancePath,schemaPath:"#/oneOf/6/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err79];
+}
+else {
+vErrors.push(err79);
 }
 errors++;
 }
@@ -3998,17 +4010,7 @@ props0 = true;
 else if(tag0 === "cut"){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.type === undefined){
-const err79 = {instancePath,schemaPath:"#/oneOf/7/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
-if(vErrors === null){
-vErrors = [err79];
-}
-else {
-vErrors.push(err79);
-}
-errors++;
-}
-if(data.from === undefined){
-const err80 = {instancePath,schemaPath:"#/oneOf/7/required",keyword:"required",params:{missingProperty: "from"},message:"must have required property '"+"from"+"'"};
+const err80 = {instancePath,schemaPath:"#/oneOf/7/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
 if(vErrors === null){
 vErrors = [err80];
 }
@@ -4017,8 +4019,8 @@ vErrors.push(err80);
 }
 errors++;
 }
-if(data.to === undefined){
-const err81 = {instancePath,schemaPath:"#/oneOf/7/required",keyword:"required",params:{missingProperty: "to"},message:"must have required property '"+"to"+"'"};
+if(data.from === undefined){
+const err81 = {instancePath,schemaPath:"#/oneOf/7/required",keyword:"required",params:{missingProperty: "from"},message:"must have required property '"+"from"+"'"};
 if(vErrors === null){
 vErrors = [err81];
 }
@@ -4027,9 +4029,8 @@ vErrors.push(err81);
 }
 errors++;
 }
-for(const key8 in data){
-if(!(((key8 === "type") || (key8 === "from")) || (key8 === "to"))){
-const err82 = {instancePath,schemaPath:"#/oneOf/7/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key8},message:"must NOT have additional properties"};
+if(data.to === undefined){
+const err82 = {instancePath,schemaPath:"#/oneOf/7/required",keyword:"required",params:{missingProperty: "to"},message:"must have required property '"+"to"+"'"};
 if(vErrors === null){
 vErrors = [err82];
 }
@@ -4038,10 +4039,9 @@ vErrors.push(err82);
 }
 errors++;
 }
-}
-if(data.type !== undefined){
-if("cut" !== data.type){
-const err83 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/7/properties/type/const",keyword:"const",params:{allowedValue: "cut"},message:"must be equal to constant"};
+for(const key8 in data){
+if(!(((key8 === "type") || (key8 === "from")) || (key8 === "to"))){
+const err83 = {instancePath,schemaPath:"#/oneOf/7/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key8},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err83];
 }
@@ -4051,11 +4051,9 @@ vErrors.push(err83);
 errors++;
 }
 }
-if(data.from !== undefined){
-let data32 = data.from;
-if(typeof data32 === "string"){
-if(!pattern7.test(data32)){
-const err84 = {instancePath:instancePath+"/from",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+if(data.type !== undefined){
+if("cut" !== data.type){
+const err84 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/7/properties/type/const",keyword:"const",params:{allowedValue: "cut"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err84];
 }
@@ -4065,8 +4063,11 @@ vErrors.push(err84);
 errors++;
 }
 }
-else {
-const err85 = {instancePath:instancePath+"/from",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.from !== undefined){
+let data33 = data.from;
+if(typeof data33 === "string"){
+if(!pattern7.test(data33)){
+const err85 = {instancePath:instancePath+"/from",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err85];
 }
@@ -4076,11 +4077,8 @@ vErrors.push(err85);
 errors++;
 }
 }
-if(data.to !== undefined){
-let data33 = data.to;
-if(typeof data33 === "string"){
-if(!pattern7.test(data33)){
-const err86 = {instancePath:instancePath+"/to",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+else {
+const err86 = {instancePath:instancePath+"/from",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err86];
 }
@@ -4090,8 +4088,11 @@ vErrors.push(err86);
 errors++;
 }
 }
-else {
-const err87 = {instancePath:instancePath+"/to",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.to !== undefined){
+let data34 = data.to;
+if(typeof data34 === "string"){
+if(!pattern7.test(data34)){
+const err87 = {instancePath:instancePath+"/to",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err87];
 }
@@ -4101,14 +4102,25 @@ vErrors.push(err87);
 errors++;
 }
 }
-}
 else {
-const err88 = {instancePath,schemaPath:"#/oneOf/7/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err88 = {instancePath:instancePath+"/to",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err88];
 }
 else {
 vErrors.push(err88);
+}
+errors++;
+}
+}
+}
+else {
+const err89 = {instancePath,schemaPath:"#/oneOf/7/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err89];
+}
+else {
+vErrors.push(err89);
 }
 errors++;
 }
@@ -4119,18 +4131,7 @@ props0 = true;
 else if(tag0 === "heal"){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.type === undefined){
-const err89 = {instancePath,schemaPath:"#/oneOf/8/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
-if(vErrors === null){
-vErrors = [err89];
-}
-else {
-vErrors.push(err89);
-}
-errors++;
-}
-for(const key9 in data){
-if(!(key9 === "type")){
-const err90 = {instancePath,schemaPath:"#/oneOf/8/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key9},message:"must NOT have additional properties"};
+const err90 = {instancePath,schemaPath:"#/oneOf/8/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
 if(vErrors === null){
 vErrors = [err90];
 }
@@ -4139,10 +4140,9 @@ vErrors.push(err90);
 }
 errors++;
 }
-}
-if(data.type !== undefined){
-if("heal" !== data.type){
-const err91 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/8/properties/type/const",keyword:"const",params:{allowedValue: "heal"},message:"must be equal to constant"};
+for(const key9 in data){
+if(!(key9 === "type")){
+const err91 = {instancePath,schemaPath:"#/oneOf/8/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key9},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err91];
 }
@@ -4152,14 +4152,26 @@ vErrors.push(err91);
 errors++;
 }
 }
-}
-else {
-const err92 = {instancePath,schemaPath:"#/oneOf/8/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data.type !== undefined){
+if("heal" !== data.type){
+const err92 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/8/properties/type/const",keyword:"const",params:{allowedValue: "heal"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err92];
 }
 else {
 vErrors.push(err92);
+}
+errors++;
+}
+}
+}
+else {
+const err93 = {instancePath,schemaPath:"#/oneOf/8/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err93];
+}
+else {
+vErrors.push(err93);
 }
 errors++;
 }
@@ -4170,17 +4182,7 @@ props0 = true;
 else if(tag0 === "crash"){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.type === undefined){
-const err93 = {instancePath,schemaPath:"#/oneOf/9/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
-if(vErrors === null){
-vErrors = [err93];
-}
-else {
-vErrors.push(err93);
-}
-errors++;
-}
-if(data.node === undefined){
-const err94 = {instancePath,schemaPath:"#/oneOf/9/required",keyword:"required",params:{missingProperty: "node"},message:"must have required property '"+"node"+"'"};
+const err94 = {instancePath,schemaPath:"#/oneOf/9/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
 if(vErrors === null){
 vErrors = [err94];
 }
@@ -4189,9 +4191,8 @@ vErrors.push(err94);
 }
 errors++;
 }
-for(const key10 in data){
-if(!((key10 === "type") || (key10 === "node"))){
-const err95 = {instancePath,schemaPath:"#/oneOf/9/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key10},message:"must NOT have additional properties"};
+if(data.node === undefined){
+const err95 = {instancePath,schemaPath:"#/oneOf/9/required",keyword:"required",params:{missingProperty: "node"},message:"must have required property '"+"node"+"'"};
 if(vErrors === null){
 vErrors = [err95];
 }
@@ -4200,10 +4201,9 @@ vErrors.push(err95);
 }
 errors++;
 }
-}
-if(data.type !== undefined){
-if("crash" !== data.type){
-const err96 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/9/properties/type/const",keyword:"const",params:{allowedValue: "crash"},message:"must be equal to constant"};
+for(const key10 in data){
+if(!((key10 === "type") || (key10 === "node"))){
+const err96 = {instancePath,schemaPath:"#/oneOf/9/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key10},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err96];
 }
@@ -4213,11 +4213,9 @@ vErrors.push(err96);
 errors++;
 }
 }
-if(data.node !== undefined){
-let data36 = data.node;
-if(typeof data36 === "string"){
-if(!pattern7.test(data36)){
-const err97 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+if(data.type !== undefined){
+if("crash" !== data.type){
+const err97 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/9/properties/type/const",keyword:"const",params:{allowedValue: "crash"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err97];
 }
@@ -4227,8 +4225,11 @@ vErrors.push(err97);
 errors++;
 }
 }
-else {
-const err98 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.node !== undefined){
+let data37 = data.node;
+if(typeof data37 === "string"){
+if(!pattern7.test(data37)){
+const err98 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err98];
 }
@@ -4238,14 +4239,25 @@ vErrors.push(err98);
 errors++;
 }
 }
-}
 else {
-const err99 = {instancePath,schemaPath:"#/oneOf/9/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err99 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err99];
 }
 else {
 vErrors.push(err99);
+}
+errors++;
+}
+}
+}
+else {
+const err100 = {instancePath,schemaPath:"#/oneOf/9/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err100];
+}
+else {
+vErrors.push(err100);
 }
 errors++;
 }
@@ -4256,17 +4268,7 @@ props0 = true;
 else if(tag0 === "restart"){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.type === undefined){
-const err100 = {instancePath,schemaPath:"#/oneOf/10/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
-if(vErrors === null){
-vErrors = [err100];
-}
-else {
-vErrors.push(err100);
-}
-errors++;
-}
-if(data.node === undefined){
-const err101 = {instancePath,schemaPath:"#/oneOf/10/required",keyword:"required",params:{missingProperty: "node"},message:"must have required property '"+"node"+"'"};
+const err101 = {instancePath,schemaPath:"#/oneOf/10/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
 if(vErrors === null){
 vErrors = [err101];
 }
@@ -4275,9 +4277,8 @@ vErrors.push(err101);
 }
 errors++;
 }
-for(const key11 in data){
-if(!(((key11 === "type") || (key11 === "node")) || (key11 === "disk"))){
-const err102 = {instancePath,schemaPath:"#/oneOf/10/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key11},message:"must NOT have additional properties"};
+if(data.node === undefined){
+const err102 = {instancePath,schemaPath:"#/oneOf/10/required",keyword:"required",params:{missingProperty: "node"},message:"must have required property '"+"node"+"'"};
 if(vErrors === null){
 vErrors = [err102];
 }
@@ -4286,10 +4287,9 @@ vErrors.push(err102);
 }
 errors++;
 }
-}
-if(data.type !== undefined){
-if("restart" !== data.type){
-const err103 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/10/properties/type/const",keyword:"const",params:{allowedValue: "restart"},message:"must be equal to constant"};
+for(const key11 in data){
+if(!(((key11 === "type") || (key11 === "node")) || (key11 === "disk"))){
+const err103 = {instancePath,schemaPath:"#/oneOf/10/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key11},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err103];
 }
@@ -4299,11 +4299,9 @@ vErrors.push(err103);
 errors++;
 }
 }
-if(data.node !== undefined){
-let data38 = data.node;
-if(typeof data38 === "string"){
-if(!pattern7.test(data38)){
-const err104 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
+if(data.type !== undefined){
+if("restart" !== data.type){
+const err104 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/10/properties/type/const",keyword:"const",params:{allowedValue: "restart"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err104];
 }
@@ -4313,8 +4311,11 @@ vErrors.push(err104);
 errors++;
 }
 }
-else {
-const err105 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.node !== undefined){
+let data39 = data.node;
+if(typeof data39 === "string"){
+if(!pattern7.test(data39)){
+const err105 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9]*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9]*$"+"\""};
 if(vErrors === null){
 vErrors = [err105];
 }
@@ -4324,10 +4325,8 @@ vErrors.push(err105);
 errors++;
 }
 }
-if(data.disk !== undefined){
-let data39 = data.disk;
-if(!((data39 === "lost") || (data39 === "forced"))){
-const err106 = {instancePath:instancePath+"/disk",schemaPath:"#/oneOf/10/properties/disk/enum",keyword:"enum",params:{allowedValues: schema63.oneOf[10].properties.disk.enum},message:"must be equal to one of the allowed values"};
+else {
+const err106 = {instancePath:instancePath+"/node",schemaPath:"#/$defs/NodeName/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err106];
 }
@@ -4337,14 +4336,27 @@ vErrors.push(err106);
 errors++;
 }
 }
-}
-else {
-const err107 = {instancePath,schemaPath:"#/oneOf/10/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data.disk !== undefined){
+let data40 = data.disk;
+if(!((data40 === "lost") || (data40 === "forced"))){
+const err107 = {instancePath:instancePath+"/disk",schemaPath:"#/oneOf/10/properties/disk/enum",keyword:"enum",params:{allowedValues: schema63.oneOf[10].properties.disk.enum},message:"must be equal to one of the allowed values"};
 if(vErrors === null){
 vErrors = [err107];
 }
 else {
 vErrors.push(err107);
+}
+errors++;
+}
+}
+}
+else {
+const err108 = {instancePath,schemaPath:"#/oneOf/10/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err108];
+}
+else {
+vErrors.push(err108);
 }
 errors++;
 }
@@ -4355,17 +4367,7 @@ props0 = true;
 else if(tag0 === "observed"){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.type === undefined){
-const err108 = {instancePath,schemaPath:"#/oneOf/11/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
-if(vErrors === null){
-vErrors = [err108];
-}
-else {
-vErrors.push(err108);
-}
-errors++;
-}
-if(data.says === undefined){
-const err109 = {instancePath,schemaPath:"#/oneOf/11/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
+const err109 = {instancePath,schemaPath:"#/oneOf/11/required",keyword:"required",params:{missingProperty: "type"},message:"must have required property '"+"type"+"'"};
 if(vErrors === null){
 vErrors = [err109];
 }
@@ -4374,9 +4376,8 @@ vErrors.push(err109);
 }
 errors++;
 }
-for(const key12 in data){
-if(!((key12 === "type") || (key12 === "says"))){
-const err110 = {instancePath,schemaPath:"#/oneOf/11/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key12},message:"must NOT have additional properties"};
+if(data.says === undefined){
+const err110 = {instancePath,schemaPath:"#/oneOf/11/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
 if(vErrors === null){
 vErrors = [err110];
 }
@@ -4385,10 +4386,9 @@ vErrors.push(err110);
 }
 errors++;
 }
-}
-if(data.type !== undefined){
-if("observed" !== data.type){
-const err111 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/11/properties/type/const",keyword:"const",params:{allowedValue: "observed"},message:"must be equal to constant"};
+for(const key12 in data){
+if(!((key12 === "type") || (key12 === "says"))){
+const err111 = {instancePath,schemaPath:"#/oneOf/11/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key12},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err111];
 }
@@ -4398,11 +4398,9 @@ vErrors.push(err111);
 errors++;
 }
 }
-if(data.says !== undefined){
-let data41 = data.says;
-if(typeof data41 === "string"){
-if(func2(data41) < 1){
-const err112 = {instancePath:instancePath+"/says",schemaPath:"#/oneOf/11/properties/says/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+if(data.type !== undefined){
+if("observed" !== data.type){
+const err112 = {instancePath:instancePath+"/type",schemaPath:"#/oneOf/11/properties/type/const",keyword:"const",params:{allowedValue: "observed"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err112];
 }
@@ -4412,8 +4410,11 @@ vErrors.push(err112);
 errors++;
 }
 }
-else {
-const err113 = {instancePath:instancePath+"/says",schemaPath:"#/oneOf/11/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.says !== undefined){
+let data42 = data.says;
+if(typeof data42 === "string"){
+if(func2(data42) < 1){
+const err113 = {instancePath:instancePath+"/says",schemaPath:"#/oneOf/11/properties/says/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err113];
 }
@@ -4423,9 +4424,8 @@ vErrors.push(err113);
 errors++;
 }
 }
-}
 else {
-const err114 = {instancePath,schemaPath:"#/oneOf/11/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err114 = {instancePath:instancePath+"/says",schemaPath:"#/oneOf/11/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err114];
 }
@@ -4434,12 +4434,10 @@ vErrors.push(err114);
 }
 errors++;
 }
-if(props0 !== true){
-props0 = true;
 }
 }
 else {
-const err115 = {instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"};
+const err115 = {instancePath,schemaPath:"#/oneOf/11/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err115];
 }
@@ -4448,9 +4446,12 @@ vErrors.push(err115);
 }
 errors++;
 }
+if(props0 !== true){
+props0 = true;
+}
 }
 else {
-const err116 = {instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"};
+const err116 = {instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"};
 if(vErrors === null){
 vErrors = [err116];
 }
@@ -4461,12 +4462,23 @@ errors++;
 }
 }
 else {
-const err117 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err117 = {instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"};
 if(vErrors === null){
 vErrors = [err117];
 }
 else {
 vErrors.push(err117);
+}
+errors++;
+}
+}
+else {
+const err118 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err118];
+}
+else {
+vErrors.push(err118);
 }
 errors++;
 }

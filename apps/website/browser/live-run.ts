@@ -4,6 +4,7 @@
 import { chapters } from '../../../chapters/chapters.ts';
 import type { NodeStep, Violation } from '../../../lib/checks/property.ts';
 import { checkerOf } from '../../../lib/checks/checker.ts';
+import { isExpiry, leadUpTo } from '../../../lib/cluster/expire.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { nodeStepOf } from '../../../lib/cluster/run.ts';
 import { nextAct } from '../../../lib/cluster/schedule.ts';
@@ -81,7 +82,21 @@ export function play(live: LiveRun): Played {
   return played;
 }
 
-function replay({ chapter, scenario, upTo, moves, without, own, verdict }: LiveRun): Played {
+/** The run with the acts that must lead up to its last move. They are stored as moves, so that each act stays one step. */
+export function withLeadUp(live: LiveRun): LiveRun {
+  const last = live.moves.at(-1);
+  if (typeof last !== 'object' || !isExpiry(last)) return live;
+  const earlier = live.moves.slice(0, -1);
+  const acts: Act[] = [];
+  replay({ ...live, moves: earlier }, (run) => {
+    run.listen(({ act }) => acts.push(act));
+    leadUpTo(run, last);
+  });
+  return { ...live, moves: [...earlier, ...acts, last] };
+}
+
+function replay(live: LiveRun, goOn?: (run: Run) => void): Played {
+  const { chapter, scenario, upTo, moves, without, own, verdict } = live;
   const { outcome } = scenario;
   const node = lackingAll(nodeOf(chapter, scenario), without);
   const worlds: World[] = [];
@@ -138,6 +153,7 @@ function replay({ chapter, scenario, upTo, moves, without, own, verdict }: LiveR
     isTakenOver = true;
     scripted = run.steps;
     for (const move of moves) make(run, move);
+    goOn?.(run);
   });
   // A lesser property, which a scenario may be about, is no cause for alarm.
   const broken = [...violations.values()].find(

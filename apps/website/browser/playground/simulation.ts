@@ -2,6 +2,7 @@
 // reader's moves, and not on the frames in which it is shown, so that it can be rewound and shared.
 
 import type { Property, Violation } from '../../../../lib/checks/property.ts';
+import { leadUpTo } from '../../../../lib/cluster/expire.ts';
 import { allPowers, diskPowers, movesIn } from '../../../../lib/cluster/moves.ts';
 import type { Random } from '../../../../lib/cluster/random.ts';
 import { seededTiming } from '../../../../lib/cluster/random.ts';
@@ -143,11 +144,22 @@ export class Simulation {
 
   /** What the reader can do now. */
   get moves(): readonly LinkMove[] {
+    return this.movesWith({ expire: true });
+  }
+
+  /** Links may also name `timeout`, which is not on offer. */
+  private moveNamed(name: string): LinkMove | undefined {
+    return this.movesWith({ expire: !name.startsWith('timeout ') }).find(
+      (each) => each.name === name,
+    );
+  }
+
+  private movesWith({ expire }: { expire: boolean }): readonly LinkMove[] {
     if (this.isFull) return [];
     const world = worldOf(this.run.cluster);
     const { node, rules, losesDisks } = this.setup;
     const powers = allPowers(rules, (this.writes % 9) + 1);
-    const moves = movesIn(world, { ...powers, ...(losesDisks && diskPowers(node)) });
+    const moves = movesIn(world, { ...powers, expire, ...(losesDisks && diskPowers(node)) });
     if (this.setup.isSimple) return withLoneCuts(world, moves);
     return this.setup.cutsLinks ? withLinkMoves(world, moves) : moves;
   }
@@ -156,7 +168,7 @@ export class Simulation {
   make(name: string): void {
     const { steps: step } = this;
     const timeMs = this.run.cluster.now;
-    if (!this.moves.some((each) => each.name === name)) return;
+    if (!this.moveNamed(name)) return;
     this.events = this.events.filter((each) => each.step <= step);
     this.checkpoints = this.checkpoints.slice(0, Math.floor(step / checkpointSteps) + 1);
     if (!this.carryOut(name)) return;
@@ -228,7 +240,8 @@ export class Simulation {
   };
 
   private carryOut(name: string): boolean {
-    const move = this.moves.find((each) => each.name === name);
+    const move = this.moveNamed(name);
+    if (move) leadUpTo(this.run, move.act);
     if (!move || !this.count(move.act)) return false;
     const { news } = this;
     for (const act of move.cutsAgain ?? []) this.run.act(act);
