@@ -11,14 +11,18 @@ import type { Act } from './step.ts';
 /** Nodes that lack a rule may flood the network. */
 const maxWaitingSteps = 300;
 
+/** A crashed leader's last heartbeat may have reached the others a little later. They would still refuse the pre-vote. */
+const marginMs = 10;
+
 export const isExpiry = (act: Act): act is Extract<Act, { type: 'timeout' }> =>
   act.type === 'timeout' && act.alone === true;
 
 /** If the act times out a node that hears from a leader, runs the cluster until that timer is due, and loses the node's messages. */
 export function leadUpTo(run: Run, act: Act): void {
   if (!isExpiry(act) || !run.stateOf(act.node).hearsLeader) return;
+  const untilMs = (run.cluster.timerDue(act.node, 'election') ?? -Infinity) + marginMs;
   for (let count = 0; count < maxWaitingSteps; count++) {
-    const next = nextActWhileWaiting(run.cluster, run.random, act.node);
+    const next = nextActWhileWaiting(run.cluster, run.random, act.node, untilMs);
     if (!next) return;
     run.act(next);
   }

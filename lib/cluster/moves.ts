@@ -93,7 +93,7 @@ function messageMoves(world: World, { drop, copy }: Powers, flying: Flying): Mov
 const timerWords = {
   election: ['timeout', 'Time out'],
   heartbeat: ['heartbeat', 'Send heartbeats'],
-  contact: ['contact', 'Miss the leader'],
+  contact: ['contact', 'Lose contact with the leader'],
 } as const;
 
 function nodeMoves(world: World, powers: Powers, node: NodeId): Move[] {
@@ -152,7 +152,10 @@ function toOtherSide(world: World, node: NodeId): [label: string, act: Act] {
     .map((island, place) => (place === next ? [...island, node].sort() : island))
     .filter((island) => island.length > 0);
   const act: Act = groups.length > 1 ? { type: 'partition', groups } : { type: 'heal' };
-  return [`Join ${list(islands[next] ?? [])}`, act];
+  return [
+    `${act.type === 'heal' ? 'Reconnect to' : 'Connect only to'} ${list(islands[next] ?? [])}`,
+    act,
+  ];
 }
 
 /** The name of the move in which these nodes exchange messages until they are quiet: `talk A B`. */

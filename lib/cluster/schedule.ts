@@ -104,16 +104,17 @@ export function nextAct(cluster: Cluster, random: Random): Act | undefined {
 export const nextDueAt = (cluster: Cluster): number => nextDue(cluster)?.at ?? Infinity;
 
 /**
- * What happens next while a node receives nothing and no election timer runs out. Undefined when nothing else is due before that
- * node's election timer.
+ * What happens next while a node receives nothing and no election timer runs out. Undefined when nothing else is due by
+ * `untilMs`.
  */
 export function nextActWhileWaiting(
   cluster: Cluster,
   random: Random,
   node: NodeId,
+  untilMs: number,
 ): Act | undefined {
   const due = nextDue(cluster, ['heartbeat', 'contact']);
-  if (!due || due.at > (cluster.timerDue(node, 'election') ?? -Infinity)) return undefined;
+  if (!due || due.at > untilMs) return undefined;
   const [act] = actsFor(cluster, due, random, {});
   return act?.type === 'deliver' && act.message.to === node
     ? { type: 'drop', message: act.message }

@@ -43,7 +43,9 @@ export function choicesOf({ world, powers }: Turn): Choice[] {
   ];
 }
 
-function sayMove({ inFlight }: World, { on, label }: Move): string {
+function sayMove({ inFlight }: World, { on, label, act }: Move): string {
+  if (act.type === 'heal')
+    return on === undefined ? 'Restore every link' : `Undo the cut: ${on} reaches everybody again`;
   const flying = inFlight.find(({ id }) => id === on);
   return flying ? `${sayId(flying.id)} ${sayFields(contentOf(flying.message), true)}` : label;
 }
@@ -71,6 +73,9 @@ function wordsOf(name: string): string[] {
 export const isNamed = (typed: string, { name }: Choice): boolean =>
   wordsOf(typed).join(' ') === wordsOf(name).join(' ');
 
+/** A reader who types `timeout` finds the move that is labeled "Time out", whichever it is. */
+const spellingsOf = (word: string) => (word === 'expire' ? [word, 'timeout'] : [word]);
+
 /** The choices that have words with these beginnings, in this order: `del a b` finds `deliver RequestVote A B`. */
 export function matching({ turn, typed }: Pick<Menu, 'turn' | 'typed'>): Choice[] {
   const nodes = turn.world.nodes.map((node) => node.toLowerCase());
@@ -81,7 +86,8 @@ export function matching({ turn, typed }: Pick<Menu, 'turn' | 'typed'>): Choice[
     return parts.every((part, place) => {
       // After the verb, `a` is the node A and not AppendEntries.
       const isNode = place > 0 && nodes.includes(part);
-      const fits = (word: string) => (isNode ? word === part : word.startsWith(part));
+      const fits = (word: string) =>
+        isNode ? word === part : spellingsOf(word).some((each) => each.startsWith(part));
       next = words.findIndex((word, at) => at >= next && fits(word)) + 1;
       return next > 0;
     });

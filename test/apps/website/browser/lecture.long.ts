@@ -247,7 +247,7 @@ visit(
     t.deepEqual(await barriersIn(page, "'.live'"), []);
     for (const other of [challengePage(challenge.name), 'playground.html']) {
       await page.goto(notebook.address + other);
-      await click(page, 'timeout A');
+      await click(page, other === 'playground.html' ? 'expire A' : 'timeout A');
       const { text } = await downloaded(page);
       const described = await page.evaluate(
         (svg) =>
