@@ -13,8 +13,16 @@ export type VerbPhrase = readonly [verb: string, rest: string];
 
 /** Only the event tells whether a new snapshot is the node's own. */
 export function changesOf(before: NodeState, after: NodeState, event?: NodeEvent): VerbPhrase[] {
+  return [...roleChanges(before, after), ...storedChanges(before, after, event)];
+}
+
+/** The changes other than those of the role, the term, and the vote. */
+export function storedChanges(
+  before: NodeState,
+  after: NodeState,
+  event?: NodeEvent,
+): VerbPhrase[] {
   return [
-    ...roleChanges(before, after),
     ...(event?.type === 'InstallSnapshot'
       ? [...snapshotChanges(before, after, 'install'), ...logChanges(before, after)]
       : [...logChanges(before, after), ...snapshotChanges(before, after, event ? 'take' : 'have')]),
@@ -54,9 +62,16 @@ function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
   const first = (before.commitIndex ?? 0) + 1;
   const last = after.commitIndex ?? 0;
   if (first > last) return phrases;
-  const committed = sayEntries(first, last, logWith(last, before, after), term);
+  const known = logWith(last, before, after);
+  const committed = sayEntries(first, last, known, term);
   // Two entries may go by the same words.
-  phrases.push(['commit', committed === appended && first !== from ? `entry ${first}` : committed]);
+  const what = committed === appended && first !== from ? `entry ${first}` : committed;
+  // To “commit” an entry from an earlier term would sound like the mistake of Figure 8.
+  const isOld = (known.entryAt(last)?.term ?? Infinity) < (term ?? 0);
+  const [pronoun, verb] = first === last ? ['it', 'is'] : ['they', 'are'];
+  if (isOld && before.role !== 'leader' && after.role !== 'leader')
+    phrases.push(['learn', `that ${what === appended ? pronoun : what} ${verb} committed`]);
+  else phrases.push(['commit', what]);
   return phrases;
 }
 

@@ -3,6 +3,7 @@
 
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
 import type { World } from '../../cluster/world.ts';
+import { islandsOf } from '../../cluster/world.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { fieldOf } from '../moment/happened.ts';
@@ -50,11 +51,16 @@ function sayStopped(world: World): string {
   const some = numerals[most];
   const all = numerals[voters.length]?.toLowerCase();
   const isAgreed = groups.every((group) => group.toSorted().join() === voters.toSorted().join());
+  const areApart = most < running.filter(({ id }) => voters.includes(id)).length;
+  const cause = islandsOf(world).length > 1 ? 'the network split' : 'links cut';
+  const count = areApart
+    ? `With ${cause}, a node can get at most ${some?.toLowerCase()} of ${all} votes.`
+    : `${some} of ${all} is no majority.`;
   const fact =
     running.length === 0
       ? 'No node is running.'
       : isAgreed && most > 0 && some && all
-        ? `${some} of ${all} is no majority.`
+        ? count
         : 'No node can reach a majority of the voters.';
   return `${fact} Raft needs a majority to elect a leader${hasLogs ? ' or commit an entry' : ''}.`;
 }

@@ -9,7 +9,7 @@ import type { NodeId, NodeState } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { list } from '../../trace/words.ts';
 import type { VerbPhrase } from './changes.ts';
-import { changesOf, sayPhrases } from './changes.ts';
+import { changesOf, sayPhrases, storedChanges } from './changes.ts';
 
 /** Nodes of which the same can be said, in the order of the first of each. */
 function alike<T>(states: readonly NodeState[], of: (state: NodeState) => T): [NodeId[], T][] {
@@ -101,7 +101,12 @@ function sayState(world: World, hasLogs: boolean): string {
 /** More would not be read. */
 const mostSentences = 3;
 
-function phrasesBetween(first: Moment, last: Moment, id: NodeId): VerbPhrase[] {
+function phrasesBetween(
+  first: Moment,
+  last: Moment,
+  id: NodeId,
+  changes = changesOf,
+): VerbPhrase[] {
   const was = first.world.states[id];
   const is = last.world.states[id];
   const wasDown = first.world.down.has(id);
@@ -111,9 +116,16 @@ function phrasesBetween(first: Moment, last: Moment, id: NodeId): VerbPhrase[] {
   const demotion = last.demotions[id];
   const hasRestarted = wasDown || (demotion?.by === 'restart' && demotion !== first.demotions[id]);
   return [
+    ...(hasRestarted && !wasDown ? [['go', 'down'] as const] : []),
     ...(hasRestarted ? [['come', 'back'] as const] : []),
-    ...(was && is ? changesOf(was, is) : []),
+    ...(was && is ? changes(was, is) : []),
   ];
+}
+
+/** The last of these moments at which something is not yet as it is at their end, or -1. */
+function settledAt(moments: readonly Moment[], of: (moment: Moment) => unknown): number {
+  const [atEnd] = moments.slice(-1).map(of);
+  return moments.findLastIndex((moment) => !sameContent(of(moment), atEnd));
 }
 
 /** `B and C move to term 5 and vote for E. E becomes leader in term 5.` Empty if nothing has changed from the first moment to the last. */
@@ -122,38 +134,54 @@ export function sayChangesIn(moments: readonly Moment[]): string {
   const last = moments.at(-1);
   if (!first || !last) return '';
   const { world } = last;
-  /** The step from which on something is as it is at the end. */
-  const settledAt = (of: (moment: Moment) => unknown) =>
-    moments.findLastIndex((moment) => !sameContent(of(moment), of(last)));
   const leads = ({ role }: NodeState) => Number(role === 'leader');
   const newestTerm = Math.max(...statesIn(world).map(({ currentTerm = 0 }) => currentTerm));
-  /** A node that is left in an older term may go on for long, but its sentence belongs where it took its role in that term. */
-  const toldAt = (id: NodeId) => {
-    const { currentTerm = 0 } = world.states[id] ?? {};
-    const roleAt = settledAt(({ world: { states } }) => [
+  /** The last moment before a node took the role that it has at the end, or -1. */
+  const roleAt = (id: NodeId) =>
+    settledAt(moments, ({ world: { states, down } }) => [
       states[id]?.role,
       states[id]?.currentTerm,
+      down.has(id),
     ]);
-    return currentTerm < newestTerm && roleAt >= 0 && !world.down.has(id)
-      ? roleAt
-      : settledAt((moment) => phrasesBetween(first, moment, id));
+  /** What a node did before it took that role gets a sentence of its own, or it would seem to have come afterward. */
+  const earlier = (id: NodeId, until = moments[roleAt(id)]) => {
+    const [was, is] = [first, until].map((moment) => moment?.world.states[id]);
+    const stored = was && is ? storedChanges(was, is) : [];
+    if (!until || world.down.has(id) || stored.length === 0) return [];
+    const phrases = phrasesBetween(first, until, id, storedChanges);
+    return until.world.down.has(id) ? [...stored, ...phrases] : phrases;
   };
-  const nodes = alike(
-    statesIn(world).sort((a, b) => leads(b) - leads(a)),
-    ({ id }) => phrasesBetween(first, last, id),
-  )
-    .filter(([, phrases]) => phrases.length > 0)
-    .slice(0, mostSentences)
-    .map(([ids, phrases]) => ({
-      says: `${list(ids)} ${sayPhrases(phrases, ids.length > 1)}.`,
-      step: Math.min(...ids.map(toldAt)),
-      term: Number(/(?:in|to) term (\d+)/.exec(sayPhrases(phrases))?.[1]),
-    }));
+  const earlierAt = (id: NodeId) =>
+    settledAt(moments.slice(0, roleAt(id) + 1), (moment) => earlier(id, moment).length > 0);
+  const sinceOf = new Map(
+    world.nodes.map((id) => [id, earlier(id).length > 0 ? moments[roleAt(id)] : first]),
+  );
+  const later = (id: NodeId, until = last) => phrasesBetween(sinceOf.get(id) ?? first, until, id);
+  /** A node that is left in an older term may go on for long, but its sentence belongs where it took its role in that term. */
+  const laterAt = (id: NodeId) => {
+    const { currentTerm = 0 } = world.states[id] ?? {};
+    return currentTerm < newestTerm && roleAt(id) >= 0 && !world.down.has(id)
+      ? roleAt(id)
+      : settledAt(moments, (moment) => later(id, moment));
+  };
+  const sentences = (of: (id: NodeId) => VerbPhrase[], at: (id: NodeId) => number) =>
+    alike(
+      statesIn(world).sort((a, b) => leads(b) - leads(a)),
+      ({ id }) => of(id),
+    )
+      .filter(([, phrases]) => phrases.length > 0)
+      .slice(0, mostSentences)
+      .map(([ids, phrases]) => ({
+        says: `${list(ids)} ${sayPhrases(phrases, ids.length > 1)}.`,
+        step: Math.min(...ids.map(at)),
+        term: Number(/(?:in|to) term (\d+)/.exec(sayPhrases(phrases))?.[1]),
+      }));
+  const nodes = [...sentences(earlier, earlierAt), ...sentences(later, laterAt)];
   const linksIn = (moment: Moment) => [...moment.world.cut].sort();
   const split = islandsOf(world).length > 1 ? 'The network splits.' : sayCuts(world);
   const network = {
     says: world.cut.size === 0 ? 'The network heals.' : split,
-    step: settledAt(linksIn),
+    step: settledAt(moments, linksIn),
     term: NaN,
   };
   return [...(sameContent(linksIn(first), linksIn(last)) ? [] : [network]), ...nodes]

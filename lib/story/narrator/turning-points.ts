@@ -3,6 +3,7 @@
 import { sayViolation } from '../../checks/property.ts';
 import type { Moment } from '../moment/moment.ts';
 import { withViolation } from '../moment/moment.ts';
+import { countsVotes } from '../moment/reach.ts';
 import type { Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
 import { crashesIn } from '../../trace/trace.ts';
 import { list } from '../../trace/words.ts';
@@ -80,10 +81,25 @@ export function foundPointsOf(trace: Trace, plain: readonly Moment[]): TurningPo
     ...later.map((point, place) => {
       const since = steps.slice(later[place - 1]?.step ?? start, point.step - 1);
       const own = steps.slice(point.step - 1, point.step).flatMap(notesOn);
-      const says = [sayPassed(since, turns), ...own, point.says];
+      const passed = sayPassed(since, turns);
+      const turn = turns.find(({ moment }) => moment.step === point.step);
+      const resumes = turn && passed !== '' && own.length === 0;
+      const says = [passed, ...own, resumes ? sayAfterOthers(turn, point.says) : point.says];
       return { ...point, says: says.filter(Boolean).join(' ') };
     }),
   ];
+}
+
+/** A title starts with the name of a node, or with an article. */
+const inSentence = (title: string): string => title.replace(/^The /, 'the ');
+
+/** Leads back to an event from what came before it. Only the title tells of a fault, so that is said again. */
+function sayAfterOthers({ kind, title, moment }: Turn, says: string): string {
+  const { happened } = moment;
+  if (kind === 'fault' && happened && crashesIn(happened))
+    return `Then ${happened.node} goes down. ${says}`.trim();
+  if (kind === 'fault' || kind === 'network') return `Then ${inSentence(title)}. ${says}`.trim();
+  return kind === 'election' && says.startsWith(`${happened?.node} `) ? `Then ${says}` : says;
 }
 
 /** A story opens after the prologue, and after the faults right before and after that. It opens at `latest` at the latest. */
@@ -135,11 +151,11 @@ function chosenFrom(
   return turns.filter((turn) => kept.has(turn));
 }
 
-const pointOf = (turn: Turn): TurningPoint => ({
-  step: turn.moment.step,
-  title: turn.title,
-  says: sayWhy(turn),
-});
+function pointOf(turn: Turn): TurningPoint {
+  const { moment, title } = turn;
+  const says = sayWhy(turn);
+  return { step: moment.step, title, says: says === `${title}.` ? '' : says };
+}
 
 /** What the title of an event leaves out. */
 function sayWhy({ kind, moment }: Turn): string {
@@ -160,6 +176,8 @@ function sayWhy({ kind, moment }: Turn): string {
     return was?.role === 'leader' || phrases.some(([verb]) => verb === 'have')
       ? tell(moment).outcome
       : why;
+  if (kind === 'election' && happened.act.type === 'timeout' && why === '' && !countsVotes(world))
+    return `${node} times out, and takes the lead without asking anybody.`;
   if (why === '') return tell(moment).outcome;
   const answers = phrases.filter(([verb]) => verb === 'answer');
   return answers.length > 0 ? `${why} ${node} ${sayPhrases(answers)}.` : why;
@@ -178,13 +196,20 @@ const counted: Record<Event['kind'], readonly [one: string, several: string]> = 
 function sayPassed(steps: readonly TraceStep[], turns: readonly Turn[]): string {
   const turnAt = new Map(turns.map((turn) => [turn.moment.step, turn]));
   let isTold = false;
-  const told = steps.flatMap((step) => {
+  const told: string[] = [];
+  const titles = new Set<string>();
+  for (const step of steps) {
     const notes = notesOn(step);
     // A note at the beginning of a prologue tells of all its steps.
     isTold = step.prologue === true && (isTold || notes.length > 0);
     const title = turnAt.get(step.step)?.title;
-    return notes.length > 0 || isTold || title === undefined ? notes : `${title}.`;
-  });
+    told.push(...notes);
+    if (notes.length > 0 || isTold || title === undefined) continue;
+    // The reader has just read the title of a later event.
+    if (told.length === 0) told.push(`Before that, ${inSentence(title)}.`);
+    else told.push(titles.has(title) ? `Once more, ${inSentence(title)}.` : `${title}.`);
+    titles.add(title);
+  }
   if (told.length <= mostPassed) return [...new Set(told)].join(' ');
   const kinds = steps.flatMap(({ step }) => turnAt.get(step)?.kind ?? []);
   const counts = eventKinds.flatMap((kind) => {

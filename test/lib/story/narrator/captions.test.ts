@@ -11,6 +11,9 @@ import { nextCaption } from '../../../../lib/story/narrator/caption.ts';
 import { sayConsequence, sayObstacle } from '../../../../lib/story/narrator/consequence.ts';
 import { isNo } from '../../../../lib/story/moment/happened.ts';
 import { tell } from '../../../../lib/story/narrator/narrator.ts';
+import { momentsOf } from '../../../../lib/story/moment/moment.ts';
+import { foundPointsOf } from '../../../../lib/story/narrator/turning-points.ts';
+import { traceOf } from '../../../support.ts';
 
 const told = chapters.flatMap((chapter) =>
   chapter.scenarios.flatMap((scenario) => {
@@ -146,6 +149,34 @@ test('a leader that is cut off is said to commit nothing', (t) => {
     `${leader} still thinks it leads, but it is down to 2 of 5 nodes, too few to commit an entry.`,
   );
   t.equal(sayConsequence(after, after), '', 'only once');
+  t.end();
+});
+
+function lastCaption(chapter: string, script: (run: Run) => void): string {
+  const trace = traceOf(chapter, script, ['A', 'B', 'C']);
+  const { title, says } = foundPointsOf(trace, momentsOf(trace)).at(-1);
+  return `${title}. ${says}`;
+}
+
+test('a caption does not repeat its title', (t) => {
+  t.equal(
+    lastCaption('01-roles', (run) => run.timeout('C')),
+    'C becomes leader. C times out, and takes the lead without asking anybody.',
+  );
+  t.end();
+});
+
+test('a crash during a partition is told after the split, and blames both', (t) => {
+  const script = (run: Run) => {
+    run.timeout('A');
+    run.settle();
+    run.partition(['A', 'B'], ['C']);
+    run.crash('A');
+  };
+  t.match(
+    lastCaption('03-voting', script),
+    /^A crashes\. Before that, C is cut off from A and B\. Then A goes down\. A was the leader\. With the network split, a node can get at most one of three votes\./,
+  );
   t.end();
 });
 

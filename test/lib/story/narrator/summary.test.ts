@@ -5,12 +5,18 @@ import { momentsOf } from '../../../../lib/story/moment/moment.ts';
 import { sayChangesIn } from '../../../../lib/story/narrator/summary.ts';
 import { runNamed, traceOf } from '../../../support.ts';
 
-test('the no-op of an earlier term names its term', (t) => {
+test('what a node did before it took its role is told before that', (t) => {
   const { trace } = runNamed('09-clients', 'no-lease-yet');
   t.match(
     sayChangesIn(momentsOf(trace).slice(0, 29)),
-    /B becomes leader in term 2, appends entries 1 to 3, and commits the no-op of term 1\./,
+    /^B appends entries 1 and 2, and learns that the no-op of term 1 is committed\..* A goes down\..* B becomes leader in term 2 and appends the no-op\.$/,
   );
+  t.end();
+});
+
+test('a node that comes back is also said to have gone down', (t) => {
+  const { trace } = runNamed('10-snapshots', 'crash-before-snapshot');
+  t.equal(sayChangesIn(momentsOf(trace).slice(14, 17)), 'B goes down and comes back.');
   t.end();
 });
 
