@@ -96,7 +96,7 @@ export const refusalsEndWithContactTimer = everyStep({
 
 export const stalePreVotesAreRefused = everyStep({
   name: 'A pre-vote from an older term is refused',
-  paper: 'thesis §9.6',
+  paper: 'thesis §9.6; our own addition',
   says: 'A node says no to a candidate whose next term is not newer than its own, and tells it that term, unless it hears from a leader.',
   needsHistory: true,
   breaks: ifCompleted(({ event, received, effects, contact }, before) => {

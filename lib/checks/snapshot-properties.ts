@@ -145,7 +145,7 @@ export const snapshotsReplaceConflicts = everyStep({
 
 export const oneStreamOfChunks = everyStep({
   name: 'Replies do not multiply chunks',
-  paper: '§7, Fig. 13',
+  paper: '§7, Fig. 13; our own addition',
   says: 'A leader does not send a chunk once for each of two replies in a row that ask for it.',
   watch() {
     /** For each leader, follower, and term: the chunk that was sent in response to the latest reply. */

@@ -118,7 +118,7 @@ export const successorGetsVotes = everyStep({
 
 export const successorIsVoter = everyStep({
   name: 'A successor is a voter',
-  paper: 'thesis §3.10, §4.2.1',
+  paper: 'thesis §3.10, §4.2.1; our own addition',
   says: 'A leader that is asked to hand over to a node that is not a voter does not tell it to start an election.',
   watch() {
     /** Each transfer request by leader, term, and target; undefined if the target was a voter then. */
@@ -146,7 +146,7 @@ export const successorIsVoter = everyStep({
 
 export const transferKeepsDeadline = everyStep({
   name: 'A transfer keeps its deadline',
-  paper: 'thesis §3.10, §6.2',
+  paper: 'thesis §3.10, §6.2; our own addition',
   says: 'A leader that is asked again to hand over does not put off the election timeout at which it would give up.',
   watch() {
     const asked = new Map<NodeId, Fact>();

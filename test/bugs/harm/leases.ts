@@ -50,7 +50,8 @@ export const leases: readonly Harm[] = [
     repair: {
       does: 'If leaders answer reads from a lease, grant no vote within the minimum election timeout of hearing from a leader, unless that leader has asked for the election. The lease counts on that. Check it for the real vote, too, not only for the pre-vote.',
       here: 'B refuses C, so C is not elected, and nobody commits x=2 while A trusts its lease.',
-      paper: 'Raft paper, §6; dissertation, §4.2.3 and §6.4.1',
+      paper:
+        'Raft paper, §6; dissertation, §4.2.3 and §6.4.1. Waiting after a restart is our own addition',
       rules: ['grant-vote'],
       alsoCheck:
         'a node that has just restarted: it may have replied to a leader right before the crash, so it has to wait, too',
@@ -85,7 +86,8 @@ export const leases: readonly Harm[] = [
     repair: {
       does: 'Give up your lease before you send TimeoutNow, and use none for the rest of your term, since that message can arrive at any time. Confirm each read with a quorum instead.',
       here: "A sends a round of heartbeats for Ann's read, and does not answer from its old state.",
-      paper: "Ongaro's dissertation, §3.10 and §6.4.1",
+      paper:
+        "Ongaro's dissertation, §3.10 and §6.4.1, on giving up the lease. Using none for the rest of the term is our own addition",
       rules: ['send-timeout-now', 'read-by-lease'],
       alsoCheck: 'that neither new replies nor an aborted transfer bring the lease back',
     },
