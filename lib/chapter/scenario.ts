@@ -2,6 +2,7 @@
 // list of acts, as a trace.
 
 import { currentNameOf } from '../../compat/former-names.ts';
+import type { WhyNot } from '../cluster/questions.ts';
 import type { RunOptions } from '../cluster/run.ts';
 import { Run } from '../cluster/run.ts';
 import type { Act, Step } from '../cluster/step.ts';
@@ -38,6 +39,8 @@ export interface Scenario extends ClusterOptions {
   readonly sites?: string[][];
   /** What its pictures draw or leave out, where they would choose badly. */
   readonly shows?: Shows;
+  /** Why a choice is wrong, where the answer to its question doesn't say. */
+  readonly whyNot?: WhyNot;
   /** The run, act by act. */
   readonly script: (run: Run) => void;
   /** What holds at the end: a sentence, and the fields of the nodes that show it. */

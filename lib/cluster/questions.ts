@@ -2,6 +2,7 @@
 // one.
 
 import type { NodeId, NodeState } from '../node/contract.ts';
+import type { Narration } from './step.ts';
 
 /** The choice of a reader who points at no node. */
 export const noNode = 'None of them';
@@ -28,6 +29,19 @@ export const inShownOrder = (choices: readonly string[]): string[] =>
       lastChoices.indexOf(one) - lastChoices.indexOf(other) ||
       one.localeCompare(other, 'en', { numeric: true }),
   );
+
+/** For each question of a run, in their order: the reasons against its wrong choices, by choice. A trace does not have them. */
+export type WhyNot = readonly Readonly<Record<string, string>>[];
+
+/** The reason against a choice in the latest question of these steps, if it has one of its own. */
+export function reasonAgainst(
+  choice: string | undefined,
+  steps: readonly Pick<Narration, 'question'>[],
+  whyNot: WhyNot = [],
+): string | undefined {
+  const asked = steps.filter(({ question }) => question).length;
+  return choice === undefined ? undefined : whyNot[asked - 1]?.[choice];
+}
 
 /** Reads the right choice from the states after the step that a question is about. Undefined stands for no node. */
 export type Reading = (states: ReadonlyMap<NodeId, NodeState>) => string | number | undefined;

@@ -2,19 +2,20 @@
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
-import { inShownOrder, noNode } from '../../lib/cluster/questions.ts';
+import { inShownOrder, noNode, reasonAgainst } from '../../lib/cluster/questions.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { nodeOf } from '../../lib/chapter/scenario.ts';
 
-const questions = chapters.flatMap((chapter) =>
-  chapter.scenarios.flatMap((scenario) => {
+const runs = chapters.flatMap((chapter) =>
+  chapter.scenarios.map((scenario) => {
     const run = new Run(nodeOf(chapter, scenario), scenario);
     const asked: { answer: string; choices: readonly string[] }[] = [];
     run.listen(({ question, choices = [] }) => question && asked.push({ ...question, choices }));
     scenario.script(run);
-    return asked;
+    return { scenario, asked };
   }),
 );
+const questions = runs.flatMap(({ asked }) => asked);
 
 /** The share of questions in which a guess is right, among those that offer it. */
 function successOf(guess: (shown: string[]) => string | undefined): number {
@@ -30,6 +31,22 @@ test('always choosing the same place, the same node, or the longest choice is wr
     t.ok(successOf((shown) => shown.at(place)) < 0.5, `place ${place}`);
   for (const choice of ['A', 'B', 'C', noNode]) t.ok(successOf(always(choice)) < 0.5, choice);
   t.ok(successOf((shown) => shown.sort((one, other) => other.length - one.length)[0]) < 0.5);
+  t.end();
+});
+
+test('each reason of a run is given for a wrong choice of its own question', (t) => {
+  for (const { scenario, asked } of runs) {
+    const steps = asked.flatMap((question) => [{}, { question }]);
+    const given = asked.flatMap(({ choices }, place) =>
+      choices
+        .slice(1)
+        .flatMap(
+          (choice) => reasonAgainst(choice, steps.slice(0, 2 * place + 2), scenario.whyNot) ?? [],
+        ),
+    );
+    if (scenario.whyNot)
+      t.deepEqual(given.sort(), scenario.whyNot.flatMap(Object.values).sort(), scenario.name);
+  }
   t.end();
 });
 

@@ -35,17 +35,33 @@ export function Question({ note, asks, choices, nodes, answer }: Props) {
   );
 }
 
+const notQuite = '✗ Not quite.';
+const theAnswer = 'The answer:';
+
 export const verdicts = {
   right: '✓ Right:',
-  wrong: '✗ Not quite. The answer:',
-  revealed: 'The answer:',
+  wrong: `${notQuite} ${theAnswer}`,
+  revealed: theAnswer,
 };
 
 export type Answered = keyof typeof verdicts;
 
+interface FeedbackProps {
+  readonly answered: Answered;
+  readonly answer: string;
+  /** Why the reader's own choice is wrong. */
+  readonly reason?: string | undefined;
+}
+
 /** The question has already said what happens in the step, so the answer follows the verdict at once. */
-export const Feedback = ({ answered, answer }: { answered: Answered; answer: string }) => (
+export const Feedback = ({ answered, answer, reason }: FeedbackProps) => (
   <>
-    <b class={answered}>{verdicts[answered]}</b> {answer}
+    <b class={answered}>{reason ? notQuite : verdicts[answered]}</b>{' '}
+    {reason && (
+      <>
+        {reason} <b>{theAnswer}</b>{' '}
+      </>
+    )}
+    {answer}
   </>
 );

@@ -53,6 +53,12 @@ const firstToTimeOut: Scenario = {
       "As long as heartbeats keep coming, B and C never time out. A's own election timer has just run out, but a leader has nobody to replace.",
     );
   },
+  whyNot: [
+    {
+      'It tries to lead, too': 'B tries to lead only when its own timer runs out.',
+      'It ignores it': 'Then B would soon time out, and there would be two leaders.',
+    },
+  ],
   outcome: {
     says: 'A leads, and B and C follow it.',
     nodes: { A: { role: 'leader' }, B: { role: 'follower' }, C: { role: 'follower' } },

@@ -125,6 +125,13 @@ const oneVoteATerm: Scenario = {
       "A's heartbeat has told B that term 1 already has a leader. Two nodes ran, but only one could win.",
     );
   },
+  whyNot: [
+    {
+      B: 'If C could change its vote, both A and B would count it.',
+      C: 'Only a candidate votes for itself.',
+      'None of them': "A second request doesn't cancel a vote.",
+    },
+  ],
   outcome: {
     says: 'Only A leads term 1.',
     nodes: {

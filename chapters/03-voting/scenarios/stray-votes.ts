@@ -157,6 +157,13 @@ export const lateVote: Scenario = {
       "C has its own vote and B's. If A had counted B's vote from term 1, both would now lead term 2.",
     );
   },
+  whyNot: [
+    { B: 'B is not a candidate.', C: 'Nobody has voted for C.' },
+    {
+      A: "A had B's vote in term 1, but that doesn't carry over.",
+      B: 'Only a candidate votes for itself.',
+    },
+  ],
   outcome: {
     says: 'C leads term 2. A is still a candidate with one vote.',
     nodes: {

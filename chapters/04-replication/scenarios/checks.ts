@@ -64,6 +64,13 @@ export const entryBefore: Scenario = {
       'A has announced that four entries are committed, so C applies them. That message fails the check on B, too. B is behind, but it has done nothing wrong.',
     );
   },
+  whyNot: [
+    {
+      'It appends y=1': "A free index isn't enough: the entry before it has to match.",
+      'It replaces x=9 with y=1':
+        'That would put y=1 at index 3, and an entry never changes its index.',
+    },
+  ],
   outcome: {
     says: 'A and C have applied the same four commands, and B has applied none.',
     nodes: {
@@ -132,6 +139,12 @@ export const countingCopies: Scenario = {
       'It says that three entries are committed, and brings C and E what they lack. Every node applies the same commands in the same order.',
     );
   },
+  whyNot: [
+    {
+      '3': 'Entry 3 is on only two of five nodes.',
+      '0': "A doesn't need a quorum for its whole log at once.",
+    },
+  ],
   outcome: {
     says: 'All five nodes have applied the three commands.',
     nodes: { A: { commitIndex: 3 }, E: { commitIndex: 3, machine: { x: '3' } } },

@@ -53,6 +53,12 @@ export const oneEntry: Scenario = {
       "C has stored the entry, too. Then A's next heartbeat told B and C that it is committed, so they carried out the command.",
     );
   },
+  whyNot: [
+    {
+      'It waits for C': 'Then one crashed node would stop the whole cluster.',
+      'It asks B to commit first': 'Only the leader counts the copies, so it knows first.',
+    },
+  ],
   outcome: {
     says: 'x is 1 on all three nodes.',
     nodes: {
@@ -122,6 +128,13 @@ export const overtaken: Scenario = {
       'A heartbeat told B that both entries are committed. Then the last copy arrived, from before anything was. B still knows that both are.',
     );
   },
+  whyNot: [
+    {
+      'It moves it before x=1':
+        'The leader decides the order, and an entry never changes its index.',
+    },
+    {},
+  ],
   outcome: {
     says: 'B stores both entries and has applied them.',
     nodes: { A: { machine: { x: '1', y: '2' } }, B: { machine: { x: '1', y: '2' } } },
@@ -282,6 +295,7 @@ export const farBehind: Scenario = {
       'C has applied the same four commands as A and B, in the same order, so it has the same data.',
     );
   },
+  whyNot: [{ '4': "C doesn't have entry 4 yet.", '0': "C doesn't have to catch up fully first." }],
   outcome: {
     says: 'C has caught up and applied all four entries.',
     nodes: {

@@ -183,6 +183,7 @@ export const lostAfterCommit: Scenario = {
     run.note('B leads, and still has the entry.');
     run.request('B', 'y=2');
   },
+  whyNot: [{ Neither: 'B and C are still a quorum, and C would vote for B.' }],
   outcome: {
     says: 'The new leader has the committed entry.',
     nodes: {
@@ -259,6 +260,15 @@ export const olderLog: Scenario = {
     );
     run.deliver('RequestVoteReply', 'D', 'A');
   },
+  whyNot: [
+    {
+      A: 'A has voted for itself, but it needs others.',
+      B: "B's log is shorter, but it ends in term 2, and A's in term 1.",
+      C: "C's log is shorter, but it ends in term 2, and A's in term 1.",
+      D: "D's log is shorter, but it ends in term 2, and A's in term 1.",
+      'None of them': "E's log is empty, so A's is more up to date.",
+    },
+  ],
   outcome: {
     says: 'A cannot win: every quorum includes a node that stores y=1 and does not vote for A.',
     nodes: {

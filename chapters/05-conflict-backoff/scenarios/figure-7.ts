@@ -131,6 +131,12 @@ export const figure7: Scenario = {
     run.settle('L', 'F');
     takeCommand(run);
   },
+  whyNot: [
+    {
+      'They move after the new one': 'An entry never changes its index.',
+      'L copies them to its log': 'Entries flow only from the leader to its followers.',
+    },
+  ],
   outcome,
 };
 

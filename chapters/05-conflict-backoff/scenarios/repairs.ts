@@ -130,6 +130,17 @@ export const conflictRepaired: Scenario = {
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
   },
+  whyNot: [
+    {
+      'From index 1 on': 'That would work, but it resends an entry that B has.',
+      'From index 3 on': 'B would reject that, too: its entry 2 is also from term 1.',
+    },
+    {
+      "It appends A's after its own": "Then A's entries would have other indexes on B.",
+      'It rejects the message again':
+        'The consistency check looks only at the entry before the new ones.',
+    },
+  ],
   outcome: {
     says: 'B has the same log as A.',
     nodes: { B: { log: [entry(1, 'x=1'), entry(2, 'y=1'), entry(2, 'y=2')] } },
@@ -181,6 +192,12 @@ export const onlyConflicts: Scenario = {
       'The copy has arrived. B already has x=1, at the same index and with the same term, so nothing conflicts. It says yes, and keeps y=1.',
     );
   },
+  whyNot: [
+    {
+      'Only y=1': "An entry doesn't conflict just because a message lacks it.",
+      'x=1 and y=1': 'B compares the terms of the entries, not the term of the message.',
+    },
+  ],
   outcome: {
     says: 'B still stores y=1, which is committed.',
     nodes: { A: { commitIndex: 2 }, B: { log: [entry(1, 'x=1'), entry(2, 'y=1')] } },

@@ -83,6 +83,7 @@ export const figure8NotCommitted: Scenario = {
       "The leader's log wins, even against an entry that a majority had. No harm is done, because A waited: no node has applied x=2.",
     );
   },
+  whyNot: [{ '3': 'Only A has the no-op at index 3.' }],
   outcome: {
     says: 'E has replaced the entry from term 2 on B and C. A still stores it, but never applied it.',
     nodes: {
@@ -145,6 +146,13 @@ export const figure8Committed: Scenario = {
       'Only D has voted for E. Every quorum includes a node with the entry from term 4, so only a node that has x=2 can be elected.',
     );
   },
+  whyNot: [
+    {
+      'Only the entry of term 4': 'By Log Matching, whoever has that entry has x=2, too.',
+      'Neither, until E stores them':
+        'A needs only a quorum, and E can no longer win without them.',
+    },
+  ],
   outcome: {
     says: 'E cannot win, so the entries that A has applied are safe.',
     nodes: {

@@ -47,6 +47,12 @@ export const leaderStepsDown: Scenario = {
     run.note('Its heartbeat timer runs out once more, but a follower sends no heartbeats.');
     run.timeout('A', 'heartbeat');
   },
+  whyNot: [
+    {
+      'It keeps leading': "That would be safe, but A's clients would wait in vain.",
+      'It starts term 2': "A newer term wouldn't bring the followers back.",
+    },
+  ],
   outcome: {
     says: 'A is a follower, still in term 1.',
     nodes: { A: { role: 'follower', currentTerm: 1, leaderId: null, heardFrom: [] } },

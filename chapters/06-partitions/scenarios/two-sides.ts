@@ -189,6 +189,12 @@ export const returns: Scenario = {
       'C missed no entries, so A and B voted for it. Nothing is lost, but a node with a bad connection can cause such an outage again and again.',
     );
   },
+  whyNot: [
+    {
+      'It refuses and keeps leading': 'A compares the terms before it even considers the vote.',
+      'It goes on to lead term 3': 'A was elected only for term 1.',
+    },
+  ],
   outcome: {
     says: 'C leads term 3. A had to step down, although nothing was wrong with it.',
     nodes: { A: { role: 'follower', currentTerm: 3 }, C: { role: 'leader', currentTerm: 3 } },

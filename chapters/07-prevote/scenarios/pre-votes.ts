@@ -50,6 +50,7 @@ export const cleanPreVote: Scenario = {
       "B's real vote gave A a quorum. Since then, C has voted for A, too, and both follow it.",
     );
   },
+  whyNot: [{ 'Its term': 'A has only mentioned term 1. Nobody has started it.' }],
   outcome: {
     says: 'A leads term 1.',
     nodes: { A: { role: 'leader', currentTerm: 1 }, B: { votedFor: 'A', hearsLeader: true } },

@@ -35,8 +35,8 @@ export const returnsInPeace: Scenario = {
     run.note('C has not heard from A yet, so it asks again, still about term 2.');
     run.timeout('C');
     run.ask(
-      "C's log is as long as those of A and B. Which of them would vote for C?",
-      'Neither would. A is the leader, and B hears from it, so there is no need for an election.',
+      "C's log is as long as those of A and B. Which of them says yes to C's pre-vote?",
+      'Neither does. A is the leader, and B hears from it, so there is no need for an election.',
       ['Neither', 'A', 'B', 'Both'],
     );
     run.deliver('PreVote', 'C', 'A');
@@ -55,6 +55,13 @@ export const returnsInPeace: Scenario = {
       'C never started a newer term, so nothing forces A to step down. One heartbeat has brought C back, and the cluster had a leader all along.',
     );
   },
+  whyNot: [
+    {
+      A: "With A's yes, C would have a quorum, and would depose A itself.",
+      B: "With B's yes, C would have a quorum, and would depose a healthy leader.",
+      Both: "A good log isn't enough.",
+    },
+  ],
   outcome: {
     says: 'A still leads term 1, and C follows it again.',
     nodes: {

@@ -66,6 +66,12 @@ export const replyTooEarly: Scenario = {
       'B should have refused a candidate that lacks x=1, but it lacks x=1 itself. C puts its own entry at index 2, in place of a write that the client was told is done.',
     );
   },
+  whyNot: [
+    {
+      'B gets it back from A first': "A is down, and B doesn't know that anything is missing.",
+      "It blocks C's election": "B compares C's log with the one that it has now, which lacks x=1.",
+    },
+  ],
   outcome: {
     says: 'C leads term 2 without x=1, which was committed.',
     nodes: { C: { role: 'leader', currentTerm: 2 } },

@@ -37,6 +37,12 @@ export const voteRemembered: Scenario = {
       "Without B's vote, C has no quorum. It hears from A and follows it.",
     );
   },
+  whyNot: [
+    {
+      C: 'That happened in chapter 7, where the vote was only in memory.',
+      B: 'Only a candidate votes for itself.',
+    },
+  ],
   outcome: {
     says: 'Only A leads term 1.',
     nodes: {

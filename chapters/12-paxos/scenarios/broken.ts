@@ -54,6 +54,13 @@ export const noPromises: Scenario = {
       'A and B chose x=1, and B and C chose x=2. Each pair is a majority, so A and C both believe that the matter is settled, and they disagree.',
     );
   },
+  whyNot: [
+    {
+      'It sticks with x=1': "B doesn't know that x=1 is chosen.",
+      'It tells C to propose x=1':
+        'That would help, but C would have had to ask before it proposed.',
+    },
+  ],
   outcome: twoValues,
 };
 

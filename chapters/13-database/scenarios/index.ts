@@ -57,6 +57,12 @@ const sentTogether: Scenario = {
       'A and B are a quorum, so A answers both clients. Three writes took only two messages to B. C will get its batch once it has replied.',
     );
   },
+  whyNot: [
+    {
+      'Right away': 'That would cost a message and a disk write for every command.',
+      'Once both B and C have replied': 'Then a slow C would hold up B.',
+    },
+  ],
   outcome: {
     says: 'Three commands took two messages to B.',
     nodes: { A: { commitIndex: 4, lastApplied: 4 } },

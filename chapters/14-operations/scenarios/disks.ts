@@ -86,6 +86,13 @@ const lostDisk: Scenario = {
       "The leader's log wins, so A replaces x=1 with C's entry. The client was told that x=1 is done, and now no node has it.",
     );
   },
+  whyNot: [
+    {
+      A: 'A has crashed.',
+      B: 'B is not a candidate.',
+      'None of them': 'B still counts as a voter, so B and C are a quorum.',
+    },
+  ],
   outcome: {
     says: 'The client was told that x=1 is done, and no node has it. Every node followed the rules.',
     violates: leaderCompleteness.name,
@@ -232,6 +239,12 @@ const forceNewCluster: Scenario = {
       "C has elected itself, and serves Ann's read of x. But only A and B had x=4. A client was told that this write is done, and nothing in C's log shows that it is missing.",
     );
   },
+  whyNot: [
+    {
+      'x has no value': 'C has kept its log.',
+      'Nothing, because it has no majority': 'As the only voter, C is a majority by itself.',
+    },
+  ],
   outcome: {
     says: 'The cluster works again, with C as its only voter. It has x=3, but the acknowledged write x=4 is lost.',
     violates: leaderCompleteness.name,

@@ -69,6 +69,9 @@ const slowLeader: Scenario = {
       'Only A had x=1, so it was never committed, and the client has to try again. One slow write has cost the cluster its leader, although no node crashed and no message was lost.',
     );
   },
+  whyNot: [
+    { "No, because B's log lacks x=1": "C compares B's log with its own, which lacks x=1, too." },
+  ],
   outcome: {
     says: 'B leads term 2, although no node crashed and no message was lost.',
     nodes: { A: { role: 'follower', currentTerm: 2 }, B: { role: 'leader', currentTerm: 2 } },
@@ -206,6 +209,7 @@ const brokenLink: Scenario = {
       "B refused its vote, but it adopted term 3, and passes that on in its reply to C's heartbeat. Without PreVote, a node doesn't have to win an election to depose a leader.",
     );
   },
+  whyNot: [{ A: 'A has only its own vote.', B: 'B is not a candidate.' }],
   outcome: {
     says: 'One broken link has deposed two leaders.',
     violates: 'A node that hears from a leader does not vote',
