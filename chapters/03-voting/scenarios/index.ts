@@ -32,10 +32,10 @@ const splitVote: Scenario = {
     run.runFor(7);
     run.note('D voted for A, and E votes for C.');
     run.runFor(1);
-    run.askWhich(
-      'All five nodes have voted in term 1. Who wins?',
-      'Nobody wins, because a candidate needs three votes. The candidates wait until one of them times out and starts term 2.',
-      noNode,
+    run.ask(
+      'All five nodes have voted in term 1, and no candidate can get three votes. What breaks the tie?',
+      'Nobody wins term 1. The nodes wait until one of them times out and starts term 2.',
+      ['Another election', 'B passes its vote on', 'The first candidate wins'],
     );
     run.runFor(1);
     run.note('A and C each hear of their second vote, and nobody gets a third one.');
@@ -62,6 +62,13 @@ const splitVote: Scenario = {
       "C's heartbeats keep them from starting another election. The split vote has cost some time, but done no other harm.",
     );
   },
+  whyNot: [
+    {
+      'B passes its vote on': 'A vote is final for its term, even a vote for yourself.',
+      'The first candidate wins':
+        'No node knows who was first, and only a quorum can elect a leader.',
+    },
+  ],
   outcome: {
     says: 'Term 1 ended without a leader. C leads term 2.',
     nodes: {

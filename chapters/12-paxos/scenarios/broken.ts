@@ -39,9 +39,9 @@ export const noPromises: Scenario = {
     run.note('C proposes x=2, and does not ask either.', { C: { role: 'leader' } });
     start(run, 'C', 'x=2');
     run.ask(
-      'B has accepted x=1. What does it do with the newer proposal?',
-      'It accepts x=2. C did not ask, so it never heard that x=1 was chosen.',
-      ['It accepts x=2', 'It sticks with x=1', 'It tells C to propose x=1'],
+      'C has accepted its own proposal, x=2, which now reaches B. Which values have been chosen after that?',
+      'Both have, because B accepts x=2, too. C did not ask, so it never heard that x=1 was chosen.',
+      ['Both', 'Only x=1', 'Only x=2'],
     );
     run.deliver('Accept', 'C', 'B');
     run.turningPoint(
@@ -56,9 +56,8 @@ export const noPromises: Scenario = {
   },
   whyNot: [
     {
-      'It sticks with x=1': "B doesn't know that x=1 is chosen.",
-      'It tells C to propose x=1':
-        'That would help, but C would have had to ask before it proposed.',
+      'Only x=1': "B doesn't know that x=1 is chosen, and B and C are a majority, too.",
+      'Only x=2': "A choice can't be taken back: A may have acted on x=1 already.",
     },
   ],
   outcome: twoValues,
