@@ -9,13 +9,19 @@ export type Happened = Pick<Step, 'act' | 'node' | 'event' | 'fired' | 'disk' | 
 };
 
 /** A field that not every node or message has. */
-export const fieldOf = (some: object | undefined, name: string): unknown =>
-  some && Reflect.get(some, name);
+export const fieldOf = (some: unknown, name: string): unknown =>
+  typeof some === 'object' && some !== null ? Reflect.get(some, name) : undefined;
 
 /** The names and values in such a field, if it is a record. */
 export function recordIn(some: object | undefined, name: string): [string, unknown][] {
   const value = fieldOf(some, name);
   return typeof value === 'object' && value !== null ? Object.entries(value) : [];
+}
+
+/** The round of a leader, of a message, or of a read that waits. Rounds begin at 1. */
+export function roundOf(some: unknown): number | undefined {
+  const round = fieldOf(some, 'round');
+  return typeof round === 'number' && round > 0 ? round : undefined;
 }
 
 /** True for a reply that says no. A program with one struct for all messages also sends the other fields, as false. */

@@ -22,6 +22,8 @@ export interface Tally {
   readonly counted: ReadonlySet<NodeId>;
   /** The entry whose copies are counted. */
   readonly index?: number;
+  /** The round that a read waits for. */
+  readonly round?: number;
 }
 
 /** What a candidate of Raft or Paxos, or a leader of Paxos, keeps its count in. */
@@ -90,14 +92,20 @@ const copies = (state: NodeState, index: number): Tally => ({
   counted: copiesKnownTo(state, index),
 });
 
+/** A leader, and the nodes that have replied to this round or a later one. */
+export const confirmersOf = (leader: NodeState, round: number): Set<NodeId> =>
+  new Set([
+    leader.id,
+    ...recordIn(leader, 'roundAnswered').flatMap(([node, last]) =>
+      Number(last) >= round ? node : [],
+    ),
+  ]);
+
 function readOf(waiting: NodeState | undefined, state: NodeState): Tally | undefined {
   const [[, oldest] = []] = recordIn(waiting, 'waitingReads');
-  const round = typeof oldest === 'object' && oldest !== null && fieldOf(oldest, 'round');
+  const round = fieldOf(oldest, 'round');
   if (typeof round !== 'number') return undefined;
-  const others = recordIn(state, 'roundAnswered').flatMap(([node, answered]) =>
-    Number(answered) >= round ? node : [],
-  );
-  return { state, of: 'read', groups: groupsOf(state), counted: new Set([state.id, ...others]) };
+  return { state, of: 'read', round, groups: groupsOf(state), counted: confirmersOf(state, round) };
 }
 
 const reach = (world: World, state: NodeState): Tally => ({

@@ -2,7 +2,10 @@
 
 import type { Exchange } from '../moment/clients.ts';
 import { administrator, isOpen } from '../moment/clients.ts';
+import { fieldOf, recordIn, roundOf } from '../moment/happened.ts';
 import type { Moment } from '../moment/moment.ts';
+import { confirmersOf } from '../moment/tallies.ts';
+import { groupsOf, isMajority } from '../../checks/quorums.ts';
 import { shortCommand } from '../narrator/messages.ts';
 import { isRead, keyOf } from '../../node/key-value.ts';
 import { sayResult } from '../../trace/words.ts';
@@ -12,6 +15,7 @@ import { inRow, leftOf, rightOf, sum } from './geometry.ts';
 import { check, cross, exclamation, hourglass, person } from './icons.ts';
 import type { PlacedNode } from './node.ts';
 import { routesOf } from './routes.ts';
+import type { Scene } from './scene.ts';
 import type { Shapes } from './shapes.ts';
 import { curved, fitted, part, path, rect, stroke, text, widthOf } from './shapes.ts';
 
@@ -27,6 +31,22 @@ const iconPx = 15;
 interface Shown extends Exchange {
   /** True for a read that was answered before a write that is done by now. Side by side, it would look like a stale read. */
   readonly isPast?: boolean;
+  readonly isNumbered: boolean;
+  /** The round that a read waits for. */
+  readonly round: number | undefined;
+}
+
+/** Once a quorum has replied to its round, a read waits for something else. */
+function roundAwaited({ node, client, command }: Exchange, { world }: Moment): number | undefined {
+  const leader = world.states[node];
+  const [, read] =
+    recordIn(leader, 'waitingReads').findLast(
+      ([, each]) => fieldOf(each, 'client') === client && fieldOf(each, 'command') === command,
+    ) ?? [];
+  const round = roundOf(read);
+  return leader && round && !isMajority(groupsOf(leader), confirmersOf(leader, round))
+    ? round
+    : undefined;
 }
 
 const isOvertaken = (read: Exchange, all: readonly Exchange[]): boolean =>
@@ -40,16 +60,18 @@ const isOvertaken = (read: Exchange, all: readonly Exchange[]): boolean =>
       keyOf(command) === keyOf(read.command),
   );
 
-export function sayAsked({ command, isRetry, isPast }: Shown): string {
+export function sayAsked({ command, sequence, isRetry, isPast, isNumbered }: Shown): string {
   const [, target] = /^leader (.*)/.exec(command) ?? [];
   if (target) return `let ${target} lead`;
   if (isPast) return `read ${command.slice(0, -1)} earlier`;
   if (isRead(command)) return `read ${command.slice(0, -1)}${isRetry ? ' again' : ''}`;
+  if (isNumbered) return `#${sequence}${isRetry ? ' again' : ''}: ${command}`;
   if (isRetry) return `${command} again`;
   return keyOf(command) && !command.includes(' ') ? `write ${command}` : shortCommand(command);
 }
 
-export function sayTold({ status, command, result, leaderId, node, isPast }: Shown): string {
+export function sayTold({ status, command, result, leaderId, node, isPast, round }: Shown): string {
+  if (status === 'waiting' && round) return `waits for round ${round}`;
   if (status === 'waiting' || status === 'answered') return status;
   if (status === 'planned') return 'not sent';
   if (status === 'abandoned') return 'no answer';
@@ -78,7 +100,8 @@ const bubbleWidthOf = (exchange: Shown): number =>
   Math.max(widthOf(sayAsked(exchange), askFont), widthOf(sayTold(exchange), toldFont) + iconPx);
 
 /** The exchanges that are worth the room, the most important first: what contradicts, then the latest. */
-export function exchangesShown({ exchanges, contradiction }: Moment): Shown[] {
+export function exchangesShown({ moment, topics }: Scene): Shown[] {
+  const { exchanges, contradiction } = moment;
   const isMarked = ({ askedAt }: Exchange) =>
     Number(contradiction?.answers?.includes(askedAt) ?? false);
   const latest = exchanges.toSorted((a, b) => b.changedAt - a.changedAt || b.askedAt - a.askedAt);
@@ -99,12 +122,18 @@ export function exchangesShown({ exchanges, contradiction }: Moment): Shown[] {
       return isMarked(each) || !(isOutdated || isForgotten) || each.changedAt === newest?.changedAt;
     })
     .sort((a, b) => isMarked(b) - isMarked(a))
-    .map((each) => ({ ...each, isPast: !isMarked(each) && isOvertaken(each, exchanges) }));
+    .map((each) => ({
+      ...each,
+      isPast: !isMarked(each) && isOvertaken(each, exchanges),
+      isNumbered: topics.sessions === true && each.sequence !== undefined,
+      round: topics.rounds ? roundAwaited(each, moment) : undefined,
+    }));
 }
 
 /** `strip` is their room, and `room` what their lines may cross. */
-export function drawClients(moment: Moment, nodes: readonly PlacedNode[], strip: Box, room: Box) {
-  const wanted = exchangesShown(moment).slice(0, 3);
+export function drawClients(scene: Scene, nodes: readonly PlacedNode[], strip: Box, room: Box) {
+  const { moment } = scene;
+  const wanted = exchangesShown(scene).slice(0, 3);
   const widthsOf = (some: readonly Shown[]) =>
     some.map((each) => personPx + bubbleWidthOf(each) + 4);
   // Two always get their place, if need be with fewer words.

@@ -114,7 +114,7 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
   ];
   const parcels = placeParcels(scene, nodes, taken, sky);
   const { lines = [], clients = [] } = topics.clients
-    ? drawClients(moment, nodes, boxFrom(left, top, room.width, clientsPx), room)
+    ? drawClients(scene, nodes, boxFrom(left, top, room.width, clientsPx), room)
     : {};
   const strip = boxFrom(left, bottomOf(room) - talliesPx, room.width, talliesPx);
   const counts = drawTallies(scene, topics.majorities ? tallies : [], nodes, strip);

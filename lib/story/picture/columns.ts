@@ -3,7 +3,7 @@
 import { shortCommand } from '../narrator/messages.ts';
 import type { LogRow } from '../../trace/trace.ts';
 import { clamp, sum } from './geometry.ts';
-import { widthOf } from './shapes.ts';
+import { smallestPx, widthOf } from './shapes.ts';
 
 /** One index, or a gap that stands for several. */
 export interface Column {
@@ -27,7 +27,7 @@ const gapPx = 20;
 /** The word "snapshot" needs this much. */
 const snapshotPx = 62;
 
-export const smallFont = { size: 10.5, isBold: true };
+export const smallFont = { size: smallestPx, isBold: true };
 
 interface Room {
   readonly roomPx: number;

@@ -8,6 +8,8 @@ import { list, sayValue } from '../../trace/words.ts';
 import { exchangesShown, sayAsked, sayTold } from './clients.ts';
 import type { Row } from './log-contents.ts';
 import { rowsOf } from './log-contents.ts';
+import { sessionOf } from './notes.ts';
+import { overlapShown, sayOverlap } from './overlap.ts';
 import type { Scene } from './scene.ts';
 
 export function sayNode(world: World, node: NodeId): string {
@@ -50,6 +52,7 @@ function sayRow({ node, lastIncludedIndex, entries, deleted, state }: Row): stri
 /** All but the nodes and the messages, which a page describes one by one. */
 export function sayScene(scene: Scene): string {
   const { moment, topics } = scene;
+  const overlap = overlapShown(scene);
   const islands = islandsOf(moment.world);
   return [
     ...(moment.contradiction ? [`${moment.contradiction.title}.`] : []),
@@ -59,10 +62,15 @@ export function sayScene(scene: Scene): string {
     ...Object.entries(moment.diskFaults).map(
       ([node, { type }]) => `The disk of ${node} ${type === 'stalls' ? type : `was ${type}`}.`,
     ),
-    ...(topics.clients ? exchangesShown(moment).slice(0, 3) : []).map(
+    ...(topics.clients ? exchangesShown(scene).slice(0, 3) : []).map(
       (each) =>
         `${each.client ?? 'A client'} asked ${each.node}, “${sayAsked(each)}”: ${sayTold(each)}.`,
     ),
     ...(topics.logs || scene.onlyLogs ? rowsOf(scene).map(sayRow) : []),
+    ...Object.values(moment.world.states).flatMap((state) => {
+      const lines = sessionOf(state, scene).map(({ says }) => says);
+      return lines.length > 0 ? `On ${state.id}, ${lines.join(' ')}.` : [];
+    }),
+    ...(overlap ? [sayOverlap(overlap)] : []),
   ].join(' ');
 }

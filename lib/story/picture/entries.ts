@@ -8,7 +8,7 @@ import type { Box } from './geometry.ts';
 import { bottomOf, boxFrom, leftOf, rightOf, topOf } from './geometry.ts';
 import { camera } from './icons.ts';
 import type { Shapes } from './shapes.ts';
-import { fitted, path, rect, stroke, text, through, tint, widthOf } from './shapes.ts';
+import { fitted, path, rect, smallestPx, stroke, text, through, tint, widthOf } from './shapes.ts';
 
 export interface EntryLook {
   readonly committed?: boolean;
@@ -40,7 +40,11 @@ export function drawEntry(entry: Entry | undefined, box: Box, look: EntryLook): 
     rect(box, 5, { fill: isFilled ? paint : color('paper'), ...stroke(paint, 1.3, dashes) }),
     text(fitted(command, font, box.width - 1), { x: box.x, y: box.y - (term ? 5.5 : 0) }, font),
     term &&
-      text(fitted(term, { size: 10 }, box.width), { x: box.x, y: box.y + 7.5 }, { size: 10, fill }),
+      text(
+        fitted(term, { size: smallestPx }, box.width),
+        { x: box.x, y: box.y + 7.5 },
+        { size: smallestPx, fill },
+      ),
     isDeleted && strikeOut(box),
   ].map((each) => each || undefined);
 }
@@ -94,9 +98,9 @@ export function drawSnapshot(box: Box, name: string, says: string | undefined, s
           text(title, { x: box.x + (hasIcon ? 9 : 0), y }, font),
           says !== undefined &&
             text(
-              fitted(says, { size: 10 }, box.width - 4),
+              fitted(says, { size: smallestPx }, box.width - 4),
               { x: box.x, y: box.y + 7.5 },
-              { size: 10, fill },
+              { size: smallestPx, fill },
             ),
         ],
   ];

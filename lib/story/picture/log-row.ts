@@ -15,7 +15,7 @@ import { sayStore } from './notes.ts';
 import type { Scene } from './scene.ts';
 import { marksOf } from './scene.ts';
 import type { Shapes } from './shapes.ts';
-import { circle, fitted, path, rect, stroke, text } from './shapes.ts';
+import { circle, fitted, path, rect, smallestPx, stroke, text } from './shapes.ts';
 
 export const entryPx = 30;
 
@@ -29,7 +29,7 @@ export function drawName({ node, role, currentTerm }: Row, at: Point): Shapes {
   const isDown = role === 'down';
   const paint = isDown ? color('muted') : termColor(currentTerm);
   const font = {
-    size: node.length > 1 ? 10 : 13,
+    size: node.length > 1 ? smallestPx : 13,
     isBold: true,
     fill: color(leads ? 'paper' : isDown ? 'muted' : 'text'),
   };
@@ -82,7 +82,7 @@ export function drawRow(row: Row, columns: readonly PlacedColumn[], { topics }: 
         ? drawEntry(isGap ? undefined : entry, box, {
             committed: entry.committed,
             isUnsafe: first >= unsafeFrom,
-            says: sayRepeated(entry, row),
+            says: sayWhose(entry, row, topics),
             hasTerm,
           })
         : !gone && drawFree(around([old, now])),
@@ -124,10 +124,16 @@ function saySnapshot({ state }: Row, { members, stores }: Scene['topics']): stri
   return (stores && snapshot && sayStore({ ...state, ...snapshot })) || term;
 }
 
-/** `Ann #1`, for a command that is in a log twice. */
-function sayRepeated({ client, sequence }: Entry, { entries }: Row): string | undefined {
+/** `Ann #1`, in a run about sessions, or for a command that is in a log twice. */
+function sayWhose(
+  { client, sequence }: Entry,
+  { entries }: Row,
+  { sessions }: Scene['topics'],
+): string | undefined {
   const alike = entries.filter((each) => each.client === client && each.sequence === sequence);
-  return sequence !== undefined && alike.length > 1 ? `${client} #${sequence}` : undefined;
+  return sequence !== undefined && (sessions || alike.length > 1)
+    ? `${client} #${sequence}`
+    : undefined;
 }
 
 /** Where the leader will go on, and from where it has gone back. */

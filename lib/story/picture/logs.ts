@@ -20,6 +20,7 @@ import {
   part,
   path,
   rect,
+  smallestPx,
   stroke,
   text,
   through,
@@ -28,7 +29,7 @@ import {
 } from './shapes.ts';
 
 const namePx = 34;
-const storePx = 68;
+const storePx = 72;
 const clashPx = 32;
 const headPx = 20;
 const keyPx = 22;
@@ -141,7 +142,7 @@ function drawStore({ node, role, state }: Row, box: Box, scene: Scene): Shapes {
     clashing.every(({ entry }) => entry) && clashing.some((each) => each.node === node);
   const says = role === 'down' && !isMarked ? undefined : sayStore(state);
   const font = { size: 12, isBold: isMarked, fill: color(isMarked ? 'bad' : 'text') };
-  const sized = says && widthOf(says, font) > box.width - 4 ? { ...font, size: 10 } : font;
+  const sized = says && widthOf(says, font) > box.width - 4 ? { ...font, size: smallestPx } : font;
   return [
     rect(box, 12, {
       fill: says ? color('paper') : undefined,

@@ -22,6 +22,7 @@ import {
   origin,
   part,
   path,
+  smallestPx,
   stroke,
   text,
   tint,
@@ -51,7 +52,9 @@ function noteLinesOf({ topics, moment, clockRates }: Scene): number {
   const hasValues = Object.values(moment.world.states).some(
     (state) => fieldOf(state, 'chosen') !== undefined,
   );
-  return topics.members || topics.leases || topics.contact || hasValues || clockRates ? 2 : 1;
+  const { members, leases, contact, rounds, sessions } = topics;
+  const usual = members || leases || contact || rounds || hasValues || clockRates ? 2 : 1;
+  return sessions ? usual + 2 : usual;
 }
 
 /** The room for a node. */
@@ -143,26 +146,21 @@ function drawFace(id: NodeId, { moment: { world } }: Scene): Shapes {
     ? 'crashed'
     : state?.currentTerm === undefined
       ? undefined
-      : `term ${state.currentTerm}`;
+      : `${state.currentTerm < 100 ? 'term ' : 't'}${state.currentTerm}`;
   const ink = leads ? color('paper') : paint;
   const name = {
     size: id.length > 2 ? 12 : 19,
     isBold: true,
     fill: leads || isDown ? ink : color('text'),
   };
-  const small = { size: 11, fill: ink };
+  const small = { size: smallestPx, fill: ink };
   return [
     circle(origin, radius, {
       fill: isDown ? color('faint') : leads ? paint : color('paper'),
       ...(isDown ? stroke(paint, 1.5, '3 4') : stroke(paint, 2.5)),
     }),
-    text(fitted(id, name, 44), { x: 0, y: below ? -6 : 0 }, name),
-    below !== undefined &&
-      text(
-        below,
-        { x: 0, y: 10 },
-        { ...small, size: below.length > 7 ? 8.5 : below.length > 6 ? 10 : 11 },
-      ),
+    text(fitted(id, name, 44), { x: 0, y: below ? -7 : 0 }, name),
+    below !== undefined && text(below, { x: 0, y: 9 }, small),
     isDown && cross({ x: 19, y: -19 }, 6),
   ];
 }

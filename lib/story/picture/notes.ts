@@ -3,12 +3,14 @@
 import { groupsOf, isSame } from '../../checks/quorums.ts';
 import { electionTimeout } from '../../cluster/random.ts';
 import { islandsOf } from '../../cluster/world.ts';
-import { fieldOf, recordIn } from '../moment/happened.ts';
+import { administrator } from '../moment/clients.ts';
+import { fieldOf, recordIn, roundOf } from '../moment/happened.ts';
 import { holdsLease } from '../moment/leases.ts';
 import { storeOf } from '../moment/past.ts';
 import { leadersIn } from '../moment/reach.ts';
 import type { Tally } from '../moment/tallies.ts';
 import type { NodeState } from '../../node/contract.ts';
+import { isRead } from '../../node/key-value.ts';
 import { isEntry } from '../../trace/words.ts';
 import { color, termColor } from './colors.ts';
 import type { Point } from './geometry.ts';
@@ -168,6 +170,33 @@ const store: Finder = (state, { topics }) => {
   return !!says && { says, paint: color('text') };
 };
 
+const round: Finder = (state, { topics }) =>
+  topics.rounds &&
+  recordIn(state, 'waitingReads').length > 0 && {
+    says: `sent round ${roundOf(state)}`,
+    paint: termColor(state.currentTerm),
+  };
+
+/** In two lines, the session of the client that has repeated a command, or else of the last one to send one. */
+export function sessionOf(state: NodeState, { topics, moment }: Scene): Note[] {
+  if (!topics.sessions || moment.world.down.has(state.id)) return [];
+  const writes = moment.exchanges.filter(
+    ({ client, command }) => client && !isRead(command) && client !== administrator,
+  );
+  const { client } = writes.findLast(({ isRetry }) => isRetry) ?? writes.at(-1) ?? {};
+  if (client === undefined) return [];
+  const session = fieldOf(fieldOf(state, 'sessions'), client);
+  const sequence = fieldOf(session, 'sequence');
+  const result = fieldOf(session, 'result');
+  const saved = typeof result === 'string' ? `result ${result}` : 'no result';
+  return [
+    quiet(`${client}’s session:`),
+    typeof sequence === 'number'
+      ? { says: `#${sequence}, ${saved}`, paint: color('text') }
+      : quiet('empty'),
+  ];
+}
+
 /** The most important first. */
 export function notesOf(state: NodeState, scene: Scene, tallies: readonly Tally[]): Note[] {
   const { world } = scene.moment;
@@ -184,9 +213,11 @@ export function notesOf(state: NodeState, scene: Scene, tallies: readonly Tally[
         [catchingUp],
         [ownVoters],
         [vote, contact],
+        [round],
         [store],
       ];
-  return kinds.flatMap(
+  const notes = kinds.flatMap(
     (finders) => finders.map((find) => find(state, scene, tallies)).find(Boolean) || [],
   );
+  return [...sessionOf(state, scene), ...notes];
 }

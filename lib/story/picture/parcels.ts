@@ -3,11 +3,11 @@
 import { link } from '../../cluster/network.ts';
 import type { Flying, World } from '../../cluster/world.ts';
 import { islandsOf } from '../../cluster/world.ts';
-import { fieldOf, isNo } from '../moment/happened.ts';
+import { fieldOf, isNo, recordIn, roundOf } from '../moment/happened.ts';
 import type { Moment } from '../moment/moment.ts';
 import { gistOf, isRoutine } from '../narrator/messages.ts';
 import type { Message } from '../../node/contract.ts';
-import { isReply } from '../../node/contract.ts';
+import { isMessage, isReply } from '../../node/contract.ts';
 import { noOp } from '../../node/key-value.ts';
 import { logOf } from '../../node/log.ts';
 import { sayCheck } from './consistency-check.ts';
@@ -46,6 +46,10 @@ function labelOf(message: Message, { states }: World, copies: number): string {
   const times = copies === 2 ? 'twice' : `${copies} times`;
   return `${gist}${copies > 1 ? `, ${times}` : ''}${isOdd ? `, term ${term}` : ''}`;
 }
+
+/** In a run about rounds, a message tells which one it belongs to. */
+const withRound = (label: string, message: Message, { topics }: Scene): string | undefined =>
+  topics.rounds && roundOf(message) ? `${label}, round ${roundOf(message)}` : undefined;
 
 /** Why a vote was refused, as far as the states still show it. */
 function reasonOf(reply: Message, { states }: World): string | undefined {
@@ -106,7 +110,9 @@ function flyingParcels(scene: Scene): Parcel[] {
     const isAlike =
       ({ message: one }: Flying) =>
       ({ message: other }: Flying) =>
-        gistOf(one) === gistOf(other) && termOf(one) === termOf(other);
+        gistOf(one) === gistOf(other) &&
+        termOf(one) === termOf(other) &&
+        (!topics.rounds || roundOf(one) === roundOf(other));
     const kinds = told.filter((each) => told.findLast(isAlike(each)) === each);
     const weightOf = ({ id, message }: Flying) =>
       (awaited?.has(id) ? 2 : 0) + (isRoutine(message) ? 0 : 1);
@@ -124,7 +130,11 @@ function flyingParcels(scene: Scene): Parcel[] {
         ...{ messages, shown: message, id, fate },
         key: place === 0 ? key : `${key} ${id}`,
         label: fate === 'held' ? `${gistOf(message)} waits` : label,
-        longLabel: label && (sayCheck(message, scene) ?? reasonOf(message, world)),
+        longLabel:
+          label &&
+          (sayCheck(message, scene) ??
+            reasonOf(message, world) ??
+            withRound(label, message, scene)),
       };
     });
   });
@@ -149,6 +159,14 @@ function ignoredIn(
   return isExpected ? undefined : message;
 }
 
+/** The reply that has just arrived, if its round began before every read that waits. */
+function tooOldIn({ topics, moment: { happened, world } }: Scene): Message | undefined {
+  const reply = happened?.event;
+  if (!topics.rounds || !reply || !isMessage(reply) || !isReply(reply)) return undefined;
+  const [[, oldest] = []] = recordIn(world.states[reply.to], 'waitingReads');
+  return (roundOf(reply) ?? Infinity) < (roundOf(oldest) ?? 0) ? reply : undefined;
+}
+
 /** Those that most deserve a good place first. */
 export function restingParcels(scene: Scene): Parcel[] {
   const { moment, awaited } = scene;
@@ -159,13 +177,21 @@ export function restingParcels(scene: Scene): Parcel[] {
     label: isTold
       ? `${fate}: ${gistOf(shown).replace('rejected', 'rejection').replace('my vote', `${shown.from}’s vote`)}`
       : '',
+    longLabel:
+      isTold && scene.topics.rounds && gistOf(shown) === 'heartbeat' && roundOf(shown)
+        ? `${fate}: round ${roundOf(shown)}`
+        : undefined,
   });
   const losses = [...new Map(moment.lost.map((each) => [link(each.from, each.to), each])).values()];
   // A link that is drawn as broken says enough.
   const isPlain = moment.happened?.act.type !== 'drop' && islandsOf(moment.world).length === 1;
-  const ignored = ignoredIn(moment, awaited);
+  const tooOld = tooOldIn(scene);
+  const ignored = !tooOld && ignoredIn(moment, awaited);
   const isAwaited = ({ id = 0 }: Parcel) => Number(awaited?.has(id) ?? false);
   return [
+    ...(tooOld
+      ? [{ ...gone(tooOld, 'ignored', false), label: `round ${roundOf(tooOld)}: too old` }]
+      : []),
     ...(ignored ? [gone(ignored, 'ignored', true)] : []),
     ...flying.filter(({ label }) => label).sort((a, b) => isAwaited(b) - isAwaited(a)),
     ...(isPlain ? [] : losses).map((each) =>

@@ -11,6 +11,7 @@ import { boxFrom } from './geometry.ts';
 import { exclamation } from './icons.ts';
 import { rowsOf } from './log-contents.ts';
 import { drawLogs, logsHeight, logsWidth } from './logs.ts';
+import { drawOverlap, overlapPx, overlapShown } from './overlap.ts';
 import type { Scene } from './scene.ts';
 import type { Shape, Shapes } from './shapes.ts';
 import {
@@ -46,11 +47,15 @@ function partsOf(scene: Scene, width: number) {
   const rows = scene.topics.logs || scene.onlyLogs ? rowsOf(scene) : [];
   const inner = width - 2 * marginPx;
   const isBeside = rows.length > 0 && width >= besidePx && !scene.onlyLogs;
+  const overlap = overlapShown(scene);
+  // Beside the cluster, the room is kept, so that the logs stay where they are.
+  const belowPx = overlap || (isBeside && scene.topics.overlap) ? overlapPx : 0;
   const logs = {
     width: isBeside
       ? Math.min(logsWidth(scene), inner - Math.max(clusterPxOf(scene), 0.43 * inner) - marginPx)
       : Math.min(inner, Math.max(keyPx, logsWidth(scene))),
-    height: rows.length > 0 ? logsHeight(scene, rows) : 0,
+    height: rows.length > 0 ? logsHeight(scene, rows) + belowPx : 0,
+    belowPx,
   };
   const clusterWidth = Math.min(widestClusterPx, isBeside ? inner - logs.width - marginPx : inner);
   const left = (width - clusterWidth - (isBeside ? marginPx + logs.width : 0)) / 2;
@@ -60,7 +65,16 @@ function partsOf(scene: Scene, width: number) {
   };
   const top = marginPx + (scene.moment.contradiction ? alarmPx : 0);
   const content = isBeside ? Math.max(cluster.height, logs.height) : cluster.height + logs.height;
-  return { rows, isBeside, logs, cluster, left, top, height: Math.ceil(top + content + marginPx) };
+  return {
+    rows,
+    overlap,
+    isBeside,
+    logs,
+    cluster,
+    left,
+    top,
+    height: Math.ceil(top + content + marginPx),
+  };
 }
 
 /** The height that a picture of this width needs. */
@@ -69,7 +83,16 @@ export const heightOf = (scene: Scene, width: number): number => partsOf(scene, 
 /** It is as wide as `width`, and at least `leastHeight` high. */
 export function pictureOf(scene: Scene, width: number, leastHeight = 0): Picture {
   const { moment, since = moment.before, topics } = scene;
-  const { rows, isBeside, logs, cluster, left, top, height: needed } = partsOf(scene, width);
+  const {
+    rows,
+    overlap,
+    isBeside,
+    logs,
+    cluster,
+    left,
+    top,
+    height: needed,
+  } = partsOf(scene, width);
   const height = Math.max(needed, leastHeight);
   const inner = height - top - marginPx;
   const tallies = talliesOf(moment, since).filter(
@@ -82,8 +105,8 @@ export function pictureOf(scene: Scene, width: number, leastHeight = 0): Picture
     ? { shapes: [], nodes: [], parcels: [], damage: undefined }
     : drawCluster(scene, tallies, boxFrom(left, top, cluster.width, above));
   const logsRoom = isBeside
-    ? boxFrom(left + cluster.width + marginPx, top, logs.width, inner)
-    : boxFrom((width - logs.width) / 2, top + above, logs.width, logs.height);
+    ? boxFrom(left + cluster.width + marginPx, top, logs.width, inner - logs.belowPx)
+    : boxFrom((width - logs.width) / 2, top + above, logs.width, logs.height - logs.belowPx);
   const shape = group(
     {
       fill: 'none',
@@ -96,6 +119,8 @@ export function pictureOf(scene: Scene, width: number, leastHeight = 0): Picture
     shapes,
     rows.length > 0 &&
       drawLogs(scene, rows, scene.onlyLogs || !topics.majorities ? [] : tallies, logsRoom),
+    overlap &&
+      drawOverlap(overlap, { ...logsRoom, y: logsRoom.y + logs.height / 2, height: overlapPx }),
   );
   return { width, height, shape, ...drawn };
 }

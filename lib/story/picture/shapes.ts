@@ -73,6 +73,9 @@ export const through = (...points: readonly Point[]): string => `M${points.map(a
 export const curved = ({ from, control, to }: Curve): string =>
   `M${at(from)}Q${at(control)} ${at(to)}`;
 
+/** The smallest type in a picture. A phone shows it at nine tenths of that, or more. */
+export const smallestPx = 11;
+
 export interface Font {
   readonly size: number;
   readonly isBold?: boolean;

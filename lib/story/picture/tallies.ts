@@ -5,14 +5,14 @@ import { shortCommand } from '../narrator/messages.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { color, termColor } from './colors.ts';
-import type { Box } from './geometry.ts';
+import type { Box, Point } from './geometry.ts';
 import { inRow, leftOf, rightOf, sum } from './geometry.ts';
 import { looks } from './groups.ts';
 import { check } from './icons.ts';
 import type { PlacedNode } from './node.ts';
 import type { Scene } from './scene.ts';
 import type { Shape, Shapes } from './shapes.ts';
-import { circle, fitted, part, path, stroke, text, widthOf } from './shapes.ts';
+import { circle, fitted, part, path, smallestPx, stroke, text, widthOf } from './shapes.ts';
 
 export const talliesPx = 58;
 
@@ -30,7 +30,7 @@ interface Count {
   readonly isEnough: boolean;
 }
 
-function sayWhat({ state, of, index = 0 }: Tally): string {
+function sayWhat({ state, of, index = 0, round }: Tally, { topics }: Scene): string {
   const { id } = state;
   const entry = logOf(state).entryAt(index);
   const what = !entry
@@ -42,14 +42,15 @@ function sayWhat({ state, of, index = 0 }: Tally): string {
     votes: `votes for ${id}`,
     'pre-votes': `pre-votes for ${id}`,
     copies: `${id} knows ${what} is on`,
-    read: `confirm that ${id} leads`,
+    read: topics.rounds ? `confirm ${id} in round ${round}` : `confirm that ${id} leads`,
     reach: `${id} can reach`,
     promises: `promises to ${id}`,
     acceptances: `accepted ${id}’s value`,
   }[of];
 }
 
-function countsOf(tally: Tally, isAsking = false): Count[] {
+function countsOf(tally: Tally, scene: Scene): Count[] {
+  const { isAsking } = scene;
   const { state, groups, counted, of, index = 0 } = tally;
   const isCommitted = (state.commitIndex ?? 0) >= index;
   const isOld = of === 'copies' && !isCommitted && logOf(state).termAt(index) !== state.currentTerm;
@@ -65,7 +66,7 @@ function countsOf(tally: Tally, isAsking = false): Count[] {
     // No number of copies is enough to commit an entry from an old term.
     const tooFew = isOld ? '' : `, needs ${needed}`;
     const verdict = `${count} of ${voters.length}${isAsking ? '' : count >= needed ? enough : tooFew}`;
-    const what = sayWhat(tally);
+    const what = sayWhat(tally, scene);
     const title = age
       ? `${of === 'copies' ? 'copies' : what.split(' for ')[0]} on ${age} voters`.replace(
           /(votes) on/,
@@ -92,7 +93,7 @@ export function drawTallies(
   strip: Box,
 ): { shapes: Shape[]; boxes: Box[] } {
   const counts: Count[] = [];
-  for (const more of tallies.map((tally) => countsOf(tally, scene.isAsking))) {
+  for (const more of tallies.map((tally) => countsOf(tally, scene))) {
     if (counts.length === 0 || sum([...counts, ...more].map(widthOfCount)) <= strip.width)
       counts.push(...more);
   }
@@ -118,6 +119,19 @@ export function drawTallies(
   return { shapes, boxes };
 }
 
+export function drawVoter(id: NodeId, at: Point, isCounted: boolean, paint: string): Shapes {
+  const font = {
+    size: id.length > 1 ? smallestPx : 11.5,
+    isBold: isCounted,
+    fill: color(isCounted ? 'paper' : 'muted'),
+  };
+  const empty = { fill: color('paper'), ...stroke(color('line'), 1.2) };
+  return [
+    circle(at, 9.5, isCounted ? { fill: paint } : empty),
+    text(fitted(id, font, 20), at, font),
+  ];
+}
+
 function drawCount(
   { tally, voters, age, title, verdict, isEnough }: Count,
   { moment, isAsking }: Scene,
@@ -135,18 +149,8 @@ function drawCount(
     voters.toSorted().map((id, place) => {
       const at = { x: (place - (voters.length - 1) / 2) * placePx, y: 0 };
       const isCounted = counted.has(id);
-      const font = {
-        size: id.length > 1 ? 9 : 11.5,
-        isBold: isCounted,
-        fill: color(isCounted ? 'paper' : 'muted'),
-      };
       return [
-        circle(
-          at,
-          9.5,
-          isCounted ? { fill: paint } : { fill: color('paper'), ...stroke(color('line'), 1.2) },
-        ),
-        text(fitted(id, font, 17), at, font),
+        drawVoter(id, at, isCounted, paint),
         !isCounted &&
           moment.world.down.has(id) &&
           path(`M${at.x - 7} 7l14 -14`, stroke(color('bad'), 1.5)),

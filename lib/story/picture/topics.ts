@@ -1,10 +1,11 @@
 // Decides what a run is about, so that its pictures draw that, and leave out the rest.
 
-import { fieldOf, isNo } from '../moment/happened.ts';
+import { fieldOf, isNo, recordIn } from '../moment/happened.ts';
 import type { Moment } from '../moment/moment.ts';
+import { overlapIn } from '../moment/overlap.ts';
 import { countsVotes } from '../moment/reach.ts';
 import { isMessage } from '../../node/contract.ts';
-import { keyOf, noOp } from '../../node/key-value.ts';
+import { isRead, keyOf, noOp } from '../../node/key-value.ts';
 import { logOf } from '../../node/log.ts';
 import type { Shows } from '../../trace/trace.ts';
 import { crashesIn } from '../../trace/trace.ts';
@@ -14,6 +15,12 @@ export type Topics = Shows & {
   readonly lastIndex?: number;
   /** True if an entry is replaced or contradicted, for which the logs need more room. */
   readonly conflicts?: boolean;
+  /** True if a client repeats a command, and the nodes have sessions to recognize it by. */
+  readonly sessions?: boolean;
+  /** True if a read waits for a round. */
+  readonly rounds?: boolean;
+  /** True if a change is committed while a node still uses the configuration before it. */
+  readonly overlap?: boolean;
 };
 
 /** What a moment is about. `hasDisks` is true if the nodes write to theirs. */
@@ -61,6 +68,11 @@ export function topicsIn(moment: Moment, hasDisks: boolean): Topics {
     members: states.some(
       ({ configuration }) => configuration && !isSame(configuration, [world.nodes.toSorted()]),
     ),
+    sessions:
+      exchanges.some(({ isRetry, command }) => isRetry && !isRead(command)) &&
+      states.some((state) => fieldOf(state, 'sessions')),
+    rounds: states.some((state) => recordIn(state, 'waitingReads').length > 0),
+    overlap: overlapIn(moment)?.isCommitted === true,
     conflicts:
       contradiction?.marks.some(({ index }) => index) ||
       (was !== undefined &&
@@ -76,7 +88,8 @@ export function bothTopics(one: Topics, other: Topics): Topics {
 }
 
 /** What a run is about. Its author may know better. */
-export const topicsOf = (moments: readonly Moment[], hasDisks: boolean, shows?: Shows): Topics => ({
-  ...moments.map((moment) => topicsIn(moment, hasDisks)).reduce(bothTopics, {}),
-  ...shows,
-});
+export function topicsOf(moments: readonly Moment[], hasDisks: boolean, shows?: Shows): Topics {
+  const all = moments.map((moment) => topicsIn(moment, hasDisks)).reduce(bothTopics, {});
+  // In a run about who hears from the leader, a change only sets the scene.
+  return { ...all, ...(all.contact && { overlap: false }), ...shows };
+}

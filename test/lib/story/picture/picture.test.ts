@@ -97,6 +97,41 @@ test('a read that a write has overtaken does not look like a stale read, but a s
   t.end();
 });
 
+test('a run with a retry shows the number of the command, and the session on each node', (t) => {
+  const before = drawn('09-clients', 'executed-once', 14);
+  has(t, before, '#1: x+=a', 'Ann #1', 'Ann’s session:');
+  t.notOk(before.includes('#1, result a'), 'a session changes only when the entry is applied');
+  has(t, drawn('09-clients', 'executed-once'), '#1 again: x+=a', '#1, result a');
+  t.doesNotMatch(drawn('08-persistence', 'executed-twice').join(), /session/);
+  t.end();
+});
+
+test('a read shows the round that it waits for, and a late reply its older one', (t) => {
+  const at = (step) => drawn('09-clients', 'read-waits', step);
+  has(t, at(44), 'waits for round 7', 'sent round 7', 'lost: round 7', 'ok, round 3');
+  has(t, at(46), 'round 3: too old', 'confirm A in round 7', '1 of 3, needs 2');
+  t.doesNotMatch(drawn('09-clients', 'stale-read').join(), /round|session/);
+  t.end();
+});
+
+test('a change shows whether the majorities of two configurations must overlap', (t) => {
+  const at = (name, step?) => drawn('11-membership', name, step);
+  has(
+    t,
+    at('machine-replaced', 11),
+    '2 of ABC',
+    '3 of ABCD',
+    'No: 2 + 3 > 4 nodes, so one is in both',
+  );
+  has(t, at('machine-replaced', 14), '3 of ABCD', '2 of ABD');
+  has(t, at('changed-at-once'), '2 of ABC', '3 of ABCDE', 'Yes: 2 + 3 fit into 5 nodes');
+  has(t, at('no-own-entry-first', 19), '3 of ABCDE', '2 of BCD', 'Yes: 3 + 2 fit into 5 nodes');
+  t.doesNotMatch(at('changed-at-once', 14).join(), /avoid/, 'the end is not given away');
+  t.doesNotMatch(at('machine-replaced').join(), /avoid/, 'C is two changes behind');
+  t.doesNotMatch(at('joint-consensus', 14).join(), /avoid/);
+  t.end();
+});
+
 test('a node that has crashed knows of no committed entry', (t) => {
   const key = 'filled: known to be committed';
   has(t, drawn('08-persistence', 'whole-cluster', 2), key);
