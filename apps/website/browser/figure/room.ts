@@ -3,6 +3,10 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 
+/** What the bar at the top of the page covers. */
+const barPx = 56;
+const changesCaption = '.caption, footer, [role=switch], [data-move]';
+
 /** Sets `--around-stage`. It only grows, or the picture would change its size with every caption. */
 export function useRoom(box: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
@@ -13,10 +17,20 @@ export function useRoom(box: RefObject<HTMLElement | null>): void {
     let mostPx = 0;
     let frame = 0;
     let isUsed = false;
-    // In an embed, this would scroll the page around it.
-    const showAll = () =>
-      figure.matches('.full-size') || figure.scrollIntoView({ block: 'nearest' });
-    const use = () => {
+    let needsCaption = false;
+    const showAll = () => {
+      // In an embed, this would scroll the page around it.
+      if (figure.matches('.full-size')) return;
+      if (figure.matches('.detailed') || figure.offsetHeight <= innerHeight - barPx)
+        figure.scrollIntoView({ block: 'nearest' });
+      // Of a figure that is too tall, the caption and the controls come first, and then as much of the picture as fits.
+      else if (needsCaption) parts.at(-1)?.scrollIntoView({ block: 'end' });
+    };
+    const use = (event: Event) => {
+      // A menu that has just opened must stay in sight.
+      needsCaption = event
+        .composedPath()
+        .some((each) => each instanceof Element && each.matches(changesCaption));
       isUsed = true;
       // After the click has changed the figure's height.
       requestAnimationFrame(showAll);

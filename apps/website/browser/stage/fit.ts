@@ -1,10 +1,12 @@
 // Fits a picture into the room that the page gives it, and keeps its size while a run goes on.
 
+import type { RefObject } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Size } from '../../../../lib/story/picture/geometry.ts';
 import { clamp } from '../../../../lib/story/picture/geometry.ts';
 import { heightOf } from '../../../../lib/story/picture/picture.ts';
 import type { Scene } from '../../../../lib/story/picture/scene.ts';
+import { useSize } from './pointer.ts';
 
 /** The size at which to draw, and how much to enlarge the drawing. */
 interface Fit extends Size {
@@ -17,6 +19,11 @@ const narrowestPx = 340;
 /** If the room is lower than even this needs, the page gives way. Where there is no page, only tiny windows cut a picture off. */
 const leastZooms = { inPage: 0.6, alone: 0.25 };
 
+/** A page that would rather grow says so with `--stage-least-zoom`. */
+const leastZoomIn = (room: HTMLElement | null): number =>
+  Number(room && getComputedStyle(room).getPropertyValue('--stage-least-zoom')) ||
+  leastZooms.inPage;
+
 function fitOf(scenes: readonly Scene[], room: Size, leastZoom: number): Fit {
   const roomy = scenes.some(({ topics }) => topics.logs) ? roomyPx.withLogs : roomyPx.without;
   let zoom = Math.min(Math.max(1, room.width / roomy), room.width / narrowestPx);
@@ -27,7 +34,7 @@ function fitOf(scenes: readonly Scene[], room: Size, leastZoom: number): Fit {
     const sparePx = room.width > roomyPx.withLogs ? clamp(room.height / zoom - height, 0, 70) : 0;
     if (height * zoom <= room.height || zoom <= leastZoom)
       return { width, height: Math.floor(height + sparePx), zoom };
-    zoom *= 0.96;
+    zoom = Math.max(leastZoom, 0.96 * zoom);
   }
 }
 
@@ -35,9 +42,10 @@ function fitOf(scenes: readonly Scene[], room: Size, leastZoom: number): Fit {
 export function useFit(
   scene: Scene,
   others: readonly Scene[] | undefined,
-  room: Size,
+  box: RefObject<HTMLElement | null>,
   mustFit: boolean,
 ) {
+  const room = useSize(box);
   const kept = useMemo<{ fit?: Fit; largest?: Scene }>(
     () => ({}),
     [others, mustFit, room.width, room.height, scene.moment.world.nodes.length],
@@ -45,7 +53,7 @@ export function useFit(
   if (room.width === 0) return undefined;
   if (!kept.fit || heightOf(scene, kept.fit.width) > kept.fit.height) {
     const scenes = [scene, ...(kept.largest ? [kept.largest] : []), ...(others ?? [])];
-    kept.fit = fitOf(scenes, room, mustFit ? leastZooms.alone : leastZooms.inPage);
+    kept.fit = fitOf(scenes, room, mustFit ? leastZooms.alone : leastZoomIn(box.current));
     kept.largest = scene;
   }
   return kept.fit;

@@ -15,7 +15,7 @@ import type { Style } from './elements.ts';
 import { elementOf, translation } from './elements.ts';
 import { useFit } from './fit.ts';
 import { Menu } from './menu.tsx';
-import { useDrag, useSize } from './pointer.ts';
+import { useDrag } from './pointer.ts';
 
 interface Props {
   readonly scene: Scene;
@@ -41,7 +41,7 @@ const dark = darkStyle();
 
 export function Stage(props: Props) {
   const room = useRef<HTMLDivElement>(null);
-  const fit = useFit(props.scene, props.others, useSize(room), props.mustFit ?? false);
+  const fit = useFit(props.scene, props.others, room, props.mustFit ?? false);
   return (
     <div class="stage">
       <style>{dark}</style>

@@ -54,6 +54,13 @@ function faultsIn(figure: Element): string[] {
   return [...new Set(faults)].map((fault) => `${figure.id}: ${fault}`);
 }
 
+/** The texts that are shown smaller than about 10 pixels. */
+const tinyIn = (figure: Element): string[] =>
+  [...figure.querySelectorAll<SVGTextElement>('.picture text')].flatMap((text) => {
+    const sizePx = Number(text.getAttribute('font-size')) * text.getScreenCTM().a;
+    return sizePx < 9.8 ? `${figure.id}: "${text.textContent}" has ${sizePx} pixels` : [];
+  });
+
 async function overlaps(widthPx: number) {
   const box = document.createElement('div');
   box.style.width = `${widthPx}px`;
@@ -74,6 +81,7 @@ async function overlaps(widthPx: number) {
     drawn: all.filter((figure) => figure.querySelector('.node')).length,
     figures: figures.length,
     faults: all.flatMap(faultsIn),
+    tiny: all.flatMap((figure) => tinyIn(figure).slice(0, 1)),
   };
 }
 

@@ -124,3 +124,57 @@ for (let seed = 1; seed <= 10; seed++) {
     },
   );
 }
+
+/** Runs in the browser. */
+function layoutOf(figure: Element) {
+  const [picture, caption, controls] = ['.cluster', '.caption', 'footer'].map((part) =>
+    figure.querySelector(part).getBoundingClientRect(),
+  );
+  const sizesPx = [...figure.querySelectorAll('*')].map(
+    (each) =>
+      parseFloat(getComputedStyle(each).fontSize) *
+      (each instanceof SVGTextElement ? each.getScreenCTM().a : 1),
+  );
+  return {
+    isApart: picture.bottom <= caption.top + 1 && caption.bottom <= controls.top + 1,
+    isInSight: caption.top >= 50 && controls.bottom <= innerHeight + 1,
+    smallestPx: Math.min(...sizesPx),
+  };
+}
+
+visit(
+  'in any window, the controls cover nothing, and a reader who presses Next can read what happened',
+  lessonOf('11-membership'),
+  async (t, _, page) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const figure = page.locator('.live.figure').nth(1);
+    const settled = async () => {
+      for (let frame = 0; frame < 5; frame++)
+        await page.evaluate('new Promise(requestAnimationFrame)');
+      return figure.evaluate(layoutOf);
+    };
+    for (const [width, height] of [
+      [1366, 768],
+      [1024, 500],
+      [844, 390],
+      [390, 844],
+      [320, 568],
+    ]) {
+      const size = `${width}×${height}`;
+      await page.setViewportSize({ width, height });
+      await settled();
+      await figure.evaluate((each) =>
+        scrollBy(0, each.getBoundingClientRect().top - innerHeight + 250),
+      );
+      t.ok(
+        (await settled()).isApart,
+        `${size}: nothing is covered while the end is below the fold`,
+      );
+      // Playwright's own click would scroll, too.
+      await figure.locator('.main').dispatchEvent('click');
+      const { isApart, isInSight, smallestPx } = await settled();
+      t.ok(isApart && isInSight, `${size}: the caption and the controls are in sight`);
+      if (width < 1000) t.ok(smallestPx >= 9.8, `${size}: the smallest text has ${smallestPx} px`);
+    }
+  },
+);

@@ -22,7 +22,7 @@ const bundled = (file: string) =>
   }).outputFiles[0].text;
 
 test(
-  'no nodes, logs, or labels overlap at any turning point of any figure',
+  'no nodes, logs, or labels overlap at any turning point of any figure, and a phone shows no tiny text',
   { skip: !hasBrowser() },
   async (t) => {
     const browser = await startBrowser();
@@ -34,9 +34,10 @@ test(
     await page.addScriptTag({ content: bundled('test/apps/website/browser/all-figures.tsx') });
     for (const [width, figureWidth] of widths) {
       await page.setViewportSize({ width, height: 844 });
-      const { drawn, figures, faults } = await page.evaluate(`overlaps(${figureWidth})`);
+      const { drawn, figures, faults, tiny } = await page.evaluate(`overlaps(${figureWidth})`);
       t.ok(drawn > 0 && drawn === figures, `${drawn} of ${figures} pictures are drawn`);
       t.deepEqual(faults, [], `at ${width} pixels`);
+      if (width < 500) t.deepEqual(tiny, [], 'no text is too small');
     }
   },
 );
