@@ -2,53 +2,53 @@
 
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { chapters } from '../../../chapters/chapters.ts';
-import { allPowers, diskPowers, movesIn } from '../../../lib/cluster/moves.ts';
 import { sceneAt } from '../../../lib/story/picture/recorded.ts';
 import { chapterNumber } from '../../../lib/chapter/files.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { chapterOf } from '../../../lib/chapter/assignment.ts';
-import type { FigureMarker } from './figure/marker.ts';
+import type { Figure } from './figure/marker.ts';
 import type { Place } from './address.ts';
 import { addressOf, correctionIn, hasAddress } from './address.ts';
 import { Details } from './details.tsx';
 import { Caption } from './figure/caption.tsx';
 import { Controls } from './figure/controls.tsx';
-import { Invitation, isSwitchedOff } from './figure/invitation.tsx';
+import { Invitation } from './figure/invitation.tsx';
 import { usePlayer } from './figure/player.ts';
 import { useRoom } from './figure/room.ts';
+import { isSwitchedOff } from './figure/rule-switch.ts';
 import { useWatch } from './figure/watch.ts';
 import { useClicker, usePresentation } from './lecture/presentation.ts';
 import { Tools } from './lecture/tools.tsx';
 import type { LiveRun } from './live-run.ts';
+import { movesAt } from './moves.ts';
 import { sayPart } from './part-picker.tsx';
 import { isAboutNodes } from './question.tsx';
 import { openRecording } from './recording/open.ts';
 import { Stage } from './stage/stage.tsx';
 import { inSite } from './in-site.ts';
 
-interface Props {
-  /** The run as it was recorded, where it gets interesting. */
-  readonly original: Place;
+interface Props extends Figure {
   /** The moment that somebody shared, if any. */
   readonly shared?: Place | undefined;
   /** What is wrong with the link that has led here. */
   readonly warning?: string | undefined;
   /** True in the lesson of another chapter, where a link has to name the figure's own. */
   readonly isBorrowed?: boolean;
-  /** What its lesson says about it. */
-  readonly marker?: FigureMarker | undefined;
 }
 
 const report = (error: unknown) => alert(error instanceof Error ? error.message : String(error));
 
-export function Live({ original, shared, warning, isBorrowed, marker }: Props) {
-  const player = usePlayer(original, shared ?? original);
+export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
+  const { original, marker } = figure;
+  const player = usePlayer(figure, shared ?? original);
   const watching = useWatch(player, report);
   const presentation = usePresentation();
   const { isFullSize } = presentation;
-  const lacksOthers = (run: LiveRun) => run.without.length > 0 && !isSwitchedOff(run, marker?.rule);
+  const lacksOthers = (run: LiveRun) => run.without.length > 0 && !isSwitchedOff(figure, run);
   const [wantsDetails, setDetails] = useState(shared !== undefined && lacksOthers(shared.live));
   const hasDetails = wantsDetails && !isFullSize;
+  // A lesson skips the steps that set a run up, so their numbers would only puzzle its reader.
+  const countsSteps = !marker || hasDetails || shared !== undefined;
   const box = useRef<HTMLElement>(null);
   useRoom(box);
   const { live, played, step, choices, go, change, pause } = player;
@@ -84,7 +84,6 @@ export function Live({ original, shared, warning, isBorrowed, marker }: Props) {
     change({ live: await runInFile(file, chapters), step: 0 });
   };
 
-  const calls = steps.filter(({ act }) => /request|change|transfer/.test(act.type));
   const isPointedAt = player.asking === 'asked' && isAboutNodes(choices, moment.world.nodes);
   return (
     <article
@@ -114,9 +113,11 @@ export function Live({ original, shared, warning, isBorrowed, marker }: Props) {
           {lacksOthers(live) && (
             <span class="wrong">without {live.without.map(sayPart).join(' and ')} </span>
           )}
-          <span class="quiet">
-            step {step} of {steps.length}
-          </span>
+          {countsSteps && (
+            <span class="quiet">
+              step {step} of {steps.length}
+            </span>
+          )}
         </span>
         <Tools
           {...{ presentation, scene, pause }}
@@ -129,19 +130,13 @@ export function Live({ original, shared, warning, isBorrowed, marker }: Props) {
             {warning}
           </p>
         )}
-        {marker && (marker.rule || !isFullSize) && <Invitation {...{ player, original, marker }} />}
+        {marker && (marker.rule || !isFullSize) && <Invitation {...{ player, figure }} />}
       </header>
       <Stage
         scene={scene}
         others={scenes}
         mustFit={isFullSize}
-        moves={movesIn(moment.world, {
-          ...allPowers(chapter.node.rules, calls.length + 1),
-          ...(!live.own && diskPowers(chapter.node)),
-        }).filter(
-          ({ on = '', act }) =>
-            act.type !== 'restart' || act.disk || moment.diskFaults[on]?.type !== 'destroyed',
-        )}
+        moves={movesAt(player)}
         point={isPointedAt ? answer : undefined}
         make={({ act }) => player.move(act)}
         onMenu={(isOpen) => isOpen && pause()}
@@ -151,7 +146,7 @@ export function Live({ original, shared, warning, isBorrowed, marker }: Props) {
         correction={shared?.live === live ? correctionIn(shared) : undefined}
       />
       <footer>
-        <Controls player={player}>
+        <Controls {...{ player, countsSteps }}>
           {!isFullSize && (
             <button
               type="button"

@@ -31,13 +31,15 @@ interface Props extends Told {
   /** What has come of the question about this step, if the reader was asked. */
   readonly answered?: Answered | undefined;
   readonly rightChoice?: string | undefined;
+  /** Why the reader's choice is wrong. */
+  readonly reason?: string | undefined;
   readonly outcome: string | undefined;
   /** The properties that this step violates for the first time. */
   readonly violations: readonly Violation[];
   readonly go: (step: number) => void;
 }
 
-export function Story({ answered, rightChoice, outcome, violations, go, ...told }: Props) {
+export function Story({ answered, rightChoice, reason, outcome, violations, go, ...told }: Props) {
   const { question } = told.record ?? {};
   // A trace from a file has no choices.
   const choice = `${rightChoice ? `${rightChoice}.` : question?.answer} `;
@@ -46,7 +48,7 @@ export function Story({ answered, rightChoice, outcome, violations, go, ...told 
       <p>
         {/* A turning point explains the answer itself, so it needs only the right choice before it. */}
         {answered && question && (
-          <Feedback answered={answered} answer={told.point ? choice : question.answer} />
+          <Feedback {...{ answered, reason }} answer={told.point ? choice : question.answer} />
         )}
         {(!answered || !question || told.point) && <Sentence {...told} />}
       </p>

@@ -1,5 +1,6 @@
 // What a figure says below its picture: the question that is open, or what has just happened.
 
+import { reasonAgainst } from '../../../../lib/cluster/questions.ts';
 import { endTitle } from '../../../../lib/story/narrator/turning-points.ts';
 import { Question, verdicts } from '../question.tsx';
 import { Story } from '../story.tsx';
@@ -17,18 +18,21 @@ export function Caption({ player, correction, answer }: Props) {
   const { steps, header } = played.trace;
   const { question, note } = steps[step] ?? {};
   const moment = played.moments[step];
-  const [longest] = played.points
+  const [longest] = player.points
     .map(({ step: at, title, says }) => {
       const [right] = played.choices.get(at) ?? [];
       return `${right ? `${verdicts.wrong} ${right}. ` : ''}${title}. ${says}`;
     })
     .sort((one, other) => other.length - one.length);
-  const outcome = player.isAtEnd ? live.scenario.outcome.says : undefined;
+  const outcome = player.isAtEnd && player.isRecorded ? live.scenario.outcome.says : undefined;
   const violations = [...played.violations.values()].filter(({ later }) => later.step === step);
   // A turning point that nobody has written knows neither what the grader has found nor how the run ends.
-  const isFound = step > 0 && !header.turningPoints?.some((each) => each.step === step);
+  const isFound =
+    step > 0 &&
+    played.points.some((each) => each === point) &&
+    !header.turningPoints?.some((each) => each.step === step);
   // A run that the reader has taken over doesn't end.
-  const goesOn = live.moves.length > 0 && point?.title === endTitle;
+  const goesOn = live.moves.length > 0 && !player.isAtEnd && point?.title === endTitle;
   const givesWay = isFound && (live.verdict || goesOn || (outcome && violations.length === 0));
   if (!moment) return null;
   return (
@@ -45,6 +49,11 @@ export function Caption({ player, correction, answer }: Props) {
             point={givesWay ? undefined : point}
             record={steps[step - 1]}
             answered={asking}
+            reason={reasonAgainst(
+              player.position.chosen,
+              steps.slice(0, step),
+              live.scenario.whyNot,
+            )}
             rightChoice={played.choices.get(step)?.[0]}
           />
         )}

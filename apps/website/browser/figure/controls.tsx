@@ -7,13 +7,14 @@ import type { Player } from './player.ts';
 
 interface Props {
   readonly player: Player;
+  /** False if the marks count turning points instead. */
+  readonly countsSteps: boolean;
   /** Further buttons. */
   readonly children: ComponentChildren;
 }
 
-export function Controls({ player, children }: Props) {
-  const { played, step, go, asking, isAtEnd, isPlaying } = player;
-  const { points, trace } = played;
+export function Controls({ player, countsSteps, children }: Props) {
+  const { played, points, step, go, asking, isAtEnd, isPlaying } = player;
   // A disabled button would lose the keyboard's focus, so these stay on and do nothing.
   const sign = (label: string, text: string, press: () => void, isOff = false) => (
     <button
@@ -33,11 +34,11 @@ export function Controls({ player, children }: Props) {
       <Slider
         {...{ step, go }}
         first={Math.min(step, points[0]?.step ?? 0)}
-        last={trace.steps.length}
-        marks={points.map(({ step: at, title }) => ({
+        last={played.trace.steps.length}
+        marks={points.map(({ step: at, title }, place) => ({
           step: at,
-          // The header counts steps, so a second numbering would seem to contradict it.
-          sign: String(at),
+          // Where the header counts steps, a second numbering would seem to contradict it.
+          sign: String(countsSteps ? at : place + 1),
           // A title could give away an answer.
           label: `Turning point at step ${at}${at <= step ? `: ${title}` : ''}`,
         }))}

@@ -1,6 +1,8 @@
-// Reads what the marker `picture` says about a figure: its run, what to try in it, and its switch for a rule.
+// Reads what the marker `picture` says about a figure: its run, what to watch for, and its switch for a rule.
 
+import type { Invitation } from '../../../../lib/chapter/invitation.ts';
 import type { Part } from '../../../../lib/rules/node.ts';
+import type { Place } from '../address.ts';
 
 export interface RuleSwitch {
   /** The rule in a few plain words. */
@@ -14,9 +16,17 @@ export interface RuleSwitch {
 
 export interface FigureMarker {
   readonly run: string;
-  /** What to try at the step at which the figure opens. */
-  readonly invitation?: string | undefined;
+  /** What to watch for while pressing Next. */
+  readonly watchFor?: string | undefined;
   readonly rule?: RuleSwitch | undefined;
+}
+
+/** A run, with what its lesson adds to it. */
+export interface Figure {
+  /** The run as it was recorded, where it gets interesting. */
+  readonly original: Place;
+  readonly marker?: FigureMarker | undefined;
+  readonly invitation?: Invitation | undefined;
 }
 
 /** The reverse of `partName`. */
@@ -26,7 +36,7 @@ function partNamed(name: string): Part {
   return condition === undefined ? { rule } : { rule, condition };
 }
 
-/** `argument` is what follows `picture:`, as in `late-vote | try: Click A.` Throws if it makes no sense. */
+/** `argument` is what follows `picture:`, as in `late-vote | try: Press Next.` Throws if it makes no sense. */
 export function figureMarker(argument: string): FigureMarker {
   const [run = '', ...rest] = argument.trim().split(' | ');
   const fields = new Map(
@@ -38,7 +48,7 @@ export function figureMarker(argument: string): FigureMarker {
     }),
   );
   const [label, parts, ending] = ['switch', 'without', 'ending'].map((name) => fields.get(name));
-  const figure = { run, invitation: fields.get('try') };
+  const figure = { run, watchFor: fields.get('try') };
   const moves = fields.has('steps') ? [Number(fields.get('steps'))] : [];
   if (!moves.every(Number.isInteger)) throw new Error('expected a number after steps:');
   if (label && parts && ending)

@@ -1,12 +1,14 @@
-// Where a reader is in a run, and the ways to move: by steps, by turning points, by playing, and by taking it over.
+// Keeps a reader's position in a figure, with what takes time or memory: playing, the way to a turning point, and Undo.
 
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import type { Act } from '../../../../lib/cluster/step.ts';
 import type { Place } from '../address.ts';
-import type { ReaderMove } from '../live-run.ts';
 import { play } from '../live-run.ts';
 import { prefersReducedMotion } from '../motion.ts';
-import { untilTurningPoint, withMove } from '../moves.ts';
-import type { Answered } from '../question.tsx';
+import { afterMove } from '../moves.ts';
+import type { Figure } from './marker.ts';
+import type { Position } from './position.ts';
+import { afterAnswer, afterNext, afterStep, isAtEnd, isRecorded, pointsIn } from './position.ts';
 
 const stepMs = 1000;
 /** How long a step is shown on the way to the next turning point. */
@@ -15,34 +17,29 @@ const passingMs = 450;
 const longestWayMs = 3500;
 const readingMsPerLetter = 35;
 
-interface Position extends Place {
-  /** Whether the next step is being asked about, or what has come of the question about this one. */
-  readonly asking?: 'asked' | Answered | undefined;
+interface Shown extends Position {
   /** The turning point to which the run is moving, and how long each step on the way is shown. */
-  readonly way?: { readonly to: number; readonly stepMs: number } | undefined;
+  readonly way?: { readonly to: Position; readonly stepMs: number } | undefined;
   /** True while it follows a real cluster. Whatever the reader does ends that. */
   readonly isWatching?: boolean;
 }
 
 export type Player = ReturnType<typeof usePlayer>;
 
-export function usePlayer(original: Place, start: Place) {
-  const [position, show] = useState<Position>(start);
+export function usePlayer(figure: Figure, start: Place) {
+  const [position, show] = useState<Shown>(start);
   const [earlier, setEarlier] = useState<readonly Place[]>([]);
   const [isPlaying, setPlaying] = useState(false);
   const [speed, setSpeed] = useState(1);
   const { live, asking, way } = position;
   const played = play(live);
-  const { points } = played;
+  const points = useMemo(() => pointsIn(figure, live), [live]);
   const { steps } = played.trace;
   const step = Math.min(position.step, steps.length);
   const point = points.find((each) => each.step === step);
   const choices = played.choices.get(step + 1) ?? [];
-  const isChanged = live.upTo !== undefined || live.moves.length > 0 || live.without.length > 0;
-  const isRecorded =
-    live === original.live || (!isChanged && live.scenario === original.live.scenario && !live.own);
-  /** True where a recorded run is over. A reader can go on, but playing stops. */
-  const isAtEnd = isRecorded && steps.length > 0 && step === steps.length;
+  const here = { live, step, asking };
+  const isOver = isAtEnd(figure, here);
 
   const go = (to: number) => show({ live, step: Math.max(0, Math.min(steps.length, to)) });
   const change = (to: Place) => {
@@ -50,54 +47,27 @@ export function usePlayer(original: Place, start: Place) {
     show(to);
   };
   const undo = () => {
-    show(earlier.at(-1) ?? original);
+    show(earlier.at(-1) ?? figure.original);
     setEarlier(earlier.slice(0, -1));
   };
-  const move = (next: ReaderMove) => {
-    const to = { live: withMove(live, played, step, next), step: step + 1 };
-    // A move that is not possible now adds no step.
-    if (play(to.live).trace.steps.length <= step) setPlaying(false);
-    else if (typeof next === 'number') show(to);
+  const move = (act: Act) => {
+    const to = afterMove(here, act);
+    if (!to) setPlaying(false);
     else change(to);
   };
-  /** Without a choice, it only reveals the answer. */
-  const answer = (choice?: string) => {
-    const verdict = choice === choices[0] ? 'right' : 'wrong';
-    show({ live, step: step + 1, asking: choice === undefined ? 'revealed' : verdict });
-  };
+  const answer = (choice: string) => show(afterAnswer(here, choice));
   const forward = () => {
-    if (asking === 'asked') answer();
-    else if (steps[step]?.question) {
-      show({ live, step, asking: 'asked' });
-      setPlaying(false);
-    } else if (step < steps.length) go(step + 1);
-    else move(1);
+    const to = afterStep(here);
+    if (!to || to.asking === 'asked') setPlaying(false);
+    if (to) show(to);
   };
-  /** A turning point is told first, and the question after it waits for the next press. */
-  const arrive = (to: number) => {
-    const isAsked = steps[to]?.question && points.every((each) => each.step !== to);
-    show({ live, step: to, asking: isAsked ? 'asked' : undefined });
-  };
-  const wayTo = (to: number) => ({ to, stepMs: Math.min(passingMs, longestWayMs / (to - step)) });
-  /** Goes on to the next turning point, but not past a question. */
   const next = () => {
     setPlaying(false);
-    if (isAtEnd) return;
-    if (step === steps.length) {
-      const longer = untilTurningPoint(live);
-      const to = play(longer).trace.steps.length;
-      const isSeen = to > step + 1 && !prefersReducedMotion();
-      return show({
-        live: longer,
-        ...(isSeen ? { step: step + 1, way: wayTo(to) } : { step: to }),
-      });
-    }
-    const asked = steps.findIndex((each, place) => place >= step && each.question);
-    const target = way?.to ?? points.find((each) => each.step > step)?.step ?? steps.length;
-    const to = asked < 0 ? target : Math.min(target, asked);
-    if (to === step) forward();
-    else if (way || prefersReducedMotion() || to === step + 1) arrive(to);
-    else show({ live, step: step + 1, way: wayTo(to) });
+    if (isOver) return;
+    const to = way?.to ?? afterNext(figure, here);
+    if (way || prefersReducedMotion() || to.step <= step + 1) return show(to);
+    const eachMs = Math.min(passingMs, longestWayMs / (to.step - step));
+    show({ live: to.live, step: step + 1, way: { to, stepMs: eachMs } });
   };
   const previous = () => {
     setPlaying(false);
@@ -111,14 +81,14 @@ export function usePlayer(original: Place, start: Place) {
   };
   const resume = () => {
     setPlaying(true);
-    if (isAtEnd) again();
+    if (isOver) again();
     else forward();
   };
 
   // Both end at once when a reader does something. An ordinary effect could still undo it before the next frame.
   useLayoutEffect(() => {
     if (!isPlaying) return undefined;
-    if (isAtEnd) return setPlaying(false);
+    if (isOver) return setPlaying(false);
     const letters = (point?.says ?? steps[step - 1]?.note)?.length ?? 0;
     const timer = setTimeout(forward, (stepMs + letters * readingMsPerLetter) / speed);
     return () => clearTimeout(timer);
@@ -126,14 +96,14 @@ export function usePlayer(original: Place, start: Place) {
 
   useLayoutEffect(() => {
     if (!way) return undefined;
-    const pass = () => (step + 1 >= way.to ? arrive(way.to) : show({ live, step: step + 1, way }));
+    const pass = () => show(step + 1 >= way.to.step ? way.to : { live, step: step + 1, way });
     const timer = setTimeout(pass, way.stepMs);
     return () => clearTimeout(timer);
   }, [position]);
 
   return {
-    ...{ position, live, played, step, point, asking, choices },
-    ...{ isRecorded, isAtEnd, isPlaying, speed, setSpeed },
+    ...{ position, live, played, step, points, point, asking, choices },
+    ...{ isRecorded: isRecorded(figure, live), isAtEnd: isOver, isPlaying, speed, setSpeed },
     ...{ show, go, forward, next, previous, again, pause, resume, answer, move, change, undo },
   };
 }

@@ -2,6 +2,7 @@
 
 import { render } from 'preact';
 import { chapters } from '../../../../chapters/chapters.ts';
+import { invitationsIn } from '../../../../chapters/invitations.ts';
 import { allScenarios } from '../../../../lib/chapter/scenario.ts';
 import { figureMarker } from './marker.ts';
 import { linkedIn } from '../address.ts';
@@ -45,8 +46,12 @@ export async function startFigures(address: string): Promise<void> {
   const run = fields.get('run');
   const loading = placesInPage().map(async ([place, path]) => {
     const [folder = '', name = ''] = path.split('/');
-    const found = await runNamed(folder, name, run);
-    return found ? { ...found, place } : [];
+    const marker = markerBefore(place);
+    const [found, invitations] = await Promise.all([
+      runNamed(folder, name, run),
+      marker && invitationsIn(folder),
+    ]);
+    return found ? { ...found, place, marker, invitation: invitations?.[name] } : [];
   });
   const figures = (await Promise.all(loading)).flat();
   // A lesson may borrow a figure from another chapter, whose nodes have other rules.
@@ -57,18 +62,17 @@ export async function startFigures(address: string): Promise<void> {
   const linked = among.find(({ scenario }) => scenario.name === run) ?? among[0];
   for (const figure of figures) {
     if (isEmbedded() && figure !== linked) continue;
-    const { chapter, scenario, place } = figure;
+    const { chapter, scenario, place, marker, invitation } = figure;
     const live = asRecorded(chapter, scenario);
     // The page of a run has an anchor for each step.
     const [, step = play(live).points[0]?.step ?? 0] = /^step-(\d+)$/.exec(address) ?? [];
     const box = document.createElement('div');
-    const marker = markerBefore(place);
     place.replaceWith(box);
     render(
       <Live
         original={{ live, step: Number(step) }}
         {...(figure === linked && linkedIn(address, chapter))}
-        marker={marker}
+        {...{ marker, invitation }}
         isBorrowed={lesson !== undefined && lesson !== chapter.name}
       />,
       box,

@@ -10,6 +10,7 @@ import { traceText } from '../../../../lib/trace/format.ts';
 import { placeIn } from '../../../../apps/website/browser/address.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
 import { root } from '../../../../lib/root.ts';
+import { clickIn, figuresOf, mostPresses } from './figure/figures.ts';
 import { at, click, nodesIn, openWhatBreaks, press, roleOf, share, visit } from './in-browser.ts';
 
 const lesson = 'chapters/03-voting/index.html';
@@ -32,6 +33,35 @@ visit(
     await press(live, 'One step forward');
     await live.locator('.node[data-target="A"]').click();
     t.match(await story.innerText(), /Right: A\. C votes for A/, 'a click on a node answers');
+  },
+);
+
+visit(
+  'a reader who watches first, and then does what a figure says, sees its conclusion',
+  'about.html',
+  async (t, _, page, { address }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    for (const chapter of chapters) {
+      const figures = (await figuresOf(chapter.name)).filter(({ invitation }) => invitation);
+      if (figures.length > 0) await page.goto(`${address}chapters/${chapter.name}/index.html`);
+      for (const { name, original, invitation } of figures) {
+        const live = page.getByRole('article', { name: original.live.scenario.title, exact: true });
+        const words = () => live.locator('.invitation p').innerText();
+        t.doesNotMatch(await live.locator('header').innerText(), /step \d/);
+        await live.locator('.main').click();
+        await press(live, 'Go back to the start');
+        for (
+          let count = 0;
+          count < mostPresses && (await words()) !== invitation.conclusion;
+          count++
+        ) {
+          const asked = clickIn(await words());
+          await live.locator(asked ? `[data-target="${asked.node}"]` : '.main').click();
+          if (asked) await live.getByRole('button', { name: asked.label, exact: true }).click();
+        }
+        t.equal(await words(), invitation.conclusion, name);
+      }
+    }
   },
 );
 

@@ -38,6 +38,7 @@ async function faultsIn(figure: HTMLElement) {
   }
   for (const words of one('[role=switch]') ? ['Without the rule: ', 'With the rule: '] : []) {
     await press(one('[role=switch]'));
+    while (one('.main').innerText !== 'Again') await press(one('.main'));
     if (!one('.invitation span[aria-live]').innerText.startsWith(words)) fail(`no “${words}”`);
   }
   if (innerWidth < 500 && all('.slider button').some(({ offsetWidth }) => offsetWidth < 24))

@@ -1,0 +1,96 @@
+// Where a reader is in a figure, and where each control leads from there. It is pure, so tests play a figure as the browser does.
+
+import { foundAfter } from '../../../../lib/story/narrator/turning-points.ts';
+import type { TurningPoint } from '../../../../lib/trace/trace.ts';
+import type { Place } from '../address.ts';
+import type { LiveRun } from '../live-run.ts';
+import { play } from '../live-run.ts';
+import { afterMove, endingOf, untilTurningPoint } from '../moves.ts';
+import type { Answered } from '../question.tsx';
+import { hasSameRules, resultStepIn } from './experiment.ts';
+import type { Figure } from './marker.ts';
+import { decisionIn, isOnlySwitchedOff } from './rule-switch.ts';
+
+export interface Position extends Place {
+  /** Whether the next step is being asked about, or what has come of the question about this one. */
+  readonly asking?: 'asked' | Answered | undefined;
+  /** What the reader has answered. */
+  readonly chosen?: string | undefined;
+}
+
+export function isRecorded({ original }: Figure, live: LiveRun): boolean {
+  const isChanged = live.upTo !== undefined || live.moves.length > 0 || live.without.length > 0;
+  return (
+    live === original.live || (!isChanged && live.scenario === original.live.scenario && !live.own)
+  );
+}
+
+/** True where a recorded run is over, with its rule or without. A reader can go on, but playing stops. */
+export const isAtEnd = (figure: Figure, { live, step }: Place): boolean =>
+  (isRecorded(figure, live) || isOnlySwitchedOff(figure, live)) &&
+  step > 0 &&
+  step >= lastStepOf(figure, live);
+
+const lastStepOf = (figure: Figure, live: LiveRun): number =>
+  isOnlySwitchedOff(figure, live) ? endingOf(live).step : play(live).trace.steps.length;
+
+/** The turning points that a figure shows. Without its rule, they lead from the decision that differs to its result. */
+export function pointsIn(figure: Figure, live: LiveRun): readonly TurningPoint[] {
+  const { points, trace, moments, violations } = play(live);
+  const last = lastStepOf(figure, live);
+  const decision = decisionIn(figure, live);
+  if (decision)
+    return [decision, ...points.filter(({ step }) => step > decision.step && step <= last)];
+  const { upTo } = live;
+  if (figure.marker && upTo !== undefined && hasSameRules(figure, live)) {
+    // A script that is taken over right at a turning point has not named it yet.
+    const named = play(figure.original.live).points.filter(({ step }) => step <= upTo);
+    return [...named, ...foundAfter(upTo, moments)];
+  }
+  // The steps after an author's last turning point only tidy up, so the outcome is told in their place.
+  const { says } = live.scenario.outcome;
+  const isTold =
+    points.at(-1)?.step === last ||
+    [...violations.values()].some(({ later }) => later.step === last);
+  const hasTail =
+    figure.marker && isRecorded(figure, live) && !isTold && !trace.steps.at(-1)?.question;
+  return hasTail ? [...points, { step: last, title: 'How it ends', says }] : points;
+}
+
+/** Without a choice, it only reveals the answer. */
+export function afterAnswer({ live, step }: Place, chosen?: string): Position {
+  const verdict = chosen === play(live).choices.get(step + 1)?.[0] ? 'right' : 'wrong';
+  return { live, step: step + 1, chosen, asking: chosen === undefined ? 'revealed' : verdict };
+}
+
+/** Undefined if nothing more can happen. */
+export function afterStep(position: Position): Position | undefined {
+  const { live, step, asking } = position;
+  const next = play(live).trace.steps[step];
+  if (asking === 'asked') return afterAnswer(position);
+  if (!next) return afterMove(position, 1);
+  return next.question ? { live, step, asking: 'asked' } : { live, step: step + 1 };
+}
+
+/** Next goes on to a turning point, but not past a question or the result of an experiment. */
+export function afterNext(figure: Figure, position: Position): Position {
+  const { live, step } = position;
+  const { steps } = play(live).trace;
+  if (isAtEnd(figure, position)) return position;
+  if (steps[step]?.question) return afterStep(position) ?? position;
+  if (step === steps.length) {
+    const longer = untilTurningPoint(live, (ahead) => resultStepIn(figure, ahead));
+    return { live: longer, step: play(longer).trace.steps.length };
+  }
+  const point = pointsIn(figure, live).find((each) => each.step > step);
+  const target = point?.step ?? lastStepOf(figure, live);
+  const result = resultStepIn(figure, live);
+  let to = step + 1;
+  while (to < target && !steps[to]?.question && to !== result) to++;
+  // A turning point is told first, and the question after it waits for the next press.
+  return {
+    live,
+    step: to,
+    asking: steps[to]?.question && to !== point?.step ? 'asked' : undefined,
+  };
+}

@@ -1,0 +1,91 @@
+// What a figure says above its picture: what to do next, or what has come of it.
+
+import type { Move } from '../../../../lib/cluster/moves.ts';
+import { play } from '../live-run.ts';
+import { movesAt } from '../moves.ts';
+import { movesLeft, resultStepIn } from './experiment.ts';
+import type { Figure } from './marker.ts';
+import type { Position } from './position.ts';
+import { isAtEnd, isRecorded } from './position.ts';
+import { decisionIn, isOnlySwitchedOff } from './rule-switch.ts';
+
+export interface Prompt {
+  /** `go back`: the words follow a button that leads to the step at which the figure opens. */
+  readonly kind: 'hint' | 'go back' | 'conclusion' | 'with rule' | 'without rule';
+  readonly says: string;
+}
+
+export const goBack = 'Go back to the start';
+
+const usual = {
+  opening: 'Press Next to follow the run.',
+  switch: 'Switch the rule off, and see what a node does without it.',
+  decision: 'This step goes differently without the rule. Press Next to see the result.',
+  off: 'The rule is off. Press Next, or switch it on again to compare.',
+  later: 'At any step, click a node or a message to change the run.',
+  asked: 'What do you think? Choose an answer below.',
+  changed: 'This is your run now. Next lets it go on, and Undo goes back.',
+};
+
+const hint = (says: string): Prompt => ({ kind: 'hint', says });
+
+const sayMove = ({ on, label }: Move, isRepeated = false) =>
+  `${on}${isRepeated ? ' again,' : ''} and choose “${label}.”`;
+
+/** `isDone`: the reader has seen the conclusion of the experiment, or has turned to the switch instead. */
+export function promptAt(figure: Figure, position: Position, isDone: boolean): Prompt {
+  const { original, marker } = figure;
+  const { rule, watchFor } = marker ?? {};
+  const { live, step } = position;
+  const isOver = isAtEnd(figure, position);
+  if (isOnlySwitchedOff(figure, live)) {
+    if (isOver) return { kind: 'without rule', says: endingsOf(figure).off };
+    return hint(step === decisionIn(figure, live)?.step ? usual.decision : usual.off);
+  }
+  const invited = nextInExperiment(figure, position) ?? (!isDone && wayBack(figure));
+  if (invited) return invited;
+  if (rule && isOver) return { kind: 'with rule', says: endingsOf(figure).on };
+  if (position.asking === 'asked') return hint(usual.asked);
+  if (!isRecorded(figure, live)) return hint(usual.changed);
+  if (watchFor && !isOver) return hint(watchFor);
+  if (rule) return hint(usual.switch);
+  return hint(step === original.step ? usual.opening : usual.later);
+}
+
+function nextInExperiment(figure: Figure, position: Position): Prompt | undefined {
+  const left = movesLeft(figure, position);
+  // While a question is open, a click on a node may answer it.
+  if (!figure.invitation || !left || position.asking === 'asked') return undefined;
+  const { moves, asks, shows, afterward = shows, conclusion } = figure.invitation;
+  if (left.length === 0) {
+    const result = resultStepIn(figure, position.live) ?? Infinity;
+    if (position.step < result) return hint(`Now press Next. ${asks}`);
+    const holds = play(position.live)
+      .moments.slice(result, position.step + 1)
+      .every(afterward);
+    return holds ? { kind: 'conclusion', says: conclusion } : undefined;
+  }
+  const move = movesAt(position).find(({ name }) => name === left[0]);
+  return move && hint(`Click ${sayMove(move, moves.at(-left.length - 1) === move.name)} ${asks}`);
+}
+
+function wayBack({ original, invitation }: Figure): Prompt | undefined {
+  const move = invitation && movesAt(original).find(({ name }) => name === invitation.moves[0]);
+  return move && { kind: 'go back', says: `, then click ${sayMove(move)} ${invitation.asks}` };
+}
+
+const endingsOf = ({ original, marker }: Figure) => ({
+  on: `With the rule: ${original.live.scenario.outcome.says}`,
+  off: `Without the rule: ${marker?.rule?.ending}`,
+});
+
+/** A figure keeps room for this, so that its picture stays where it is. */
+export function longestPrompt(figure: Figure): string {
+  const { marker, invitation } = figure;
+  return [
+    usual.changed,
+    marker?.watchFor ?? '',
+    ...(invitation ? [invitation.conclusion, `${goBack}${wayBack(figure)?.says}`] : []),
+    ...(marker?.rule ? [usual.decision, ...Object.values(endingsOf(figure))] : []),
+  ].reduce((one, other) => (other.length > one.length ? other : one));
+}

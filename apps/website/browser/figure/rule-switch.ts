@@ -1,0 +1,69 @@
+// The switch of a figure: the first decision that differs without its rule, and how it differs.
+
+import { sameContent } from '../../../../lib/node/canonical.ts';
+import type { Moment } from '../../../../lib/story/moment/moment.ts';
+import { tell } from '../../../../lib/story/narrator/narrator.ts';
+import type { TurningPoint } from '../../../../lib/trace/trace.ts';
+import { list } from '../../../../lib/trace/words.ts';
+import type { Place } from '../address.ts';
+import type { LiveRun } from '../live-run.ts';
+import { play } from '../live-run.ts';
+import { firstDifference } from '../moves.ts';
+import type { Figure } from './marker.ts';
+
+export const isSwitchedOff = ({ marker }: Figure, { without }: LiveRun): boolean =>
+  sameContent(without, marker?.rule?.without);
+
+/** True if the switch is off, and the reader has changed nothing else. */
+export const isOnlySwitchedOff = (figure: Figure, live: LiveRun): boolean =>
+  isSwitchedOff(figure, live) &&
+  live.upTo === undefined &&
+  live.scenario === figure.original.live.scenario;
+
+/** Either way, the switch leads to the step at which the two runs part. */
+export function flipped(figure: Figure, { live }: Place): Place {
+  const { original, marker } = figure;
+  const { without = [], moves = [] } = marker?.rule ?? {};
+  const off = { ...original.live, without, moves };
+  return {
+    live: isSwitchedOff(figure, live) ? original.live : off,
+    step: firstDifference(play(original.live), play(off)) ?? original.step,
+  };
+}
+
+/** That step as a turning point of the run without the rule. */
+export function decisionIn(figure: Figure, live: LiveRun): TurningPoint | undefined {
+  if (!isOnlySwitchedOff(figure, live)) return undefined;
+  const step = firstDifference(play(figure.original.live), play(live));
+  if (step === undefined) return undefined;
+  const [on, off] = [figure.original.live, live].map((run) => play(run).moments[step]);
+  return on && off && { step, title: tell(off).what, says: sayDifference(on, off) };
+}
+
+const sentencesOf = (moment: Moment) => tell(moment).outcome.split(/(?<=\.) /);
+
+function sayDifference(on: Moment, off: Moment): string {
+  const [before, after] = [sentencesOf(on), sentencesOf(off)];
+  const usual = before.filter((each) => !after.includes(each)).join(' ');
+  const now = after.filter((each) => !before.includes(each)).join(' ');
+  if (usual)
+    return `With the rule: ${usual} Without it${now ? `: ${now}` : ', that doesn’t happen.'}`;
+  if (now) return `This happens only without the rule: ${now}`;
+  // The narrator doesn't mention what a node sends or writes.
+  const left = deedsIn(off);
+  const omitted = deedsIn(on).filter((deed) => !left.includes(deed));
+  const lack = `Without the rule, ${off.happened?.node} doesn’t ${omitted.join(' or ')}.`;
+  return [...after, ...(omitted.length > 0 ? [lack] : [])].join(' ').trim();
+}
+
+function deedsIn({ happened }: Moment): string[] {
+  const { effects = [] } = happened ?? {};
+  const sent = effects.flatMap((effect) => (effect.type === 'send' ? effect.message : []));
+  const receivers = (kind: string) => sent.filter(({ type }) => type === kind).map(({ to }) => to);
+  return [
+    ...new Set(sent.map(({ type }) => `send ${type} to ${list(receivers(type))}`)),
+    ...effects.flatMap((effect) =>
+      effect.type === 'persist' ? `write ${list(Object.keys(effect.fields))} to disk` : [],
+    ),
+  ];
+}

@@ -1,0 +1,131 @@
+// Carries out every invitation of the lessons by its words, with the functions behind the figure's controls.
+
+import test from 'tape';
+import {
+  afterNext,
+  isAtEnd,
+  pointsIn,
+} from '../../../../../apps/website/browser/figure/position.ts';
+import { promptAt } from '../../../../../apps/website/browser/figure/prompt.ts';
+import { play } from '../../../../../apps/website/browser/live-run.ts';
+import { afterMove, movesAt } from '../../../../../apps/website/browser/moves.ts';
+import { chapters } from '../../../../../chapters/chapters.ts';
+import { invitationsIn } from '../../../../../chapters/invitations.ts';
+import { lessonFile } from '../../../../../lib/chapter/files.ts';
+import { textOf } from '../../../../../lib/root.ts';
+import { allFigures, clickIn, mostPresses } from './figures.ts';
+
+const experiments = async () => (await allFigures()).filter(({ invitation }) => invitation);
+
+const choose = (position, { node, label }) =>
+  afterMove(
+    position,
+    movesAt(position).find((move) => move.on === node && move.label === label).act,
+  );
+
+/** The positions of a reader who does what the figure says. */
+function obey(figure, start = figure.original) {
+  const way = [start];
+  while (way.length <= mostPresses) {
+    const position = way.at(-1);
+    const { kind, says } = promptAt(figure, position, false);
+    if (kind === 'conclusion') break;
+    const click = clickIn(says);
+    way.push(click ? choose(position, click) : afterNext(figure, position));
+  }
+  return way;
+}
+
+const kindAt = (figure, position) => promptAt(figure, position, false).kind;
+const alarmAt = ({ live, step }) => play(live).moments[step].contradiction?.title;
+
+test('every invitation comes true, and stays true for five more presses of Next', async (t) => {
+  for (const figure of await experiments()) {
+    const { name, original, invitation } = figure;
+    t.notOk(
+      invitation.shows(play(original.live).moments[original.step]),
+      `${name} is open at first`,
+    );
+    const way = obey(figure);
+    const later = [way.pop()];
+    t.ok(
+      way.every((each) => promptAt(figure, each, false).says.endsWith(invitation.asks)),
+      `${name} keeps asking`,
+    );
+    while (later.length <= 5) later.push(afterNext(figure, later.at(-1)));
+    t.deepEqual(
+      later.map((each) => [promptAt(figure, each, false).says, alarmAt(each)]),
+      later.map(() => [invitation.conclusion, alarmAt(later[0])]),
+      name,
+    );
+  }
+  t.end();
+});
+
+test('an invitation stays visible while a reader watches the recorded run first', async (t) => {
+  for (const figure of await experiments()) {
+    const kinds = new Set();
+    for (let position = figure.original; !isAtEnd(figure, position);) {
+      position = afterNext(figure, position);
+      kinds.add(kindAt(figure, position));
+    }
+    t.deepEqual([...kinds], ['go back'], figure.name);
+  }
+  t.end();
+});
+
+test('there is no conclusion after another move, or if the run does not show it', async (t) => {
+  const figure = (await experiments()).find(({ name }) => name === '04-replication/one-entry');
+  const other = obey(figure, choose(figure.original, { node: 'C', label: 'Crash' })).at(-1);
+  t.ok(play(other.live).moments.some(figure.invitation.shows), 'A commits, but with B');
+  t.equal(kindAt(figure, other), 'go back');
+  const wrong = { ...figure, invitation: { ...figure.invitation, moves: ['crash B', 'crash C'] } };
+  t.equal(kindAt(wrong, obey(wrong).at(-1)), 'hint');
+  t.end();
+});
+
+test('a reader may press Next between the moves of an experiment', async (t) => {
+  for (const figure of (await experiments()).filter(
+    ({ invitation }) => invitation.moves.length > 1,
+  ))
+    t.equal(
+      kindAt(figure, obey(figure, afterNext(figure, obey(figure)[1])).at(-1)),
+      'conclusion',
+      figure.name,
+    );
+  t.end();
+});
+
+test('only an experiment asks for a click: no marker, lesson, or turning point does', async (t) => {
+  const asksForClick = /\b(click|tap|drag)\b(?! of)|\bchoose [“"*]/i;
+  t.match('try: Watch with Next. Then go back, click B.', asksForClick);
+  const texts = [
+    ...chapters.flatMap(({ name }) => textOf(lessonFile(name)).split('\n')),
+    ...(await allFigures()).flatMap(({ original }) =>
+      play(original.live).points.map(({ says }) => says),
+    ),
+  ];
+  t.deepEqual(
+    texts.filter((text) => asksForClick.test(text)),
+    [],
+    'write these in teaching/invitations.ts',
+  );
+  t.end();
+});
+
+test('every invitation belongs to a figure of some lesson', async (t) => {
+  const shown = new Set((await experiments()).map(({ name }) => name));
+  for (const { name } of chapters)
+    for (const run of Object.keys(await invitationsIn(name)))
+      t.ok(shown.has(`${name}/${run}`), run);
+  t.end();
+});
+
+test('every figure ends with a turning point or an answer', async (t) => {
+  for (const figure of await allFigures()) {
+    const { live } = figure.original;
+    const { step, question } = play(live).trace.steps.at(-1);
+    t.ok(question || pointsIn(figure, live).at(-1).step === step, figure.name);
+  }
+  t.end();
+});

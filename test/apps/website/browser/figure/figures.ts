@@ -1,0 +1,42 @@
+// The figures of the lessons, as their pages set them up.
+
+import { figureMarker } from '../../../../../apps/website/browser/figure/marker.ts';
+import { asRecorded, play } from '../../../../../apps/website/browser/live-run.ts';
+import { chapters } from '../../../../../chapters/chapters.ts';
+import { invitationsIn } from '../../../../../chapters/invitations.ts';
+import { lessonFile } from '../../../../../lib/chapter/files.ts';
+import { textOf } from '../../../../../lib/root.ts';
+
+export const figuresOf = (lesson: string) =>
+  Promise.all(
+    [...textOf(lessonFile(lesson)).matchAll(/^<!-- picture: (.+) -->$/gm)].map(
+      async ([, argument]) => {
+        const marker = figureMarker(argument);
+        const [run, folder = lesson] = marker.run.split('/').reverse();
+        const chapter = chapters.find(({ name }) => name === folder);
+        const live = asRecorded(
+          chapter,
+          chapter.scenarios.find(({ name }) => name === run),
+        );
+        const original = { live, step: play(live).points[0].step };
+        return {
+          name: `${folder}/${run}`,
+          marker,
+          original,
+          invitation: (await invitationsIn(folder))[run],
+        };
+      },
+    ),
+  );
+
+export const allFigures = async () =>
+  (await Promise.all(chapters.map(({ name }) => figuresOf(name)))).flat();
+
+/** A reader gives up on an experiment or a switch that takes more moves and presses of Next. */
+export const mostPresses = 6;
+
+/** What these words tell a reader to click right now. */
+export function clickIn(words: string) {
+  const [, node, label] = /^Click (\w).* choose “(.+?)\.”/.exec(words) ?? [];
+  return node && { node, label };
+}
