@@ -28,7 +28,10 @@ visit(
     await live.getByRole('group', { name: 'Your answer' }).waitFor();
     await live.getByRole('button', { name: 'Play' }).waitFor();
     await press(story, 'None of them');
-    t.match(await story.innerText(), /Not quite\. The answer: A\. C votes for A and refuses B\./);
+    t.match(
+      await story.innerText(),
+      /Not quite\. A second request doesn't cancel a vote\. The answer: A\. C votes for A and refuses B\./,
+    );
     await press(live, 'One step back');
     await press(live, 'One step forward');
     await live.locator('.node[data-target="A"]').click();
