@@ -4,7 +4,10 @@
 export interface ExercisePlan {
   /** By rule, the condition that a student has to discover. Without it, the grade must fail. */
   readonly withheld?: Readonly<Record<string, string>>;
-  /** By rule, what the grader requires and the rule's sentence does not say. */
+  /**
+   * By rule, what its sentence does not say: edge cases, and what else the grader requires. A note stands beside its rule in the
+   * lesson, and in the exercise unless the rule comes finished. It must not give a withheld condition away.
+   */
   readonly notes?: Readonly<Record<string, string>>;
 }
 
@@ -38,16 +41,47 @@ export const exercisePlans: Readonly<Record<string, ExercisePlan>> = {
   '08-persistence': {
     notes: { 'start-election': 'As in chapter 7, it must clear preVotesGranted.' },
   },
-  '09-clients': { withheld: { 'read-by-index': 'an entry of its own term is committed' } },
+  '09-clients': {
+    withheld: { 'read-by-index': 'an entry of its own term is committed' },
+    notes: {
+      'apply-committed':
+        "Compare the entry's number with the session's. A higher number is a new command: execute it, and save the result. The same number is a retry, which gets the saved result. A lower number is a late copy, which gets no answer. So a client that loses count needs a new name.",
+      'answer-again': "Here, even a follower answers, because the result can't change anymore.",
+      'note-round':
+        'A round only asks whether the follower knows of a newer term. So a reply counts even if it rejects the entries or acknowledges nothing new. A reply from an earlier term never counts: its sender may have voted for somebody else since.',
+      'answer-reads':
+        'The leader counts toward the majority. It must also have applied the log up to the read index.',
+      'cancel-reads':
+        'A node that is reelected numbers its rounds from 1 again, so it must forget the replies from its old term.',
+      'refuse-stale-leader':
+        "The refusal doesn't repeat the message's round. Say that A's round 6 of term 1 reaches B late, when A leads term 3. A reply with term 3 and round 6 would seem to confirm a round that B has never seen.",
+      'read-by-lease':
+        'Each round that a majority replies to renews the lease. Our leader uses at most 100 ms of the 150, which leaves 50 ms for inaccurate clocks. The lease replaces only the round: the other steps of ReadIndex still apply.',
+      'grant-vote':
+        "Refusing pre-votes isn't enough for a lease, because a candidate may have won its pre-vote earlier. A node also refuses right after a restart, since it may have heard from a leader just before the crash. That part is our addition: the dissertation doesn't say how a restart affects a lease.",
+    },
+  },
   '10-snapshots': {
     withheld: { 'store-chunk': 'it begins where the last one ended' },
     notes: {
+      'compact-log':
+        'The snapshot includes the sessions, or a retry after a restart would be executed again. Raft only needs the snapshot on disk before the entries go. Our nodes do both in one atomic write, so a restart never finds the job half done.',
+      'skip-old-snapshot':
+        'Still reply that the snapshot is installed, so that the leader moves on.',
+      'ask-for-chunk':
+        "Even the last chunk doesn't prove that the snapshot is complete: the follower may have lost the others in a restart.",
+      'send-more':
+        'If a chunk is lost, the next heartbeat repeats it. If it was only slow, two replies now ask for the same next chunk. The leader answers just one, or each heartbeat would start another stream of chunks.',
+      'note-snapshot-contact':
+        'Otherwise, CheckQuorum could make the leader step down in the middle of a long transfer.',
+      'postpone-compaction':
+        'Clients keep writing while a snapshot travels. If the leader discarded those entries, too, the follower would need another snapshot, and so on forever. The wait has a limit, because the follower may have crashed.',
       'begin-snapshot':
-        'A snapshot from a leader with a newer term counts as newer, even if it has the same lastIncludedIndex.',
+        'A snapshot is newer if it ends at a higher index, or if it comes from the leader of a newer term, even with the same lastIncludedIndex. Two leaders may lay out the same state differently, so their chunks do not fit together.',
       'install-snapshot':
         'Write { snapshot, log } in one persist. Cut the log on disk, too: the write needs upTo as well as lastIncludedIndex and lastIncludedTerm. Otherwise, entries that discard-log deleted come back after a crash.',
       'skip-discarded':
-        'The reply reports success, with the last index of the snapshot as lastIndex.',
+        'The leader does not know how far a follower has compacted. The follower cannot compare discarded entries, but they were committed, so the leader has the same ones. A rejection would only send the leader further back. So the reply reports success, with the last index of the snapshot as lastIndex.',
     },
   },
   '11-membership': {
@@ -58,11 +92,29 @@ export const exercisePlans: Readonly<Record<string, ExercisePlan>> = {
       'change-one':
         "A Configuration is a list of groups of voters: [['A', 'B', 'C']], or [oldVoters, newVoters] in joint consensus. Once it is in the log, clear me.change.",
       'use-configuration':
-        'The peers may have changed, too, and a leader sends each what it lacks.',
+        'If an uncommitted configuration is truncated, the node goes back to the one before it. The peers may have changed, too, and a leader sends each what it lacks.',
+      'compact-log':
+        'The snapshot records the configuration as of its last index, because a later one may still be truncated.',
+      'become-leader':
+        "A candidate's own vote counts only if it is a voter. In a joint configuration, it needs a majority of each group.",
+      'begin-next-round':
+        "Clients keep writing, so a learner may never have quite everything. In each catch-up round, it gets what was in the log when that round began. The first may take an hour, but the second only has to bring that hour's entries. A round shorter than an election timeout is good enough, because clients wait that long at every failover anyway.",
+      'leave-joint':
+        'If the leader crashes after the joint configuration is committed, the next leader finishes the change.',
+      'start-pre-vote':
+        "A removed node may be a candidate until it knows that its removal is committed. Say that A removes itself from A and B, and restarts before B has the entry. B still needs A's vote, but A has the newer log and refuses. Only A can win.",
+      'send-timeout-now':
+        'TimeoutNow may arrive at any time, even after the leader has given up on the transfer. So our leader goes without a lease for the rest of its term. The dissertation only says to end the lease before a transfer.',
+      'obey-timeout-now':
+        'Ignore a TimeoutNow from an older term. It would break the lease of a newer leader.',
+      'cancel-reads':
+        "A leader that steps down forgets any change that it hasn't appended yet. If it is reelected, it must not carry out a request from long ago.",
+      'restart-election-timer':
+        'After a restart, our nodes refuse to vote, because a leader may hold a lease. Until now, that ended when the node asked for pre-votes. A node outside its own configuration may never ask, so now any election timeout ends it.',
       'disregard-candidate':
-        'Leave then() empty. Because of last: true, no later rule sees the request.',
+        'This does not hold up a normal election, which starts only after the leader has been silent for an election timeout. Leave then() empty. Because of last: true, no later rule sees the request.',
       'transfer-leadership':
-        'The election timer is the deadline of the transfer. In otherwise, refuse the request with act.answer(`leader ${target}`, …).',
+        'The election timer is the deadline of the transfer. A second request must not extend it, or an impatient administrator could keep the leader from ever giving up. Until the transfer ends, the leader appends nothing, not even a configuration. In otherwise, refuse the request with act.answer(`leader ${target}`, …).',
     },
   },
   '12-paxos': { withheld: { 'count-promise': 'the reply is from the current term' } },

@@ -95,6 +95,9 @@ export function executeOnce(me: ClientsState, command: ClientCommand): CommandRe
 
 // Keeps the earlier conditions: an entry is committed and not applied. `then` replaces the earlier
 // action.
+// Compare the entry's number with the session's. A higher number is a new command: execute it, and
+// save the result. The same number is a retry, which gets the saved result. A lower number is a
+// late copy, which gets no answer. So a client that loses count needs a new name.
 // You can use:
 //   act.answer(command: string, applied: boolean, leaderId: NodeId | null, result?)
 //       Tells a client whether its command was applied, or which node to ask.
@@ -153,6 +156,7 @@ export const applyCommitted = refine(chapter4.applyCommitted, {
   },
 });
 
+// Here, even a follower answers, because the result can't change anymore.
 // You can use:
 //   act.answer(command: string, applied: boolean, leaderId: NodeId | null, result?)
 //       Tells a client whether its command was applied, or which node to ask.
@@ -221,6 +225,9 @@ export const readByIndex = rule({
   last: true,
 });
 
+// A round only asks whether the follower knows of a newer term. So a reply counts even if it
+// rejects the entries or acknowledges nothing new. A reply from an earlier term never counts: its
+// sender may have voted for somebody else since.
 // You can use:
 //   me.currentTerm: number
 //       The latest term that this node has seen.
@@ -250,6 +257,7 @@ export const noteRound = rule({
   },
 });
 
+// The leader counts toward the majority. It must also have applied the log up to the read index.
 // You can use:
 //   act.answer(command: string, applied: boolean, leaderId: NodeId | null, result?)
 //       Tells a client whether its command was applied, or which node to ask.
@@ -298,6 +306,9 @@ export const holdsLease = (me: Readonly<ClientsState>): boolean => todo('read-by
 /** True once a leader knows everything that was committed before its term (§5.4.2, §8). */
 export const knowsCommitted = (me: Readonly<ClientsState>): boolean => todo('read-by-lease');
 
+// Each round that a majority replies to renews the lease. Our leader uses at most 100 ms of the
+// 150, which leaves 50 ms for inaccurate clocks. The lease replaces only the round: the other steps
+// of ReadIndex still apply.
 // You can use:
 //   act.answer(command: string, applied: boolean, leaderId: NodeId | null, result?)
 //       Tells a client whether its command was applied, or which node to ask.
@@ -352,6 +363,10 @@ export const readByLease = rule({
 
 // Keeps the earlier conditions: has not voted for another candidate this term; the candidate's log
 // is at least as up to date. The earlier action stays.
+// Refusing pre-votes isn't enough for a lease, because a candidate may have won its pre-vote
+// earlier. A node also refuses right after a restart, since it may have heard from a leader just
+// before the crash. That part is our addition: the dissertation doesn't say how a restart affects a
+// lease.
 // You can use:
 //   me.hearsLeader: boolean
 //       True from a leader's message until the contact timer runs out; from chapter 9 on, also

@@ -39,6 +39,9 @@ const { rule } = rulesFor<Snapshots>();
 // A applies four entries and discards them. After a crash, it has x, y, and z back from its
 // snapshot.
 
+// The snapshot includes the sessions, or a retry after a restart would be executed again. Raft only
+// needs the snapshot on disk before the entries go. Our nodes do both in one atomic write, so a
+// restart never finds the job half done.
 // You can use:
 //   act.persist(fields)
 //       Writes fields to the disk, such as { votedFor }, and of the log only what changes: { log: {
@@ -79,8 +82,9 @@ export const compactLog = rule({
 // C needs entries that A has discarded. It stores the first chunk of the snapshot, and A sends the
 // second.
 
-// A snapshot from a leader with a newer term counts as newer, even if it has the same
-// lastIncludedIndex.
+// A snapshot is newer if it ends at a higher index, or if it comes from the leader of a newer term,
+// even with the same lastIncludedIndex. Two leaders may lay out the same state differently, so
+// their chunks do not fit together.
 // You can use:
 //   install.lastIncludedIndex: number
 //       The index of the last entry that the snapshot replaces.
@@ -127,6 +131,8 @@ export const storeChunk = rule({
   },
 });
 
+// Even the last chunk doesn't prove that the snapshot is complete: the follower may have lost the
+// others in a restart.
 // You can use:
 //   act.reply(message)
 //       Sends a message back to the sender.
@@ -275,6 +281,7 @@ export const countSnapshot = rule({
 // After C has caught up, an old chunk arrives, and then a heartbeat from before the snapshot. Both
 // times, C replies that it has everything up to index 4.
 
+// Still reply that the snapshot is installed, so that the leader moves on.
 // You can use:
 //   act.reply(message)
 //       Sends a message back to the sender.
@@ -287,7 +294,7 @@ export const countSnapshot = rule({
 // Hints: npm run hint -- 10 skip-old-snapshot
 export const skipOldSnapshot = rule({
   name: 'skip-old-snapshot',
-  paper: '§7',
+  paper: '§7; our own addition',
   says: 'Skip a snapshot if everything in it is already committed here.',
   on: 'InstallSnapshot',
   when: {
@@ -299,7 +306,10 @@ export const skipOldSnapshot = rule({
   last: true,
 });
 
-// The reply reports success, with the last index of the snapshot as lastIndex.
+// The leader does not know how far a follower has compacted. The follower cannot compare discarded
+// entries, but they were committed, so the leader has the same ones. A rejection would only send
+// the leader further back. So the reply reports success, with the last index of the snapshot as
+// lastIndex.
 // You can use:
 //   act.reply(message)
 //       Sends a message back to the sender.
@@ -312,7 +322,7 @@ export const skipOldSnapshot = rule({
 // Hints: npm run hint -- 10 skip-discarded
 export const skipDiscarded = rule({
   name: 'skip-discarded',
-  paper: '§5.3, §7',
+  paper: '§5.3, §7; our own addition',
   says: 'If a message starts with entries that the snapshot covers, tell the leader to continue after the snapshot.',
   on: 'AppendEntries',
   when: {

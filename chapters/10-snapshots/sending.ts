@@ -107,7 +107,7 @@ export const sendMore = rule({
 
 export const postponeCompaction = rule({
   name: 'postpone-compaction',
-  paper: '§7, thesis §5.1.2',
+  paper: '§7; our own addition',
   says: 'A leader keeps its log while a follower catches up from a snapshot, unless the log has become much larger than the snapshot.',
   on: 'any event',
   when: {

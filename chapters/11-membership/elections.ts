@@ -51,7 +51,7 @@ export const restartElectionTimer = refine(chapter6.restartElectionTimer, {
   paper: 'thesis §6.2, §4.2.3',
   says: 'After an election timeout, every node restarts its timer and assumes that it no longer hears from a leader.',
   also(me) {
-    // A node that is not a voter never starts an election, so reset this here.
+    // start-pre-vote resets this, too, but it may never fire on a node that is not a voter.
     me.hearsLeader = false;
   },
 });

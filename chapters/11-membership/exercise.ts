@@ -142,7 +142,8 @@ export const changeOne = rule({
   },
 });
 
-// The peers may have changed, too, and a leader sends each what it lacks.
+// If an uncommitted configuration is truncated, the node goes back to the one before it. The peers
+// may have changed, too, and a leader sends each what it lacks.
 // You can use:
 //   commandOf(configuration: Configuration): string
 //       A configuration as the command of its entry: `voters A B C` or `voters A B C and C D E`.
@@ -204,6 +205,8 @@ export const enterJoint = rule({
   },
 });
 
+// If the leader crashes after the joint configuration is committed, the next leader finishes the
+// change.
 // You can use:
 //   appendConfiguration(me, configuration: Configuration, act)
 //       Appends a configuration to the leader's log and writes it to disk, but sends nothing.
@@ -243,6 +246,8 @@ export const leaveJoint = rule({
 // before sending it.
 // Keeps the earlier conditions: is a candidate; has votes from a majority. The earlier action
 // stays.
+// A candidate's own vote counts only if it is a voter. In a joint configuration, it needs a
+// majority of each group.
 // You can use:
 //   me.configuration: Configuration
 //       The latest configuration in the log, committed or not, or else the one in the snapshot.
@@ -293,6 +298,9 @@ export const resign = rule({
 });
 
 // Keeps the earlier conditions: is not the leader. The earlier action stays.
+// A removed node may be a candidate until it knows that its removal is committed. Say that A
+// removes itself from A and B, and restarts before B has the entry. B still needs A's vote, but A
+// has the newer log and refuses. Only A can win.
 // You can use:
 //   isVoter(configuration: Configuration, node: NodeId): boolean
 //       True if the node is in any group of voters.
@@ -314,7 +322,8 @@ export const startPreVote = refine(chapter7.startPreVote, {
   },
 });
 
-// Leave then() empty. Because of last: true, no later rule sees the request.
+// This does not hold up a normal election, which starts only after the leader has been silent for
+// an election timeout. Leave then() empty. Because of last: true, no later rule sees the request.
 // You can use:
 //   me.currentTerm: number
 //       The latest term that this node has seen.
@@ -348,7 +357,9 @@ export const disregardCandidate = rule({
 // An administrator asks A to hand over to B. B leads the next term, and no election timer had to
 // run out.
 
-// The election timer is the deadline of the transfer. In otherwise, refuse the request with
+// The election timer is the deadline of the transfer. A second request must not extend it, or an
+// impatient administrator could keep the leader from ever giving up. Until the transfer ends, the
+// leader appends nothing, not even a configuration. In otherwise, refuse the request with
 // act.answer(`leader ${target}`, …).
 // You can use:
 //   act.answer(command: string, applied: boolean, leaderId: NodeId | null, result?)
@@ -391,6 +402,9 @@ export const transferLeadership = rule({
   },
 });
 
+// TimeoutNow may arrive at any time, even after the leader has given up on the transfer. So our
+// leader goes without a lease for the rest of its term. The dissertation only says to end the lease
+// before a transfer.
 // You can use:
 //   act.send(to: NodeId, { type: 'TimeoutNow', term })
 //       Sends a message to one node.
@@ -423,6 +437,7 @@ export const sendTimeoutNow = rule({
   },
 });
 
+// Ignore a TimeoutNow from an older term. It would break the lease of a newer leader.
 // You can use:
 //   becomeCandidate(me, act, transfer: boolean)
 //       Starts a new term as a candidate and asks the others for their votes.

@@ -165,6 +165,7 @@ test('an exercise lacks the guards that it withholds, says so, and has the notes
       t.ok(declared !== '' && !declared.includes(condition), `${chapter.name} ${rule}`);
     }
     for (const [rule, note] of Object.entries(notes)) {
+      if (chapter.finished?.some(({ name }) => name === rule)) continue;
       t.ok(ruleIn(chapter, rule).replaceAll('\n//', '').includes(note), `${chapter.name} ${rule}`);
     }
   }

@@ -1,5 +1,6 @@
 // Fills the marked regions of a lesson: its rules, its runs, and links to the other lessons.
 
+import { exercisePlans } from '../../../chapters/exercise-plans.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { indexFile, pathBetween, ruleLink, whatBreaksFile } from './links.ts';
@@ -7,7 +8,7 @@ import { chapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
 import { code, details, event, markdown, table } from '../../../lib/story/walkthrough/markdown.ts';
 import { blocks } from '../../../lib/trace/words.ts';
 
-/** A rule in words. Its code, with the conditions, is folded, so that a reader can write it first. */
+/** A rule in words, with its note. Its code, with the conditions, is folded, so that a reader can write it first. */
 export function ruleCard(
   lesson: string,
   chapter: Chapter,
@@ -15,9 +16,11 @@ export function ruleCard(
   source: string,
 ): readonly string[] {
   const breaks = `${pathBetween(lesson, whatBreaksFile(chapter.name))}#${rule.name}`;
+  const note = exercisePlans[chapter.name]?.notes?.[rule.name];
   const card = blocks(
     [`**${code(rule.name)}** on ${event(rule.on)} · ${markdown(rule.paper)}`],
     [markdown(rule.says)],
+    note === undefined ? [] : [`**Note:** ${markdown(note)}`],
     [`[What breaks without it](${breaks})`],
     details('Show the code', ['```ts', ...source.split('\n'), '```']),
   );

@@ -232,6 +232,13 @@ export const slowClock: Scenario = {
   ...startAfter(clients, ['A', 'B', 'C'], (run) => lead(run, 'A', 'B')),
   clockRates: { A: 0.4 },
   shows: { logs: false, majorities: false },
+  whyNot: [
+    {
+      'Nothing yet':
+        'A would wait if it knew that its lease is over, but it has only its own clock to go by.',
+      'That x is 2': "A has never received Ben's write.",
+    },
+  ],
   script(run) {
     setByLeader(run);
     renewLease(run);

@@ -47,6 +47,7 @@ export const readTooEarly: Scenario = {
   challenge: 'stale-new-leader',
   nodes: ['A', 'B', 'C'],
   variant: 'reads-too-early',
+  whyNot: [{ 'That x is 1': "x=1 is in B's log, but B answers from its state machine." }],
   script(run) {
     commitAndCrash(run);
     run.turningPoint(

@@ -99,6 +99,12 @@ export const readWaits: Scenario = {
   repeats: 'read-by-index',
   nodes: ['A', 'B', 'C'],
   shows: { logs: false },
+  whyNot: [
+    {
+      'That x is 1': 'That would be a stale read: Ben has already set x to 2.',
+      'That x is 2': "A has never received Ben's write.",
+    },
+  ],
   script(run) {
     cutOffLeader(run);
     replaceLeader(run);

@@ -17,6 +17,11 @@ export const startsFromSnapshot: Scenario = {
   },
   nodes: ['A', 'B', 'C'],
   shows: { stores: true, clients: false },
+  whyNot: [
+    {
+      'That x is 6': 'x=6 is in the log, but B applies only entries that it knows to be committed.',
+    },
+  ],
   script(run) {
     setSixTimes(run);
     run.note("B's disk has a snapshot up to index 4, and the three entries after it.");

@@ -25,14 +25,14 @@ export const snapshotInstead: Scenario = {
       "A and B have committed four entries, and replaced them with a snapshot, a copy of the state machine. None of A's messages reached C, so its log is empty.",
     );
     run.ask(
-      "A takes another command. C needs the entry at index 1, but A's log starts after index 4. What does A send to C?",
-      'It sends InstallSnapshot with the first two of the three keys.',
-      ['A part of its snapshot', 'Its whole snapshot at once', 'Only the new entry'],
+      'A takes another command, x=4, while C still needs the whole snapshot. When can A commit x=4?',
+      'A can commit it once B stores it, because A and B are a quorum. Meanwhile, C gets the first chunk.',
+      ['Once B stores it', 'Once C has the last chunk', 'Once B and C store it'],
     );
     run.request('A', 'x=4');
     run.turningPoint(
       'A sends C its snapshot instead',
-      'B gets the new entry, x=4, but C needs the discarded ones first. The snapshot is too big for one message, so A sends it in chunks, one after the other.',
+      'B gets x=4, and its copy will be enough to commit it. C needs the discarded entries first. The snapshot is too big for one message, so A sends it in chunks, one after the other.',
     );
     run.note('B stores the command, so A commits it.');
     run.prologue(() => run.settle('A', 'B'));
@@ -80,6 +80,12 @@ export const atTheEdge: Scenario = {
   nodes: ['A', 'B', 'C'],
   start: twoKeys,
   shows: { nextIndex: true, clients: false, majorities: false },
+  whyNot: [
+    {
+      'A snapshot to both B and C':
+        'To send entry 5, A needs only the index and term of entry 4, and the snapshot has those.',
+    },
+  ],
   script(run) {
     run.prologue(() => {
       run.note('A commits four entries and compacts its log. C has only three of them.', {

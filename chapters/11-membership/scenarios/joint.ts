@@ -107,15 +107,18 @@ export const jointConsensus: Scenario = {
       'Every majority under a joint configuration includes a majority of the old voters, so it overlaps with any election that they hold on their own (§6). A change can still fail, like any entry that is not committed yet. Nodes use a list of voters as soon as it is in their log, so they must be ready to fall back on the one before it (thesis §4.1).',
   },
   ...threeAndTwo,
+  whyNot: [
+    { 'Neither side': 'The joint configuration binds only the nodes that have it in their logs.' },
+  ],
   script(run) {
     addTwoThenElectB(
       run,
       'To add two voters at once, A has to go through a joint configuration, which names both the old voters and the new ones.',
       () =>
         run.ask(
-          'D and E have caught up, so A appends a joint configuration. It has two groups of voters: A to C, and A to E. How many nodes must store it?',
-          'It takes two of A, B, and C, and also three of the five.',
-          ['A majority of each group', 'A majority of either group', 'Any three of the five'],
+          'D and E have caught up, so A appends a joint configuration. It has two groups of voters: A to C, and A to E. While the network stays split, which side could commit anything?',
+          'Only B and C could, once they elect a leader. They still use the old configuration, and are two of its three voters. A needs one of them, too.',
+          ['B and C', 'A, D, and E', 'Both sides', 'Neither side'],
         ),
       () => {
         run.note('A, D, and E store it. That is three of five, but only one of A, B, and C.');
@@ -172,6 +175,10 @@ export const wholeNewCluster: Scenario = {
     for (const node of ['D', 'E', 'D', 'E']) run.roundTrip('AppendEntries', 'A', node);
   }),
   shows: { clients: false },
+  whyNot: [
+    { 'Nobody else': 'Then B and C could still elect a leader that lacks the entry.' },
+    { 'Nobody else': "A's own copy no longer counts." },
+  ],
   script(run) {
     run.turningPoint(
       'C, D, and E are to take over',

@@ -33,7 +33,7 @@ export const machineReplaced: Scenario = {
     run.change('A', 'A', 'B', 'C', 'D');
     run.roundTrip('AppendEntries', 'A', 'D');
     run.deliver('AppendEntries', 'A', 'D');
-    run.mainPoint(
+    run.turningPoint(
       'D gets the log before it gets a vote',
       'The administrator has asked A to add D. With an empty log, D could hold up every commit that needs it. So A first sends it the log, and counts it toward no quorum.',
     );
@@ -47,7 +47,7 @@ export const machineReplaced: Scenario = {
     run.roundTrip('AppendEntries', 'A', 'B');
     run.note('B and D use the new configuration as soon as they store it.');
     run.roundTrip('AppendEntries', 'A', 'D');
-    run.turningPoint(
+    run.mainPoint(
       'D is the fourth voter',
       'D has caught up, so A has appended the new list of voters to its log, as an entry called a configuration. A, B, and D store it. That is three of four, so it is committed.',
     );
@@ -101,7 +101,7 @@ export const beginsAlone: Scenario = {
     );
     run.askWhich(
       "B's election timer is the first to run out. Which node can become leader now?",
-      'Only A can. B is not a voter in the only configuration that it knows, so it starts no election.',
+      'Only A can. The only configuration that B knows is committed and leaves B out, so it starts no election.',
       'A',
     );
     run.timeout('B');
@@ -110,7 +110,7 @@ export const beginsAlone: Scenario = {
     run.request('A', 'x=1');
     run.turningPoint(
       'A elects itself, and commits alone',
-      "B timed out first, but it is not a voter, so it did nothing. A is the only voter. Its own vote is a quorum, and so is its own copy of a client's write, x=1.",
+      "B timed out first, but it has never been a voter, so it did nothing. A is the only voter. Its own vote is a quorum, and so is its own copy of a client's write, x=1.",
     );
     run.note('B is joining. Until it becomes a voter, A still commits alone.');
     run.change('A', 'A', 'B');

@@ -118,14 +118,14 @@ export const ownEntryFirst: Scenario = {
       'In term 1, A began to add E, but only E got that entry. Then B was elected, and now the network splits. An administrator wants B to remove A. These nodes follow the corrected rules.',
     );
     run.ask(
-      'B is asked to remove A. It has not committed an entry of its own term yet. What does it do?',
-      "It refuses. First, a majority of A, B, C, and D must store its first entry. After that, a node whose log ends with A's change can no longer be elected.",
-      ['It refuses the change', 'It appends the change', 'It adds E first'],
+      'B is asked to remove A. If it did that at once, which side of the network would have a quorum of its own configuration?',
+      "Both would: B and C are two of three, and A, D, and E are three of five. So B refuses. First, a majority of A, B, C, and D must store its first entry. After that, a node whose log ends with A's change can no longer be elected.",
+      ['Both sides', 'Only B and C', 'Only A, D, and E', 'Neither side'],
     );
     run.change('B', 'B', 'C', 'D');
     run.mainPoint(
       'B refuses the change for now',
-      'An earlier leader may have left a change that B has never seen, as A has. So B must first commit an entry of its own term. After that, no node whose log ends with such a change can win.',
+      'Otherwise, both sides would have a quorum: B and C are two of BCD, and A, D, and E are three of ABCDE. B cannot know of that other change, so it must first commit an entry of its own term.',
     );
     run.prologue(() => run.timeout('B', 'heartbeat'));
     run.deliver('AppendEntries', 'B', 'C');

@@ -134,7 +134,7 @@ export const hints: Hints = {
     'Set change and transfer to null, leaseGivenUp to false, and peers to receivers(me).',
   ],
   'restart-election-timer': [
-    'A node that is not a voter never starts an election. What would it keep believing after its leader is gone?',
+    'A node that knows that its removal is committed starts no election. What would it keep believing after its leader is gone?',
     'As long as me.hearsLeader is true, a node refuses to vote.',
     'Add to what the rule already does: set me.hearsLeader to false.',
   ],
