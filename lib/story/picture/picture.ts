@@ -65,16 +65,8 @@ function partsOf(scene: Scene, width: number) {
   };
   const top = marginPx + (scene.moment.contradiction ? alarmPx : 0);
   const content = isBeside ? Math.max(cluster.height, logs.height) : cluster.height + logs.height;
-  return {
-    rows,
-    overlap,
-    isBeside,
-    logs,
-    cluster,
-    left,
-    top,
-    height: Math.ceil(top + content + marginPx),
-  };
+  const height = Math.ceil(top + content + marginPx);
+  return { rows, overlap, isBeside, logs, cluster, left, top, height };
 }
 
 /** The height that a picture of this width needs. */
@@ -83,17 +75,9 @@ export const heightOf = (scene: Scene, width: number): number => partsOf(scene, 
 /** It is as wide as `width`, and at least `leastHeight` high. */
 export function pictureOf(scene: Scene, width: number, leastHeight = 0): Picture {
   const { moment, since = moment.before, topics } = scene;
-  const {
-    rows,
-    overlap,
-    isBeside,
-    logs,
-    cluster,
-    left,
-    top,
-    height: needed,
-  } = partsOf(scene, width);
-  const height = Math.max(needed, leastHeight);
+  const parts = partsOf(scene, width);
+  const { rows, overlap, isBeside, logs, cluster, left, top } = parts;
+  const height = Math.max(parts.height, leastHeight);
   const inner = height - top - marginPx;
   const tallies = talliesOf(moment, since).filter(
     // Without the logs, a no-op would need explaining.

@@ -5,7 +5,6 @@ import { useLayoutEffect } from 'preact/hooks';
 
 /** What the bar at the top of the page covers. */
 const barPx = 56;
-const changesCaption = '.caption, footer, [role=switch], [data-move]';
 
 /** Sets `--around-stage`. It only grows, or the picture would change its size with every caption. */
 export function useRoom(box: RefObject<HTMLElement | null>): void {
@@ -27,10 +26,10 @@ export function useRoom(box: RefObject<HTMLElement | null>): void {
       else if (needsCaption) parts.at(-1)?.scrollIntoView({ block: 'end' });
     };
     const use = (event: Event) => {
-      // A menu that has just opened must stay in sight.
+      // After a click further up, the invitation or a menu must stay in sight.
       needsCaption = event
         .composedPath()
-        .some((each) => each instanceof Element && each.matches(changesCaption));
+        .some((each) => each instanceof Element && each.matches('.caption, footer'));
       isUsed = true;
       // After the click has changed the figure's height.
       requestAnimationFrame(showAll);
