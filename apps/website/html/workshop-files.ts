@@ -3,6 +3,7 @@
 
 import { posix } from 'node:path';
 import ts from 'typescript';
+import { exercisePlans } from '../../../chapters/exercise-plans.ts';
 import { fillingOf } from '../../grader/exercises.ts';
 import { needsIn } from '../../grader/rule-needs.ts';
 import { rulesWrittenIn } from '../../../lib/exercise/gaps.ts';
@@ -21,10 +22,15 @@ export function exerciseData(chapter: Chapter): ExerciseData {
   const filling = fillingOf(chapter);
   const lesson = textOf(lessonFile(chapter.name));
   const needs = needsIn(chapter);
+  const notes = exercisePlans[chapter.name]?.notes ?? {};
   // Work that was saved with an earlier release also has gaps in the rules that now come finished.
   const lessons = rulesWrittenIn(chapter).map(({ rule: { name } }): [string, Lesson] => [
     name,
-    { ...wordsFor(name, lesson), needs: needs[name] ?? [] },
+    {
+      ...wordsFor(name, lesson),
+      noteHtml: markdown.render(notes[name] ?? ''),
+      needs: needs[name] ?? [],
+    },
   ]);
   return {
     files: importedBy(filling),
@@ -48,7 +54,7 @@ const notProse =
   /^<!-- (\w+)\b[^\n]*-->$.*?^<!-- \/\1 -->$|^<details>(?:(?!<details>).)*?<\/details>|^<\/?(?:details|summary)>[^\n]*|^```.*?^```/gms;
 
 /** The paragraphs before the fold that has a rule in its lesson. Folds that follow each other without a word share them. */
-function wordsFor(rule: string, lesson: string): Omit<Lesson, 'needs'> {
+function wordsFor(rule: string, lesson: string): Pick<Lesson, 'anchor' | 'html'> {
   const at = lesson.search(new RegExp(`^<!-- rules: (.*, )?${rule}[ ,]`, 'm'));
   if (at < 0) throw new Error(`the lesson has no marker for the rule ${rule}`);
   const before = lesson.slice(0, at);

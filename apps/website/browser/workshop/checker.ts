@@ -13,6 +13,7 @@ import { Asked } from './ask.ts';
 import type { Completion } from './completions.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import type { Exercise, Judged } from './grading-worker.ts';
+import { withShorterRun } from './shorter-run.ts';
 import type { Checked, TypeQuestion } from './types.ts';
 
 /** A student's rules, ready to run, and what the grader says about them. */
@@ -24,6 +25,8 @@ export interface Tried extends Judged {
   readonly assignment: Assignment;
   /** Whether only the shortest runs were played, and the rest goes on. */
   readonly isFirstLook: boolean;
+  /** The verdict of the whole grading, if the failure that is shown is another one. */
+  readonly worst?: string;
 }
 
 export type Verdict = { readonly mistakes: readonly Mistake[] } & (
@@ -39,16 +42,22 @@ export type Verdict = { readonly mistakes: readonly Mistake[] } & (
       readonly kind: 'judged';
       /** What the verdict is about. */
       readonly tried: Tried;
-      /** Each milestone that was judged, in order. A chapter has one. */
+      /** Each milestone that was judged, in order, if it is reached or begun. A chapter has one. */
       readonly stages: readonly Tried[];
+      /** The milestone to begin, once all of those are reached. */
+      readonly offered: Assignment | undefined;
       readonly isSolved: boolean;
     }
 );
 
 export class Checker {
   readonly data: Promise<ExerciseData>;
-  /** Each asks for all that those before it do, so those that have once passed every test are left out. */
+  /** Each asks for all that those before it do, so those that have once passed every test are left out when the student moves on. */
   private ahead: readonly [Assignment, ...Assignment[]];
+  /** The milestone that the student has chosen to work on. That a later one fails is no news. */
+  private begun: Assignment | undefined;
+  /** The milestone that has most recently passed every test, as have all before it. */
+  private passed: Assignment | undefined;
   private readonly types: Asked<TypeQuestion>;
   private readonly startRuns: () => Asked<Exercise>;
   private runs: Asked<Exercise>;
@@ -82,6 +91,13 @@ export class Checker {
     return this.types.ask({ check: text });
   }
 
+  /** From now on, a verdict also tells what fails in this milestone. */
+  begin(milestone: Assignment): void {
+    this.begun = milestone;
+    const [first, next, ...later] = this.ahead;
+    if (first === this.passed && next === milestone) this.ahead = [next, ...later];
+  }
+
   /** `tell` hears what is known before the end. The signal cancels the work, and then this throws. */
   async judge(
     text: string,
@@ -92,31 +108,44 @@ export class Checker {
     const { mistakes, program } = checked;
     const todos = todosIn(text).size;
     if (program === '') return { kind: 'unreadable', mistakes };
-    const [assignment] = this.ahead;
+    const { ahead, begun } = this;
+    const [assignment] = ahead;
     if (todos > 0 && todos >= gapsOf(assignment, text).length)
       return { kind: 'untouched', mistakes };
     tell({ kind: 'checking', mistakes });
-    const stages: Tried[] = [];
-    const verdictOn = (last: Tried): Verdict => {
+    const isBegun = (stage: Assignment) =>
+      stage === assignment || ahead.indexOf(stage) <= ahead.indexOf(begun ?? assignment);
+    const reached: Tried[] = [];
+    const verdictOn = (latest: Tried): Verdict => {
+      const stages =
+        latest.isReached || isBegun(latest.assignment) ? [...reached, latest] : [...reached];
+      const last = stages.at(-1) ?? latest;
       // What holds back the later milestones comes before what only costs points.
       const tried =
         (last.isReached || !last.failed ? stages.find(({ failed }) => failed) : undefined) ?? last;
-      const isSolved = todos === 0 && !tried.failed && !brokenIn(tried.steps) && !last.isFirstLook;
-      return { kind: 'judged', mistakes, tried, stages: [...stages, last], isSolved };
+      const offered = last.isReached ? ahead[stages.length] : undefined;
+      const isSolved =
+        todos === 0 && !tried.failed && !brokenIn(tried.steps) && !last.isFirstLook && !offered;
+      return { kind: 'judged', mistakes, tried, stages, offered, isSolved };
     };
-    const from = async (
-      stage: Assignment,
-      [next, ...later]: readonly Assignment[],
-    ): Promise<Verdict> => {
+    const from = async (stage: Assignment, later: readonly Assignment[]): Promise<Verdict> => {
       const last = await this.tried(stage, text, checked, signal, (first) =>
         tell(verdictOn(first)),
       );
-      if (!next || !last.isReached) return verdictOn(last);
-      stages.push(last);
-      if (!stages.some(({ failed }) => failed)) this.ahead = [next, ...later];
-      return from(next, later);
+      const verdict = verdictOn(last);
+      if (!last.isReached) return verdict;
+      reached.push(last);
+      if (!reached.some(({ failed }) => failed)) {
+        this.passed = stage;
+        this.ahead = [stage, ...later];
+      }
+      const [next, ...rest] = later;
+      if (!next) return verdict;
+      if (!isBegun(next)) tell(verdict);
+      // A student may have worked ahead.
+      return from(next, rest);
     };
-    return from(assignment, this.ahead.slice(1));
+    return from(assignment, ahead.slice(1));
   }
 
   private async tried(
@@ -132,14 +161,7 @@ export class Checker {
     const own = { assignment, text, node, steps: triedSteps(assignment, text, node) };
     if (look) onFirstLook({ ...look, ...own, isFirstLook: true });
     const judged = await this.played<Judged>({ ...exercise, isFirstLook: false }, signal);
-    // A student who is stepping through the first failure keeps their place, if the verdict is about the same one.
-    const isSame = JSON.stringify(look?.failed) === JSON.stringify(judged.failed);
-    return {
-      ...judged,
-      ...own,
-      isFirstLook: false,
-      ...(isSame && { failed: look?.failed }),
-    };
+    return { ...withShorterRun(judged, look), ...own, isFirstLook: false };
   }
 
   private async played<Answer>(exercise: Exercise, signal: AbortSignal): Promise<Answer> {

@@ -2,13 +2,14 @@
 
 import { autocompletion } from '@codemirror/autocomplete';
 import { javascript } from '@codemirror/lang-javascript';
-import { syntaxHighlighting } from '@codemirror/language';
+import { foldEffect, syntaxHighlighting } from '@codemirror/language';
 import type { Diagnostic } from '@codemirror/lint';
 import { setDiagnostics } from '@codemirror/lint';
 import { EditorView } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
 import type { Completion } from './completions.ts';
+import { listsOfNeedsIn } from './lists-of-needs.ts';
 
 interface Options {
   readonly parent: HTMLElement;
@@ -59,6 +60,7 @@ export class Editor {
         }),
       ],
     });
+    this.foldNeeds();
   }
 
   get text(): string {
@@ -68,6 +70,11 @@ export class Editor {
   set text(text: string) {
     const { length } = this.view.state.doc;
     this.view.dispatch({ changes: { from: 0, to: length, insert: text } });
+    this.foldNeeds();
+  }
+
+  private foldNeeds(): void {
+    this.view.dispatch({ effects: listsOfNeedsIn(this.text).map((list) => foldEffect.of(list)) });
   }
 
   /** Underlines what is wrong. */

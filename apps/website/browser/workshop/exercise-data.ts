@@ -8,6 +8,8 @@ export interface Lesson {
   /** Of the heading under which the rule stands. */
   readonly anchor: string;
   readonly html: string;
+  /** The edge cases of the rule. The exercise has them as a comment, but work that was saved earlier may not. */
+  readonly noteHtml: string;
   readonly needs: readonly Need[];
 }
 

@@ -17,6 +17,8 @@ interface Props {
   readonly chapter: Chapter;
   /** Nothing while all rules are ours. */
   readonly tried: Tried | undefined;
+  /** The node that has last reached a milestone. It runs while the next one has no run to show. */
+  readonly passed: Tried | undefined;
   readonly step: TriedStep | undefined;
   /** True if the text has changed since. */
   readonly isOld: boolean;
@@ -24,7 +26,7 @@ interface Props {
   readonly asked: { readonly step: number } | undefined;
 }
 
-export function Result({ chapter, tried, step, isOld, asked }: Props) {
+export function Result({ chapter, tried, passed, step, isOld, asked }: Props) {
   const run = tried?.failed?.run;
   const original = useMemo(() => {
     if (run) return { live: liveRunOf(run, chapter, tried.node), step: asked?.step ?? run.step };
@@ -40,17 +42,21 @@ export function Result({ chapter, tried, step, isOld, asked }: Props) {
         : original
           ? `Your rules, in the run of step ${step?.number}`
           : 'Your rules, running';
-  if (tried?.failed && !original) return <h2 class="quiet">Your rules cannot run yet.</h2>;
+  const isStuck = tried?.failed !== undefined && !original;
+  const running = isStuck ? passed : tried;
+  if (isStuck && !passed) return <h2 class="quiet">Your rules cannot run yet.</h2>;
   return (
     <>
-      <h2 class="quiet">{title}</h2>
+      <h2 class="quiet">
+        {isStuck ? `Your rules, as they were when you reached ${passed?.assignment.title}` : title}
+      </h2>
       {original ? (
         <Live key={original} original={original} />
       ) : (
         <SimulationView
-          key={tried?.node}
-          node={tried?.node ?? chapter.node}
-          rules={chapter.node.rules}
+          key={running?.node}
+          node={running?.node ?? chapter.node}
+          rules={(running?.assignment ?? chapter).node.rules}
           size={3}
         />
       )}

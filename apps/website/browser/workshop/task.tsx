@@ -82,6 +82,7 @@ export function Task(props: Props) {
       <p>
         <b>{rule.says}</b>
       </p>
+      {lesson && <div dangerouslySetInnerHTML={{ __html: lesson.noteHtml }} />}
       <div aria-live="polite">
         {hint.slice(0, count).map((each) => (
           <p key={each} class="hint">

@@ -3,11 +3,12 @@
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { sayUnchecked } from '../../../../chapters/unchecked.ts';
 import { brokenIn } from '../../../../lib/exercise/steps.ts';
+import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { ruleNamed } from '../../../../lib/chapter/assignment.ts';
 import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { inSite } from '../in-site.ts';
-import type { Tried, Verdict } from './checker.ts';
+import type { Verdict } from './checker.ts';
 import { standingOf } from './standing.ts';
 
 interface Props {
@@ -17,6 +18,7 @@ interface Props {
   readonly verdict: Verdict;
   readonly toLine: (line: number) => void;
   readonly toRule: (rule: string) => void;
+  readonly toMilestone: (milestone: Assignment) => void;
   /** Shows the cluster, and in a failing run this step. */
   readonly toCluster: (step?: number) => void;
 }
@@ -70,9 +72,9 @@ const withCode = (message: string) =>
     return place % 2 ? <code class={isLine ? 'line' : ''}>{part}</code> : part;
   });
 
-function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boolean }) {
-  const { chapter, rule, tried, isSolved, toLine, toRule, toCluster } = props;
-  const { text, failed, notes, printed, isFirstLook } = tried;
+function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
+  const { chapter, rule, tried, isSolved, offered, toLine, toRule, toMilestone, toCluster } = props;
+  const { assignment, text, failed, worst, notes, printed, isFirstLook } = tried;
   const { mood, says, todoLine, next: todo } = standingOf(chapter, tried, rule);
   const unchecked =
     mood === 'passes' && rule !== undefined ? sayUnchecked(chapter.name, [rule]) : [];
@@ -80,7 +82,8 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
   const next = chapters.includes(chapter)
     ? chapters[chapters.indexOf(chapter) + 1]
     : chapters.at(-1);
-  const blamed = ruleNamed(tried.assignment, failed?.run?.cause?.rule);
+  const blamed = ruleNamed(assignment, failed?.run?.cause?.rule);
+  const isPassed = isSolved || (offered !== undefined && !failed);
   /** The steps and the lines that a text names are links. */
   const linked = (words: string, places: RegExp) =>
     words.split(places).map((part, place) => {
@@ -95,7 +98,18 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
     });
   return (
     <>
-      <h2>{says}</h2>
+      {failed && !chapters.includes(chapter) && (
+        <p class="step-news works">
+          {tried.isReached ? (
+            <>
+              <b>✓ You have reached {assignment.title}.</b> But one of its tests fails:
+            </>
+          ) : (
+            `Your node doesn’t pass ${assignment.title} yet:`
+          )}
+        </p>
+      )}
+      <h2>{offered && !failed ? `✓ Your node passes ${assignment.title}.` : says}</h2>
       {todoLine !== undefined && (
         <p class="quiet">
           It has a <code>todo</code> on {linked(`line ${todoLine}`, /(line \d+)/)}, so ours still
@@ -120,6 +134,7 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
           What we call {blamed.name} is this rule: {blamed.says}
         </p>
       )}
+      {worst !== undefined && <p class="quiet">Another run fails, too: {worst}</p>}
       {printed.length === 0 && !isFirstLook && /^[^/\n]*\bconsole\./m.test(text) && (
         <p class="quiet">
           Nothing was printed. A rule runs only when it has no <code>todo</code> left.
@@ -140,6 +155,11 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
             Next rule: {todo}
           </button>
         )}
+        {offered && (
+          <button type="button" class="main" onClick={() => toMilestone(offered)}>
+            Next milestone: {offered.title}
+          </button>
+        )}
         {isSolved && (
           <a class="main" href={inSite(next ? `chapters/${next.name}/index.html` : 'index.html')}>
             {next
@@ -147,9 +167,9 @@ function Judgment(props: Props & { readonly tried: Tried; readonly isSolved: boo
               : 'Back to the first page'}
           </a>
         )}
-        {(isSolved || failed?.run || (!failed && mood === 'fails')) && (
+        {(isPassed || failed?.run || (!failed && mood === 'fails')) && (
           <button type="button" class="narrow" onClick={() => toCluster()}>
-            {isSolved ? 'See it run' : 'See the run'}
+            {isPassed ? 'See it run' : 'See the run'}
           </button>
         )}
       </p>

@@ -50,12 +50,14 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const [isOld, setOld] = useState(false);
   const [tried, setTried] = useState<Tried>();
   const [stages, setStages] = useState<readonly Tried[]>([]);
+  const [passed, setPassed] = useState<Tried>();
   const [asked, setAsked] = useState<{
     readonly step: number;
     readonly run: FailingRun | undefined;
   }>();
   const box = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor>(undefined);
+  const begin = useRef<(milestone: Assignment) => void>(undefined);
   const gaps = gapsOf(chapter, written);
   const run = tried?.failed?.run;
   // They belong to the text that was tried, so they stay as they are while the student types.
@@ -77,6 +79,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
     setOld(false);
     setVerdict(next);
     if (next.kind === 'judged' && next.isSolved) setSolved(exercise);
+    if (next.kind === 'judged' && next.offered) setPassed(next.stages.at(-1));
     // In the middle of a line, the cluster stays as it is.
     if (next.kind === 'unreadable' || next.kind === 'checking') return;
     setTried(next.kind === 'judged' ? next.tried : undefined);
@@ -119,6 +122,16 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
         tell({ kind: 'error', message, mistakes });
       }
     };
+    const judgeAfter = (delayMs: number) => {
+      latest.abort();
+      latest = new AbortController();
+      clearTimeout(timer);
+      timer = window.setTimeout(() => void judge(editor.current?.text ?? '', latest), delayMs);
+    };
+    begin.current = (milestone) => {
+      checker.begin(milestone);
+      judgeAfter(0);
+    };
     editor.current = new Editor({
       parent: box.current ?? document.body,
       text: written,
@@ -127,10 +140,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
         setStored(now === text ? forget(key) : store(key, now));
         setWritten(now);
         setOld(true);
-        latest.abort();
-        latest = new AbortController();
-        clearTimeout(timer);
-        timer = window.setTimeout(() => void judge(now, latest), pauseMs);
+        judgeAfter(pauseMs);
       },
       moved: follow,
       complete: (text, at) => checker.complete(text, at),
@@ -236,6 +246,11 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
               setPane('Task');
               focus();
             }}
+            toMilestone={(milestone) => {
+              begin.current?.(milestone);
+              setPane('Task');
+              focus();
+            }}
             toCluster={(step) => {
               if (step !== undefined) setAsked({ step, run });
               else if (isHeldBack) setAsked({ step: run.step, run });
@@ -249,7 +264,8 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
           chapter={tried?.assignment ?? chapter}
           step={isSolved || isHeldBack ? undefined : news}
           tried={isHeldBack ? undefined : tried}
-          isOld={isOld || verdict.kind === 'unreadable' || verdict.kind === 'checking'}
+          passed={passed}
+          isOld={tried?.text !== written}
           asked={asked?.run === run ? asked : undefined}
         />
       </section>

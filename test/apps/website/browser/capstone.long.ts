@@ -5,6 +5,28 @@ import { forgettingTimer, nodeAfter } from '../../../chapters/capstone/partial.t
 import { press, visit } from './in-browser.ts';
 
 visit(
+  'passing a milestone says so, keeps the cluster running, and offers the next',
+  `${capstoneStarter}.html`,
+  async (t, live, page) => {
+    page.setDefaultTimeout(180_000);
+    const success = page.locator('aside.passes', { hasText: 'Your node passes Elect' });
+    const leader = live.locator('[data-role=leader]');
+    await page.locator('.cm-content').press('ControlOrMeta+a');
+    await page.keyboard.insertText(`// @ts-nocheck\n${nodeAfter(1)}`);
+    await success.waitFor();
+    await page.keyboard.insertText('// Tidying up does not begin the next milestone.');
+    await success.waitFor();
+    await leader.waitFor();
+    t.doesNotMatch(await success.innerText(), /contract|Solved/);
+    t.equal(await page.evaluate(`localStorage.getItem('solved')`), null);
+    await press(success, 'Next milestone: Replicate');
+    await page.locator('aside h2', { hasText: 'needs the field log' }).waitFor();
+    t.ok(await leader.isVisible(), 'the same cluster runs on');
+    t.ok(await page.getByText('1 of 5 milestones').isVisible());
+  },
+);
+
+visit(
   'a student gets from the blank file to the last milestone',
   `${capstoneStarter}.html`,
   async (t, live, page) => {
@@ -18,6 +40,8 @@ visit(
     t.equal(await current.innerText(), 'Elect');
     // What is cut out leaves type errors, which would fold the verdict away.
     await write(`// @ts-nocheck\n${forgettingTimer(nodeAfter(1))}`);
+    await page.getByText('You have reached Elect').waitFor();
+    await press(page.locator('aside'), 'Next milestone: Replicate');
     await page.locator('aside h2', { hasText: 'needs the field log' }).waitFor();
     t.equal(
       await current.innerText(),
@@ -26,9 +50,10 @@ visit(
     );
     await page.locator('.milestones').getByRole('button', { name: 'can wait forever' }).click();
     await page.locator('aside h2', { hasText: 'can wait forever' }).waitFor();
-    await write(nodeAfter(2));
+    await write(`// @ts-nocheck\n${nodeAfter(2)}`);
     await page.getByText('2 of 5 milestones').waitFor();
     t.equal(await current.innerText(), 'Repair');
+    await press(page.locator('aside.passes'), 'Next milestone: Repair');
     await press(live, 'Details');
     await write(nodeAfter(5));
     await page.getByText('5 of 5 milestones').waitFor();

@@ -7,13 +7,15 @@ import { chapter as roles } from '../../../../chapters/01-roles/teaching/chapter
 import { chapter as voting } from '../../../../chapters/03-voting/teaching/chapter.ts';
 import { chapter as replication } from '../../../../chapters/04-replication/teaching/chapter.ts';
 import { chapter as backoff } from '../../../../chapters/05-conflict-backoff/teaching/chapter.ts';
+import { chapter as prevote } from '../../../../chapters/07-prevote/teaching/chapter.ts';
 import { chapter as paxos } from '../../../../chapters/12-paxos/teaching/chapter.ts';
+import { exercisePlans } from '../../../../chapters/exercise-plans.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
 import { textOf as textOfFile } from '../../../../lib/root.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { solutionText, withRules } from '../../cli/solutions.ts';
-import { barriersIn, visit } from './in-browser.ts';
+import { barriersIn, sliderOf, visit } from './in-browser.ts';
 
 const first = 'chapters/01-roles/exercise.ts.html';
 const third = 'chapters/03-voting/exercise.ts.html';
@@ -91,6 +93,47 @@ visit(
     await write(page, solution);
     await says(page, 'Solved');
     t.match(await said(), /\nNothing wrong so far\..*Checking the rest…\nSolved[^\n]*$/);
+  },
+);
+
+visit(
+  'a short failing run is not replaced by a long one',
+  'chapters/07-prevote/exercise.ts.html',
+  async (t, live, page) => {
+    await write(
+      page,
+      solutionText(prevote).replace("me.role !== 'leader' && !me.hearsLeader", '!me.hearsLeader'),
+    );
+    await says(page, 'Another run fails, too');
+    t.match(await textOf(verdictOf(page)), /The cause is in grant-pre-vote/);
+    t.equal(await sliderOf(live).getAttribute('max'), '8');
+  },
+);
+
+visit(
+  'the editor folds what the task already lists, until it is clicked',
+  first,
+  async (t, _, page) => {
+    const listed = page.locator('.cm-line', { hasText: /^\/\/ {3}me\./ });
+    const fold = page.locator('.cm-foldPlaceholder').first();
+    await fold.waitFor();
+    t.equal(await listed.count(), 0);
+    t.deepEqual(await barriersIn(page), []);
+    await fold.click();
+    t.ok(await listed.first().isVisible());
+  },
+);
+
+visit(
+  'the task shows the edge cases of its rule',
+  'chapters/09-clients/exercise.ts.html',
+  async (t, _, page) => {
+    const task = paneOf(page, 'Task');
+    const [[rule, note]] = Object.entries(exercisePlans['09-clients'].notes);
+    const lettersOf = (text: string) => text.replace(/\W/g, '');
+    await says(page, 'Replace every');
+    await task.getByRole('button', { name: rule, exact: true }).click();
+    t.ok(lettersOf(await textOf(task)).includes(lettersOf(note)));
   },
 );
 

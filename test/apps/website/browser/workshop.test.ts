@@ -1,6 +1,8 @@
 // What the workshop claims, and which rule it shows, without a browser.
 
 import test from 'tape';
+import { listsOfNeedsIn } from '../../../../apps/website/browser/workshop/lists-of-needs.ts';
+import { withShorterRun } from '../../../../apps/website/browser/workshop/shorter-run.ts';
 import { standingOf } from '../../../../apps/website/browser/workshop/standing.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { gapsOf, whyMoreGaps } from '../../../../lib/exercise/gaps.ts';
@@ -54,6 +56,31 @@ test("a student's own helper belongs to the rule that uses it, and types and the
   t.equal(ruleWith('hint -- 5 jump-back'), 'jump-back', 'so does the comment above a rule');
   for (const words of ['import { todo }', 'conflictTerm: number;', '    jumpBack,'])
     t.equal(ruleWith(words), undefined, words);
+  t.end();
+});
+
+test('each list of what a rule can use is folded whole, and nothing else is', (t) => {
+  for (const chapter of gradedChapters) {
+    const blank = blankOf(chapter);
+    t.deepEqual(
+      listsOfNeedsIn(blank).map(({ from, to }) => blank.slice(from, to)),
+      blank.match(/(?<=You can use:).*?(?=\n\/\/ Hints)/gs),
+      chapter.name,
+    );
+  }
+  t.end();
+});
+
+test('the first failure gives way only to a shorter run, or to one with a cause', (t) => {
+  const failing = (verdict: string, length: number, cause?: object) => ({
+    failed: { verdict, run: { acts: Array.from({ length }), cause } },
+    printed: [verdict],
+  });
+  const look = failing('first', 8);
+  t.deepEqual(withShorterRun(failing('worst', 70), look), { ...look, worst: 'worst' });
+  t.equal(withShorterRun(failing('first', 8), look).failed, look.failed);
+  for (const whole of [failing('worst', 7), failing('worst', 70, { step: 3, rule: 'grant-vote' })])
+    t.equal(withShorterRun(whole, look), whole);
   t.end();
 });
 
