@@ -156,8 +156,8 @@ visit(
     for (const [width, height] of [
       [1366, 768],
       [1024, 500],
-      [844, 390],
       [390, 844],
+      [844, 390],
       [320, 568],
     ]) {
       const size = `${width}×${height}`;
