@@ -6,10 +6,11 @@ import { leadersAt, onlyLeads } from '../../../lib/chapter/invitation.ts';
 export const invitations: Invitations = {
   'first-to-time-out': {
     moves: ['expire C'],
-    asks: 'Whom do A and B follow?',
+    asks: 'What do A and B do?',
     shows: (moment) => onlyLeads(moment, 'C') && moment.world.inFlight.length === 0,
     afterward: (moment) => onlyLeads(moment, 'C'),
-    conclusion: 'C timed out first, so it leads. Its heartbeats keep A and B from timing out.',
+    conclusion:
+      'A and B follow C, which timed out first. Its heartbeats keep resetting their timers.',
   },
   'leader-crashes': {
     moves: ['expire C'],

@@ -44,10 +44,13 @@ const sentencesOf = (moment: Moment) => tell(moment).outcome.split(/(?<=\.) /);
 
 function sayDifference(on: Moment, off: Moment): string {
   const [before, after] = [sentencesOf(on), sentencesOf(off)];
-  const usual = before.filter((each) => !after.includes(each)).join(' ');
-  const now = after.filter((each) => !before.includes(each)).join(' ');
-  if (usual)
-    return `With the rule: ${usual} Without it${now ? `: ${now}` : ', that doesn’t happen.'}`;
+  const onlyIn = (some: string[], others: string[]) =>
+    some
+      .filter((each) => !others.includes(each))
+      .join(' ')
+      .replace(/^It\b/, 'it');
+  const [usual, now] = [onlyIn(before, after), onlyIn(after, before)];
+  if (usual) return `With the rule, ${usual} Without it, ${now || 'that doesn’t happen.'}`;
   if (now) return `This happens only without the rule: ${now}`;
   // The narrator doesn't mention what a node sends or writes.
   const left = deedsIn(off);

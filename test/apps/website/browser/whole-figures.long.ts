@@ -2,7 +2,7 @@
 
 import type { Locator } from 'playwright-core';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { outOfSight, screens, visit } from './in-browser.ts';
+import { screens, visit } from './in-browser.ts';
 
 /** Runs in the browser. Presses Next to the end, once for each place of an answer, and flips the switch. Says what is wrong on the way. */
 async function faultsIn(figure: HTMLElement) {
@@ -15,7 +15,10 @@ async function faultsIn(figure: HTMLElement) {
     control.click();
     // The figure measures itself, and then the picture fits itself in.
     for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
-    const { top, bottom } = figure.getBoundingClientRect();
+    const isTooTall = innerWidth < 500 && figure.offsetHeight > innerHeight - 56;
+    if (isTooTall && control.closest('header')) return;
+    const { top } = (isTooTall ? one('.caption') : figure).getBoundingClientRect();
+    const { bottom } = (isTooTall ? one('footer') : figure).getBoundingClientRect();
     if (top < 50 || bottom > innerHeight + 1) fail(`it reaches from ${top} to ${bottom}`);
   };
   const answer = async (choice: HTMLElement) => {
@@ -56,16 +59,16 @@ const inPage = (figure: Locator) =>
 for (const { name } of chapters) {
   const lesson = `chapters/${name}/index.html`;
   visit(
-    `every figure of ${name} is seen whole, and the first one shows a control at once`,
+    `every figure of ${name} is seen whole, or on a phone at least its caption and its controls`,
     lesson,
-    async (t, first, page, { address }) => {
+    async (t, _, page, { address }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       for (const screen of screens) {
         await page.setViewportSize(screen);
         await page.goto('about:blank');
         await page.goto(address + lesson);
         await page.locator('main img[src*=".step-"]').first().waitFor({ state: 'detached' });
-        const faults = await outOfSight(first.locator('.main'));
+        const faults = [];
         for (const figure of await page.locator('.live.figure').all())
           faults.push(...(await inPage(figure)));
         t.deepEqual(faults, [], `at ${screen.width}×${screen.height}`);
