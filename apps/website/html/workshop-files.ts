@@ -28,7 +28,7 @@ export function exerciseData(chapter: Chapter): ExerciseData {
     name,
     {
       ...wordsFor(name, lesson),
-      noteHtml: markdown.render(notes[name] ?? ''),
+      note: notes[name],
       needs: needs[name] ?? [],
     },
   ]);

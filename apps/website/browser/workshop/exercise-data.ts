@@ -9,7 +9,7 @@ export interface Lesson {
   readonly anchor: string;
   readonly html: string;
   /** The edge cases of the rule. The exercise has them as a comment, but work that was saved earlier may not. */
-  readonly noteHtml: string;
+  readonly note: string | undefined;
   readonly needs: readonly Need[];
 }
 

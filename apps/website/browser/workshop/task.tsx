@@ -82,7 +82,7 @@ export function Task(props: Props) {
       <p>
         <b>{rule.says}</b>
       </p>
-      {lesson && <div dangerouslySetInnerHTML={{ __html: lesson.noteHtml }} />}
+      {lesson?.note !== undefined && <p>{lesson.note}</p>}
       <div aria-live="polite">
         {hint.slice(0, count).map((each) => (
           <p key={each} class="hint">
