@@ -17,7 +17,7 @@ import type { RuleInfo } from '../../lib/rules/rule.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { ruleNamed } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
-import { wrap } from '../../lib/terminal/text.ts';
+import { styled, wrap } from '../../lib/terminal/text.ts';
 import { pageCommand, quoted, typed } from '../../lib/terminal/typed.ts';
 import { list } from '../../lib/trace/words.ts';
 import { afterCapstone } from './choose-milestone.ts';
@@ -115,6 +115,19 @@ function sayVerdict(stages: readonly Assignment[], report: Report, color: boolea
   ].join('\n');
 }
 
+/** For the save that passes a stage. That the next one fails is no news yet. */
+function sayPassed(passed: Assignment, next: Assignment, color: boolean): string {
+  const success = `Your node passes ${passed.title}.`;
+  return [
+    '',
+    color ? styled('good', success) : success,
+    '',
+    ...wrap(`Next is ${next.title}. ${next.adds}`, 80),
+    'Save again to see what is still missing.',
+    '',
+  ].join('\n');
+}
+
 /** The course's own tests decide nothing about a stage, so their failures are told apart. */
 function sayCourseFailures(stages: readonly Assignment[], report: Report, color: boolean): string {
   const next = nextOf(stages, report.tests);
@@ -157,6 +170,8 @@ export async function watchCapstone(
   // One thread for the types, and one for the runs.
   const workers = new Workers(2);
   const grading = await ownGrading(stages, workers);
+  /** The most stages that a save has passed. */
+  let best: number | undefined;
   const check = async (screen: Screen): Promise<boolean> => {
     const seed = randomInt(1_000_000);
     const options = { ...grading, ...screen.following, seed, skipTypes: false };
@@ -164,8 +179,16 @@ export async function watchCapstone(
     const report = await gradeStages(work, stages, options, (stage, itsReport) =>
       screen.add(sayStage(stage, itsReport)),
     );
-    screen.end(sayVerdict(stages, report, process.stdout.isTTY));
-    return nextOf(stages, report.tests) === undefined;
+    const next = nextOf(stages, report.tests);
+    const count = next
+      ? stages.findIndex((stage) => !isFlawless(stage, report.tests))
+      : stages.length;
+    const passed =
+      count > (best ?? count) && next === stages[count] ? stages[count - 1] : undefined;
+    if (!screen.following.signal?.aborted) best = Math.max(best ?? 0, count);
+    const { isTTY } = process.stdout;
+    screen.end(passed && next ? sayPassed(passed, next, isTTY) : sayVerdict(stages, report, isTTY));
+    return next === undefined;
   };
   try {
     if (once) process.exitCode = (await check(plainScreen)) ? 0 : 1;

@@ -91,6 +91,10 @@ test('watch checks again after a save, and progress says how far it is', async (
   const { child, until } = watchIn(t, project, ['capstone']);
   await until('Milestone 1');
   write(nodeAfter(1));
+  const success = await until('Save again');
+  t.match(success, /Your node passes Elect\.\n\nNext is Replicate/);
+  t.doesNotMatch(success, /✗ Replicate/);
+  write(`${nodeAfter(1)}\n// On to the log.`);
   t.match(await until('Milestone 2'), /✓ Elect[^]*the state needs the field log/);
   child.kill();
   for (const name of readdirSync(join(project, 'chapters')).slice(1))
