@@ -15,6 +15,9 @@ async function faultsIn(figure: HTMLElement) {
     control.click();
     // The figure measures itself, and then the picture fits itself in.
     for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
+    // A figure that barely fits may take longer to settle.
+    for (let frame = 0; frame < 4 && figure.getBoundingClientRect().top < 50; frame++)
+      await new Promise(requestAnimationFrame);
     const isTooTall = innerWidth < 500 && figure.offsetHeight > innerHeight - 56;
     if (isTooTall && control.closest('header')) return;
     const { top } = (isTooTall ? one('.caption') : figure).getBoundingClientRect();
