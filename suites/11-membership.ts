@@ -685,7 +685,7 @@ test("Paper: A successor stores the whole log", async (t) => {
   keeps(t, 'A successor stores the whole log');
 });
 
-// A leader that is asked to hand over to a node that is not a voter does not tell it to start an election. (thesis §3.10, §4.2.1)
+// A leader that is asked to hand over to a node that is not a voter does not tell it to start an election. (thesis §3.10, §4.2.1; our own addition)
 // Its code is in lib/checks/transfer-properties.ts.
 test("Paper: A successor is a voter", async (t) => {
   keeps(t, 'A successor is a voter');

@@ -227,8 +227,8 @@ export const undisturbed: Scenario = {
       "A's messages no longer reach D, so it times out, and asks who would vote for it. It believes that it is still a voter. The entry that removes it is on its way to B and C.",
     );
     run.ask(
-      "D's log is as long as those of B and C. Which of them would vote for D?",
-      'Neither would. They hear from A, so they do not compare logs.',
+      "D's log is as long as those of B and C. Which of them grant D a pre-vote?",
+      'Neither does. They hear from A, so they do not compare logs.',
       ['Neither', 'B', 'C', 'Both'],
     );
     run.deliver('PreVote', 'D', 'B');

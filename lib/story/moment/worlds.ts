@@ -44,6 +44,8 @@ function cutLinksOf({ header: { nodes }, steps }: Trace): ReadonlySet<string>[] 
 /** A trace doesn't say how long a timer runs. That is known only without a seed, when all take the shortest time. */
 function electionTimersOf({ header, steps }: Trace): World['due'][] {
   if (header.seed !== undefined || header.log) return [];
+  // Nor does it say which other timers restarted when a reader timed out one node.
+  if (steps.some(({ act }) => act.type === 'timeout' && act.alone)) return [];
   const started = (node: string, time: number) => ({
     election: time + electionTimeout.low / (header.clockRates?.[node] ?? 1),
   });
