@@ -13,7 +13,7 @@ export const invitations: Invitations = {
   },
   'full-replay': {
     moves: ['restart B'],
-    asks: 'Its log is back, but how does it get its x?',
+    asks: 'B kept its log, but how does it get x back?',
     shows: (moment) => xOn(moment, 'B') === '6' && moment.world.states.B?.lastApplied === 7,
     conclusion: 'B had to apply all seven entries, from the very first, to find that x is 6.',
   },

@@ -16,6 +16,6 @@ export const invitations: Invitations = {
     asks: 'Which old voter does A need now?',
     shows: (moment) => (moment.world.states.A?.commitIndex ?? 0) >= 2,
     conclusion:
-      'A needed C to commit the joint configuration: they are two of the three old voters.',
+      'A needed C. Without B, it takes both A and C to make a majority of the old voters.',
   },
 };

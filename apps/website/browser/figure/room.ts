@@ -6,6 +6,16 @@ import { useLayoutEffect } from 'preact/hooks';
 /** What the bar at the top of the page covers. */
 const barPx = 56;
 
+/** Lets the header slide under the bar only as far as the invitation's words, once they tell an outcome (see figure.css). */
+function pinOutcome(figure: HTMLElement, isPinned: boolean): void {
+  const words = figure.querySelector('.invitation p');
+  const header = words?.closest('header');
+  if (!words || !header) return;
+  const abovePx = words.getBoundingClientRect().top - header.getBoundingClientRect().top;
+  header.style.setProperty('--pinned-top', `${barPx - abovePx}px`);
+  header.classList.toggle('pinned', isPinned);
+}
+
 /** Sets `--around-stage`. It only grows, or the picture would change its size with every caption. */
 export function useRoom(box: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
@@ -20,8 +30,9 @@ export function useRoom(box: RefObject<HTMLElement | null>): void {
     const showAll = () => {
       // In an embed, this would scroll the page around it.
       if (figure.matches('.full-size')) return;
-      if (figure.matches('.detailed') || figure.offsetHeight <= innerHeight - barPx)
-        figure.scrollIntoView({ block: 'nearest' });
+      const isTooTall = !figure.matches('.detailed') && figure.offsetHeight > innerHeight - barPx;
+      pinOutcome(figure, isTooTall && needsCaption);
+      if (!isTooTall) figure.scrollIntoView({ block: 'nearest' });
       // Of a figure that is too tall, the caption and the controls come first, and then as much of the picture as fits.
       else if (needsCaption) parts.at(-1)?.scrollIntoView({ block: 'end' });
     };

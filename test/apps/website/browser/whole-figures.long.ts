@@ -20,6 +20,8 @@ async function faultsIn(figure: HTMLElement) {
       await new Promise(requestAnimationFrame);
     const isTooTall = innerWidth < 500 && figure.offsetHeight > innerHeight - 56;
     if (isTooTall && control.closest('header')) return;
+    if (one('.invitation :is(.right, .wrong)')?.getBoundingClientRect().top < 50)
+      fail('the outcome is out of sight');
     const { top } = (isTooTall ? one('.caption') : figure).getBoundingClientRect();
     const { bottom } = (isTooTall ? one('footer') : figure).getBoundingClientRect();
     if (top < 50 || bottom > innerHeight + 1) fail(`it reaches from ${top} to ${bottom}`);
