@@ -23,8 +23,9 @@ export const repliesToStale = (server: Server): boolean =>
 export function acceptLeader(server: Server, leader: NodeId): void {
   const { me, design } = server;
   server.follow();
-  me.leader = leader;
   server.restart('election');
+  if (server.errs('frees-its-vote-for-a-leader')) server.enterTerm(me.currentTerm, null);
+  me.leader = leader;
   if (design.votesForLeader && me.votedFor === null) server.vote(leader);
   if (!tracksContact(server)) return;
   me.hearsLeader = true;

@@ -1,6 +1,7 @@
 // The choices in which correct implementations of Raft differ, and a way to draw them from a seed.
 
 import { randomFrom } from '../../../lib/cluster/random.ts';
+import type { MistakeName } from './mistakes.ts';
 
 const either = [false, true] as const;
 
@@ -173,7 +174,14 @@ export type Feature = (typeof features)[number];
 type Choices = { readonly [Name in keyof typeof switches]: (typeof switches)[Name][number] };
 
 /** The switches of a feature that it lacks have no effect. */
-export type Design = Choices & { readonly features: readonly Feature[] };
+export type Design = Omit<Choices, 'entriesPerMessage'> & {
+  readonly entriesPerMessage: number;
+  readonly features: readonly Feature[];
+  /** The optional fields of Figure 2, such as matchIndex, have other names, so no check can read them. No seed draws this. */
+  readonly hidesOptionalFields?: boolean;
+  /** No seed draws one, so every numbered member is correct. */
+  readonly mistake?: MistakeName;
+};
 
 export function designOf(seed: number, features = featuresOf(seed)): Design {
   const random = randomFrom(seed);

@@ -28,7 +28,10 @@ function setProgress({ me }: Server, peer: NodeId, next: number, match = me.matc
 export function beginLeading(server: Server): void {
   const { me, design } = server;
   Object.assign(me, freshLeader, { role: 'leader', leader: me.id });
-  for (const peer of me.peers) setProgress(server, peer, server.lastIndex + 1, 0);
+  for (const peer of me.peers) {
+    const match = server.errs('keeps-progress-when-reelected') ? matchOf(server, peer) : 0;
+    setProgress(server, peer, server.lastIndex + 1, match);
+  }
   trackItself(server);
   server.leaveIdle('election');
   beginChecking(server);
@@ -106,10 +109,14 @@ function send(server: Server, peer: NodeId, prev: number, entries: Entry[] | und
 }
 
 export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply): void {
-  if (server.me.role !== 'leader' || reply.term !== server.me.currentTerm) return;
+  if (server.me.role !== 'leader') return;
+  if (reply.term !== server.me.currentTerm && !server.errs('counts-old-acknowledgments')) return;
   const span = spanOf(server, reply);
   if (!span) return;
-  if (reply.success) onAcknowledgment(server, reply, span.last);
+  const last = server.errs('credits-what-it-would-send-now')
+    ? Math.min(server.lastIndex, nextOf(server, reply.from) - 1 + server.design.entriesPerMessage)
+    : span.last;
+  if (reply.success) onAcknowledgment(server, reply, last);
   else onRejection(server, reply, span.prev);
 }
 
@@ -195,7 +202,10 @@ function commit(server: Server): boolean {
   let index = lastIndex;
   if (design.findsMajority === 'bySorting') index = Math.min(...server.groups.map(median));
   else while (index > me.commitIndex && !server.isQuorum((id) => stored(id) >= index)) index--;
-  if (index <= me.commitIndex || server.termAt(index) !== me.currentTerm) return false;
+  if (server.errs('commits-with-one-follower')) index = Math.max(index, ...me.peers.map(stored));
+  if (index <= me.commitIndex) return false;
+  if (server.termAt(index) !== me.currentTerm && !server.errs('commits-entries-of-old-terms'))
+    return false;
   me.commitIndex = index;
   return true;
 }

@@ -2,7 +2,10 @@
 
 import { chapter as chapter11 } from '../../../chapters/11-membership/teaching/chapter.ts';
 import { withFeatures } from '../../../chapters/features.ts';
+import { isAboutSafety } from '../../../lib/checks/stakes.ts';
 import { judge } from '../../../lib/grader/judge-by-rubric.ts';
+import { plansOf } from '../../../lib/grader/plans.ts';
+import { checksFor, play } from '../../../lib/grader/play.ts';
 import { resultsOf, safetyTest } from '../../../lib/grader/results.ts';
 import { counts } from '../../../lib/grader/report/report.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
@@ -26,3 +29,20 @@ export const failuresOf = (
     .filter((result) => !counts(result))
     .filter(({ id }) => !slownessOf(design) || id.endsWith(`/${safetyTest.name}`))
     .map(({ id, verdict, details }) => `${id}: ${verdict} ${details}`);
+
+/** The first check of safety that a design fails in the runs that are the same for everybody, and where. */
+export function catchOf(
+  design: Design,
+  assignment = assignmentFor(design),
+  plans = plansOf(assignment, 1),
+): string | undefined {
+  const { rubric } = assignment;
+  const node = nodeWith(design);
+  const checks = checksFor(node, rubric).filter(isAboutSafety);
+  // Without its goal, a run ends at the first violation.
+  for (const { goal: _goal, ...plan } of plans.filter(({ isDrawn }) => !isDrawn)) {
+    const [check] = play(plan, node, rubric, { checks, maxThrows: 100 }).broken.keys();
+    if (check) return `"${check.property.name}" in ${plan.trial.name} ${plan.seed}`;
+  }
+  return undefined;
+}

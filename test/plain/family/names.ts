@@ -13,7 +13,7 @@ const inState: Names = {
   transfer: 'transferee',
 };
 
-const ofMessages: Names = { round: 'context', isTransfer: 'force', offset: 'byteOffset' };
+const inMessages: Names = { round: 'context', isTransfer: 'force', offset: 'byteOffset' };
 
 const inverse = (names: Names): Names =>
   Object.fromEntries(Object.entries(names).map(([usual, other]) => [other, usual]));
@@ -24,7 +24,7 @@ function renamed<T extends object>(value: T, names: Names): T {
   return copy as T;
 }
 
-function renamedEffect(effect: Effect, ofState: Names): Effect {
+function renamedEffect(effect: Effect, ofState: Names, ofMessages: Names): Effect {
   if (effect.type === 'send') return { ...effect, message: renamed(effect.message, ofMessages) };
   return effect.type === 'persist'
     ? { ...effect, fields: renamed(effect.fields, ofState) }
@@ -32,8 +32,24 @@ function renamedEffect(effect: Effect, ofState: Names): Effect {
 }
 
 /** A state machine that survives a crash has to be called `machine`. */
-export function withOtherNames(node: RaftNode, savesMachine: boolean): RaftNode {
-  const ofState = { ...inState, ...(!savesMachine && { machine: 'kv' }) };
+export const withOtherNames = (node: RaftNode, savesMachine: boolean): RaftNode =>
+  withNames(node, { ...inState, ...(!savesMachine && { machine: 'kv' }) }, inMessages);
+
+export const withHiddenFields = (node: RaftNode): RaftNode =>
+  withNames(
+    node,
+    { nextIndex: 'cursor', matchIndex: 'acked' },
+    {
+      prevLogIndex: 'after',
+      prevLogTerm: 'afterTerm',
+      entries: 'batch',
+      leaderCommit: 'decided',
+      lastLogIndex: 'tip',
+      lastLogTerm: 'tipTerm',
+    },
+  );
+
+function withNames(node: RaftNode, ofState: Names, ofMessages: Names): RaftNode {
   const [toState, toEvent] = [inverse(ofState), inverse(ofMessages)];
   return {
     init: (id, peers, saved) =>
@@ -42,7 +58,7 @@ export function withOtherNames(node: RaftNode, savesMachine: boolean): RaftNode 
       const { state, effects } = node.step(renamed(before, toState), renamed(event, toEvent));
       return {
         state: renamed(state, ofState),
-        effects: effects.map((each) => renamedEffect(each, ofState)),
+        effects: effects.map((each) => renamedEffect(each, ofState, ofMessages)),
       };
     },
   };

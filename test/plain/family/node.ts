@@ -17,7 +17,7 @@ import {
   onChangeConfiguration,
 } from './membership.ts';
 import type { Event, Message } from './messages.ts';
-import { withOtherNames } from './names.ts';
+import { withHiddenFields, withOtherNames } from './names.ts';
 import { askForPreVotes, isPreVote, onPreVote, onPreVoteReply } from './pre-vote.ts';
 import { resumeProgress, saveProgress } from './progress.ts';
 import { beginHeartbeatRound, noteRound, onProbe, settleReads } from './reads.ts';
@@ -40,12 +40,14 @@ import {
   onTimeoutNow,
   onTransferLeadership,
 } from './transfers.ts';
+import { withWrongWrites } from './wrong-writes.ts';
 
 export function nodeWith(design: Design): RaftNode {
-  const node = {
+  const usual = {
     init: (id: NodeId, peers: readonly NodeId[], saved?: Saved) => init(design, id, peers, saved),
     step: (before: State, event: Event) => step(design, before, event),
   } as RaftNode;
+  const node = design.hidesOptionalFields ? withHiddenFields(usual) : usual;
   return design.names === 'other' && design.features.length > 0
     ? withOtherNames(node, design.alsoSaves === 'machine')
     : node;
@@ -81,6 +83,7 @@ function init(design: Design, id: NodeId, peers: readonly NodeId[], saved?: Save
     ...freshLeader,
   });
   const { me } = server;
+  if (server.errs('does-not-restore-its-vote')) me.votedFor = null;
   // It may have renewed a lease just before it crashed.
   if (tracksContact(server)) me.hearsLeader = usesLeases(server) && currentTerm > 0;
   if (server.has('sessions')) Object.assign(me, { machine: {}, sessions: {} });
@@ -122,7 +125,7 @@ function step(design: Design, before: State, event: Event) {
   if (before.role === 'leader' && me.role !== 'leader') releaseClients(server, before);
   compactIfDue(server);
   saveProgress(server, before);
-  return { state: me, effects };
+  return { state: me, effects: withWrongWrites(server, event) ?? effects };
 }
 
 function handle(server: Server, event: Event): void {

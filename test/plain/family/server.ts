@@ -3,6 +3,7 @@
 import type { ClientCommand, Effect, NodeId, TimerName } from '../../../lib/node/contract.ts';
 import type { CompactedLog, Configuration, Entry } from '../../../lib/node/log.ts';
 import type { Design, Feature } from './design.ts';
+import type { MistakeName } from './mistakes.ts';
 import type { State } from './state.ts';
 
 const compacted = ({ log }: State): CompactedLog =>
@@ -29,6 +30,11 @@ export class Server {
 
   has(feature: Feature): boolean {
     return this.design.features.includes(feature);
+  }
+
+  /** Always false for a correct node. */
+  errs(mistake: MistakeName): boolean {
+    return this.design.mistake === mistake;
   }
 
   /** The index of the last entry that was discarded. */
@@ -125,7 +131,8 @@ export class Server {
       me.leader = null;
       this.restart('election');
       this.leaveIdle('heartbeat');
-      if (this.design.clearsProgress) Object.assign(me, { nextIndex: {}, matchIndex: {} });
+      if (this.design.clearsProgress && !this.errs('keeps-progress-when-reelected'))
+        Object.assign(me, { nextIndex: {}, matchIndex: {} });
     }
     me.role = 'follower';
     me.poll = null;
@@ -133,7 +140,7 @@ export class Server {
 
   adoptTerm(term: number): void {
     if (term <= this.me.currentTerm) return;
-    this.follow();
+    if (!this.errs('keeps-its-role-in-a-newer-term')) this.follow();
     this.enterTerm(term, null);
   }
 
@@ -172,10 +179,12 @@ export class Server {
       ? 0
       : entries.findIndex(({ term }, i) => term !== termAt(before, base + 1 + i));
     const upTo = base + same;
+    const isOnlyCut = same < 0 && termAt(before, this.lastIndex + 1) > 0;
     const fields = {
       ...((isAll || currentTerm !== before.currentTerm) && { currentTerm }),
       ...((isAll || votedFor !== before.votedFor) && { votedFor }),
       ...(same >= 0 && { log: { upTo, from: upTo + 1, entries: entries.slice(same) } }),
+      ...(isOnlyCut && { log: { upTo: this.lastIndex } }),
     };
     if (Object.keys(fields).length > 0)
       this.effects.splice(this.written.effects, 0, { type: 'persist', fields });

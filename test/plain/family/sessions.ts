@@ -50,7 +50,8 @@ export function releaseClients(server: Server, before: State): void {
 
 export function applyCommitted(server: Server): void {
   const { me, design, effects } = server;
-  const upTo = Math.min(me.commitIndex, me.lastApplied + design.appliesPerStep);
+  const ready = server.errs('applies-uncommitted-entries') ? server.lastIndex : me.commitIndex;
+  const upTo = Math.min(ready, me.lastApplied + design.appliesPerStep);
   for (const { term, configuration, ...request } of server.entriesAfter(me.lastApplied, upTo)) {
     me.lastApplied += 1;
     const isNoOp = request.command === noOpOf(design);
