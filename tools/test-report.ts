@@ -52,7 +52,7 @@ const indented = (text: string): string => text.trimEnd().replace(/^/gm, '    ')
 
 /** At most `limit` failures of a file, and the command that runs it again. */
 export function sayFailures(
-  { failures, output }: FileResult,
+  { file, failures, comments, output }: FileResult,
   again: string,
   limit: number,
 ): string {
@@ -60,6 +60,7 @@ export function sayFailures(
   const more = failures.length - shown.length;
   return [
     ...shown.map(({ test, text }) => `${styled('bad', '✗')} ${test}\n${indented(text)}`),
+    ...(isOfBook(file) ? [] : comments.map(indented)),
     ...(output.trim() === '' ? [] : [`  It printed:\n${indented(output)}`]),
     `  Run it again${more > 0 ? `, and see ${more} more` : ''}: ${again}`,
   ].join('\n');

@@ -141,7 +141,12 @@ function sayCommitted({ was, is, isTold }: Change, { states }: World): string {
   if (isOnlyVoter(counted))
     return isTold ? 'Its own copy is enough.' : `${id} is the only voter, and commits ${what}.`;
   if (groupsOf(counted).flat().length === 1) return `The only voter has ${what}, which is enough.`;
-  const fact = `Now ${what} is on ${on}`;
+  // The picture counts the copies that the leader knows of. More nodes may have one.
+  const known = new Set([...copiesKnownTo(is, commitIndex)].filter((each) => holders.has(each)));
+  const fact =
+    known.size < holders.size && isMajority(groupsOf(counted), known)
+      ? `Now ${id} knows that ${what} is on ${sayCount(counted, known)} ${membersOf(is)}`
+      : `Now ${what} is on ${on}`;
   if (entry.term !== currentTerm)
     return isTold
       ? `${fact}, but it is from an earlier term.`

@@ -40,7 +40,7 @@ export function Controls({ player, countsSteps, children }: Props) {
           // Where the header counts steps, a second numbering would seem to contradict it.
           sign: String(countsSteps ? at : place + 1),
           // A title could give away an answer.
-          label: `Turning point at step ${at}${at <= step ? `: ${title}` : ''}`,
+          label: `Turning point ${countsSteps ? `at step ${at}` : place + 1}${at <= step ? `: ${title}` : ''}`,
         }))}
       />
       <div class="controls">

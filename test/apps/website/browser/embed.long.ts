@@ -58,7 +58,8 @@ for (const [what, [address, link]] of Object.entries(figures)) {
       await live.locator('.target.node:not(.down)').first().click();
       await live.locator('[data-move^=crash]').first().click();
       const moment = async (some) => [
-        await some.locator('header .name').innerText(),
+        // A lesson shows the number of the step only once it is shared.
+        (await some.locator('header .name').innerText()).replace(/ step \d+ of \d+$/, ''),
         await nodesIn(some),
       ];
       const [shown, step] = [await moment(live), await stepOf(live)];
@@ -68,6 +69,7 @@ for (const [what, [address, link]] of Object.entries(figures)) {
         /SecurityError/,
       );
       t.deepEqual(await moment(frame.locator('.live')), shown);
+      t.equal(await stepOf(frame.locator('.live')), step);
       t.deepEqual(
         await frame.locator('body *:visible:not(.live, .live *)').count(),
         0,

@@ -186,3 +186,15 @@ test('nothing is said of a majority where nodes do not vote yet', (t) => {
   t.equal(sayObstacle(worldOf(run.cluster)), '');
   t.end();
 });
+
+test('a commit is told with the copies that the leader knows of, as the picture counts them', (t) => {
+  const trace = traceOf('04-replication', (run) => {
+    run.timeout('A');
+    run.settle();
+    run.request('A', 'x=1');
+    run.deliverAll();
+    run.deliver('AppendEntriesReply', 'B', 'A');
+  });
+  t.match(tell(momentsOf(trace).at(-1)).outcome, /Now A knows that x=1 is on 2 of 3 nodes/);
+  t.end();
+});
