@@ -186,7 +186,7 @@ export const machinesAgree = agreement({
 
 export const onlyOwnClientsAreAnswered = everyStep({
   name: 'A node answers only its own clients',
-  paper: '§8, Fig. 2 Leaders 2',
+  paper: '§8, Fig. 2 Leaders 2; our own addition',
   says: 'A node tells a client what became of a command only if the client sent it to this node.',
   watch() {
     /** The nodes that were asked to execute a command. */

@@ -204,7 +204,7 @@ export const readsAreFresh = everyStep({
  */
 export const votersKeepQuiet = everyStep({
   name: 'A node that hears from a leader does not vote',
-  paper: 'thesis §4.2.3, §6.4.1',
+  paper: 'thesis §4.2.3, §6.4.1; our own addition',
   says: 'A node that has replied to a leader does not vote until one of its timers says that it has waited long enough.',
   needsHistory: true,
   watch() {

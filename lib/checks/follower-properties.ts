@@ -118,24 +118,34 @@ export const onlyLeadersReplicate = everyStep({
 });
 
 /**
- * Invariant: only a leader's conflicting entry or snapshot truncates a log (§5.3, §7). This checks the steps that no leader caused.
- * If a leader's message deletes entries that the leader has counted, `matchIndexIsTrue` in leader-properties.ts finds that.
+ * Invariant: only a leader's conflicting entry or snapshot truncates a log (§5.3, §7). By Log Matching, if the sender's log
+ * held an entry, the two logs agree up to there, so nothing in its message can conflict with that entry or with an earlier one.
+ * Any other entry may go, even while the follower refuses the message.
  */
 export const onlyConflictsDelete = everyStep({
   name: 'Only a conflict deletes entries',
   paper: '§5.3, Fig. 2 AppendEntries 3',
   says: 'A node deletes entries only if its leader sends others. Otherwise, it could delete one that is committed.',
+  needsHistory: true,
   watch: unlessFromLeader((now, before) => {
-    const { node, state, event } = now;
-    if (!before || !event || before.state.log === state.log || isFromLeader(now)) return undefined;
+    const { node, state, event, received } = now;
+    if (!before || !event || before.state.log === state.log) return undefined;
+    // `snapshotKeepsWhatFollows` checks what a snapshot may delete.
+    if (event.type === 'InstallSnapshot') return undefined;
     const earlier = logOf(before.state);
     const index = earlier.firstDifference(logOf(state));
     const lost = earlier.entryAt(index);
     if (!lost) return undefined;
-    return [
-      `${node} stores an entry of term ${lost.term} at index ${index}`,
-      `${node} handles ${event.type} and deletes it`,
-    ];
+    const stores = `${node} stores an entry of term ${lost.term} at index ${index}`;
+    const deletes = `${node} handles ${event.type} and deletes it`;
+    if (!isFromLeader(now)) return [stores, deletes];
+    const covered = Math.max(
+      logOf(state).lastIncludedIndex,
+      state.snapshot?.lastIncludedIndex ?? 0,
+    );
+    if (index <= covered || !received || logOf(received.sender).termAt(index) !== lost.term)
+      return undefined;
+    return [`${stores}, and so did ${received.sender.id} when it sent ${event.type}`, deletes];
   }),
 });
 

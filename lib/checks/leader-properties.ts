@@ -5,8 +5,8 @@ import type { NodeId, NodeState } from '../node/contract.ts';
 import { Log, logOf } from '../node/log.ts';
 import type { Contradiction, NodeStep, Watch } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
-import { groupsOf, meetsMajorities, sayShare } from './quorums.ts';
-import { ledBefore, termOf } from './steps.ts';
+import { groupsOf, isMajority, meetsMajorities, sayShare } from './quorums.ts';
+import { decidesCommits, ledBefore, termOf } from './steps.ts';
 
 /** Invariant: within a term, a follower's log matches its leader's up to matchIndex (Fig. 2). Checked whenever either side changes. */
 export const matchIndexIsTrue = everyStep({
@@ -73,7 +73,7 @@ export const matchIndexIsTrue = everyStep({
 
 export const nextIndexAfterMatchIndex = everyStep({
   name: 'nextIndex is after matchIndex',
-  paper: '§5.3, Fig. 2 nextIndex',
+  paper: '§5.3, Fig. 2 nextIndex; our own addition',
   says: 'A leader need not send again what it knows to be stored, so nextIndex stays above matchIndex, and above 0.',
   breaks({ node, state: { role, peers, nextIndex, matchIndex } }) {
     if (role !== 'leader' || !nextIndex || !matchIndex) return undefined;
@@ -106,13 +106,14 @@ export const acknowledgmentsMoveOn = everyStep({
 type QuorumTest = (replicas: ReadonlySet<NodeId>) => boolean;
 type StoredBy = (index: number) => ReadonlySet<NodeId>;
 
-/** Tracks which nodes have ever stored each entry, and calls `judge` whenever a node advances its commitIndex and still leads. */
+/** Tracks which nodes have ever stored each entry, and calls `judge` whenever a leader advances its commitIndex. */
 function commitWatch(
   judge: (leader: NodeState, log: Log, storedBy: StoredBy, meets: QuorumTest) => string | undefined,
 ): Watch {
   const logs = new Map<NodeId, Log>();
   const replicas = new Map<string, Set<NodeId>>();
-  return ({ node, state }, before) => {
+  return (now, before) => {
+    const { node, state } = now;
     const log = logOf(state);
     const earlier = logs.get(node) ?? Log.empty;
     if (earlier !== log) {
@@ -122,9 +123,9 @@ function commitWatch(
         replicas.set(key, (replicas.get(key) ?? new Set()).add(node));
       }
     }
-    const { commitIndex = 0, role } = state;
+    const { commitIndex = 0 } = state;
     // What a node had committed when the run began is no decision that we have seen.
-    if (!before || role !== 'leader' || commitIndex <= (before.state.commitIndex ?? 0))
+    if (!before || !decidesCommits(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
       return undefined;
     const storedBy = (index: number) => {
       const known = new Set(replicas.get(`${index} ${log.termAt(index)}`));
@@ -152,6 +153,26 @@ export const commitNeedsMajority = everyStep({
       if (meetsQuorums(stored)) return undefined;
       return `${sayShare(groupsOf(leader), 'nodes', stored)} ever stored the entry at ${commitIndex}`;
     }),
+});
+
+/** With fixed members, exactly half is safe, because it overlaps with every majority that can elect a leader. */
+export const halfDoesNotCommit = everyStep({
+  name: 'A commit needs more than half',
+  paper: '§5.3, Fig. 2 Leaders 4',
+  says: 'In a cluster of even size, a leader does not commit an entry that exactly half of the nodes have stored.',
+  watch() {
+    const watch = commitWatch((leader, log, storedBy, meetsQuorums) => {
+      const { commitIndex = 0 } = leader;
+      const stored = storedBy(commitIndex);
+      if (!meetsQuorums(stored) || isMajority(groupsOf(leader), stored)) return undefined;
+      return `${sayShare(groupsOf(leader), 'nodes', stored)} ever stored the entry at ${commitIndex}`;
+    });
+    return (now, before) => {
+      const { peers, configuration } = now.state;
+      const isFixedAndEven = !configuration && (peers.length + 1) % 2 === 0;
+      return isFixedAndEven ? watch(now, before) : undefined;
+    };
+  },
 });
 
 /** Invariant: no entry of an earlier term is committed just because a majority has it (§5.4.2). Figure 8 shows how it can be lost. */

@@ -5,7 +5,7 @@ import { Log, logOf } from '../node/log.ts';
 import type { Entry } from '../node/log.ts';
 import type { Claim } from './property.ts';
 import { agreement, everyStep } from './property.ts';
-import { ledBefore } from './steps.ts';
+import { decidesCommits, ledBefore } from './steps.ts';
 
 const sayEntry = ({ term, command }: Pick<Entry, 'term' | 'command'>) =>
   `${command} (term ${term})`;
@@ -70,10 +70,11 @@ export const leaderCompleteness = agreement<Leadership>({
   name: 'Leader Completeness',
   paper: '§5.4, Fig. 3',
   says: 'If an entry is committed in a term, the leaders of all later terms have it.',
-  shows({ node, state, restarted }, before) {
-    const { role, currentTerm: term = 0, commitIndex: index = 0 } = state;
-    // A follower only learns of commits from a leader. This misses a commit in the step in which a removed leader steps down.
-    if (role !== 'leader') return [];
+  shows(now, before) {
+    const { node, state, restarted } = now;
+    const { currentTerm: term = 0, commitIndex: index = 0 } = state;
+    // A follower only learns of commits from a leader.
+    if (!decidesCommits(now, before)) return [];
     const log = logOf(state);
     const claims: Leadership[] = [];
     if (!ledBefore(before?.state, state)) {

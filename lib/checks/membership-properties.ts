@@ -8,7 +8,7 @@ import { sayValue } from '../trace/words.ts';
 import type { NodeStep } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { follows, isEnough, isMajority, isSame, sayVoters, tooFew } from './quorums.ts';
-import { ledBefore, Successors, termOf } from './steps.ts';
+import { decidesCommits, ledBefore, Successors, termOf } from './steps.ts';
 
 /** The latest configuration in a log up to an index, or else the snapshot's, with its index. */
 function latest(log: Log, snapshot: Snapshot | null | undefined, upTo = log.lastIndex) {
@@ -252,14 +252,21 @@ export const everyGroupCommits = everyStep({
   breaks(now, before) {
     const { node, state } = now;
     const { role, commitIndex = 0, matchIndex } = state;
-    if (role !== 'leader' || !matchIndex || commitIndex <= (before?.state.commitIndex ?? 0))
+    if (
+      !decidesCommits(now, before) ||
+      !matchIndex ||
+      commitIndex <= (before?.state.commitIndex ?? 0)
+    )
       return undefined;
     // If matchIndex is an array, we can't tell which node each element belongs to.
-    if (Array.isArray(matchIndex)) return undefined;
+    if (Array.isArray(matchIndex) || Array.isArray(before?.state.matchIndex)) return undefined;
     const indexes = Object.entries({ ...before?.state.matchIndex, ...matchIndex });
+    // A leader that resigns may reset matchIndex after it has counted.
+    const resigns = role !== 'leader';
+    if (resigns) indexes.push(...Object.entries(before?.state.matchIndex ?? {}));
     // A leader may count a reply and forget its sender in the same step. Then nothing shows how much that one stores.
     const { event } = now;
-    if (event && isMessage(event) && !(event.from in matchIndex))
+    if (event && isMessage(event) && (resigns || !(event.from in matchIndex)))
       indexes.push([event.from, Infinity]);
     const stored = (index: number) => `the entry at ${index}, as far as ${node} knows`;
     const replicasOf = (index: number) =>

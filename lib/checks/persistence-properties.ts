@@ -10,7 +10,7 @@ import { startedTermOf, writtenBeforeSent } from './effects.ts';
 import type { NodeStep } from './property.ts';
 import { everyStep } from './property.ts';
 import { groupsOf, meetsMajorities, sayShare } from './quorums.ts';
-import { field, isPreVote, termOf } from './steps.ts';
+import { decidesCommits, field, isPreVote, termOf } from './steps.ts';
 
 /**
  * Invariant: the term, vote, and entries that a message vouches for are durable before it is sent (Fig. 2), so no crash undoes
@@ -28,18 +28,19 @@ export const writtenBeforeSaid = everyStep({
 export const termIsWrittenFirst = everyStep({
   name: 'A term is written before it is sent',
   paper: 'Fig. 2 Persistent state, thesis §3.8',
-  says: 'A node persists its term before it refuses a request, or asks for votes.',
-  breaks: writtenBeforeSent((message, _, saved) => missingTerm(message, saved)),
+  says: 'A node persists its term before it replies to a request, even if it refuses.',
+  breaks: writtenBeforeSent((message, _, saved) =>
+    isReply(message) ? missingTerm(message, saved) : undefined,
+  ),
 });
 
+/** Figure 2 demands a write only before a node responds. `writtenBeforeSaid` demands this one before the winner acts as leader. */
 export const ownVoteIsWrittenFirst = everyStep({
   name: 'A candidate writes its own vote',
-  paper: 'Fig. 2 Persistent state, Candidates 1',
-  says: 'A candidate persists its vote for itself before it asks for votes.',
+  paper: 'Fig. 2 Persistent state, Candidates 1; our own addition',
+  says: 'A candidate persists its term and its vote for itself before it asks for votes.',
   breaks: writtenBeforeSent((message, memory, saved) =>
-    message.type !== 'RequestVote' || missingTerm(message, saved)
-      ? undefined
-      : missing(message, memory, saved),
+    message.type === 'RequestVote' ? missing(message, memory, saved) : undefined,
   ),
 });
 
@@ -84,12 +85,14 @@ export const committedIsOnDisk = everyStep({
   says: 'A leader commits only entries that are on enough disks that no crash can undo them.',
   watch() {
     const disks = new Map<NodeId, Log>();
-    return ({ node, state, diskAfter, restarted }, before) => {
+    return (now, before) => {
+      const { node, state, diskAfter, restarted } = now;
       if (!diskAfter) return undefined;
       disks.set(node, logOf(diskAfter.synced));
-      const { role, commitIndex = 0 } = state;
+      const { commitIndex = 0 } = state;
       const known = before?.state.commitIndex ?? 0;
-      if (role !== 'leader' || !before || restarted || commitIndex <= known) return undefined;
+      if (!decidesCommits(now, before) || !before || restarted || commitIndex <= known)
+        return undefined;
       const term = logOf(state).termAt(commitIndex);
       const written = new Set(
         [...disks].flatMap(([id, log]) => (log.mayHold(commitIndex, term) ? [id] : [])),
@@ -208,7 +211,7 @@ export const voteStaysOnDisk = everyStep({
 /** Invariant: a durable commitIndex covers only durable entries. Otherwise, a restarted node could apply stale ones. */
 export const commitIndexNeedsEntries = everyStep({
   name: 'commitIndex is not ahead of the disk',
-  paper: '§5.3, Fig. 2 Persistent state',
+  paper: '§5.3, Fig. 2 Persistent state; our own addition',
   says: 'A node may crash after any write. If it writes its commitIndex, the entries up to there are already on disk.',
   breaks(now) {
     const log = logOf(now.lost ?? now.state);

@@ -28,7 +28,7 @@ const progressOf = (leader: NodeState, follower: NodeState) => [
 
 export const exchangesEnd = everyStep({
   name: 'A leader does not repeat itself forever',
-  paper: '§5.2, §5.3, Fig. 2 Leaders 1 and 3',
+  paper: '§5.2, §5.3, Fig. 2 Leaders 1 and 3; our own addition',
   says: 'A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever.',
   needsHistory: true,
   watch() {

@@ -8,6 +8,8 @@ import type { Property } from './property.ts';
  * - `unsafe`: an invariant that a guarantee rests on. It costs them, too. A run in traces/harm shows how the guarantee then breaks.
  * - `departure`: the node contradicts the paper or the dissertation, at the place that the property names. It costs a small test.
  * - `difference`: the node only differs from our lesson. It gets a note.
+ *
+ * If a property asks for more than the sources do, its citation says "our own addition", and it is never a `departure`.
  */
 export type Stake = 'guarantee' | 'unsafe' | 'departure' | 'difference';
 

@@ -21,6 +21,14 @@ export const isFromLeader = ({ event, received }: Pick<NodeStep, 'event' | 'rece
   event?.type === 'InstallSnapshot' ||
   (event !== undefined && !isReply(event) && received?.sender.role === 'leader');
 
+/**
+ * Whether a commit in this step is the node's own decision. A leader that commits its own removal resigns in the same step (§6).
+ * It is still in its term then, so no other leader can have told it of the commit.
+ */
+export const decidesCommits = (now: NodeStep, before: NodeStep | undefined): boolean =>
+  now.state.role === 'leader' ||
+  (now.event !== undefined && ledBefore(before?.state, now.state) && !isFromLeader(now));
+
 /** The election restriction (§5.4.1): whether the candidate's log is at least as up to date as the voter's. */
 export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
   const theirs = logOf(candidate);

@@ -46,7 +46,7 @@ export const successorIsComplete = everyStep({
 /** Invariant: no lease read follows TimeoutNow in the same term. The successor can win before the lease expires (thesis §6.4.1). */
 export const noLeaseAfterTransfer = everyStep({
   name: 'A lease ends with a transfer',
-  paper: 'thesis §3.10, §6.4.1',
+  paper: 'thesis §3.10, §6.4.1; our own addition',
   says: 'A leader that has told another node to start an election no longer answers reads from its lease.',
   watch() {
     const told = new Map<NodeId, { step: number; term: number; to: NodeId }>();

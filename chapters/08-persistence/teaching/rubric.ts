@@ -18,7 +18,7 @@ import {
   voteStaysOnDisk,
   writtenBeforeSaid,
 } from '../../../lib/checks/persistence-properties.ts';
-import { departure, unsafe } from '../../../lib/checks/stakes.ts';
+import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { powerFailure } from '../../../lib/trials/restarts.ts';
@@ -37,7 +37,7 @@ export const persistence: Feature = {
   abilities: { restarts: true },
   checks: [
     ...promisesOnDisk,
-    departure(ownVoteIsWrittenFirst, 'After a crash, a candidate forgets that it has voted.'),
+    difference(ownVoteIsWrittenFirst, 'After a crash, a candidate forgets that it has voted.'),
     unsafe(committedIsOnDisk, lostEntry),
     unsafe(entriesStayOnDisk, lostEntry),
     unsafe(voteStaysOnDisk, twoLeaders),

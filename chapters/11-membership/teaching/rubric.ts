@@ -76,7 +76,7 @@ const transfer: Feature = {
     unsafe(obeysCurrentLeader, staleRead, usesLeases),
     departure(obeysCurrentLeader, needlessElections),
     departure(successorIsComplete, failedTransfer),
-    departure(successorIsVoter, failedTransfer),
+    difference(successorIsVoter, failedTransfer),
     departure(successorGetsVotes, 'The chosen node cannot win its election.'),
     // The lesson of commit 140f19b3 allowed these two, so they cost no points.
     difference(transferKeepsDeadline, 'An administrator who keeps asking stops the cluster.'),

@@ -42,7 +42,7 @@ function found(name: string, mistake: string): string {
 /** Property, mistake, and a part of what the property says about it. */
 const notices = `
   Nothing is promised before it is written | vote-said-before-written | sends RequestVoteReply
-  A term is written before it is sent | candidacy-not-written | A sends RequestVote
+  A candidate writes its own vote | candidacy-not-written | A sends RequestVote
   A candidate writes its own vote | own-vote-not-written | A has a vote for nobody
   Nothing is promised before it is written | entries-not-written | sends AppendEntriesReply
   A committed entry is on disk | entries-not-written | of 3 disks, 1 hold the entry
