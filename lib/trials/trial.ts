@@ -100,13 +100,26 @@ export function missedIn(play: () => unknown): Missed | undefined {
   }
 }
 
+const startedWith = new WeakMap<Run, RaftNode>();
+
 /** The cluster of a trial, before anything has happened. */
-export const startOf = (
+export function startOf(
   trial: ShortRun,
   node: RaftNode,
   seed: number,
   properties: readonly Property[] = [],
-): Run => new Run(node, { ...trial, nodes: trial.nodes(seed), seed, properties });
+): Run {
+  const run = new Run(node, { ...trial, nodes: trial.nodes(seed), seed, properties });
+  startedWith.set(run, node);
+  return run;
+}
+
+/** The node under test, for a trial that first watches it in another cluster. */
+export function nodeOf(run: Run): RaftNode {
+  const node = startedWith.get(run);
+  if (!node) throw new Error('expected a run that startOf has made');
+  return node;
+}
 
 /** The longest run of our own nodes has a third of this. */
 export const maxSteps = 12_000;
@@ -163,3 +176,11 @@ export const isolate = (run: Run, id: NodeId): Step => run.partition([id], other
 export function restartAll(run: Run): void {
   for (const node of run.cluster.nodes) run.attempt({ type: 'restart', node });
 }
+
+/** The same run, but empty for nodes that have no disk yet. */
+export const ifNodesRestart = (trial: ShortRun): ShortRun => ({
+  ...trial,
+  play(run, seed, abilities) {
+    if (abilities.restarts) trial.play(run, seed, abilities);
+  },
+});

@@ -4,14 +4,29 @@ import { commitNeedsOwnTerm } from '../../../lib/checks/leader-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { bursts } from '../../../lib/trials/bursts.ts';
+import { fittedRuns } from '../../../lib/trials/fitted.ts';
 import { repairsLogs } from '../../../lib/trials/logs.ts';
+import { leadsAgain } from '../../../lib/trials/leads-again.ts';
+import {
+  lateRival,
+  repliesAfterRestart,
+  rivalAfterRestart,
+} from '../../../lib/trials/stragglers.ts';
+import { ifNodesRestart } from '../../../lib/trials/trial.ts';
 import { smallRepairs } from '../../../lib/trials/small-cases.ts';
 import { rubric as before } from '../../04-replication/teaching/rubric.ts';
 
 const repair: Feature = {
   abilities: { repairs: true },
   smallCases: [smallRepairs],
-  heavyRuns: [bursts],
+  heavyRuns: [
+    bursts,
+    leadsAgain,
+    lateRival,
+    ifNodesRestart(rivalAfterRestart),
+    ifNodesRestart(repliesAfterRestart),
+    ...fittedRuns,
+  ],
 };
 
 export const rubric = rubricOf([...before.features, repair], {
