@@ -8,7 +8,6 @@ import { logOf } from '../node/log.ts';
 import { batchSizeOf } from './batch-size.ts';
 import type { Steering } from './steering.ts';
 import { steered } from './steering.ts';
-import type { ShortRun } from './trial.ts';
 import { logAt, nodeOf } from './trial.ts';
 
 /** If a node has no limit, only a heartbeat ends early, and short logs are enough for that. */
@@ -16,7 +15,7 @@ const fitted = (name: string, nodes: number, script: (steer: Steering, batch: nu
   steered(name, nodes, (steer) => script(steer, batchSizeOf(nodeOf(steer.run)) ?? 2));
 
 /** All share one batch of C's term, which nobody knows to be committed. So a hint by term or by commitIndex skips all of it. */
-const backByHint = fitted('back-by-a-hint', 3, (steer, batch) => {
+export const backByHint = fitted('back-by-a-hint', 3, (steer, batch) => {
   steer.elect('C', 'A', 'B');
   steer.fill('C', batch);
   steer.spread('C', 'A');
@@ -35,7 +34,7 @@ const backByHint = fitted('back-by-a-hint', 3, (steer, batch) => {
  * A request for each index of one batch is late by two terms. C's rejections take even a leader without hints back to the start.
  * With five nodes, A and C commit nothing by themselves, so no snapshot replaces the batch.
  */
-const backByOldRequests = fitted('back-by-old-requests', 5, (steer, batch) => {
+export const backByOldRequests = fitted('back-by-old-requests', 5, (steer, batch) => {
   const old = new Map<number, Envelope>();
   const keepCopy = (envelope: Envelope) => {
     const stored = steer.lastIndex('C');
@@ -144,7 +143,7 @@ function endBeforeConflict(
 }
 
 /** Figure 8, also for a leader with a no-op: B acknowledges a whole batch of old entries before it gets one of the new term. */
-const batchOfOldEntries = fitted('batch-of-old-entries', 3, (steer, batch) => {
+export const batchOfOldEntries = fitted('batch-of-old-entries', 3, (steer, batch) => {
   steer.elect('A', 'B', 'C');
   steer.fill('A', batch);
   steer.elect('C', 'A', 'B');
@@ -159,5 +158,3 @@ const batchOfOldEntries = fitted('batch-of-old-entries', 3, (steer, batch) => {
   // Some leaders commit only with a heartbeat.
   steer.beat('A');
 });
-
-export const fittedRuns: readonly ShortRun[] = [backByHint, backByOldRequests, batchOfOldEntries];

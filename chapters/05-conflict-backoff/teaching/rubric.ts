@@ -4,7 +4,7 @@ import { commitNeedsOwnTerm } from '../../../lib/checks/leader-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { bursts } from '../../../lib/trials/bursts.ts';
-import { fittedRuns } from '../../../lib/trials/fitted.ts';
+import { backByHint, backByOldRequests } from '../../../lib/trials/fitted.ts';
 import { repairsLogs } from '../../../lib/trials/logs.ts';
 import { leadsAgain } from '../../../lib/trials/leads-again.ts';
 import {
@@ -25,7 +25,8 @@ const repair: Feature = {
     lateRival,
     ifNodesRestart(rivalAfterRestart),
     ifNodesRestart(repliesAfterRestart),
-    ...fittedRuns,
+    backByHint,
+    backByOldRequests,
   ],
 };
 

@@ -6,10 +6,14 @@ import { unsafe } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { deafLeader } from '../../../lib/trials/cut-off.ts';
+import { batchOfOldEntries } from '../../../lib/trials/fitted.ts';
 import { inheritedEntries } from '../../../lib/trials/logs.ts';
 import { rubric as before } from '../../05-conflict-backoff/teaching/rubric.ts';
 
-export const commitRule: Feature = { checks: [unsafe(commitNeedsOwnTerm, lostEntry)] };
+export const commitRule: Feature = {
+  checks: [unsafe(commitNeedsOwnTerm, lostEntry)],
+  heavyRuns: [batchOfOldEntries],
+};
 
 export const checkQuorum: Feature = { goals: [deafLeader] };
 

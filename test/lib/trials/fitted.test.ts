@@ -4,7 +4,7 @@ import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { batchSizeOf } from '../../../lib/trials/batch-size.ts';
-import { fittedRuns } from '../../../lib/trials/fitted.ts';
+import { backByHint, backByOldRequests, batchOfOldEntries } from '../../../lib/trials/fitted.ts';
 import { leadsAgain } from '../../../lib/trials/leads-again.ts';
 import { hosts } from '../../plain/family/hosts.ts';
 import { assignmentFor, catchOf } from '../../plain/family/marks.ts';
@@ -19,7 +19,7 @@ const mistakes = [
 const base = hosts['eight-by-term'];
 
 function tellsApart(t, design, planted, assignment = assignmentFor(design)) {
-  const trials = [leadsAgain, ...fittedRuns];
+  const trials = [leadsAgain, backByHint, backByOldRequests, batchOfOldEntries];
   const plans = plansOf(assignment, 1).filter(({ trial }) => trials.includes(trial));
   t.equal(catchOf(design, assignment, plans), undefined);
   for (const mistake of planted) t.ok(catchOf({ ...design, mistake }, assignment, plans), mistake);
