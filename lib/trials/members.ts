@@ -1,6 +1,6 @@
 // Trials of what must come of a change of members when little or nothing goes wrong.
 
-import { electionTimeout } from '../cluster/random.ts';
+import { electionTimeout, seededTiming } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
 import { areVoters, changeTo, stopOthers, votersOf } from './administrator.ts';
@@ -15,6 +15,7 @@ import {
   waitFor,
 } from './expectations.ts';
 import { interruptChanges } from './interruptions.ts';
+import { stallChanges } from './stalled-changes.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, leads, logAt, miss, nodesNamed, others, restartAll } from './trial.ts';
 
@@ -40,16 +41,23 @@ export const removeAndAdd: Trial = {
   },
 };
 
+const mayStall = (seed: number) => seed % 4 === 2;
+
 export const changesOfMembers: Trial = {
   name: 'changes-of-members',
   title: 'Members come and go',
   paper: '§6, thesis §4.1, §4.2, §4.3',
   says:
     'Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change ' +
-    'are lost, the change is finished anyway. If nodes crash in the middle of it, a majority of each group of voters is enough.',
-  runs: 2,
-  nodes: () => nodesNamed(5),
+    'are lost, the change is finished anyway. If nodes crash in the middle of it, a majority of each group of voters is enough. ' +
+    'A node is added even while clients keep writing. With CheckQuorum, a leader that removes itself steps down if it hears from too few voters.',
+  runs: 3,
+  nodes: (seed) => nodesNamed(mayStall(seed) ? 3 : 5),
+  // The longest of the usual latencies, because writes follow each other as fast as messages arrive.
+  timing: (random, seed) =>
+    seededTiming(random, mayStall(seed) ? { low: 15, high: 15 } : undefined),
   play(run, seed, abilities) {
+    if (mayStall(seed)) return stallChanges(run, abilities);
     if (seed % 2 === 1) return interruptChanges(run, abilities);
     changeTo(run, others(run, followers(run)[0] ?? ''));
     // The removed node still runs, and may not know that it was removed.

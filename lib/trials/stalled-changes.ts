@@ -1,0 +1,104 @@
+// Two changes of members that can stall although every node is up: one under steady writes, and one whose leader can't finish it.
+
+import { heartbeatInterval } from '../cluster/random.ts';
+import type { Run } from '../cluster/run.ts';
+import { sameContent } from '../node/canonical.ts';
+import { list } from '../trace/words.ts';
+import { areVoters, changeTo, stopOthers, votersOf } from './administrator.ts';
+import {
+  appliedWithinMs,
+  currentLeader,
+  leaderWithinMs,
+  replicate,
+  stillLeads,
+  waitFor,
+} from './expectations.ts';
+import type { Abilities } from './trial.ts';
+import { expect, logAt, miss, others } from './trial.ts';
+
+/** One of three nodes is removed and added again. Then the leader removes itself. */
+export function stallChanges(run: Run, { transfers }: Abilities): void {
+  const { id } = currentLeader(run);
+  const voters = [id, ...others(run, id).slice(1)];
+  changeTo(run, voters);
+  stopOthers(run, voters);
+  addUnderWrites(run);
+  // This needs CheckQuorum. Membership can be graded without it, but transfers never are.
+  if (transfers && waitFor(run, appliedWithinMs, () => areVoters(run, run.cluster.nodes)))
+    removeDeafLeader(run);
+}
+
+/** With fewer writes in this time, nobody is blamed. Each allows for a catch-up round, and thesis §4.2.1 suggests ten. */
+const patience = { waitMs: 1000, writes: 30 };
+
+const askAgainEveryMs = 100;
+
+/**
+ * A client writes whenever the new node has stored the leader's last entry, before the leader hears of that. So the load adapts
+ * to the speed of any design: the new node lacks one entry at most, but the leader never sees it with the whole log.
+ */
+const addUnderWrites = (run: Run): void =>
+  expect(run, 'While clients keep writing, a new node never becomes a voter.', (run) => {
+    replicate(run, 'before-writes=1');
+    const leader = currentLeader(run);
+    const voters = votersOf(run, leader.id);
+    const [added] = others(run, ...voters);
+    if (added === undefined) return;
+    run.attempt({ type: 'restart', node: added });
+    let mustAsk = true;
+    run.listen(({ effects = [] }) => {
+      mustAsk ||= effects.some((effect) => effect.type === 'answer' && !effect.applied);
+    });
+    const reached = new Set<number>();
+    const isVoter = () => votersOf(run, leader.id).includes(added);
+    for (let waitedMs = 0; waitedMs < patience.waitMs; waitedMs++) {
+      if (mustAsk && waitedMs % askAgainEveryMs === 0) {
+        mustAsk = false;
+        run.change(leader.id, ...voters, added);
+      }
+      run.runFor(1);
+      dropCopies(run);
+      if (!stillLeads(run, leader) || isVoter()) return;
+      const { lastIndex } = logAt(run, leader.id);
+      if (logAt(run, added).lastIndex < lastIndex || reached.has(lastIndex)) continue;
+      reached.add(lastIndex);
+      run.request(leader.id, `x=${reached.size}`);
+    }
+    // Raft sets no minimum speed, so it is blamed only if the end of the writes is what it was waiting for.
+    if (reached.size < patience.writes || !waitFor(run, 2 * heartbeatInterval, isVoter)) return;
+    miss(
+      `in ${patience.waitMs} ms, ${added} reached the end of ${leader.id}'s log ${reached.size} times, but ${leader.id} made it a voter only when the writes stopped. ` +
+        `Each time, a new command arrived before ${added}'s reply. A new node has caught up if it takes less than an election ` +
+        'timeout to get the entries that the leader had when the catch-up round began (thesis §4.2.1)',
+    );
+  });
+
+/** A leader that answers every reply sends more copies of a request with each write. That flood would hide the cause. */
+function dropCopies(run: Run): void {
+  const copies = run.cluster.inFlight.filter(({ message }, place, all) =>
+    all.slice(0, place).some((earlier) => sameContent(earlier.message, message)),
+  );
+  for (const copy of copies) run.act({ type: 'drop', message: run.cluster.addressOf(copy) });
+}
+
+/** Once the leader is no longer a voter, it hears from only half of the voters. With itself, that would be a majority. */
+const removeDeafLeader = (run: Run): void =>
+  expect(run, 'A leader that cannot commit its own removal blocks the cluster.', (run) => {
+    replicate(run, 'before-removal=1');
+    const leader = currentLeader(run);
+    const { id } = leader;
+    const voters = votersOf(run, id).filter((voter) => voter !== id);
+    if (voters.length < 2) return;
+    run.change(id, ...voters);
+    const isGone = () => !stillLeads(run, leader);
+    // It may refuse, or hand over first.
+    if (!waitFor(run, appliedWithinMs, () => isGone() || !votersOf(run, id).includes(id))) return;
+    const heard = voters.slice(0, Math.floor(voters.length / 2));
+    for (const each of others(run, id, ...heard)) run.cut(each, id);
+    if (waitFor(run, leaderWithinMs, isGone)) return;
+    miss(
+      `${id} has appended a configuration with the voters ${list(voters)}. It has heard only from ${list(heard)} for ${leaderWithinMs} ms, ` +
+        'but still leads. A leader that is not a voter must not count itself when it checks whether it hears from a majority ' +
+        '(thesis §4.2.2, §6.2)',
+    );
+  });
