@@ -27,7 +27,8 @@ test('without a part, each run violates its property at the last step; with it, 
   t.end();
 });
 
-test('each trial fails without a part of the rules', (t) => {
+// test/lib/trials/every-trial.long.ts has a node for each of the other trials, and checks that none is left out.
+test('each trial that a page names for a missing part fails without that part', (t) => {
   const findings = chapters.flatMap((chapter) =>
     knownFindings(chapter).flatMap((finding) =>
       'trial' in finding ? [{ ...finding, chapter }] : [],

@@ -1,0 +1,108 @@
+// Every trial of every assignment has a node that fails it. A trial that nothing fails would only cost time.
+
+import test from 'tape';
+import { knownFindings } from '../../../apps/website/markdown/known-findings.ts';
+import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
+import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import { withFeatures } from '../../../chapters/features.ts';
+import { featureNames } from '../../../chapters/names.ts';
+import { plansOf } from '../../../lib/grader/plans.ts';
+import { checksFor, play } from '../../../lib/grader/play.ts';
+import { Missed } from '../../../lib/trials/trial.ts';
+import { bugs } from '../../bugs/bugs.ts';
+import { hosts } from '../../plain/family/hosts.ts';
+import { nodeWith } from '../../plain/family/node.ts';
+
+const inZoo = (name) => bugs.find((bug) => bug.name === name);
+
+const planted = (mistake, host) => ({
+  name: `${mistake} in ${host}`,
+  chapter: 'figure-2',
+  node: nodeWith({ ...hosts[host], mistake }),
+});
+
+const unbatched = {
+  name: 'the node of chapter 11',
+  chapter: '13-database',
+  node: assignmentNamed('11-membership').node,
+};
+
+/** test/lib/search/missing-part.test.ts plays these. */
+const failedWithoutPart = chapters.flatMap(knownFindings).flatMap(({ trial }) => trial ?? []);
+
+const failedBy = {
+  'majority-elects': inZoo('own-vote-not-counted'),
+  replicates: inZoo('never-stores-an-entry'),
+  successor: inZoo('plain-commits-its-tail-after-a-heartbeat'),
+  'inherited-entries': inZoo('no-entry-at-election'),
+  'storms-with-restarts': inZoo('commits-only-after-a-reply'),
+  'exactly-once': inZoo('one-session-for-all'),
+  'interrupted-snapshots': inZoo('new-snapshot-restarts-the-transfer'),
+  'new-member-leads': inZoo('no-vote-for-strangers'),
+  'constant-changes': inZoo('new-votes-do-not-count'),
+  'batched-writes': unbatched,
+  'batched-reads': unbatched,
+  'large-messages': unbatched,
+  // The others have no goal.
+  'small-commits': inZoo('one-follower-commits'),
+  'small-votes': inZoo('vote-without-comparing-logs'),
+  'small-repairs': inZoo('prev-term-not-compared'),
+  'rounds-of-three': inZoo('stale-leader-accepted'),
+  'rounds-of-five': inZoo('plain-votes-kept'),
+  rough: inZoo('vote-counted-twice'),
+  'late-heartbeats': inZoo('deposed-by-any-rejection'),
+  rivals: inZoo('plain-votes-twice'),
+  'old-tail': inZoo('plain-whole-log-acknowledged'),
+  'late-rejections': inZoo('next-index-below-one'),
+  'sent-too-far-back': inZoo('leader-commit-up-to-own-log'),
+  'reads-after-election': inZoo('read-before-term-commit'),
+  'reads-at-old-leader': inZoo('read-at-once'),
+  'late-snapshots': inZoo('older-snapshot-installed'),
+  'snapshot-again': inZoo('installed-again'),
+  'vote-after-snapshot': inZoo('empty-log-is-old'),
+  'lease-with-learners': inZoo('lease-counts-learners'),
+  'rival-of-successor': inZoo('votes-again-in-a-transfer'),
+  'rival-proposals': inZoo('own-value-always'),
+  bursts: inZoo('indexes-sorted-as-text'),
+  'leads-again': planted('keeps-progress-when-reelected', 'eight-by-term'),
+  'back-by-a-hint': planted('commits-past-the-request', 'twenty-pipelined'),
+  'late-rival': planted('frees-its-vote-for-a-leader', 'eight-by-term'),
+  'rival-after-restart': planted('does-not-restore-its-vote', 'eight-by-term'),
+  'replies-after-restart': planted('counts-old-acknowledgments', 'as-in-the-paper'),
+  'back-by-old-requests': inZoo('leader-commit-up-to-own-log'),
+  'batch-of-old-entries': inZoo('old-term-committed-by-counting'),
+};
+
+/** A node fails a goal by missing it, and any other run by breaking a check. */
+function fails(plan, node, rubric) {
+  const checks = plan.goal ? [] : checksFor(node, rubric);
+  const { stopped, broken } = play(plan, node, rubric, { checks, maxThrows: 100 });
+  return plan.goal ? stopped instanceof Missed : broken.size > 0;
+}
+
+test('no trial is left without a node that fails it', (t) => {
+  const names = [...chapters, ...milestones, withFeatures(featureNames)]
+    .flatMap(({ rubric }) =>
+      [rubric.goals, rubric.smallCases, rubric.shortRuns, rubric.heavyRuns].flat(),
+    )
+    .map(({ name }) => name);
+  const leftOut = names.filter((name) => !(name in failedBy) && !failedWithoutPart.includes(name));
+  t.deepEqual([...new Set(leftOut)], [], 'each trial needs a line in failedBy');
+  t.end();
+});
+
+test('each of these nodes fails its trial, in a run that our own node passes', (t) => {
+  for (const [trial, { name, chapter, node }] of Object.entries(failedBy)) {
+    const assignment = assignmentNamed(chapter);
+    const { rubric, node: ours } = assignment;
+    const plans = plansOf(assignment, 1).filter(
+      (plan) => plan.trial.name === trial && !plan.isDrawn,
+    );
+    t.ok(
+      plans.some((plan) => fails(plan, node, rubric) && !fails(plan, ours, rubric)),
+      `${trial}: ${name}`,
+    );
+  }
+  t.end();
+});
