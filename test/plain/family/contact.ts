@@ -23,10 +23,10 @@ export const repliesToStale = (server: Server): boolean =>
 export function acceptLeader(server: Server, leader: NodeId): void {
   const { me, design } = server;
   server.follow();
-  server.restart('election');
-  if (server.errs('frees-its-vote-for-a-leader')) server.enterTerm(me.currentTerm, null);
   me.leader = leader;
+  server.restart('election');
   if (design.votesForLeader && me.votedFor === null) server.vote(leader);
+  if (server.errs('frees-its-vote-for-a-leader')) server.vote(null);
   if (!tracksContact(server)) return;
   me.hearsLeader = true;
   if (design.hearsUntil === 'contactTimeout') server.restart('contact');

@@ -77,6 +77,7 @@ export const hosts = {
       pipelines: true,
       duringTransfer: 'refused',
       successor: 'standsAtOnce',
+      appliesPerStep: Infinity,
     },
     features,
   ),

@@ -150,7 +150,7 @@ export class Server {
     this.write({ currentTerm, votedFor }, [{ currentTerm }, { votedFor }]);
   }
 
-  vote(votedFor: NodeId): void {
+  vote(votedFor: NodeId | null): void {
     this.me.votedFor = votedFor;
     this.write({ votedFor }, [{ votedFor }]);
   }
