@@ -31,6 +31,7 @@ import {
   acknowledgmentsMoveOn,
   commitNeedsMajority,
   commitNeedsOwnTerm,
+  halfDoesNotCommit,
   matchIndexIsReset,
   matchIndexIsTrue,
   matchIndexOnlyGrows,
@@ -96,11 +97,15 @@ const replication: Feature = {
     departure(newLeaderKnowsNothing, 'A new leader assumes what it cannot know.'),
     departure(matchIndexOnlyGrows, wastedMessages),
     departure(acknowledgmentsMoveOn, wastedMessages),
-    departure(exchangesEnd, wastedMessages),
     departure(nextIndexIsAnIndex, 'A leader can lose its place in the log of a follower.'),
     departure(commitIndexOnlyGrows, 'A node forgets that an entry is committed.'),
     departure(answersFollowApplying, 'A client is answered too early.'),
     departure(clientsAreSentToLeaders, 'A client is not told where the leader is.'),
+    difference(exchangesEnd, wastedMessages),
+    difference(
+      halfDoesNotCommit,
+      'The leader commits an entry that only half of the nodes store. That is safe with fixed members, but the paper asks for a majority.',
+    ),
     // Figure 2 lets a late rejection lower nextIndex.
     difference(nextIndexAfterMatchIndex, 'The leader sends some entries twice.'),
     difference(

@@ -1,0 +1,52 @@
+// A check that nothing fails may be checking nothing. Each one has a faulty node: in a run of test/bugs/harm, in the zoo, or here.
+
+import test from 'tape';
+import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { chapters } from '../../../chapters/chapters.ts';
+import { plansOf } from '../../../lib/grader/plans.ts';
+import { play } from '../../../lib/grader/play.ts';
+import { harms } from '../../bugs/harm/harms.ts';
+import { mistakesToRegrade, quickMistakes, rowOf } from '../../bugs/results.ts';
+import { failingNodes } from './failing-nodes.ts';
+
+const checks = chapters.flatMap(({ rubric }) => rubric.checks);
+const hasHarmRun = (name: string) => harms.some(({ property }) => property.name === name);
+
+test('every check of every rubric has a node that fails it', (t) => {
+  // harm.test.ts plays the runs, and the tests of the zoo grade these mistakes again.
+  const rows = [...quickMistakes, ...mistakesToRegrade].map(rowOf).join('\n');
+  const leftOut = checks
+    .map(({ property }) => property.name)
+    .filter(
+      (name) => !hasHarmRun(name) && !rows.includes(`| ${name} |`) && !(name in failingNodes),
+    );
+  t.deepEqual([...new Set(leftOut)], []);
+  t.end();
+});
+
+test('each listed node fails its check in a run of the grader, and our node does not', (t) => {
+  for (const [name, [run, { chapter, node }]] of Object.entries(failingNodes)) {
+    const assignment = assignmentNamed(chapter)!;
+    const { rubric } = assignment;
+    const plans = plansOf(assignment, 1).filter(
+      ({ trial, seed }) => `${trial.name} ${seed}` === run,
+    );
+    const watching = {
+      checks: rubric.checks.filter(({ property }) => property.name === name),
+      maxThrows: 1,
+    };
+    const fails = [node, assignment.node].map((each) =>
+      plans.some((plan) => play(plan, each, rubric, watching).broken.size > 0),
+    );
+    t.deepEqual(fails, [true, false], name);
+  }
+  t.end();
+});
+
+test('a check that is our own addition costs points only if a stored run shows its harm', (t) => {
+  const own = checks.filter(({ property }) => property.paper.includes('our own addition'));
+  t.ok(own.length > 0);
+  for (const { stake, property } of new Set(own))
+    t.ok(stake === 'difference' || hasHarmRun(property.name), property.name);
+  t.end();
+});
