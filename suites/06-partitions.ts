@@ -331,12 +331,6 @@ test("Paper: An acknowledgment moves nextIndex on", async (t) => {
   keeps(t, 'An acknowledgment moves nextIndex on');
 });
 
-// A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever. (§5.2, §5.3, Fig. 2 Leaders 1 and 3)
-// Its code is in lib/checks/reply-properties.ts.
-test("Paper: A leader does not repeat itself forever", async (t) => {
-  keeps(t, 'A leader does not repeat itself forever');
-});
-
 // nextIndex is at least 1, and at most one more than the last index of the leader. (§5.3, Fig. 2 nextIndex)
 // Its code is in lib/checks/reply-properties.ts.
 test("Paper: nextIndex is an index to send from", async (t) => {

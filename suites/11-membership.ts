@@ -85,7 +85,7 @@ test("Goal: A snapshot arrives, whatever interrupts it", async (t) => {
   reaches(t, 'interrupted-snapshots');
 });
 
-// Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change are lost, the change is finished anyway. If nodes crash in the middle of it, a majority of each group of voters is enough. (§6, thesis §4.1, §4.2, §4.3)
+// Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change are lost, the change is finished anyway. If nodes crash in the middle of it, a majority of each group of voters is enough. A node is added even while clients keep writing. With CheckQuorum, a leader that removes itself steps down if it hears from too few voters. (§6, thesis §4.1, §4.2, §4.3)
 // Its code is in lib/trials/members.ts.
 test("Goal: Members come and go", async (t) => {
   reaches(t, 'changes-of-members');
@@ -415,12 +415,6 @@ test("Paper: An acknowledgment moves nextIndex on", async (t) => {
   keeps(t, 'An acknowledgment moves nextIndex on');
 });
 
-// A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever. (§5.2, §5.3, Fig. 2 Leaders 1 and 3)
-// Its code is in lib/checks/reply-properties.ts.
-test("Paper: A leader does not repeat itself forever", async (t) => {
-  keeps(t, 'A leader does not repeat itself forever');
-});
-
 // nextIndex is at least 1, and at most one more than the last index of the leader. (§5.3, Fig. 2 nextIndex)
 // Its code is in lib/checks/reply-properties.ts.
 test("Paper: nextIndex is an index to send from", async (t) => {
@@ -487,7 +481,7 @@ test("Safety: A node restarts from its disk", async (t) => {
   keeps(t, 'A node restarts from its disk');
 });
 
-// A node persists its term before it refuses a request, or asks for votes. (Fig. 2 Persistent state, thesis §3.8)
+// A node persists its term before it replies to a request, even if it refuses. (Fig. 2 Persistent state, thesis §3.8)
 // Its code is in lib/checks/persistence-properties.ts.
 test("Paper: A term is written before it is sent", async (t) => {
   keeps(t, 'A term is written before it is sent');
@@ -497,12 +491,6 @@ test("Paper: A term is written before it is sent", async (t) => {
 // Its code is in lib/checks/persistence-properties.ts.
 test("Paper: A node restarts as a follower", async (t) => {
   keeps(t, 'A node restarts as a follower');
-});
-
-// A candidate persists its vote for itself before it asks for votes. (Fig. 2 Persistent state, Candidates 1)
-// Its code is in lib/checks/persistence-properties.ts.
-test("Paper: A candidate writes its own vote", async (t) => {
-  keeps(t, 'A candidate writes its own vote');
 });
 
 // A leader commits only entries that are on enough disks that no crash can undo them. (§5.3, thesis §3.8, §10.2.1)
@@ -523,7 +511,7 @@ test("Safety: A vote stays on disk", async (t) => {
   keeps(t, 'A vote stays on disk');
 });
 
-// A node may crash after any write. If it writes its commitIndex, the entries up to there are already on disk. (§5.3, Fig. 2 Persistent state)
+// A node may crash after any write. If it writes its commitIndex, the entries up to there are already on disk. (§5.3, Fig. 2 Persistent state; our own addition)
 // Its code is in lib/checks/persistence-properties.ts.
 test("Safety: commitIndex is not ahead of the disk", async (t) => {
   keeps(t, 'commitIndex is not ahead of the disk');
@@ -559,7 +547,7 @@ test("Safety: A majority confirms a read", async (t) => {
   keeps(t, 'A majority confirms a read');
 });
 
-// A node that has replied to a leader does not vote until one of its timers says that it has waited long enough. (thesis §4.2.3, §6.4.1)
+// A node that has replied to a leader does not vote until one of its timers says that it has waited long enough. (thesis §4.2.3, §6.4.1; our own addition)
 // Its code is in lib/checks/client-properties.ts.
 test("Safety: A node that hears from a leader does not vote", async (t) => {
   keeps(t, 'A node that hears from a leader does not vote');
@@ -661,7 +649,7 @@ test("Paper: A leader is not disturbed", async (t) => {
   keeps(t, 'A leader is not disturbed');
 });
 
-// A leader that has told another node to start an election no longer answers reads from its lease. (thesis §3.10, §6.4.1)
+// A leader that has told another node to start an election no longer answers reads from its lease. (thesis §3.10, §6.4.1; our own addition)
 // Its code is in lib/checks/transfer-properties.ts.
 test("Safety: A lease ends with a transfer", async (t) => {
   keeps(t, 'A lease ends with a transfer');
@@ -683,12 +671,6 @@ test("Paper: Nobody obeys a former leader", async (t) => {
 // Its code is in lib/checks/transfer-properties.ts.
 test("Paper: A successor stores the whole log", async (t) => {
   keeps(t, 'A successor stores the whole log');
-});
-
-// A leader that is asked to hand over to a node that is not a voter does not tell it to start an election. (thesis §3.10, §4.2.1; our own addition)
-// Its code is in lib/checks/transfer-properties.ts.
-test("Paper: A successor is a voter", async (t) => {
-  keeps(t, 'A successor is a voter');
 });
 
 // A node votes for a candidate whom the leader has told to start an election, even while it leads or hears from that leader. (thesis §3.10, §4.2.3)

@@ -55,7 +55,7 @@ test("Safety: A node restarts from its disk", async (t) => {
   keeps(t, 'A node restarts from its disk');
 });
 
-// A node persists its term before it refuses a request, or asks for votes. (Fig. 2 Persistent state, thesis §3.8)
+// A node persists its term before it replies to a request, even if it refuses. (Fig. 2 Persistent state, thesis §3.8)
 // Its code is in lib/checks/persistence-properties.ts.
 test("Paper: A term is written before it is sent", async (t) => {
   keeps(t, 'A term is written before it is sent');
