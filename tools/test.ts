@@ -83,9 +83,10 @@ async function runAndShow(files: readonly string[], times = false): Promise<File
     const { file, seconds, cpuSeconds, failures } = result;
     done.set(file, result);
     progress.clear();
-    const mark = failures.length > 0 ? ' (failed)' : '';
+    // A run that is timed takes long, and may be stopped before its end.
+    const failed = failures.map(({ test, text }) => `\n    ✗ ${test}: ${text}`).join('');
     if (times)
-      print(`  ${seconds.toFixed(1)} s, ${cpuSeconds.toFixed(1)} s of CPU: ${file}${mark}`);
+      print(`  ${seconds.toFixed(1)} s, ${cpuSeconds.toFixed(1)} s of CPU: ${file}${failed}`);
     for (const area of areas) {
       const own = files.filter((each) => areaOf(each) === area);
       if (!own.every((each) => done.has(each))) break;
