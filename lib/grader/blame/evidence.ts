@@ -1,6 +1,6 @@
 // What blame starts from, a run that goes wrong, and what it finds there.
 
-import type { Violation } from '../../checks/property.ts';
+import type { Fact, Violation } from '../../checks/property.ts';
 import { Run } from '../../cluster/run.ts';
 import type {
   Effect,
@@ -23,7 +23,22 @@ export interface Evidence extends Schedule {
   readonly samples: readonly Schedule[];
 }
 
+/** A line of the specification that a step breaks. */
+export interface BrokenLine {
+  /** The name of the check. */
+  readonly name: string;
+  /** The line in our words, as a sentence. */
+  readonly says: string;
+  readonly paper: string;
+  /** The values that decide, and then what the node did. */
+  readonly facts: readonly Fact[];
+  /** If the fault may as well be in the follower's reply: the step in which it was sent. */
+  readonly otherStep?: Fact & { readonly node: NodeId };
+}
+
 export interface Cause {
+  /** Absent if swapping rules has found the cause, and no check objects to that step. */
+  readonly line?: BrokenLine;
   /** The name of a rule, or `init`. */
   readonly rule: string;
   readonly paper: string;
