@@ -1,4 +1,4 @@
-// The consequences that many checks share, as the sentences that open a verdict: safety first, then availability and cost.
+// The consequences that many checks share, as the sentences that end a verdict: safety first, then availability and cost.
 
 export const twoLeaders = 'Two nodes can lead the same term.';
 export const lostEntry = 'A committed entry can be lost.';

@@ -15,6 +15,7 @@ import {
   isUpToDate,
   ledBefore,
   sayLog,
+  sayLogs,
   termOf,
 } from './steps.ts';
 
@@ -94,7 +95,7 @@ export const votesAreNotRefused = everyStep({
       const isStranger = before.configuration?.flat().includes(sender.id) === false;
       const also = isStranger ? ', also if its own configuration lacks it (thesis §4.1)' : '';
       return [
-        `${before.id} could vote for ${sender.id} in term ${termOf(sender)}${also}`,
+        `${before.id} could vote for ${sender.id} in term ${termOf(sender)}${sayLogs(sender, before)}${also}`,
         `${state.id} refuses`,
       ];
     });

@@ -13,6 +13,7 @@ import {
   isPreVote,
   isUpToDate,
   sayLog,
+  sayLogs,
   Successors,
   termOf,
 } from './steps.ts';
@@ -65,7 +66,10 @@ export const preVotesAreHonest = everyStep({
         return granted ? [`${sayLog(sender)}, and ${sayLog(before)}`, says] : undefined;
       const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
       if (granted || isBusy) return undefined;
-      return [`${before.id} hears from no leader and could vote for ${sender.id}`, says];
+      return [
+        `${before.id} hears from no leader and could vote for ${sender.id}${sayLogs(sender, before)}`,
+        says,
+      ];
     });
     return (now, before) => {
       successors.see(now, before);

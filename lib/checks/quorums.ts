@@ -24,7 +24,8 @@ export const meetsMajorities = (groups: Configuration, nodes: ReadonlySet<NodeId
 export const sayShare = (groups: Configuration, what: string, nodes: ReadonlySet<NodeId>): string =>
   groups
     .map(
-      (group, place) => `of ${group.length}${place > 0 ? '' : ` ${what}`}, ${count(group, nodes)}`,
+      (group, place) =>
+        `of ${group.length}${place > 0 ? '' : ` ${group.length === 1 ? what.replace(/s$/, '') : what}`}, ${count(group, nodes)}`,
     )
     .join(' and ');
 
@@ -65,6 +66,8 @@ export function tooFew(
   does: string,
 ): Contradiction {
   const group = groupsOf(state).find((each) => !isMajority([each], nodes)) ?? [];
+  if (group.length === 1)
+    return [`the only voter, ${group[0]}, has not ${have}`, `${state.id} ${does}`];
   const few = group.filter((voter) => nodes.has(voter));
   const who = few.length === 0 ? 'none' : `only ${list(few)}`;
   return [

@@ -17,7 +17,7 @@ export type Stake = 'guarantee' | 'unsafe' | 'departure' | 'difference';
 export interface Check {
   readonly property: Property;
   readonly stake: Stake;
-  /** The consequence of a violation, in one sentence. A verdict starts with it. */
+  /** The consequence of a violation, in one sentence. A verdict ends with it. */
   readonly harm: string;
   /** Only nodes for which this is true have to keep it. */
   readonly appliesTo?: (node: RaftNode) => boolean;

@@ -41,6 +41,10 @@ export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
 export const sayLog = (state: NodeState) =>
   `the log of ${state.id} ends at ${logOf(state).lastIndex} with term ${logOf(state).lastTerm}`;
 
+/** What a voter has to compare, in parentheses. Nothing for nodes that have no logs yet. */
+export const sayLogs = (candidate: NodeState, voter: NodeState): string =>
+  voter.log ? ` (${sayLog(candidate)}, and ${sayLog(voter)})` : '';
+
 export const field = (message: Message, name: string): unknown => Reflect.get(message, name);
 
 /** Whether the node granted a vote or a pre-vote; undefined if it did not reply. */

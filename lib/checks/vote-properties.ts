@@ -5,7 +5,7 @@ import { isMessage } from '../node/contract.ts';
 import { messagesIn } from './effects.ts';
 import type { Fact } from './property.ts';
 import { everyStep } from './property.ts';
-import { groupsOf, isEnough, sayShare } from './quorums.ts';
+import { isEnough, tooFew } from './quorums.ts';
 import { isPreVote, isVote, ledBefore, termIn, termOf } from './steps.ts';
 
 /** Invariant: every leader was elected by a quorum in its term (§5.2). It is checked in the step in which a node takes office. */
@@ -33,8 +33,7 @@ export const leadersAreElected = everyStep({
       if (state.role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
       const voters = votersOf(node, term);
       if (isEnough(voters, now, before)) return undefined;
-      const share = sayShare(groupsOf(state), 'nodes', voters);
-      return [`${share} voted for ${node} in term ${term}`, `${node} leads term ${term}`];
+      return tooFew(voters, state, `voted for ${node} in term ${term}`, `leads term ${term}`);
     };
   },
 });

@@ -1,4 +1,4 @@
-// Explains one failing run of a tape suite as the grader would: the harm, the facts in a shortened run, and the cause.
+// Explains one failing run of a tape suite as the grader would: what the node did in a shortened run, the cause, and the harm.
 
 import type { Assignment } from '../chapter/assignment.ts';
 import type { Check } from '../checks/stakes.ts';
@@ -10,7 +10,7 @@ import { judge } from './judge-by-rubric.ts';
 import type { Plan } from './plans.ts';
 import { JsonNode } from './sandbox/json-node.ts';
 import type { Source } from './words.ts';
-import { sayExplained, sayHarm } from './words.ts';
+import { sayExplained } from './verdict.ts';
 
 export interface Diagnosis {
   readonly says: string;
@@ -42,6 +42,6 @@ export function diagnoseRun(
   );
   if (!explanation) return undefined;
   const { shortest } = explanation;
-  const details = sayExplained(assignment, explanation, source, []);
-  return { says: `${sayHarm(shortest)}\n${details}`, shortest };
+  const said = sayExplained(assignment, explanation, source, []);
+  return { says: `${said.verdict}\n${said.details}`, shortest };
 }

@@ -6,7 +6,7 @@ import type { Assignment } from '../chapter/assignment.ts';
 import type { TraceHeader } from '../trace/trace.ts';
 import { hasHarmRun } from './harm-runs.ts';
 import type { Failure } from './judge-by-rubric.ts';
-import { sayFacts, sayHarm, sayRule, sayStep } from './words.ts';
+import { asSentence, eitherStep, sayDeed, sayFacts, sayHarm, sayRule, sayStep } from './words.ts';
 
 /** `end` is the last step of the trace. */
 export function findingsOf(
@@ -15,10 +15,10 @@ export function findingsOf(
   end: number,
   cause?: Cause,
 ): Pick<TraceHeader, 'story' | 'shows' | 'violation' | 'findings'> {
-  const { violation, check, plan } = failure;
+  const { violation, check, plan, standstill } = failure;
   const stake = `${sayHarm(failure).replace(/\.?$/, '.')} The grader has found this run, in which every node runs the code that was graded.`;
   const causes = cause
-    ? [{ step: cause.step, title: 'This step shows the cause', says: sayCause(cause) }]
+    ? [{ step: cause.step, title: 'This step shows the cause', says: sayCause(cause, failure) }]
     : [];
   if (violation && check) {
     const more = hasHarmRun(assignment, check)
@@ -34,7 +34,7 @@ export function findingsOf(
       findings: causes,
     };
   }
-  const says = sayFacts(failure).join(' ');
+  const says = [...sayFacts(failure), ...(standstill ? [standstill.says] : [])].join(' ');
   const step = violation?.later.step ?? end;
   const expected = violation ? 'A node never throws.' : plan.goal?.says;
   return {
@@ -46,11 +46,18 @@ export function findingsOf(
 /** A longer line of the verdict would bury the others in a paragraph. */
 const maxCharactersOfDetail = 200;
 
-function sayCause(cause: Cause): string {
+function sayCause(cause: Cause, { violation }: Failure): string {
   const details = sayStep(cause)
     .filter((line) => line.length <= maxCharactersOfDetail)
     .slice(0, 4)
     .map((line) => line.replace(/^step \d+: /, 'here, '))
-    .map((line) => `${line.charAt(0).toUpperCase()}${line.slice(1)}.`);
-  return [sayRule(cause, undefined), ...details].join(' ');
+    .map(asSentence);
+  const { line } = cause;
+  // The walkthrough tells of the run's own violation anyway.
+  const broken =
+    line && line.name !== violation?.property
+      ? [sayDeed(line.facts), `What must hold (${line.paper}): ${line.says}`]
+      : [];
+  const other = line?.otherStep ? [eitherStep, sayDeed([line.otherStep])] : [];
+  return [...broken, ...other, sayRule(cause, undefined), ...details].join(' ');
 }

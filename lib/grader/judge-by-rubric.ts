@@ -16,6 +16,7 @@ import { plansOf } from './plans.ts';
 import type { Played } from './play.ts';
 import { checksFor, play } from './play.ts';
 import type { Screening } from './screening.ts';
+import type { Standstill } from './standstill.ts';
 
 /** Something that went wrong, and the run up to there. */
 export interface Failure extends Schedule {
@@ -34,6 +35,8 @@ export interface Failure extends Schedule {
   readonly error?: Error;
   /** Whether the acts end before the deadline. */
   readonly isCut?: boolean;
+  /** What the cluster does until the deadline. Only an explained failure has it. */
+  readonly standstill?: Standstill | undefined;
 }
 
 export interface Verdict {

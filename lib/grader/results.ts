@@ -10,8 +10,9 @@ import type { Stall } from './at-work.ts';
 import type { Explanation } from './explain.ts';
 import type { Failure, Verdict } from './judge-by-rubric.ts';
 import { placesOfThrow } from './thrown.ts';
+import { sayExplained, sayUnexplained } from './verdict.ts';
 import type { Source } from './words.ts';
-import { placeOf, sayExplained, sayFacts, sayHarm, sayNote, sayThrown } from './words.ts';
+import { placeOf, sayNote } from './words.ts';
 
 /** Something that is worth points. */
 export interface Test {
@@ -123,7 +124,7 @@ function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
 }
 
 const notChargedTwice =
-  'It does depart from the paper, as follows. That may be the same mistake that misses a goal, so it costs no more points.';
+  'This test leaves out what follows. It may be the same mistake that misses a goal, and one mistake costs points only once.';
 
 const nothingReached = 'It reaches no goal, and a node that does nothing breaks nothing.';
 
@@ -162,14 +163,10 @@ function said(
   if (typeof failure === 'string') return { verdict: failure };
   const told = explanation?.of === failure ? explanation.shortest : failure;
   const thrownAt = traced ? placesOfThrow(traced, told) : [];
-  if (explanation?.of !== failure) {
-    const details = [...sayFacts(failure), ...sayThrown(thrownAt)].join('\n');
-    return { verdict: sayHarm(failure), details, ...thrownAt[0] };
-  }
-  const { shortest, cause } = explanation;
+  if (explanation?.of !== failure) return { ...sayUnexplained(failure, thrownAt), ...thrownAt[0] };
+  const { cause } = explanation;
   return {
-    verdict: sayHarm(shortest),
-    details: sayExplained(assignment, explanation, source, thrownAt, linksToHarm),
+    ...sayExplained(assignment, explanation, source, thrownAt, linksToHarm),
     isMain: true,
     ...shown,
     ...(cause && {

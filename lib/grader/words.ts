@@ -1,20 +1,18 @@
-// Puts a failure into words: what happened, the cause, and where to read on. Together with its harm, it fits on one screen.
+// Puts the parts of a failure into words: what a node did, the cause, and the harm. verdict.ts lays them out.
 
 import type { Cause } from './blame/evidence.ts';
 import { pick } from './blame/fields.ts';
 import { messagesIn } from '../checks/effects.ts';
 import { factsOf } from '../checks/property.ts';
-import { harmRunOf } from '../checks/stakes.ts';
+import type { Fact } from '../checks/property.ts';
 import { declarationOf } from '../exercise/gaps.ts';
 import type { Effect } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
 import { changedFields } from '../rules/step.ts';
 import type { Place } from './sandbox/errors.ts';
-import type { Assignment } from '../chapter/assignment.ts';
 import { sayEffect, sayFields, sayMessage, sayValues } from '../trace/words.ts';
-import type { Explanation } from './explain.ts';
 import { contrastOf, contrastOfParts, sayLogDifference } from './contrast.ts';
-import { hasHarmRun } from './harm-runs.ts';
+import { sayBriefly } from './standstill.ts';
 import type { Failure } from './judge-by-rubric.ts';
 
 /** The file that was handed in. */
@@ -23,28 +21,35 @@ export interface Source {
   readonly text: string;
 }
 
-/** What is left of 80×24 beside the name of the test, the harm, the command that shows the run, and the score. */
-const screen = { columns: 72, rows: 14 };
-
 /** Only a long log makes a fact longer than this. Its whole text is in the trace. */
-const maxCharactersOfFact = 5 * screen.columns;
+const maxCharactersOfFact = 360;
 
-const shortened = (line: string) =>
+export const shortened = (line: string): string =>
   line.length > maxCharactersOfFact
     ? `${line.slice(0, maxCharactersOfFact).replace(/ \S*$/, '')} …`
     : line;
 
-const rowsOf = (lines: readonly string[]) =>
-  lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / screen.columns)), 0);
+export const asSentence = (clause: string): string =>
+  `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`;
 
-/** The run of an `unsafe` check ends at the mistake, before any harm is done, so its verdict must not claim more. */
+/** One fact, or two that contradict each other, as sentences. */
+export function sayDeed([first, second]: readonly Fact[]): string {
+  if (!first) return '';
+  const when = first.step === 0 ? 'At the start' : `In step ${first.step}`;
+  const start = `${when}, ${shortened(first.says)}`;
+  if (!second) return `${start}.`;
+  const but = first.step === second.step ? ', but' : `. But in step ${second.step},`;
+  return `${start}${but} ${shortened(second.says)}.`;
+}
+
+export const eitherStep = "Either the leader's step or the follower's may be at fault:";
+
+/** The run of an `unsafe` check ends at the mistake, before any harm is done, so its story must not claim more. */
 export const sayHarm = ({ harm, check }: Failure): string =>
-  check?.stake === 'unsafe'
-    ? `A safeguard fails. Without it, ${harm.charAt(0).toLowerCase()}${harm.slice(1)}`
-    : harm;
+  check?.stake === 'unsafe' ? `${harm} A safeguard against that fails.` : harm;
 
 export function sayFacts({ violation, check, problem = '' }: Failure): string[] {
-  if (!violation) return [shortened(`${problem.charAt(0).toUpperCase()}${problem.slice(1)}.`)];
+  if (!violation) return [shortened(asSentence(problem))];
   if (!check) return [`In step ${violation.earlier.step}, ${violation.earlier.says}.`];
   return [
     `It breaks "${violation.property}" (${violation.paper}):`,
@@ -73,63 +78,44 @@ export function sayThrown([place, ...outer]: readonly Place[]): string[] {
   return [`It throws at ${place.file}:${place.line}${from}.`];
 }
 
-export function sayExplained(
-  assignment: Assignment,
-  { shortest, cause, error }: Explanation,
-  source: Source | undefined,
-  thrownAt: readonly Place[],
-  linksToHarm = false,
-): string {
-  const { check } = shortest;
-  const end = [
-    ...(error === undefined ? [] : ['', shortened(`The search for the cause failed: ${error}`)]),
-    ...(check && !linksToHarm && hasHarmRun(assignment, check)
-      ? [
-          'See the harm in another faulty node:',
-          `  npx raft-notebook run ${harmRunOf(check.property)}`,
-        ]
-      : []),
-  ];
-  const lines = [
-    ...sayFacts(shortest),
-    ...sayThrown(thrownAt),
-    ...(cause ? ['', sayRule(cause, source)] : []),
-  ];
-  // The most telling lines come first. One that does not fit is left out, because half a value misleads.
-  for (const line of (cause ? sayStep(cause) : []).map((each) => `  ${each}`)) {
-    if (rowsOf([...lines, line, ...end]) <= screen.rows) lines.push(line);
-  }
-  return [...lines, ...end].join('\n');
-}
-
 export function sayRule(cause: Cause, source: Source | undefined): string {
   const { rule, paper, isInSubmission, says } = cause;
   const place = placeOf(cause, source);
-  const where = isInSubmission
-    ? `is in ${rule}`
-    : `${says === undefined ? 'is probably' : 'is'} in what we call ${rule}`;
+  const isSure = isInSubmission || says !== undefined || cause.line !== undefined;
+  const is = cause.line?.otherStep ? 'may be' : isSure ? 'is' : 'is probably';
+  // The broken line has a more exact citation than a rule that the submission doesn't have.
+  const cited = isInSubmission || !cause.line ? ` (${paper})` : '';
+  const where = `${is} in ${isInSubmission ? '' : 'what we call '}${rule}${cited}`;
   const line = place ? `, line ${place.line}` : '';
-  return `The cause ${where} (${paper})${line}.${says === undefined ? '' : ` ${says}`}`;
+  return `The cause ${where}${line}.${says === undefined ? '' : ` ${says}`}`;
+}
+
+/** The lines after a message need room, too. */
+const maxCharactersOfEvent = 144;
+
+export function sayHandled({ node, event }: Cause): string {
+  if (!event) return `${node} starts`;
+  const said =
+    [sayMessage(event), sayBriefly(event)].find(({ length }) => length <= maxCharactersOfEvent) ??
+    event.type;
+  return isMessage(event)
+    ? `${node} receives ${said} from ${event.from}`
+    : `${node} handles ${said}`;
 }
 
 /** What the node handles in the step of the cause, what its conditions say, and what it does differently. */
-export function sayStep({
-  step,
-  node,
-  event,
-  conditions = [],
-  fields,
-  missing,
-  extra,
-}: Cause): string[] {
-  const said = event && sayMessage(event);
-  // The lines after this one need room, too.
-  const brief = said && said.length > 2 * screen.columns ? event.type : said;
-  const what = !event
-    ? 'starts'
-    : isMessage(event)
-      ? `receives ${brief} from ${event.from}`
-      : `handles ${brief}`;
+export const sayStep = (cause: Cause): string[] => [
+  `step ${cause.step}: ${sayHandled(cause)}`,
+  ...(cause.conditions ?? []).map((each) => {
+    const held = each.held === undefined ? 'throws' : `is ${each.held}`;
+    const values = sayValues(each);
+    return `your '${each.name}' ${held}${values === '' ? '' : `: ${values}`}`;
+  }),
+  ...sayDifferences(cause),
+];
+
+/** What the node does differently from ours, the most telling first. */
+export function sayDifferences({ node, fields, missing, extra }: Cause): string[] {
   const sayFirst = (who: string, [first, ...rest]: readonly Effect[]) =>
     first
       ? [
@@ -144,12 +130,6 @@ export function sayStep({
     );
   });
   return [
-    `step ${step}: ${node} ${what}`,
-    ...conditions.map((each) => {
-      const held = each.held === undefined ? 'throws' : `is ${each.held}`;
-      const values = sayValues(each);
-      return `your '${each.name}' ${held}${values === '' ? '' : `: ${values}`}`;
-    }),
     ...changes.slice(0, 1),
     ...(sayOtherValues(extra, missing) ??
       sayHiddenValues(extra, missing, node) ?? [

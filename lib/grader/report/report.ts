@@ -44,7 +44,7 @@ export interface TestResult {
   readonly share?: number;
   /** Opens the run that went wrong, on the computer that graded it. */
   readonly command?: string;
-  /** Opens one step of that run in a debugger. Only the author of a capstone gets it. */
+  /** Opens one step of that run in a debugger. Only a verdict on one file, in a terminal, has it. */
   readonly debug?: { readonly step: number; readonly command: string };
   /** An SVG of the run that went wrong. */
   readonly picture?: string;

@@ -40,8 +40,10 @@ export function writeText(report: Report, { color = false, only }: Options = {})
     ],
     ...shown.map(([chapter, those]) => [
       styled('strong', `${oneLine(chapter)}: ${scoreIn(those)}`),
-      ...those.flatMap((test) => testLines(test, said)),
-      ...those.flatMap(notesOf).flatMap((note) => wrapped(note, '  │ ')),
+      ...those.flatMap((test) => [
+        ...testLines(test, said),
+        ...notesOf(test).flatMap((note) => wrapped(note, '    │ ')),
+      ]),
     ]),
     ...withRuns
       .filter(
@@ -65,11 +67,11 @@ const written = (lines: readonly string[], color: boolean) =>
 export const writeFailure = (test: TestResult, color: boolean): string =>
   written(inFull(test, color), color);
 
-/** One program may show a mistake in every chapter by which it is judged. */
+/** One program may show a mistake in every chapter by which it is judged, each time in another step. */
 const isSameMistake = (one: TestResult, other: TestResult, { files }: Report) =>
   one.isMain &&
   other.isMain &&
-  one.verdict === other.verdict &&
+  (one.finding !== undefined || one.verdict === other.verdict) &&
   one.finding?.rule === other.finding?.rule &&
   files?.get(one.chapter) === files?.get(other.chapter);
 

@@ -60,7 +60,7 @@ test('a departure that costs nothing beside a missed goal says why', { skip }, a
     ],
     ['        reply(True)\n', '$&        self.reset_timer("election")\n'],
   );
-  t.match(notes, /It does depart from the paper.*\n.*"A node follows the leader"/);
+  t.match(notes, /This test leaves out what follows.*\n.*"A node follows the leader"/);
 });
 
 test('a follower that restarts its timer at every newer term gets a note', { skip }, async (t) => {

@@ -21,7 +21,13 @@ import { Log } from '../../../lib/node/log.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { snapshotIsTrue } from '../../../lib/checks/snapshot-properties.ts';
 import { successorGetsVotes } from '../../../lib/checks/transfer-properties.ts';
-import { groupsOf, isMajority, meetsMajorities, sayShare } from '../../../lib/checks/quorums.ts';
+import {
+  groupsOf,
+  isMajority,
+  meetsMajorities,
+  sayShare,
+  tooFew,
+} from '../../../lib/checks/quorums.ts';
 import { replayBehavior } from '../../../lib/chapter/replay.ts';
 import { propertyNamed } from '../../../lib/chapter/scenario.ts';
 import { bugs } from '../../bugs/bugs.ts';
@@ -66,7 +72,7 @@ const notices = `
   Old and new voters overlap | two-nodes-at-once | appends the voters A B C D E
   A leader stays until its removal is committed | removed-leader-goes-too-soon | steps down with commitIndex
   A snapshot holds the members of the cluster | later-members-in-the-snapshot | has a snapshot up to 4 with the voters
-  A leader has a majority | majority-set-up-once | of 5 nodes, 2 voted for A in term 3
+  A leader has a majority | majority-set-up-once | have voted for A in term 3
   Every group of voters commits | strangers-count | has the entry at
   A new voter has caught up | a-vote-at-once | the log of D ends at 0, and A was asked to add it at 1
   A successor gets votes | transfer-disregarded | C does not vote for it
@@ -166,6 +172,11 @@ test('a majority of two groups is a majority of each', (t) => {
   t.notOk(isMajority(joint, new Set(['A', 'B', 'X'])), 'no new voter');
   t.ok(meetsMajorities([['A', 'B']], new Set(['A'])), 'half of two share a node with both');
   t.notOk(meetsMajorities([['A', 'B', 'C']], new Set(['A'])));
+  t.equal(sayShare([['B']], 'nodes', new Set(['A'])), 'of 1 node, 0');
+  t.deepEqual(tooFew(new Set(['A']), { id: 'A', configuration: [['B']] }, 'voted', 'leads'), [
+    'the only voter, B, has not voted',
+    'A leads',
+  ]);
   t.equal(sayShare(joint, 'nodes', new Set(['C', 'D'])), 'of 3 nodes, 1 and of 3, 2');
   t.deepEqual(
     groupsOf({ id: 'A', peers: ['B', 'C'], role: 'follower' }),

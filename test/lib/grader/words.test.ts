@@ -1,4 +1,4 @@
-// A verdict starts with the harm, tells the truth about the student's code, and fits on one screen.
+// A verdict starts with what the node did, tells the truth about the student's code, and fits on one screen.
 
 import { execFileSync } from 'node:child_process';
 import test from 'tape';
@@ -24,7 +24,7 @@ function verdictOn(chapter: string, node: RaftNode) {
   const results = resultsOf(assignment, verdict, {
     explanation,
     source,
-    shown: { command: 'x'.repeat(100) },
+    shown: { command: 'x'.repeat(100), debug: { step: 1, command: 'x'.repeat(100) } },
   });
   const tests = settle(pointsFor([assignment]), [chapter], results);
   const text = writeText({ submission: 'exercise.ts', seed: 1, tests });
@@ -42,7 +42,14 @@ function bugNamed(name: string) {
 
 test("a wrong condition is shown with the student's own value, and its line", (t) => {
   const { main, source } = bugNamed('half-elects');
-  t.equal(main?.verdict, 'A safeguard fails. Without it, two nodes can lead the same term.');
+  t.match(
+    main.verdict,
+    /^In step \d+, of the voters A B C D, only . and . have voted .* leads term 1\.$/,
+  );
+  t.match(
+    main.details,
+    /^That breaks "A leader has a majority" \(.*Candidates 2\)\.\nA candidate leads only[^]*\nThe risk: Two nodes can lead the same term\./,
+  );
   t.match(
     main?.details ?? '',
     /your 'has votes from a majority' is true: votesGranted is \[\w, \w\]/,
@@ -52,7 +59,7 @@ test("a wrong condition is shown with the student's own value, and its line", (t
   t.end();
 });
 
-longTest('the main message fits on 80×24, and the harm is said once', (t) => {
+longTest('the main message fits on 80×24, and its opening is said once', (t) => {
   for (const name of [
     'half-elects',
     'heartbeats-too-rare',
@@ -86,7 +93,7 @@ test('the turning points of a failed run tell what the grader has found, and the
   };
   t.match(
     told('half-elects'),
-    /This breaks “A leader has a majority”: Of 4 nodes, 2 voted .* The cause is in become-leader/,
+    /This breaks “A leader has a majority”: Of the voters A B C D, only . and . have voted .* The cause is in become-leader/,
   );
   t.match(
     told('own-vote-not-counted'),
@@ -98,8 +105,22 @@ test('the turning points of a failed run tell what the grader has found, and the
 
 test('a run in which the mistake really happens is preferred to one in which it only would', (t) => {
   const { main } = bugNamed('vote-not-stored');
-  t.match(main?.details ?? '', /votes for \w in term/);
-  t.doesNotMatch(main?.details ?? '', /would|suppose/);
+  t.match(main.verdict, /votes for \w in term/);
+  t.doesNotMatch(main.verdict + main.details, /would|suppose/);
+  t.end();
+});
+
+test('a voter that refuses a good candidate is told where both logs end', (t) => {
+  const { node } = chapterNamed('04-replication');
+  const step = (state, event) => {
+    const isShorter = event.type === 'RequestVote' && event.lastLogIndex < state.log.lastIndex;
+    return node.step(state, isShorter ? { ...event, lastLogTerm: -1 } : event);
+  };
+  const { main } = verdictOn('04-replication', { init: node.init, step });
+  t.match(
+    main.verdict,
+    /(.) could vote for (.) .*log of \2 ends at \d+ with term \d+, and the log of \1 ends at \d+ with term \d+/,
+  );
   t.end();
 });
 
@@ -122,9 +143,11 @@ test("a step in which the student's node differs from ours is not explained by o
 });
 
 test('in a terminal, a long command is broken between words, and a shell reads it as one', (t) => {
-  const path = "'my own raft/graded/runs/capstone/04-replication/recovery.trace.jsonl'";
+  const path = "'my own raft/graded/runs/capstone/replicate/recovery.trace.jsonl'";
   const { main } = bugNamed('half-elects');
-  const tests = [{ ...main, command: `echo raft-notebook run ${path} --step 13` }];
+  const tests = [
+    { ...main, debug: undefined, command: `echo raft-notebook run ${path} --step 13` },
+  ];
   const text = writeText({ submission: 'raft.py', tests }, { color: true });
   const [, command = ''] = /See this run: ([^]*?)\n\n/.exec(text) ?? [];
   t.ok(`See this run: ${command}`.split('\n').every((row) => row.length <= 80));

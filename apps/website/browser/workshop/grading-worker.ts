@@ -10,7 +10,7 @@ import type { Explanation } from '../../../../lib/grader/explain.ts';
 import { firstLookAt, isTelling } from '../../../../lib/grader/first-look.ts';
 import { hasHarmRun } from '../../../../lib/grader/harm-runs.ts';
 import { hasThrown } from '../../../../lib/grader/thrown.ts';
-import { sayFacts, sayHarm } from '../../../../lib/grader/words.ts';
+import { sayFacts } from '../../../../lib/grader/words.ts';
 import type { SourceMap } from '../../../../lib/grader/sandbox/places.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { startingFrom } from '../../../../lib/chapter/start.ts';
@@ -116,7 +116,7 @@ function runOf({ shortest, cause }: Explanation): FailingRun | undefined {
     acts,
     ...(start && { start }),
     ...(cause && { cause: { step: cause.step, rule: cause.rule } }),
-    title: sayHarm(shortest),
+    title: shortest.harm,
     violation,
     outcome: violation
       ? ''

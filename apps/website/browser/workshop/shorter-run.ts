@@ -3,15 +3,15 @@
 
 import type { Judged } from './grading-worker.ts';
 
-/** The first failure stays, unless the whole grading has a shorter run, or only it names a cause. `worst` is the verdict that gives way. */
+/** The first failure stays, unless the whole grading has a shorter run, or only it names a cause. `worst` is the harm of the failure that gives way. */
 export function withShorterRun(
   whole: Judged,
   look: Judged | undefined,
 ): Judged & { readonly worst?: string } {
   if (!look?.failed?.run || !whole.failed?.run) return whole;
-  const { run, verdict } = whole.failed;
+  const { run } = whole.failed;
   const first = look.failed.run;
   if (run.acts.length < first.acts.length || (run.cause && !first.cause)) return whole;
   const { failed, printed } = look;
-  return { ...whole, failed, printed, ...(verdict !== failed.verdict && { worst: verdict }) };
+  return { ...whole, failed, printed, ...(run.title !== first.title && { worst: run.title }) };
 }

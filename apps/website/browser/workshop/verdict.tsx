@@ -109,7 +109,11 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
           )}
         </p>
       )}
-      <h2>{offered && !failed ? `✓ Your node passes ${assignment.title}.` : says}</h2>
+      <h2>
+        {offered && !failed
+          ? `✓ Your node passes ${assignment.title}.`
+          : linked(says, /\b(step \d+)/)}
+      </h2>
       {todoLine !== undefined && (
         <p class="quiet">
           It has a <code>todo</code> on {linked(`line ${todoLine}`, /(line \d+)/)}, so ours still

@@ -49,7 +49,7 @@ visit(
       'a departure from the paper holds nothing back',
     );
     await page.locator('.milestones').getByRole('button', { name: 'can wait forever' }).click();
-    await page.locator('aside h2', { hasText: 'can wait forever' }).waitFor();
+    await page.locator('aside .details', { hasText: 'can wait forever' }).waitFor();
     await write(`// @ts-nocheck\n${nodeAfter(2)}`);
     await page.getByText('2 of 5 milestones').waitFor();
     t.equal(await current.innerText(), 'Repair');

@@ -85,7 +85,7 @@ visit(
     await says(page, 'The cause is in grant-vote');
     t.match(
       await said(),
-      /^Checking… This is from before[^]*Checking the rest…[^]*The cause is in[^]*\nA safeguard fails/,
+      /^Checking… This is from before[^]*Checking the rest…[^]*The cause is in[^]*\nIn step \d+, . votes for/,
     );
 
     await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
@@ -140,8 +140,9 @@ visit(
 visit('the picture shows the violation that the verdict names', third, async (t, live, page) => {
   await write(page, solutionText(voting).replace('me.votedFor = me.id;', ''));
   await says(page, 'The cause is in start-election');
-  const details = await textOf(verdictOf(page).locator('.details'));
-  const facts = [...details.matchAll(/step (\d+): (.*)/g)].slice(0, 2);
+  const opening = await textOf(verdictOf(page).locator('h2'));
+  const facts = [...opening.matchAll(/step (\d+), (.*?)\./g)];
+  t.equal(facts.length, 2, opening);
   await verdictOf(page)
     .getByRole('button', { name: `step ${facts[1]?.[1]}`, exact: true })
     .first()
@@ -182,7 +183,7 @@ visit('the run of a missed goal shows what fails to happen', first, async (t, li
   await says(page, 'A healthy leader does not stay');
   t.match(await textOf(live), /No message was lost, but now A is follower/);
   t.doesNotMatch(await textOf(live), /goes wrong/, 'it is not at the first, healthy step');
-  await verdictOf(page).getByRole('button', { name: 'step 1', exact: true }).click();
+  await verdictOf(page).getByRole('button', { name: 'step 1', exact: true }).first().click();
   await live.getByText('This is where become-leader goes wrong').waitFor();
 });
 

@@ -73,12 +73,16 @@ test('each list of what a rule can use is folded whole, and nothing else is', (t
 
 test('the first failure gives way only to a shorter run, or to one with a cause', (t) => {
   const failing = (verdict: string, length: number, cause?: object) => ({
-    failed: { verdict, run: { acts: Array.from({ length }), cause } },
+    failed: {
+      verdict: `In step ${length}`,
+      run: { title: verdict, acts: Array.from({ length }), cause },
+    },
     printed: [verdict],
   });
   const look = failing('first', 8);
   t.deepEqual(withShorterRun(failing('worst', 70), look), { ...look, worst: 'worst' });
   t.equal(withShorterRun(failing('first', 8), look).failed, look.failed);
+  t.deepEqual(withShorterRun(failing('first', 70), look), look, 'the same harm is no news');
   for (const whole of [failing('worst', 7), failing('worst', 70, { step: 3, rule: 'grant-vote' })])
     t.equal(withShorterRun(whole, look), whole);
   t.end();

@@ -48,8 +48,10 @@ test('what never ran has one line below the verdict, for people, and each test f
 
 test('a mistake is explained once, and the one in the main chapter last', (t) => {
   const tests = [
-    ...['a', 'b'].map((chapter) => inChapter(chapter, { command: `run ${chapter}` })),
-    inChapter('c', { command: 'run c', verdict: 'it loses its log' }),
+    ...['a', 'b'].map((chapter, step) =>
+      inChapter(chapter, { command: `run ${chapter}`, verdict: `in step ${step}` }),
+    ),
+    inChapter('c', { command: 'run c', verdict: 'it loses its log', finding: { rule: 'init' } }),
   ];
   const told = (more) => writeText({ submission: 'ada', tests, ...more }).match(/(?<=: run )./g);
   t.deepEqual(told({ mainChapter: 'c' }), ['a', 'c']);
