@@ -38,6 +38,7 @@ import { classAt } from '../grader/intake/class.ts';
 import { Refused } from '../grader/intake/items.ts';
 import type { ProgramFlags } from '../grader/programs.ts';
 import { commandsFrom, programAt } from '../grader/programs.ts';
+import { singleFileAt } from '../grader/single-file.ts';
 import { emptySubmission, shownPath, submissionAt } from '../grader/submissions.ts';
 import { Workers } from '../grader/workers.ts';
 
@@ -112,15 +113,15 @@ async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<
   const course = await courseFor(flags, submission.chapters);
   if (out !== undefined) mustBeWritable(out);
   mustBeWritable(join(runsFolder, 'index.html'));
-  const isDebuggable =
-    isForAuthor && isReadHere(flags) && !commands && /\.([jt]s|py|go)$/.test(path);
+  const program = isReadHere(flags) ? singleFileAt(path, submission, flags) : undefined;
+  const asksFirst = given !== undefined && !flags.allowUnsandboxed;
   const report = await gradeHandedIn(submission, asked, {
     course,
     // Programs have their own processes and their own limits.
     workers: commands ? new Workers(0) : workers,
     seed: course.seed ?? randomInt(1_000_000),
     skipTypes,
-    runs: { folder: runsFolder, ...(isDebuggable && { program: path }) },
+    runs: { folder: runsFolder, program, asksFirst },
     hasSpareThread:
       (asked.isCapstone === true || submission.exercises.size === 1) && availableParallelism() > 1,
   }).finally(() => rmSync(scratch, { recursive: true, force: true }));

@@ -30,6 +30,7 @@ import { courseAt } from '../grader/course.ts';
 import { Refused } from '../grader/intake/items.ts';
 import type { ProgramFlags } from '../grader/programs.ts';
 import { commandsFrom, programAt } from '../grader/programs.ts';
+import { singleFileAt } from '../grader/single-file.ts';
 import { emptySubmission, submissionAt, textIn, withOurRules } from '../grader/submissions.ts';
 import { Workers } from '../grader/workers.ts';
 
@@ -84,7 +85,7 @@ async function watchExercise(
       course,
       workers,
       seed: randomInt(1_000_000),
-      runs: { folder: inProject('graded/runs') },
+      runs: { folder: inProject('graded/runs'), program: singleFileAt(file, submission, flags) },
       skipsSandbox: true,
       skipTypes: false,
     };

@@ -15,6 +15,7 @@ import { Refused } from './intake/items.ts';
 import { blankFiles } from './intake/own-program.ts';
 import type { ProgramFlags } from './programs.ts';
 import { commandsFrom, programAt } from './programs.ts';
+import { fileStartedBy } from './single-file.ts';
 import type { Asked, Submission } from './submissions.ts';
 import { emptySubmission, shownPath, submissionAt } from './submissions.ts';
 
@@ -58,7 +59,7 @@ export interface Work extends ProgramFlags {
   readonly offersDebugger?: boolean;
 }
 
-/** Looks for the program once, so that every stage judges the same one. `program` is its file, unless a command starts it. */
+/** Looks for the program once, so that every stage judges the same one. `program` is its file, if that is known. */
 function submissionsOf({ path, ...flags }: Work) {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory();
   const file = isFolder ? (begunIn(path) ?? join(path, 'raft.ts')) : path;
@@ -80,7 +81,7 @@ function submissionsOf({ path, ...flags }: Work) {
       throw error;
     }
   };
-  return { submissionFor, program: isGiven ? undefined : file };
+  return { submissionFor, program: isGiven ? fileStartedBy(flags, dirname(file)) : file };
 }
 
 /** Hears of each stage that is reached, with the report on it alone. */

@@ -6,7 +6,7 @@ import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { Job } from './job.ts';
 import { suiteFileAt } from './suite-file.ts';
-import { writeRun } from './write-run.ts';
+import { subfolderOf, writeRun } from './write-run.ts';
 
 export async function courseResults(
   assignment: Assignment,
@@ -20,6 +20,6 @@ export async function courseResults(
   });
   return runSuite(assignment, file, node, seed, {
     hidden,
-    write: runs && ((run) => writeRun(run, runs, run.header.steps)),
+    write: runs && ((run) => writeRun(run, runs, run.header.steps, subfolderOf(assignment))),
   });
 }

@@ -72,7 +72,9 @@ export const judgeInFull = (
     onPoints(points);
     pulse.throwIfCancelled();
     const traced = hasThrown(verdict) ? await runner.traced() : undefined;
-    const { writeRun } = await import('./write-run.ts');
+    const { subfolderOf, writeRun } = await import('./write-run.ts');
+    const subfolder = subfolderOf(assignment);
+    const placeOfFile = 'place' in job.submitted ? job.submitted.place : undefined;
     const show = ({ shortest, cause }: Explanation) => {
       if (!runs) return undefined;
       const requests = runs.program === undefined ? undefined : new Requests(node);
@@ -80,8 +82,8 @@ export const judgeInFull = (
       if (!trace) return undefined;
       const step = cause?.step ?? shortest.violation?.later.step ?? trace.steps.length;
       return {
-        ...writeRun(trace, runs, cause?.step),
-        ...(requests && writeSteps(requests.byStep, runs, trace.header.chapter, step)),
+        ...writeRun(trace, runs, cause?.step, subfolder),
+        ...(requests && writeSteps(requests.byStep, runs, subfolder, step, placeOfFile)),
       };
     };
     return { hasGap, results: complete(explained({ traced, show }).results) };

@@ -2,6 +2,7 @@
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { diagramOf } from '../../lib/story/diagram/diagram.ts';
 import type { TestResult } from '../../lib/grader/report/report.ts';
 import { writeWhole } from '../../lib/trace/files.ts';
@@ -19,9 +20,14 @@ const maxCharactersInPage = 2_000_000;
 export interface Runs {
   /** The commands in a result have it as it is written here. */
   readonly folder: string;
-  /** The file of the node, if its author is the one who grades it, and so can debug it. */
+  /** The file of the node, if the verdict is read on this computer, where a step can be debugged. */
   readonly program?: string | undefined;
+  /** Whether that file may be somebody else's, so that the debugger asks before it runs it outside the sandbox. */
+  readonly asksFirst?: boolean;
 }
+
+/** The folder for the runs of what was graded: `03-voting`, `restart`, or `figure-2+prevote`. */
+export const subfolderOf = ({ name }: Assignment): string => name.replace(/^capstone-/, '');
 
 /**
  * Writes `03-voting/safety.trace.jsonl` into a folder. Returns the command that opens it at a step, a picture as SVG, and its text.
@@ -31,9 +37,11 @@ export function writeRun(
   trace: Trace,
   { folder }: Runs,
   step?: number,
+  subfolder = trace.header.chapter,
 ): Pick<TestResult, 'command' | 'picture' | 'trace' | 'notes'> {
   const { chapter, scenario, steps } = trace.header;
-  const name = join(chapter, `${scenario}.trace.jsonl`);
+  const file = `${scenario}.trace.jsonl`;
+  const name = join(subfolder, file);
   let text: string;
   try {
     text = formatTrace(trace, name);
@@ -41,8 +49,11 @@ export function writeRun(
     const reason = error instanceof Error ? error.message : String(error);
     return { notes: [`The stepper cannot show this run: ${reason}`] };
   }
-  mkdirSync(join(folder, chapter), { recursive: true });
-  writeWhole(join(folder, name), text);
+  // Scripts written against 0.4.0 or earlier look for every run under the chapter whose stepper shows it.
+  for (const each of new Set([subfolder, chapter])) {
+    mkdirSync(join(folder, each), { recursive: true });
+    writeWhole(join(folder, each, file), text);
+  }
   const at = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
   // A path that begins with a dash would be taken for a flag.
   const path = join(folder, name).replace(/^-/, './-');

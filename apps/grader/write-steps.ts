@@ -7,6 +7,7 @@ import type { TestResult } from '../../lib/grader/report/report.ts';
 import { runningFile, textOf } from '../../lib/root.ts';
 import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
+import type { Graded } from './debug-step.ts';
 import { pythonNames } from './installed.ts';
 import type { Runs } from './write-run.ts';
 
@@ -40,7 +41,7 @@ export class Requests implements RaftNode {
 interface Debugger {
   /** The file that makes it stop in the student's function. */
   readonly name: string;
-  readonly text: () => string;
+  readonly text: (graded: Graded) => string;
   readonly command: (starter: string, program: string, request: string) => string;
 }
 
@@ -59,7 +60,8 @@ const delve: Debugger = {
 
 const inspector: Debugger = {
   name: 'debug.cjs',
-  text: () => `require(${JSON.stringify(runningFile('lib/grader/sandbox/debug-step.ts'))});\n`,
+  text: (graded) =>
+    `require(${JSON.stringify(runningFile('apps/grader/debug-step.ts'))}).debugStep(${JSON.stringify(graded)});\n`,
   command: (...paths) => ['node', ...paths].join(' '),
 };
 
@@ -71,20 +73,21 @@ const asWord = (path: string) => quoted(relative('', path).replace(/^-/, './-'))
 /** Writes `03-voting/steps/7.json` and so on. The command is for the last step up to `wanted` in which a node runs. */
 export function writeSteps(
   requests: ReadonlyMap<number, string>,
-  { folder, program }: Runs,
-  chapter: string,
+  { folder, program, asksFirst }: Runs,
+  subfolder: string,
   wanted: number,
+  place?: Graded['place'],
 ): Pick<TestResult, 'debug'> {
   const step = [...requests.keys()].findLast((each) => each <= wanted);
   if (program === undefined || step === undefined) return {};
-  const steps = join(folder, chapter, 'steps');
+  const steps = join(folder, subfolder, 'steps');
   const fileOf = (number: number) => join(steps, `${number}.json`);
-  const { name, text, command } = debuggers[extname(program)] ?? inspector;
+  const { name, text, command } = debuggers[extname(program).toLowerCase()] ?? inspector;
   mkdirSync(steps, { recursive: true });
   // An earlier run may have had more steps. Other files may be the user's.
   for (const file of readdirSync(steps)) if (/^\d+\.json$/.test(file)) rmSync(join(steps, file));
   for (const [number, request] of requests) writeFileSync(fileOf(number), `${request}\n`);
-  writeFileSync(join(steps, name), text());
+  writeFileSync(join(steps, name), text({ place, asksFirst }));
   const typed = command(asWord(join(steps, name)), asWord(program), asWord(fileOf(step)));
   return { debug: { step, command: typed } };
 }

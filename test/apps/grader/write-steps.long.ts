@@ -2,7 +2,7 @@
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -35,6 +35,8 @@ async function session(command: string, cwd: string, ...turns: [awaited: RegExp,
   return said;
 }
 
+const trust: [RegExp, string] = [/without the sandbox[^]*\[y\/N\]/, 'y'];
+
 /** It forgets its vote in a crash. It also deletes a field in every other step, which no trace records. */
 const forgetful = withEdits(nodeAfter(5), [
   ['saved?.votedFor ?? null', 'null'],
@@ -47,6 +49,9 @@ test('each request is what the node got, also after a restart, and the command s
   const verdict = typed(...grade, '--seed', '1');
   const [, file = ''] = /See this run: npx raft-notebook run (\S+)/.exec(verdict) ?? [];
   const [trace, node] = [readTrace(join(project, file)), loaded(forgetful)];
+  t.equal(file, 'graded/runs/restart/safety.trace.jsonl');
+  const released = join(project, file.replace('restart', '08-persistence'));
+  t.deepEqual(readTrace(released), trace, 'an older script finds it, too');
   const latest = new Map<string, unknown>(Object.entries(trace.header.initial));
   const restart = trace.steps.find(({ act }) => act.type === 'restart');
   t.ok(restart, 'the run has a restart');
@@ -80,7 +85,7 @@ test('each request is what the node got, also after a restart, and the command s
   ] as const) {
     const line = forgetful.split('\n').findIndex((each) => each.startsWith(`function ${name}(`));
     const other = command.replace(/\d+\.json/, `${step}.json`);
-    const said = await session(other, project, [/break in/, 'c'], [/"effects"/, '.exit']);
+    const said = await session(other, project, trust, [/break in/, 'c'], [/"effects"/, '.exit']);
     const stopped = Number(/break in .*my raft.ts:(\d+)/.exec(said)?.[1]);
     // The first line of step is a comment.
     t.equal(
@@ -114,6 +119,87 @@ const isUsable = {
   // Delve refuses a Go that is newer than itself.
   dlv: minorOf('dlv') >= minorOf('go'),
 };
+
+/** The printed command, which has to be for the step at which the stepper opens. */
+function commandIn(t: test.Test, verdict: string): string {
+  const [, step, command = ''] = /^Debug step (\d+): (.*)/m.exec(verdict) ?? [];
+  t.match(verdict, new RegExp(`--step ${step}\\nDebug step .*/${step}.json`));
+  return command;
+}
+
+const quickly = ['--skip-types', '--seed', '1'];
+
+/** One rule is written, and wrong. Its imports lead nowhere on the disk. */
+const begun = withEdits(textOf('chapters/03-voting/exercise.ts'), [
+  ["=> todo('grant-vote')", '=> request.term > 0'],
+  [
+    "todo('grant-vote');\n  },\n  otherwise",
+    "me.votedFor = request.from; act.restartElectionTimer(); act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });\n  },\n  otherwise",
+  ],
+  ["todo('grant-vote');", ''],
+]);
+
+test('in an unfinished exercise, the command stops in the rule that is written', async (t) => {
+  mkdirSync(join(project, 'chapters/03-voting'), { recursive: true });
+  for (const file of ['ada.ts', 'chapters/03-voting/exercise.ts'])
+    writeFileSync(join(project, file), begun);
+  for (const [args, turns] of [
+    [['grade', 'ada.ts', '--chapter', '3', ...quickly], [trust]],
+    [['grade', '3', ...quickly], []],
+    [['watch', '3', '--once'], []],
+  ] as const) {
+    const command = commandIn(t, typed(...args));
+    const said = await session(
+      command,
+      project,
+      ...turns,
+      [/break in[^]*> ?\d+ /, 'c'],
+      [/break in/, 'c'],
+      [/"effects"/, '.exit'],
+    );
+    t.match(
+      said,
+      /break in .*(ada|exercise).ts[^]*\n>\d+ .*request.term > 0[^]*"voteGranted":true/,
+    );
+  }
+});
+
+test('a file that was graded in the sandbox leaves it only after a yes', async (t) => {
+  const text = readFileSync(join(project, 'my raft.ts'), 'utf8');
+  writeFileSync(join(project, 'ben.ts'), `${text}\nconsole.log('It is loaded.');`);
+  const command = commandIn(t, typed('grade', 'ben.ts', '--features', 'figure-2', ...quickly));
+  t.match(command, /runs\/figure-2\/steps/);
+  for (const input of ['', '\n', 'n\n']) {
+    const { status, stdout } = spawnSync('sh', ['-c', command], { cwd: project, input });
+    t.deepEqual([status, stdout.includes('It is loaded.')], [2, false]);
+  }
+  const said = await session(command, project, trust, [/break in/, 'c'], [/"effects"/, '.exit']);
+  t.match(said, /It is loaded/);
+  t.match(said, /break in .*ben.ts/);
+});
+
+test(
+  'Python gets the command by milestone and by --exec',
+  { skip: !isUsable.python3 },
+  async (t) => {
+    mkdirSync(join(project, 'cy'));
+    const votesTwice = withEdits(textOf('test/cases/capstone/correct.py'), [
+      ['self.votedFor = msg["from"]', 'pass'],
+    ]);
+    writeFileSync(join(project, 'cy/raft.py'), votesTwice);
+    for (const args of [
+      ['cy/raft.py', '--chapter', 'elect', '--allow-unsandboxed'],
+      ['cy', '--chapter', '3', '--exec', 'python3 raft.py'],
+    ]) {
+      const [, command = ''] =
+        /^Debug step \d+: (.*)/m.exec(typed('grade', ...args, ...quickly)) ?? [];
+      t.match(
+        await session(command, project, [/\(Pdb\)/, 'c']),
+        /raft.py\(\d+\)[^]*"voteGranted": ?true/,
+      );
+    }
+  },
+);
 
 for (const [ending, tool, prompt, functions] of [
   ['py', 'python3', /\(Pdb\)/, [/raft.py\(\d+\)init\(\)/, /raft.py\(\d+\)step\(\)/]],
@@ -152,7 +238,13 @@ function debugging(name: string, text: string): string {
     join(root, 'dist/apps/grader/write-steps.js'),
   );
   return (
-    compiled.writeSteps(requests, { folder: project, program }, 'chapter', 1).debug?.command ?? ''
+    compiled.writeSteps(
+      requests,
+      { folder: project, program },
+      'chapter',
+      1,
+      'chapters/08-persistence/exercise',
+    ).debug?.command ?? ''
   );
 }
 
