@@ -66,8 +66,6 @@ export function withFeatures(wanted: readonly FeatureName[]): Assignment {
   const has = (...needed: FeatureName[]) => needed.every((name) => names.includes(name));
   const rules = has('check-quorum') ? chapter.node : chapter.node.without('step-down');
   const node = has('prevote') ? rules : withoutPreVote(rules);
-  const comparedWith =
-    names.length === 1 ? [...plainRules.restart, chapter.node] : [withoutContactTimer(node), node];
   return {
     ...chapter,
     name: names.join('+'),
@@ -75,7 +73,7 @@ export function withFeatures(wanted: readonly FeatureName[]): Assignment {
     node,
     ...gradedBy(rubricOf(features, { idea: [replicates, powerFailure] })),
     hints: {},
-    comparedWith,
+    ...(names.length === 1 && { quotedRules: plainRules.restart }),
     standsIn: chapter,
     // A node that passes Figure 2 must pass every milestone on the way there.
     includes: names.length === 1 ? milestonesWithoutDisk : [],
@@ -111,24 +109,4 @@ export function withoutPreVote(node: RuleNode): RuleNode {
         rule.then(me, event, act);
       },
     }));
-}
-
-/** No feature asks for a contact timer, so a verdict must not miss it in a node that has none. */
-function withoutContactTimer(node: RuleNode): RuleNode {
-  const starting = node.rules.filter(({ name }) => /^follow-(snapshot-)?leader$/.test(name));
-  return starting.reduce(
-    (left, { name }) =>
-      left.edited(name, (rule) => ({
-        ...rule,
-        then(me, event, act) {
-          const quiet = new Proxy(act, {
-            get: (target, name): unknown =>
-              name === 'restartContactTimer' ? () => {} : Reflect.get(target, name),
-          });
-          rule.then(me, event, quiet);
-          Object.assign(me, { hearsLeader: false });
-        },
-      })),
-    node,
-  );
 }

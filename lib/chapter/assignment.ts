@@ -2,7 +2,7 @@
 
 import type { Act } from '../cluster/step.ts';
 import type { NodeId } from '../node/contract.ts';
-import type { RuleNode } from '../rules/node.ts';
+import type { RuleInfo } from '../rules/rule.ts';
 import type { Chapter } from './scenario.ts';
 
 export interface Assignment extends Chapter {
@@ -10,8 +10,8 @@ export interface Assignment extends Chapter {
   readonly standsIn?: Chapter;
   /** The chapters whose recorded runs are replayed, if not its own. */
   readonly scenariosFrom?: readonly Chapter[];
-  /** The rules that a verdict speaks of, if not `node`; then the same with more features, for a node that is ahead. */
-  readonly comparedWith?: readonly RuleNode[];
+  /** The rules that a verdict speaks of, if not those of `node`. */
+  readonly quotedRules?: readonly RuleInfo[];
   /** Assignments whose goals and checks are among its own. Their runs are played, too, so whoever passes this one passes them. */
   readonly includes?: readonly Assignment[];
   /** By rule, a condition that the student has to discover, so that no verdict names it. */
@@ -26,5 +26,5 @@ export interface Assignment extends Chapter {
 export const chapterOf = (assignment: Assignment): Chapter => assignment.standsIn ?? assignment;
 
 /** The rule of that name, in the words that a verdict uses. */
-export const ruleNamed = ({ comparedWith, node }: Assignment, rule: string | undefined) =>
-  (comparedWith?.[0] ?? node).rules.find(({ name }) => name === rule);
+export const ruleNamed = ({ quotedRules, node }: Assignment, rule: string | undefined) =>
+  (quotedRules ?? node.rules).find(({ name }) => name === rule);

@@ -1,5 +1,6 @@
 // How a chapter is graded. A rubric is made of features, so that a node can also be graded by any choice of them.
 
+import type { Line } from '../checks/explaining/line.ts';
 import type { Property } from '../checks/property.ts';
 import type { Check } from '../checks/stakes.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
@@ -11,6 +12,8 @@ export interface Feature {
   /** The messages that must have these names, each with the fields that properties read. */
   readonly messages?: Readonly<Record<string, readonly string[]>>;
   readonly checks?: readonly Check[];
+  /** They only explain a run that has failed, and never cost points. */
+  readonly lines?: readonly Line[];
   /** Each goal is a test. It is judged only by whether it is reached. */
   readonly goals?: readonly Trial[];
   readonly smallCases?: readonly SmallCases[];
@@ -45,6 +48,7 @@ export function rubricOf(
     abilities: Object.fromEntries(each(({ abilities = {} }) => Object.entries(abilities))),
     messages: Object.fromEntries(each(({ messages = {} }) => Object.entries(messages))),
     checks: each(({ checks }) => checks),
+    lines: each(({ lines }) => lines),
     goals: each(({ goals }) => goals),
     smallCases: each(({ smallCases }) => smallCases),
     shortRuns: each(({ shortRuns }) => shortRuns),

@@ -1,6 +1,6 @@
 // Picks the failure that a student should look at first, shortens its run, and finds its cause.
 
-import { causeOf } from './blame/cause.ts';
+import { byLines } from './blame/broken-line.ts';
 import type { Cause, Evidence } from './blame/evidence.ts';
 import { bySwapping } from './blame/swap.ts';
 import type { RaftNode } from '../node/contract.ts';
@@ -8,12 +8,14 @@ import type { ByRule } from '../rules/by-rule.ts';
 import { byRule } from '../rules/by-rule.ts';
 import type { Assignment } from '../chapter/assignment.ts';
 import { startingFrom } from '../chapter/start.ts';
+import type { Step } from '../cluster/step.ts';
 import { runActs, shorten } from '../search/shorten.ts';
 import { actsUntilRepeat, shortenMiss } from '../search/shorten-miss.ts';
 import { expect, Missed, missedIn, startOf } from '../trials/trial.ts';
 import { Budget } from './budget.ts';
 import type { Failure, Verdict } from './judge-by-rubric.ts';
 import { play } from './play.ts';
+import { standstillIn } from './standstill.ts';
 
 export interface Explanation {
   /** The failure as the verdict has it. */
@@ -29,7 +31,7 @@ export interface Explanation {
 export const worstOf = ({ unsafe, missed, departures }: Verdict): Failure | undefined =>
   unsafe ?? [...missed.values(), ...departures][0];
 
-/** `rules` gives the rules of a node that runs somewhere else. If the budget runs out, the run is longer, or no cause is named. */
+/** `rules` gives the rules of a node that runs somewhere else. If the budget runs out, the run is longer, or no rules are swapped. */
 export function explain(
   assignment: Assignment,
   node: RaftNode,
@@ -50,9 +52,13 @@ export function explain(
     } catch (error) {
       if (!budget.isSpent()) throw error;
     }
-    const { cause, cut } = diagnosis(budget, assignment, counted, rules, { of, shortest }, verdict);
-    // One more replay, whatever is left.
+    const { cause: swapped, cut } = diagnosis(budget, assignment, counted, rules, { of, shortest });
+    // Two more replays, whatever is left.
     budget.grant(Infinity);
+    const broken = budget.outcomeOf(() => byLines(assignment, counted, cut ?? shortest));
+    const line = broken?.step === swapped?.step && broken?.line;
+    // Swapping proves its rule, so a line only adds to it.
+    const cause = swapped ? { ...swapped, ...(line && { line }) } : broken;
     return {
       of,
       shortest: cut ?? budget.outcomeOf(() => withoutRepeats(counted, shortest, cause)) ?? shortest,
@@ -70,37 +76,36 @@ interface Diagnosis {
   readonly cut?: Failure;
 }
 
+/** What swapping rules finds within the budget. */
 function diagnosis(
   budget: Budget,
   assignment: Assignment,
   node: RaftNode,
   rulesOf: () => ByRule | undefined,
   { of, shortest }: Explanation,
-  { samples }: Verdict,
 ): Diagnosis {
   const steps = stepsToExplain(assignment);
   const isCovered = () => budget.coversReplaysOf(shortest.acts.length);
   const evidenceOf = (...replays: ((other: RaftNode) => boolean)[]): Evidence => ({
     ...shortest,
     replays: replays.map((fails) => (other) => fails(budget.ours(other))),
-    samples,
   });
   const again = (other: RaftNode) => failsAgain(other, shortest);
   const inPlan = (other: RaftNode) => failsInPlan(assignment, other, of);
   budget.grant(shares.cause * steps);
   if (budget.isSpent()) return {};
   const own = rulesOf();
-  const rules = own && budget.submittedRules(own);
+  if (!own) return {};
+  const rules = budget.submittedRules(own);
   const causeBy = (evidence: Evidence) =>
     isCovered()
-      ? budget.outcomeOf(() => ({ cause: causeOf(assignment, node, rules, evidence) }))
+      ? budget.outcomeOf(() => ({ cause: bySwapping(assignment.node, node, rules, evidence) }))
       : undefined;
   const thorough = causeBy(evidenceOf(again, inPlan));
   if (thorough) return thorough;
   // The run in which the failure was found may be too long to play it again and again.
   budget.grant(shares.causeInShortRun * steps);
   if (isCovered()) return causeBy(evidenceOf(again)) ?? {};
-  if (!rules) return {};
   // Even the shortest run is long. But swapping needs only its part before the repeats, and a replay with the right rule, which
   // passes and so is soon over. That the node itself fails is known.
   const cut = budget.forFree(() => {
@@ -110,7 +115,7 @@ function diagnosis(
   if (!cut) return {};
   const asItWas = shortest === of ? inPlan : again;
   const replays = [(other: RaftNode) => other === node || asItWas(budget.ours(other))];
-  const evidence = { ...cut, replays, samples };
+  const evidence = { ...cut, replays };
   return { cut, cause: budget.outcomeOf(() => bySwapping(assignment.node, node, rules, evidence)) };
 }
 
@@ -206,9 +211,15 @@ function failsInPlan(
 function withoutRepeats(node: RaftNode, failure: Failure, cause: Cause | undefined): Failure {
   const { acts, violation, expectation } = failure;
   if (violation) return failure;
-  const after = Math.max(expectation?.after ?? 0, cause?.step ?? 0);
-  const count = actsUntilRepeat(startFor(failure)(node), acts, after);
-  return { ...failure, acts: acts.slice(0, count), isCut: count < acts.length };
+  const named = cause?.line?.facts.map(({ step }) => step) ?? [];
+  const after = Math.max(expectation?.after ?? 0, cause?.step ?? 0, ...named);
+  const run = startFor(failure)(node);
+  const steps: Step[] = [];
+  run.listen((step) => steps.push(step));
+  const untilRepeat = actsUntilRepeat(run, acts, after);
+  const standstill = standstillIn(steps, expectation?.after ?? 0, run.cluster);
+  const count = Math.max(untilRepeat, standstill?.shownBy ?? 0);
+  return { ...failure, acts: acts.slice(0, count), isCut: count < acts.length, standstill };
 }
 
 function withoutSpoiler(cause: Cause, { withheld = {} }: Assignment): Cause {

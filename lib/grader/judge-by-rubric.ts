@@ -59,14 +59,10 @@ export interface Verdict {
   readonly covered: ReadonlyMap<ShortRun, number>;
   /** How long the runs of each goal took, and those without one. */
   readonly milliseconds: ReadonlyMap<Trial | undefined, number>;
-  /** Some runs that show what the node usually does. */
-  readonly samples: readonly Schedule[];
 }
 
 /** A program in another language starts again after each throw, which takes long. After this many, a run ends at its first. */
 const patience = { throwsPerRun: 100, throwsInAll: 1000 };
-
-const samplesForBlame = 8;
 
 export interface Options {
   /** The runs, if not all of them. */
@@ -95,7 +91,6 @@ export function judge(
   const broken = new Map<Check, Failure>();
   const milliseconds = new Map<Trial | undefined, number>();
   const covered = new Map<ShortRun, number>();
-  const samples: Schedule[] = [];
   let checks = checksFor(node, rubric);
   let throwing: Failure | undefined;
   let throws = 0;
@@ -107,8 +102,7 @@ export function judge(
     if (checks.length === 0 && (!goal || missed.has(goal))) continue;
     // Each of them could run into the same limit, and leave nothing for the goals.
     if (isSmall && node.limit) continue;
-    const isSample = plan.seed === 0 && !isSmall && samples.length < samplesForBlame;
-    if (screening?.reaches(place) && !isSample && !isSmall && node.hasSentAll) continue;
+    if (screening?.reaches(place) && !isSmall && node.hasSentAll) continue;
     beforeRun?.();
     const begun = performance.now();
     const played = play(plan, node, rubric, {
@@ -117,7 +111,6 @@ export function judge(
     });
     milliseconds.set(goal, (milliseconds.get(goal) ?? 0) + performance.now() - begun);
     if (isSmall && played.isComplete) covered.set(trial, (covered.get(trial) ?? 0) + 1);
-    if (isSample) samples.push(scheduleOf(plan, played));
     for (const [check, violation] of played.broken) {
       broken.set(check, { ...upTo(violation, plan, played), harm: check.harm, check });
     }
@@ -154,7 +147,6 @@ export function judge(
     differences: at('difference'),
     covered,
     milliseconds,
-    samples,
   };
   // All else is settled by now, so a limit that the node reaches in a heavy run costs it nothing.
   const unsafeUnderLoad = (): Failure | undefined => {

@@ -9,6 +9,7 @@ import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { leaderCrashes } from '../../../lib/trials/elections.ts';
 import { rough } from '../../../lib/trials/rough.ts';
 import { recovery, roundsOfFive, roundsOfThree } from '../../../lib/trials/rounds.ts';
+import { lines } from '../../lines.ts';
 
 const roles: Feature = {
   messages: { AppendEntries: [] },
@@ -17,6 +18,8 @@ const roles: Feature = {
     departure(leadersAreFollowed, needlessElections),
     departure(leadersSpeakAtOnce, 'Others may start an election before they hear of a new leader.'),
   ],
+  // Each applies from the chapter on that has its rule or its check.
+  lines,
   goals: [recovery],
   shortRuns: [roundsOfThree, roundsOfFive, rough],
 };

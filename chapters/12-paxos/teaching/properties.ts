@@ -1,6 +1,6 @@
 // What makes Paxos safe, besides the properties that it shares with Raft.
 
-import { writtenBeforeSent } from '../../../lib/checks/effects.ts';
+import { messagesIn, writtenBeforeSent } from '../../../lib/checks/effects.ts';
 import type { Claim } from '../../../lib/checks/property.ts';
 import { agreement, everyStep } from '../../../lib/checks/property.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
@@ -73,4 +73,18 @@ export const acceptedIsOnDisk = everyStep({
     const written = 'accepted' in saved ? saved.accepted : null;
     return sameContent(written, memory.accepted) ? undefined : `the value ${sayValue(written)}`;
   }),
+});
+
+/** It only explains a run that has failed. */
+export const promisesAreKept = everyStep({
+  name: 'A promise is kept',
+  paper: 'Paxos Made Simple §2.2, P1a',
+  says: 'A node accepts no proposal from a term older than one that it has promised.',
+  breaks({ node, event, effects }, before) {
+    const promised = before?.state.currentTerm ?? 0;
+    const term = event?.type === 'Accept' && 'term' in event ? Number(event.term) : promised;
+    const accepts = messagesIn(effects).some((reply) => 'success' in reply && reply.success);
+    if (term >= promised || !accepts) return undefined;
+    return [`${node} is in term ${promised}`, `${node} accepts a proposal of term ${term}`];
+  },
 });

@@ -8,7 +8,13 @@ import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { rough } from '../../../lib/trials/rough.ts';
 import { roundsOfFive, roundsOfThree } from '../../../lib/trials/rounds.ts';
 import { promisesOnDisk } from '../../08-persistence/teaching/rubric.ts';
-import { acceptedIsOnDisk, learnedIsChosen, oneValueIsChosen } from './properties.ts';
+import { lines } from '../../lines.ts';
+import {
+  acceptedIsOnDisk,
+  learnedIsChosen,
+  oneValueIsChosen,
+  promisesAreKept,
+} from './properties.ts';
 import { paxosStorms, rivalProposals } from './trials.ts';
 
 const twoValues = 'Two different values can be chosen.';
@@ -28,6 +34,11 @@ const paxos: Feature = {
     unsafe(termIsKept, twoValues),
     unsafe(acceptedIsOnDisk, twoValues),
     ...promisesOnDisk,
+  ],
+  lines: [
+    ...lines,
+    { property: promisesAreKept, rules: () => ['accept'], explains: 'unsafety' },
+    { property: acceptedIsOnDisk, rules: () => ['accept'], needs: acceptedIsOnDisk },
   ],
   shortRuns: [rivalProposals, roundsOfThree, roundsOfFive, rough],
 };

@@ -1,13 +1,9 @@
-// The rules with which a capstone is compared when it fails. They have only the ideas of Figure 2, because a verdict quotes them.
+// The words in which a verdict on a capstone quotes our rules. They have only the ideas of Figure 2, and are never run.
 
-import { noOp } from '../../../lib/node/key-value.ts';
-import type { ProtocolNode, RuleNode } from '../../../lib/rules/node.ts';
-import { nodeFromRules, replacing } from '../../../lib/rules/node.ts';
+import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import { voting } from '../../03-voting/voting.ts';
-import { majorityIndex } from '../../04-replication/committing.ts';
 import * as chapter4 from '../../04-replication/replication.ts';
-import { sendEntries, startLeading } from '../../04-replication/state.ts';
 import type { ConflictBackoff } from '../../05-conflict-backoff/conflict-backoff.ts';
 import * as chapter5 from '../../05-conflict-backoff/conflict-backoff.ts';
 
@@ -38,84 +34,42 @@ const commitSafely = replacing(
   refine(chapter4.advanceCommitIndex, {
     paper: '§5.3, §5.4.2, Fig. 2 Leaders 4',
     says: 'Once a majority has stored an entry from the current term, the leader commits it and all entries before it.',
-    when: {
-      'that entry is from the current term': (me) =>
-        me.log.termAt(majorityIndex(me)) === me.currentTerm,
-    },
   }),
 );
 
 const restart = replacing(
-  nodeFromRules<ConflictBackoff>({
-    init: (id, peers, saved) => ({ ...commitSafely.init(id, peers), ...saved }),
-    rules: commitSafely.rules,
-  }),
+  commitSafely,
   refine(chapter4.adoptNewerTerm, {
     paper: '§5.1, Fig. 2 All Servers 2, Persistent state',
     says: 'A node that sees a newer term adopts it, writes it to disk, becomes a follower, and may vote again.',
-    also: (me, _, act) => act.persist({ currentTerm: me.currentTerm, votedFor: me.votedFor }),
   }),
   refine(chapter4.startElection, {
     paper: '§5.2, Fig. 2 Candidates 1, Persistent state',
     says: 'A node whose election timer runs out starts a new term, votes for itself, and writes both to disk.',
-    also: (me, _, act) => act.persist({ currentTerm: me.currentTerm, votedFor: me.votedFor }),
   }),
   refine(chapter4.grantVote, {
     paper: '§5.2, §5.4.1, Fig. 2 RequestVote 2, Persistent state',
     says: 'Vote for the first candidate whose log is up to date, and write the vote to disk before you reply.',
-    then(me, request, act) {
-      me.votedFor = request.from;
-      act.persist({ votedFor: me.votedFor });
-      act.restartElectionTimer();
-      act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });
-    },
   }),
   refine(chapter4.appendCommand, {
     paper: '§5.3, Fig. 2 Leaders 2, Persistent state',
     says: 'The leader appends a command to its log, writes it to disk, and sends it. Other nodes tell clients who leads.',
-    then(me, request, act) {
-      const entries = [{ term: me.currentTerm, command: request.command }];
-      me.log = me.log.append(entries);
-      act.persist({ log: { from: me.log.lastIndex, entries } });
-      for (const peer of me.peers) sendEntries(me, peer, act);
-    },
   }),
   refine(chapter5.truncateConflict, {
     paper: '§5.3, Fig. 2 AppendEntries 3, Persistent state',
     says: 'Delete any entry that conflicts with a new one, and everything after it, on disk as well.',
-    also: (me, _, act) => act.persist({ log: { upTo: me.log.lastIndex } }),
   }),
   refine(chapter4.appendEntries, {
     paper: '§5.3, Fig. 2 AppendEntries 4, Persistent state',
     says: 'Append the entries that are not in the log yet, and write them to disk. Delete nothing.',
-    also: (_, { prevLogIndex, entries }, act) =>
-      act.persist({ log: { from: prevLogIndex + 1, entries } }),
   }),
 );
 
-/** A student may begin each term with a no-op (§8). */
-const withNoOp = (node: ProtocolNode<ConflictBackoff>) =>
-  replacing(
-    node,
-    refine(chapter4.becomeLeader, {
-      then(me, _, act) {
-        const entries = [{ term: me.currentTerm, command: noOp }];
-        startLeading(me);
-        me.log = me.log.append(entries);
-        if (node === restart) act.persist({ log: { from: me.log.lastIndex, entries } });
-        for (const peer of me.peers) sendEntries(me, peer, act);
-        act.restartHeartbeatTimer();
-      },
-    }),
-  );
-
-const later = [commitSafely, withNoOp(commitSafely)];
-
-/** For each milestone: its own rules, and then those of a student who has worked ahead. Blame ignores early writes to disk. */
 export const plainRules = {
-  elect: [voting, replicate, repair, ...later],
-  replicate: [replicate, repair, ...later],
-  repair: [repair, ...later],
-  commitSafely: later,
-  restart: [restart, withNoOp(restart)],
-} satisfies Record<string, readonly RuleNode[]>;
+  elect: voting.rules,
+  // A student who has worked ahead can delete the wrong entries.
+  replicate: [...replicate.rules, chapter5.truncateConflict],
+  repair: repair.rules,
+  commitSafely: commitSafely.rules,
+  restart: restart.rules,
+};

@@ -19,8 +19,6 @@ export interface Evidence extends Schedule {
   readonly violation?: Violation;
   /** Each tells whether another node goes wrong in the same way: in this run, or in the one that it was shortened from. */
   readonly replays: readonly ((node: RaftNode) => boolean)[];
-  /** Other runs, which show what the node usually does. */
-  readonly samples: readonly Schedule[];
 }
 
 /** A line of the specification that a step breaks. */
@@ -88,8 +86,6 @@ export interface HandledStep extends StepResult<NodeState> {
   readonly event: NodeEvent;
   /** What it threw instead. */
   readonly error?: string;
-  /** Whether its election timer is running after the step. */
-  readonly isWaiting?: boolean;
 }
 
 /** A node starts, or restarts from its disk. */
@@ -118,20 +114,17 @@ export function stepsIn(submitted: RaftNode, run: Schedule) {
   const replay = new Run(startingFrom(start, node), { nodes });
   replay.listen(({ act, event, before, after, lost, effects = [], error }) => {
     const number = replay.steps;
-    const { cluster } = replay;
     const latest = starts.at(-1);
     if (act.type === 'restart' && latest) starts.splice(-1, 1, { ...latest, number });
     if (!event || !before || !after) return;
     // What a node did not get done before it crashed also shows what it is like.
     const result =
       lost && error === undefined ? node.step(before, event) : { state: after, effects };
-    const isWaiting = cluster.isUp(before.id) && cluster.timersOf(before.id)('election');
     steps.push({
       number,
       event,
       before,
       ...result,
-      isWaiting,
       ...(error !== undefined && { error }),
     });
   });

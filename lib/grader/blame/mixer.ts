@@ -8,7 +8,6 @@ import { listenersTo } from '../../rules/step.ts';
 import { compareEffects } from '../../chapter/effects.ts';
 import type { Cause, HandledStep } from './evidence.ts';
 import { valuesIn } from './evidence.ts';
-import { kindOf } from './harm.ts';
 
 /** What a rule does with an event, or throws. */
 interface RuleResult extends StepResult<NodeState> {
@@ -154,3 +153,10 @@ function differenceOf(
 
 /** A crash can come between two writes, so their order matters. */
 const writesIn = ({ effects }: RuleResult) => effects.filter(({ type }) => type === 'persist');
+
+/** What a rule is about if it has this effect: a type of message, a timer, … */
+function kindOf(effect: Effect): string {
+  if (effect.type === 'send') return effect.message.type;
+  if (effect.type === 'answer' && !effect.applied) return 'refusal';
+  return 'timer' in effect ? `${effect.timer} timer` : effect.type;
+}

@@ -1,7 +1,7 @@
 // Blame for a list of rules: put in all our rules, and give the student's back one at a time, as long as the failing run still
 // passes. What cannot be given back is to blame.
 
-import { differences, sameContent } from '../../node/canonical.ts';
+import { sameContent } from '../../node/canonical.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { byRule } from '../../rules/by-rule.ts';
@@ -32,9 +32,7 @@ export function bySwapping(
     return undefined;
   const mixer = new RuleMixer(reference, ours, node, theirs);
   const { starts, steps } = stepsIn(node, evidence);
-  const start = wrongStart(reference, evidence.nodes, starts, (expected, actual) =>
-    differences(expected, actual).map(({ field }) => field),
-  );
+  const start = wrongStart(reference, evidence.nodes, starts);
   const found = sampleOf(mixer, steps).flatMap((step) => mixer.differencesIn(step));
   const suspects = [...new Set([...(start ? ['init'] : []), ...found.map(({ rule }) => rule)])];
   if (suspects.length === 0) return undefined;

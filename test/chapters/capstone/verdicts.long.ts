@@ -112,7 +112,7 @@ test('a program that prints is told to use standard error', { skip }, async (t) 
 });
 
 test('the rules that a verdict quotes have only the ideas of Figure 2', (t) => {
-  for (const [{ rules }] of Object.values(plainRules)) {
+  for (const rules of Object.values(plainRules)) {
     const words = JSON.stringify(rules, ['name', 'paper', 'says', 'conditions']);
     t.doesNotMatch(words, /pre-|contact|no-op|round|thesis|chapter/i);
   }
@@ -123,7 +123,7 @@ test('a verdict offers only runs without features that come later', (t) => {
   const features = ['note-contact', 'start-pre-vote', 'note-round'];
   const rulesOf = (node) => features.filter((rule) => node.rules.some(({ name }) => name === rule));
   for (const assignment of [...milestones, ...chapters]) {
-    const known = rulesOf(assignment.comparedWith?.[0] ?? assignment.node);
+    const known = rulesOf({ rules: assignment.quotedRules ?? assignment.node.rules });
     const offered = assignment.rubric.checks.filter((check) => hasHarmRun(assignment, check));
     const tooEarly = offered
       .map(({ property }) => harmRunOf(property))

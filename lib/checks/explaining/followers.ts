@@ -1,0 +1,171 @@
+// The lines of Figure 2 for the receiver of AppendEntries. Like all checks in this folder, they only explain a run that has failed.
+
+import type { NodeId } from '../../node/contract.ts';
+import { isMessage } from '../../node/contract.ts';
+import type { Log } from '../../node/log.ts';
+import { logOf } from '../../node/log.ts';
+import { messagesIn } from '../effects.ts';
+import type { Contradiction, NodeStep, Watch } from '../property.ts';
+import { everyStep, ifCompleted } from '../property.ts';
+import { field, termOf } from '../steps.ts';
+import type { Request } from './requests.ts';
+import { requestIn, sayRequest, successIn } from './requests.ts';
+
+interface Receipt extends Request {
+  /** The follower's log before and after the step. */
+  readonly old: Log;
+  readonly log: Log;
+  readonly fits: boolean;
+  readonly success: boolean | undefined;
+}
+
+/** Judges the steps in which a node handles a request from the current leader. */
+const onRequest = (judge: (receipt: Receipt, now: NodeStep) => string | false): Watch =>
+  ifCompleted((now, before): Contradiction | undefined => {
+    const { node, state, event, received } = now;
+    const request = requestIn(event, received?.sender);
+    if (!request || !received || termOf(received.sender) < termOf(before)) return undefined;
+    const old = logOf(before);
+    // How a node treats the part that it has compacted is up to it.
+    if (received.sender.id === node || request.prevLogIndex < old.lastIncludedIndex)
+      return undefined;
+    const fits = old.mayHold(request.prevLogIndex, request.prevLogTerm);
+    const does = judge({ ...request, old, log: logOf(state), fits, success: successIn(now) }, now);
+    if (does === false) return undefined;
+    return [`the request from ${received.sender.id} has ${sayRequest(request)}`, `${node} ${does}`];
+  });
+
+const sayEntry = (log: Log, index: number) =>
+  `${log.termAt(index) === undefined ? 'no entry' : `an entry of term ${log.termAt(index)}`} at index ${index}`;
+
+export const mismatchIsRejected = everyStep({
+  name: 'A request that does not match is rejected',
+  paper: '§5.3, Fig. 2 AppendEntries 2',
+  says: 'A follower rejects a request unless it has an entry of prevLogTerm at prevLogIndex.',
+  needsHistory: true,
+  breaks: onRequest(
+    ({ success, fits, old, prevLogIndex }) =>
+      success === true && !fits && `accepts it, although it has ${sayEntry(old, prevLogIndex)}`,
+  ),
+});
+
+export const matchIsAccepted = everyStep({
+  name: 'A request that matches is accepted',
+  paper: '§5.3, Fig. 2 AppendEntries 2, Results',
+  says: 'A follower accepts a request from the current leader if its log matches at prevLogIndex.',
+  needsHistory: true,
+  breaks: onRequest(
+    ({ success, fits, prevLogIndex }) =>
+      success === false && fits && `rejects it, although its log matches at index ${prevLogIndex}`,
+  ),
+});
+
+export const conflictIsDeleted = everyStep({
+  name: 'A conflicting entry is deleted',
+  paper: '§5.3, Fig. 2 AppendEntries 3',
+  says: 'If a new entry has the same index as a stored one but another term, the follower deletes the stored entry and all after it.',
+  needsHistory: true,
+  breaks: onRequest(({ success, fits, old, log, prevLogIndex, entries, end }) => {
+    const index = success && fits ? old.firstConflict(prevLogIndex + 1, entries) : undefined;
+    if (index === undefined) return false;
+    if (log.termAt(index) === old.termAt(index))
+      return `accepts it, but keeps ${sayEntry(old, index)}, where the request has term ${entries[index - prevLogIndex - 1]?.term}`;
+    const keepsTail = log.lastIndex > end && log.termAt(end + 1) === old.termAt(end + 1);
+    return keepsTail && `has a conflict at index ${index}, but keeps ${sayEntry(old, end + 1)}`;
+  }),
+});
+
+export const agreementIsKept = everyStep({
+  name: 'An entry without a conflict is kept',
+  paper: '§5.3, Fig. 2 AppendEntries 3',
+  says: 'A follower deletes entries only from a conflict on. A late request may end before entries that it has already acknowledged.',
+  needsHistory: true,
+  breaks: ifCompleted(({ node, state, event, received }, before) => {
+    if (event?.type !== 'AppendEntries' || !received) return undefined;
+    const old = logOf(before);
+    const index = old.firstDifference(logOf(state));
+    // Only this leader can have created an entry of its term, so none of its requests conflicts with the log up to there.
+    if (index > old.lastIndex || old.lastTerm !== termOf(received.sender)) return undefined;
+    return [
+      `the log of ${node} matches that of ${received.sender.id} up to index ${old.lastIndex}`,
+      `${node} deletes its entries from index ${index} on, although nothing conflicts`,
+    ];
+  }),
+});
+
+export const newEntriesAreAppended = everyStep({
+  name: 'Exactly the new entries are appended',
+  paper: '§5.3, Fig. 2 AppendEntries 4',
+  says: 'A follower that accepts a request appends the entries that it lacks, unchanged, and no others.',
+  needsHistory: true,
+  breaks: onRequest(({ success, fits, old, log, prevLogIndex, entries, end }, { received }) => {
+    if (!success || !fits || !received) return false;
+    const place = entries.findIndex(({ term }, at) => !log.mayHold(prevLogIndex + 1 + at, term));
+    if (place >= 0)
+      return `accepts it, but then has ${sayEntry(log, prevLogIndex + 1 + place)}, where the request has term ${entries[place]?.term}`;
+    // A follower may also append what it has buffered, but then nothing is there twice.
+    const isTwice = log.lastIndex === old.lastIndex + entries.length;
+    return (
+      isTwice &&
+      log.lastIndex > Math.max(end, old.lastIndex) &&
+      `extends its log from index ${old.lastIndex} to ${log.lastIndex}, although the request ends at ${end}`
+    );
+  }),
+});
+
+/** A node may put work off, so a duty counts as neglected only after this many chances in a row. */
+export const chances = 3;
+
+/** Reports a lapse once it has happened that often. A step in which `isDone` starts the count over. */
+const repeatedly =
+  (lapse: Watch, isDone: (now: NodeStep, before?: NodeStep) => boolean) => (): Watch => {
+    const counts = new Map<NodeId, number>();
+    return (now, before) => {
+      const found = lapse(now, before);
+      const count = isDone(now, before) ? 0 : (counts.get(now.node) ?? 0) + (found ? 1 : 0);
+      counts.set(now.node, count);
+      return count >= chances ? found : undefined;
+    };
+  };
+
+export const requestsGetReplies = everyStep({
+  name: 'A follower replies to its leader',
+  paper: '§5.2, Fig. 2 Followers 1',
+  says: 'A follower replies to AppendEntries, whether it accepts or rejects it.',
+  needsHistory: true,
+  watch: repeatedly(
+    onRequest(({ entries }) => entries.length > 0 && 'once again does not reply'),
+    ({ effects }) => messagesIn(effects).length > 0,
+  ),
+});
+
+export const commitsAreLearned = everyStep({
+  name: 'A follower learns what is committed',
+  paper: '§5.3, Fig. 2 AppendEntries 5',
+  says: 'A follower that accepts a request raises its commitIndex to leaderCommit, or to the end of the request if that is lower.',
+  needsHistory: true,
+  watch: repeatedly(
+    onRequest(({ success, end }, { event, state: { commitIndex = 0 } }) => {
+      const told = Number(event && isMessage(event) && field(event, 'leaderCommit'));
+      return (
+        success === true &&
+        commitIndex < Math.min(told, end) &&
+        `accepts it, but leaves its commitIndex at ${commitIndex}, although leaderCommit is ${told}`
+      );
+    }),
+    ({ state }, before) => state.commitIndex !== before?.state.commitIndex,
+  ),
+});
+
+export const commitsAreApplied = everyStep({
+  name: 'A committed entry is applied',
+  paper: '§5.3, Fig. 2 All Servers 1',
+  says: 'A node applies entries until lastApplied has reached commitIndex.',
+  watch: repeatedly(
+    ({ node, event, state: { commitIndex = 0, lastApplied = 0 } }) =>
+      lastApplied < commitIndex && ['AppendEntries', 'HeartbeatTimeout'].includes(event?.type ?? '')
+        ? [`${node} has commitIndex ${commitIndex}`, `${node} leaves lastApplied at ${lastApplied}`]
+        : undefined,
+    ({ state }, before) => state.lastApplied !== before?.state.lastApplied,
+  ),
+});

@@ -1,0 +1,248 @@
+// What a leader must do. Figure 2 sets no deadlines, and a leader may batch or pipeline, so most of these wait for several steps.
+
+import type { NodeEvent, NodeId } from '../../node/contract.ts';
+import { isMessage } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
+import { list } from '../../trace/words.ts';
+import { messagesIn } from '../effects.ts';
+import type { Fact, NodeStep, Watch } from '../property.ts';
+import { everyStep } from '../property.ts';
+import { groupsOf, isMajority } from '../quorums.ts';
+import { ledBefore, termOf } from '../steps.ts';
+import { chances } from './followers.ts';
+import { exchangeIn, sayRequest } from './requests.ts';
+
+/** Starts a new watch whenever a node begins to lead, and shows it only that leader's steps. */
+const whileLeading = (start: () => Watch) => (): Watch => {
+  const watches = new Map<NodeId, Watch>();
+  return (now, before) => {
+    if (now.state.role !== 'leader' || !now.event) return undefined;
+    if (!ledBefore(before?.state, now.state)) watches.set(now.node, start());
+    return watches.get(now.node)?.(now, before);
+  };
+};
+
+const isHeartbeat = ({ event }: NodeStep) => event?.type === 'HeartbeatTimeout';
+
+export const heartbeatsReachAll = everyStep({
+  name: 'A leader keeps sending heartbeats',
+  paper: '§5.2, Fig. 2 Leaders 1',
+  says: 'A leader keeps sending to every follower, even when it has nothing new, so that none starts an election.',
+  watch: whileLeading(() => {
+    const silent = new Map<NodeId, number>();
+    return (now) => {
+      const { node, state, effects } = now;
+      const peers = [...new Set(groupsOf(state).flat())].filter((id) => id !== node);
+      if (isHeartbeat(now)) for (const id of peers) silent.set(id, (silent.get(id) ?? 0) + 1);
+      for (const { to } of messagesIn(effects)) silent.delete(to);
+      const left = peers.filter((id) => (silent.get(id) ?? 0) >= chances);
+      if (left.length === 0) return undefined;
+      return [
+        `${node} leads term ${termOf(state)}`,
+        `${node} sends nothing to ${list(left)} for ${chances} heartbeat timeouts in a row`,
+      ];
+    };
+  }),
+});
+
+/** The command of a request that has to go through the log. A read need not, and neither does a retry within a session. */
+const writeIn = (event?: NodeEvent) =>
+  event?.type === 'ClientRequest' &&
+  'command' in event &&
+  !('client' in event) &&
+  event.command.includes('=')
+    ? event.command
+    : undefined;
+
+const answers = ({ effects = [] }: NodeStep) => effects.some(({ type }) => type === 'answer');
+
+/** Reports a duty that is still open some heartbeats after the step in which it arose. */
+function owing(
+  arises: (now: NodeStep, before?: NodeStep) => string | undefined,
+  isMet: (now: NodeStep, before?: NodeStep) => boolean,
+  still: (now: NodeStep) => string,
+): Watch {
+  let since: Fact | undefined;
+  let heartbeats = 0;
+  return (now, before) => {
+    const says = arises(now, before);
+    heartbeats = since ? heartbeats + (isHeartbeat(now) ? 1 : 0) : 0;
+    if (says !== undefined) since ??= { step: now.step, says };
+    if (isMet(now, before)) since = undefined;
+    return since && heartbeats >= chances
+      ? [since, `${heartbeats} heartbeats later, ${now.node} ${still(now)}`]
+      : undefined;
+  };
+}
+
+export const commandsAreAppended = everyStep({
+  name: 'A leader appends a command',
+  paper: '§5.3, Fig. 2 Leaders 2',
+  says: "A leader appends a client's command to its log.",
+  watch: whileLeading(() =>
+    owing(
+      ({ node, event }) => writeIn(event) && `the leader ${node} receives ${writeIn(event)}`,
+      (now, before) =>
+        answers(now) || !before || logOf(now.state).lastIndex > logOf(before.state).lastIndex,
+      () => 'has neither appended nor refused it',
+    ),
+  ),
+});
+
+export const commandsAreAnswered = everyStep({
+  name: 'A leader answers its client',
+  paper: '§5.3, Fig. 2 Leaders 2',
+  says: "Once a leader has applied a client's command, it answers that client.",
+  watch: whileLeading(() => {
+    const asked = new Set<string | undefined>();
+    const applies = ({ node, event, effects = [] }: NodeStep) => {
+      asked.add(writeIn(event));
+      const [command] = effects.flatMap((each) =>
+        each.type === 'apply' && asked.delete(each.command) ? each.command : [],
+      );
+      return command && `${node} applies ${command}, which a client has sent to it`;
+    };
+    return owing(applies, answers, () => 'has not answered');
+  }),
+});
+
+export const majoritiesCommit = everyStep({
+  name: 'A leader commits what a majority stores',
+  paper: '§5.3, §5.4.2, Fig. 2 Leaders 4',
+  says: 'Once a leader knows that a majority stores an entry of its own term, it commits that entry.',
+  needsHistory: true,
+  watch: whileLeading(() => {
+    const acknowledged: Record<NodeId, number> = {};
+    const isDue = (now: NodeStep) => {
+      const { node, state } = now;
+      const { follower, request, isAccepted } = exchangeIn(now) ?? {};
+      if (follower && isAccepted && request?.entries.length)
+        acknowledged[follower.id] = Math.max(acknowledged[follower.id] ?? 0, request.end);
+      const log = logOf(state);
+      const index = Math.max((state.commitIndex ?? 0) + 1, log.firstIndexOf(termOf(state)));
+      const known = Object.entries(state.matchIndex ?? acknowledged);
+      const holders = new Set([node, ...known.flatMap(([id, end]) => (end >= index ? id : []))]);
+      return log.termAt(index) === termOf(state) && isMajority(groupsOf(state), holders)
+        ? `${node} knows that entry ${index}, of its own term, is on ${list([...holders].sort())}`
+        : undefined;
+    };
+    return owing(
+      isDue,
+      (now, before) => !isDue(now) || now.state.commitIndex !== before?.state.commitIndex,
+      ({ state }) => `still has commitIndex ${state.commitIndex}`,
+    );
+  }),
+});
+
+/** A leader may ignore a reply as if it were lost, but not this many in a row. */
+const roundTripsInVain = 5;
+
+type Exchange = NonNullable<ReturnType<typeof exchangeIn>>;
+
+/** Reports an exchange of this kind once the leader has long tried nothing new with a follower, and its log has not changed. */
+const stuckAt = (isOfKind: (exchange: Exchange, lacks: boolean) => boolean, outcome: string) =>
+  whileLeading(() => {
+    const sentIn = new WeakMap<NodeEvent, number>();
+    const tried = new Set<string>();
+    const streaks = new Map<NodeId, { readonly trips: number; readonly step: number }>();
+    return (now) => {
+      const { step, node, state, effects } = now;
+      for (const message of messagesIn(effects)) {
+        sentIn.set(message, step);
+        if (message.type === 'InstallSnapshot') streaks.delete(message.to);
+      }
+      const exchange = exchangeIn(now);
+      if (!exchange) return undefined;
+      const { follower, sent, request, isAccepted } = exchange;
+      const { id } = follower;
+      const lacked = logOf(follower).firstDifference(logOf(state));
+      const key = JSON.stringify([
+        id,
+        lacked,
+        request ? [request.prevLogIndex, request.end] : sent,
+      ]);
+      const streak = (tried.has(key) ? streaks.get(id) : undefined) ?? { trips: 0, step };
+      tried.add(key);
+      const counts =
+        (sentIn.get(sent) ?? 0) >= streak.step &&
+        isOfKind(exchange, lacked <= logOf(state).lastIndex);
+      streaks.set(id, counts ? { trips: streak.trips + 1, step } : streak);
+      if (!counts || streak.trips + 1 < roundTripsInVain) return undefined;
+      const next = state.nextIndex?.[id];
+      return [
+        `${id} keeps ${isAccepted ? 'accepting' : 'rejecting'} ${request ? `a request with ${sayRequest(request)}` : 'the same request'}`,
+        `after ${roundTripsInVain} round trips, ${node} ${outcome}${next === undefined ? '' : `: its nextIndex for ${id} is ${next}`}`,
+      ];
+    };
+  });
+
+export const rejectionsBackUp = everyStep({
+  name: 'A leader backs up after a rejection',
+  paper: '§5.3, Fig. 2 Leaders 3',
+  says: 'When a follower rejects a request because the logs differ, the leader lowers nextIndex and tries again.',
+  needsHistory: true,
+  watch: stuckAt(({ isAccepted }) => !isAccepted, 'has gone no further back'),
+});
+
+export const acceptanceMovesOn = everyStep({
+  name: 'A leader moves on after an acknowledgment',
+  paper: '§5.3, Fig. 2 Leaders 3',
+  says: 'When a follower accepts entries, the leader raises nextIndex and matchIndex for it.',
+  needsHistory: true,
+  watch: stuckAt(
+    ({ isAccepted, request }) => isAccepted && Boolean(request?.entries.length),
+    'has not moved on',
+  ),
+});
+
+export const missingEntriesAreSent = everyStep({
+  name: 'A leader sends what a follower lacks',
+  paper: '§5.3, Fig. 2 Leaders 3',
+  says: 'As long as a follower lacks entries, the leader sends them, beginning at nextIndex.',
+  needsHistory: true,
+  watch: whileLeading(() => {
+    const idle = new Map<NodeId, Fact & { readonly heartbeats: number }>();
+    const replied = new Set<NodeId>();
+    return (now) => {
+      const { step, node, state, effects } = now;
+      const { lastIndex } = logOf(state);
+      const follower = exchangeIn(now)?.follower;
+      if (follower && logOf(follower).lastIndex >= lastIndex) idle.delete(follower.id);
+      else if (follower && exchangeIn(now)?.isAccepted) replied.add(follower.id);
+      for (const message of messagesIn(effects)) {
+        const { to } = message;
+        const isEmpty = Object.values(message).some((each) => Array.isArray(each) && !each.length);
+        if (!isEmpty) idle.delete(to);
+        if (!isEmpty || !isHeartbeat(now) || !replied.delete(to)) continue;
+        const says = `${node} sends ${to} no entries, although ${to} lacks entry ${lastIndex}`;
+        const { heartbeats, ...since } = idle.get(to) ?? { step, says, heartbeats: 0 };
+        if (heartbeats >= roundTripsInVain)
+          return [since, `${heartbeats} round trips later, ${node} has still sent none`];
+        idle.set(to, { ...since, heartbeats: heartbeats + 1 });
+      }
+      return undefined;
+    };
+  }),
+});
+
+export const lonelyLeadersLeave = everyStep({
+  name: 'A leader without a majority steps down',
+  paper: 'thesis §6.2',
+  says: 'A leader steps down if it has not heard from a majority for an election timeout.',
+  watch: whileLeading(() => {
+    const heard = new Set<NodeId>();
+    let timeouts = 0;
+    return ({ node, state, event }) => {
+      heard.add(node);
+      if (event && isMessage(event)) heard.add(event.from);
+      if (event?.type !== 'ElectionTimeout') return undefined;
+      timeouts = isMajority(groupsOf(state), heard) ? 0 : timeouts + 1;
+      heard.clear();
+      if (timeouts < chances) return undefined;
+      return [
+        `${node} has heard from no majority for ${timeouts} election timeouts`,
+        `${node} goes on leading`,
+      ];
+    };
+  }),
+});

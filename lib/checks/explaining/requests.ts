@@ -1,0 +1,58 @@
+// Reads what an AppendEntries request says about its sender's log, even if its fields have names of their own.
+
+import { sameContent } from '../../node/canonical.ts';
+import type { NodeEvent, NodeState } from '../../node/contract.ts';
+import { isMessage } from '../../node/contract.ts';
+import type { Entry } from '../../node/log.ts';
+import { logOf } from '../../node/log.ts';
+import { messagesIn } from '../effects.ts';
+import type { NodeStep } from '../property.ts';
+import { field, termOf } from '../steps.ts';
+
+export interface Request {
+  readonly prevLogIndex: number;
+  readonly prevLogTerm: number;
+  readonly entries: readonly Entry[];
+  /** The index of its last entry, or prevLogIndex if it has none. */
+  readonly end: number;
+}
+
+/** Without a field `prevLogIndex`, a request can be read only if its entries are at exactly one place in the sender's log. */
+export function requestIn(message?: NodeEvent, sender?: NodeState): Request | undefined {
+  if (message?.type !== 'AppendEntries' || !isMessage(message) || !sender) return undefined;
+  const log = logOf(sender);
+  const sent = field(message, 'entries') ?? Object.values(message).find(Array.isArray);
+  if (!Array.isArray(sent)) return undefined;
+  const named = field(message, 'prevLogIndex');
+  const [prevLogIndex, ...others] =
+    typeof named === 'number'
+      ? [named]
+      : Array.from({ length: sent.length > 0 ? log.lastIndex : 0 }, (_, index) => index).filter(
+          (index) => sent.every((entry, at) => sameContent(entry, log.entryAt(index + 1 + at))),
+        );
+  if (prevLogIndex === undefined || others.length > 0) return undefined;
+  const prevLogTerm = log.termAt(prevLogIndex);
+  if (prevLogTerm === undefined) return undefined;
+  const entries = log.entriesFrom(prevLogIndex + 1, sent.length);
+  return { prevLogIndex, prevLogTerm, entries, end: prevLogIndex + entries.length };
+}
+
+export const sayRequest = ({ prevLogIndex, prevLogTerm, entries: { length } }: Request): string =>
+  `prevLogIndex ${prevLogIndex}, prevLogTerm ${prevLogTerm}, and ${length || 'no'} ${length === 1 ? 'entry' : 'entries'}`;
+
+/** Whether a follower accepts in this step; undefined if it doesn't say. */
+export function successIn({ effects }: NodeStep): boolean | undefined {
+  const reply = messagesIn(effects).find(({ type }) => type === 'AppendEntriesReply');
+  const success = reply && field(reply, 'success');
+  return typeof success === 'boolean' ? success : undefined;
+}
+
+/** If a leader handles the reply to an AppendEntries of its current term: both sides of that exchange. */
+export function exchangeIn({ state, event, received }: NodeStep) {
+  if (state.role !== 'leader' || event?.type !== 'AppendEntriesReply' || !isMessage(event))
+    return undefined;
+  const { sender: follower, asked, handled: sent } = received ?? {};
+  if (!follower || !asked || !sent || termOf(asked) !== termOf(state)) return undefined;
+  const isAccepted = field(event, 'success') === true;
+  return { follower, sent, request: requestIn(sent, asked), isAccepted };
+}

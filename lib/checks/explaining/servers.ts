@@ -1,0 +1,221 @@
+// The lines about terms, votes, the arguments of requests, and what a node keeps on disk.
+
+import type { Message, NodeId, NodeState, Saved } from '../../node/contract.ts';
+import { isMessage } from '../../node/contract.ts';
+import { afterWrite } from '../../node/disk.ts';
+import { logOf } from '../../node/log.ts';
+import { list } from '../../trace/words.ts';
+import { messagesIn, startedTermOf } from '../effects.ts';
+import type { Fact, Property } from '../property.ts';
+import { everyStep, ifCompleted } from '../property.ts';
+import { groupsOf, isMajority } from '../quorums.ts';
+import { field, isPreVote, isVote, sayLog, termIn, termOf } from '../steps.ts';
+
+export const newerTermDeposes = everyStep({
+  name: 'A newer term makes a follower',
+  paper: '§5.1, Fig. 2 All Servers 2',
+  says: 'A leader or a candidate that adopts a newer term from a message becomes a follower.',
+  breaks: ifCompleted(({ node, state, event }, before) => {
+    const term = termOf(state);
+    if (!event || term <= termOf(before) || startedTermOf(event) !== term) return undefined;
+    if (state.role !== 'leader' && state.role !== 'candidate') return undefined;
+    return [
+      `${node} is ${before.role} in term ${termOf(before)}`,
+      `${node} adopts term ${term}, and is ${state.role} in it`,
+    ];
+  }),
+});
+
+export const newerTermFreesVote = everyStep({
+  name: 'A new term begins without a vote',
+  paper: '§5.2, Fig. 2 votedFor',
+  says: 'votedFor is the vote of the current term, so a node clears it when it adopts a newer one.',
+  breaks: ifCompleted(({ node, state, event }, before) => {
+    const { votedFor, role } = state;
+    if (!event || !isMessage(event) || termOf(state) <= termOf(before)) return undefined;
+    if (role !== 'follower' || !votedFor || votedFor === event.from) return undefined;
+    if (votedFor !== before.votedFor || startedTermOf(event) !== termOf(state)) return undefined;
+    return [
+      `${node} has voted for ${votedFor} in term ${termOf(before)}`,
+      `${node} adopts term ${termOf(state)}, and still has votedFor ${votedFor}`,
+    ];
+  }),
+});
+
+export const votesAreRecorded = everyStep({
+  name: 'A vote is recorded',
+  paper: '§5.2, Fig. 2 votedFor, RequestVote 2',
+  says: 'A node that grants its vote records the candidate in votedFor.',
+  breaks: ifCompleted(({ node, state: { votedFor }, effects }) => {
+    const vote = messagesIn(effects).find(isVote);
+    if (!vote || votedFor === vote.to) return undefined;
+    return [`${node} grants ${vote.to} its vote`, `${node} has votedFor ${votedFor ?? 'none'}`];
+  }),
+});
+
+export const majoritiesElect = everyStep({
+  name: 'A candidate with a majority leads',
+  paper: '§5.2, Fig. 2 Candidates 2',
+  says: 'A candidate becomes the leader once a majority has voted for it. Its own vote counts.',
+  watch() {
+    const votes = new Map<string, Set<NodeId>>();
+    return ifCompleted(({ node, state, event, effects }, before) => {
+      const election = `${node} ${termOf(state)}`;
+      if (termOf(state) > termOf(before)) votes.set(election, new Set([node]));
+      // A candidate that asks for pre-votes again has given this election up.
+      if (messagesIn(effects).some(isPreVote)) votes.delete(election);
+      if (state.role !== 'candidate' || !event || !isMessage(event)) return undefined;
+      if (!isVote(event) || termIn(event, state) !== termOf(state)) return undefined;
+      const voters = votes.get(election)?.add(event.from);
+      if (!voters || !isMajority(groupsOf(state), voters)) return undefined;
+      return [
+        `${node} has the votes of ${list([...voters].sort())} in term ${termOf(state)}, a majority`,
+        `${node} stays a candidate`,
+      ];
+    });
+  },
+});
+
+export const leadersDoNotStand = everyStep({
+  name: 'A leader starts no election',
+  paper: '§5.2, Fig. 2 Followers 2, Candidates 4',
+  says: 'Only followers and candidates start an election when their election timer runs out.',
+  breaks: ifCompleted(({ node, state, event }, before) =>
+    event?.type === 'ElectionTimeout' && before.role === 'leader' && termOf(state) > termOf(before)
+      ? [`${node} leads term ${termOf(before)}`, `${node} starts term ${termOf(state)}`]
+      : undefined,
+  ),
+});
+
+/** `lastLogTerm 2`, if the message has that field with another number than this. */
+function untrue(message: Message, name: string, truth: number | undefined): string | undefined {
+  const said = field(message, name);
+  return typeof said === 'number' && said !== truth ? `${name} ${said}` : undefined;
+}
+
+export const candidatesTellTheTruth = everyStep({
+  name: "RequestVote describes the candidate's log",
+  paper: '§5.4.1, Fig. 2 RequestVote Arguments',
+  says: "lastLogIndex and lastLogTerm are the index and the term of the candidate's last entry.",
+  breaks({ node, state: after, lost: state = after, effects }) {
+    const { lastIndex, lastTerm } = logOf(state);
+    const request = messagesIn(effects).find(({ type }) => type === 'RequestVote');
+    if (!request || state.role === 'leader') return undefined;
+    const said =
+      untrue(request, 'lastLogIndex', lastIndex) ?? untrue(request, 'lastLogTerm', lastTerm);
+    return said ? [sayLog(state), `${node} asks for votes with ${said}`] : undefined;
+  },
+});
+
+export const leadersTellTheTruth = everyStep({
+  name: "AppendEntries describes the leader's log",
+  paper: '§5.3, Fig. 2 AppendEntries Arguments',
+  says: "prevLogTerm is the term of the leader's entry at prevLogIndex, the entries are those right after it, and leaderCommit is its commitIndex.",
+  breaks({ node, state: after, lost: state = after, effects }) {
+    const log = logOf(state);
+    for (const message of messagesIn(effects).filter(({ type }) => type === 'AppendEntries')) {
+      const sends = `${node} sends ${message.to}`;
+      const told = Number(field(message, 'leaderCommit'));
+      if (told > (state.commitIndex ?? 0))
+        return [`${node} has commitIndex ${state.commitIndex}`, `${sends} leaderCommit ${told}`];
+      const index = Number(field(message, 'prevLogIndex'));
+      const term = Number.isInteger(index) ? log.termAt(index) : undefined;
+      if (term === undefined) continue;
+      const said = index > 0 && untrue(message, 'prevLogTerm', term);
+      if (said)
+        return [
+          `entry ${index} of ${node} has term ${term}`,
+          `${sends} prevLogIndex ${index} with ${said}`,
+        ];
+      const entries = field(message, 'entries');
+      const first: unknown = Array.isArray(entries) ? entries[0] : undefined;
+      const own = log.entryAt(index + 1)?.command;
+      if (first && typeof first === 'object' && 'command' in first && first.command !== own)
+        return [
+          `${node} has ${own ?? 'no entry'} at index ${index + 1}`,
+          `${sends} prevLogIndex ${index}, followed by ${String(first.command)}`,
+        ];
+    }
+    return undefined;
+  },
+});
+
+export const commitIndexStartsOver = everyStep({
+  name: 'A restart commits nothing',
+  paper: 'Fig. 2 Volatile state on all servers',
+  says: 'A stored entry need not be committed, so a node that restarts waits to learn which are.',
+  watch() {
+    let highest = 0;
+    return ({ node, state, lost = state, restarted }) => {
+      const { commitIndex = 0 } = lost;
+      if (restarted && commitIndex > highest)
+        return [
+          `no node has committed entry ${commitIndex}`,
+          `${node} restarts with commitIndex ${commitIndex}`,
+        ];
+      highest = Math.max(highest, commitIndex);
+      return undefined;
+    };
+  },
+});
+
+export const snapshotsNameTheirEnd = everyStep({
+  name: 'A snapshot has the term of its last entry',
+  paper: '§7, Fig. 12',
+  says: 'lastIncludedTerm is the term of the last entry that a snapshot replaces.',
+  needsHistory: true,
+  breaks: ifCompleted(({ node, state, event, received }, before) => {
+    const { lastIncludedIndex: index, lastIncludedTerm: said } = logOf(state);
+    // A leader's message may first replace an entry that is not committed.
+    const mayBeNew = state.role !== 'leader' && index > (before.commitIndex ?? 0);
+    const witness = mayBeNew ? received?.sender : before;
+    if (!event || !witness || (mayBeNew && index > (witness.commitIndex ?? 0))) return undefined;
+    const term = logOf(witness).termAt(index) ?? said;
+    if (term === said) return undefined;
+    return [
+      `entry ${index} has term ${term}`,
+      `${node} compacts up to it with lastIncludedTerm ${said}`,
+    ];
+  }),
+});
+
+export type Persistent = 'currentTerm' | 'votedFor' | 'log';
+
+function differs(name: Persistent, state: NodeState, other: NodeState | Saved): boolean {
+  if (name !== 'log') return Boolean(state[name]) && state[name] !== other[name];
+  const [own, theirs] = [logOf(state), logOf(other)];
+  return own.firstDifference(theirs) <= Math.max(own.lastIndex, theirs.lastIndex);
+}
+
+/** A node may write late, so this objects only once `reliance` is violated. Its earlier fact is the change that was not written. */
+export const changeIsWritten = (name: Persistent, reliance: Property): Property =>
+  everyStep({
+    name: `A change of ${name} is written in time`,
+    paper: 'Fig. 2 Persistent state',
+    says: `A node writes ${name} to disk before it sends or commits anything that relies on the new value.`,
+    needsHistory: true,
+    watch() {
+      const relies = reliance.watch();
+      const unwritten = new Map<NodeId, Fact>();
+      return (now, before) => {
+        const { step, node, state: after, lost: state = after, effects = [] } = now;
+        const found = relies(now, before);
+        let disk = now.diskBefore;
+        if (!disk || !before || !now.diskAfter) return undefined;
+        for (const effect of effects) {
+          if (effect.type === 'send') break;
+          if (effect.type === 'persist') disk = afterWrite(disk, effect);
+        }
+        const isWritten = !differs(name, state, now.diskAfter.synced);
+        const change = name === 'log' ? 'changes its log' : `sets ${name} to ${state[name]}`;
+        const lapse = isWritten
+          ? 'writes it to disk only after sending'
+          : 'does not get that onto its disk';
+        if (differs(name, state, before.state) && !(name === 'log' && unwritten.has(node)))
+          unwritten.set(node, { step, says: `${node} ${change}, and ${lapse}` });
+        const since = unwritten.get(node);
+        if (isWritten) unwritten.delete(node);
+        return found && since && differs(name, state, disk.synced) ? [since, found[1]] : undefined;
+      };
+    },
+  });
