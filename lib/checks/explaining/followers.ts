@@ -162,10 +162,12 @@ export const commitsAreApplied = everyStep({
   paper: '§5.3, Fig. 2 All Servers 1',
   says: 'A node applies entries until lastApplied has reached commitIndex.',
   watch: repeatedly(
-    ({ node, event, state: { commitIndex = 0, lastApplied = 0 } }) =>
-      lastApplied < commitIndex && ['AppendEntries', 'HeartbeatTimeout'].includes(event?.type ?? '')
-        ? [`${node} has commitIndex ${commitIndex}`, `${node} leaves lastApplied at ${lastApplied}`]
-        : undefined,
+    (now) => {
+      const { id, role, commitIndex = 0, lastApplied = 0 } = now.state;
+      const isChance = role === 'leader' ? now.event?.type === 'HeartbeatTimeout' : successIn(now);
+      if (!isChance || lastApplied >= commitIndex) return undefined;
+      return [`${id} has commitIndex ${commitIndex}`, `${id} leaves lastApplied at ${lastApplied}`];
+    },
     ({ state }, before) => state.lastApplied !== before?.state.lastApplied,
   ),
 });

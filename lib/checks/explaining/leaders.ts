@@ -30,8 +30,12 @@ export const heartbeatsReachAll = everyStep({
   says: 'A leader keeps sending to every follower, even when it has nothing new, so that none starts an election.',
   watch: whileLeading(() => {
     const silent = new Map<NodeId, number>();
+    let mayPause = false;
     return (now) => {
       const { node, state, effects } = now;
+      // A leader that checks its quorum may fall silent instead of stepping down.
+      mayPause ||= now.event?.type === 'ElectionTimeout';
+      if (mayPause && messagesIn(effects).length === 0) return undefined;
       const peers = [...new Set(groupsOf(state).flat())].filter((id) => id !== node);
       if (isHeartbeat(now)) for (const id of peers) silent.set(id, (silent.get(id) ?? 0) + 1);
       for (const { to } of messagesIn(effects)) silent.delete(to);
@@ -225,6 +229,9 @@ export const missingEntriesAreSent = everyStep({
   }),
 });
 
+/** A leader may measure an election timeout by counting about this many heartbeats. */
+const heartbeatsPerTimeout = 6;
+
 export const lonelyLeadersLeave = everyStep({
   name: 'A leader without a majority steps down',
   paper: 'thesis §6.2',
@@ -232,13 +239,17 @@ export const lonelyLeadersLeave = everyStep({
   watch: whileLeading(() => {
     const heard = new Set<NodeId>();
     let timeouts = 0;
-    return ({ node, state, event }) => {
+    let heartbeats = 0;
+    return (now) => {
+      const { node, state, event, effects } = now;
       heard.add(node);
       if (event && isMessage(event)) heard.add(event.from);
+      if (isHeartbeat(now) && messagesIn(effects).length > 0) heartbeats++;
       if (event?.type !== 'ElectionTimeout') return undefined;
-      timeouts = isMajority(groupsOf(state), heard) ? 0 : timeouts + 1;
+      timeouts++;
+      if (isMajority(groupsOf(state), heard)) timeouts = heartbeats = 0;
       heard.clear();
-      if (timeouts < chances) return undefined;
+      if (timeouts < chances || heartbeats < chances * heartbeatsPerTimeout) return undefined;
       return [
         `${node} has heard from no majority for ${timeouts} election timeouts`,
         `${node} goes on leading`,

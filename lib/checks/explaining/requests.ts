@@ -1,7 +1,7 @@
 // Reads what an AppendEntries request says about its sender's log, even if its fields have names of their own.
 
 import { sameContent } from '../../node/canonical.ts';
-import type { NodeEvent, NodeState } from '../../node/contract.ts';
+import type { Message, NodeEvent, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { Entry } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
@@ -17,15 +17,24 @@ export interface Request {
   readonly end: number;
 }
 
+/** A 0 beside a nested record may be an unused default, with the real position in that record. */
+export function prevLogIndexIn(message: Message): number | undefined {
+  const index = field(message, 'prevLogIndex');
+  const isNested = Object.values(message).some(
+    (each) => each && typeof each === 'object' && !Array.isArray(each),
+  );
+  return typeof index === 'number' && !(index === 0 && isNested) ? index : undefined;
+}
+
 /** Without a field `prevLogIndex`, a request can be read only if its entries are at exactly one place in the sender's log. */
 export function requestIn(message?: NodeEvent, sender?: NodeState): Request | undefined {
   if (message?.type !== 'AppendEntries' || !isMessage(message) || !sender) return undefined;
   const log = logOf(sender);
   const sent = field(message, 'entries') ?? Object.values(message).find(Array.isArray);
   if (!Array.isArray(sent)) return undefined;
-  const named = field(message, 'prevLogIndex');
+  const named = prevLogIndexIn(message);
   const [prevLogIndex, ...others] =
-    typeof named === 'number'
+    named !== undefined
       ? [named]
       : Array.from({ length: sent.length > 0 ? log.lastIndex : 0 }, (_, index) => index).filter(
           (index) => sent.every((entry, at) => sameContent(entry, log.entryAt(index + 1 + at))),

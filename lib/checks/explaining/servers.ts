@@ -10,6 +10,7 @@ import type { Fact, Property } from '../property.ts';
 import { everyStep, ifCompleted } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
 import { field, isPreVote, isVote, sayLog, termIn, termOf } from '../steps.ts';
+import { prevLogIndexIn } from './requests.ts';
 
 export const newerTermDeposes = everyStep({
   name: 'A newer term makes a follower',
@@ -81,7 +82,10 @@ export const leadersDoNotStand = everyStep({
   paper: '§5.2, Fig. 2 Followers 2, Candidates 4',
   says: 'Only followers and candidates start an election when their election timer runs out.',
   breaks: ifCompleted(({ node, state, event }, before) =>
-    event?.type === 'ElectionTimeout' && before.role === 'leader' && termOf(state) > termOf(before)
+    event?.type === 'ElectionTimeout' &&
+    before.role === 'leader' &&
+    state.role === 'candidate' &&
+    termOf(state) > termOf(before)
       ? [`${node} leads term ${termOf(before)}`, `${node} starts term ${termOf(state)}`]
       : undefined,
   ),
@@ -118,7 +122,7 @@ export const leadersTellTheTruth = everyStep({
       const told = Number(field(message, 'leaderCommit'));
       if (told > (state.commitIndex ?? 0))
         return [`${node} has commitIndex ${state.commitIndex}`, `${sends} leaderCommit ${told}`];
-      const index = Number(field(message, 'prevLogIndex'));
+      const index = prevLogIndexIn(message) ?? NaN;
       const term = Number.isInteger(index) ? log.termAt(index) : undefined;
       if (term === undefined) continue;
       const said = index > 0 && untrue(message, 'prevLogTerm', term);
