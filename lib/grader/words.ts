@@ -81,13 +81,13 @@ export function sayThrown([place, ...outer]: readonly Place[]): string[] {
 export function sayRule(cause: Cause, source: Source | undefined): string {
   const { rule, paper, isInSubmission, says } = cause;
   const place = placeOf(cause, source);
-  const isSure = isInSubmission || says !== undefined || cause.line !== undefined;
-  const is = cause.line?.otherStep ? 'may be' : isSure ? 'is' : 'is probably';
-  // The broken line has a more exact citation than a rule that the submission doesn't have.
-  const cited = isInSubmission || !cause.line ? ` (${paper})` : '';
-  const where = `${is} in ${isInSubmission ? '' : 'what we call '}${rule}${cited}`;
+  // The broken line is certain, but which rule stands for the submission's code is not.
+  if (!isInSubmission && cause.line && says === undefined) return `In our node, ${rule} is the closest rule.`;
+  const where = isInSubmission
+    ? `is in ${rule}`
+    : `${says === undefined ? 'is probably' : 'is'} in what we call ${rule}`;
   const line = place ? `, line ${place.line}` : '';
-  return `The cause ${where}${line}.${says === undefined ? '' : ` ${says}`}`;
+  return `The cause ${where} (${paper})${line}.${says === undefined ? '' : ` ${says}`}`;
 }
 
 /** The lines after a message need room, too. */
