@@ -5,7 +5,7 @@ import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
-import { gapsOf } from '../../lib/exercise/gaps.ts';
+import { todosIn } from '../../lib/exercise/gaps.ts';
 import { onOwnLines } from '../../lib/grader/sandbox/own-lines.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import { fileAt, placeMeant, resolveImport, withText } from '../../lib/grader/sandbox/submitted.ts';
@@ -30,7 +30,7 @@ export async function debuggedAt(path: string, place: string | undefined) {
   const stops: Stops = { init: [], step: [] };
   const node = loaded(submitted, resolve(path), noting(stops));
   const { text: written } = fileAt(submitted, submitted.place);
-  if (!hasRules(node) || gapsOf(chapter, written).length === 0) return { node, stops };
+  if (!hasRules(node) || todosIn(written).size === 0) return { node, stops };
   // Our rules stand in for the unwritten ones, as in the run. They come from a second copy, so that no stop shows a solution.
   const { text, unwritten } = filledInExercise(chapter, written);
   const filledIn = unwritten.length > 0 ? loaded(withText(submitted, text), 'our rules', {}) : node;

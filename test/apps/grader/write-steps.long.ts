@@ -164,6 +164,12 @@ test('in an unfinished exercise, the command stops in the rule that is written',
   }
 });
 
+test('in a bug hunt, the command stops in the file with the bug', async (t) => {
+  writeFileSync(join(project, 'bug.ts'), textOf('chapters/04-replication/bug.ts'));
+  const command = commandIn(t, typed('watch', '4', 'bug.ts', '--bug', '--once'));
+  t.match(await session(command, project, [/break in|disconnect/, '.exit']), /break in .*bug.ts/);
+});
+
 test('a file that was graded in the sandbox leaves it only after a yes', async (t) => {
   const text = readFileSync(join(project, 'my raft.ts'), 'utf8');
   writeFileSync(join(project, 'ben.ts'), `${text}\nconsole.log('It is loaded.');`);
