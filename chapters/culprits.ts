@@ -3,7 +3,7 @@
 import type { Line } from '../lib/checks/explaining/line.ts';
 import { exchangeIn, requestIn } from '../lib/checks/explaining/requests.ts';
 import type { NodeStep } from '../lib/checks/property.ts';
-import { groupsOf } from '../lib/checks/quorums.ts';
+import { groupsOf, isMajority } from '../lib/checks/quorums.ts';
 import { isVote, ledBefore, termOf } from '../lib/checks/steps.ts';
 import { sameContent } from '../lib/node/canonical.ts';
 import { isMessage } from '../lib/node/contract.ts';
@@ -126,8 +126,15 @@ export const ofEarlyCommit: Culprit = (breach) => {
       each.event?.type === 'AppendEntriesReply' &&
       !exchangeIn(each),
   );
-  const end = exchangeIn(breach)?.request?.end ?? Infinity;
-  if (hasStaleReply || end < (state.commitIndex ?? 0)) return ['count-acknowledgment'];
+  // If a majority has replied since the entry was appended, the leader counts enough nodes, but credits one with too much.
+  const repliers = history
+    .filter(
+      (each) =>
+        ledBefore(each.state, state) && logOf(each.state).lastIndex >= (state.commitIndex ?? 0),
+    )
+    .flatMap((each) => exchangeIn(each)?.follower.id ?? []);
+  if (hasStaleReply || isMajority(groupsOf(state), new Set([state.id, ...repliers])))
+    return ['count-acknowledgment'];
   // What it remembers from an earlier term may be to blame as well, and no step shows that.
   const hasLed = history.some(
     (each) => each.state.role === 'leader' && !ledBefore(each.state, state),

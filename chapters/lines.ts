@@ -95,6 +95,11 @@ export const lines: readonly Line[] = [
   graded(follower.entriesComeFromLeaders, culprit.handler),
   graded(follower.onlyLeadersReplicate, culprit.handler),
   line(servers.leadersTellTheTruth, 'send-heartbeats', { explains: 'anything' }),
+  line(servers.requestsBeginInLog, culprit.handler, {
+    explains: 'unsafety',
+    isEarlier: true,
+    isShared: () => true,
+  }),
   line(followers.mismatchIsRejected, 'check-consistency', { explains: 'unsafety' }),
   graded(heartbeat.heartbeatsAreChecked, 'check-consistency', { explains: 'unsafety' }),
   line(followers.conflictIsDeleted, () => ['truncate-conflict', 'refuse-conflict'], {

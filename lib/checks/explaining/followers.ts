@@ -69,9 +69,9 @@ export const conflictIsDeleted = everyStep({
     const index = success && fits ? old.firstConflict(prevLogIndex + 1, entries) : undefined;
     if (index === undefined) return false;
     if (log.termAt(index) === old.termAt(index))
-      return `accepts it, but keeps ${sayEntry(old, index)}, where the request has term ${entries[index - prevLogIndex - 1]?.term}`;
+      return `accepts it and keeps ${sayEntry(old, index)}, where the request has term ${entries[index - prevLogIndex - 1]?.term}`;
     const keepsTail = log.lastIndex > end && log.termAt(end + 1) === old.termAt(end + 1);
-    return keepsTail && `has a conflict at index ${index}, but keeps ${sayEntry(old, end + 1)}`;
+    return keepsTail && `has a conflict at index ${index} and keeps ${sayEntry(old, end + 1)}`;
   }),
 });
 
@@ -102,7 +102,7 @@ export const newEntriesAreAppended = everyStep({
     if (!success || !fits || !received) return false;
     const place = entries.findIndex(({ term }, at) => !log.mayHold(prevLogIndex + 1 + at, term));
     if (place >= 0)
-      return `accepts it, but then has ${sayEntry(log, prevLogIndex + 1 + place)}, where the request has term ${entries[place]?.term}`;
+      return `accepts it and then has ${sayEntry(log, prevLogIndex + 1 + place)}, where the request has term ${entries[place]?.term}`;
     // A follower may also append what it has buffered, but then nothing is there twice.
     const isTwice = log.lastIndex === old.lastIndex + entries.length;
     return (
@@ -150,7 +150,7 @@ export const commitsAreLearned = everyStep({
       return (
         success === true &&
         commitIndex < Math.min(told, end) &&
-        `accepts it, but leaves its commitIndex at ${commitIndex}, although leaderCommit is ${told}`
+        `accepts it and leaves its commitIndex at ${commitIndex}, although leaderCommit is ${told}`
       );
     }),
     ({ state }, before) => state.commitIndex !== before?.state.commitIndex,

@@ -144,18 +144,44 @@ export const leadersTellTheTruth = everyStep({
   },
 });
 
+/** A leader may recover from going too far back, so this objects only once such a request changes a log. */
+export const requestsBeginInLog = everyStep({
+  name: 'A leader backs up no further than its first entry',
+  paper: '§5.3, Fig. 2 nextIndex',
+  says: 'The first entry has index 1, so nextIndex is at least 1, and prevLogIndex at least 0.',
+  watch() {
+    const lowered = new Map<string, Fact>();
+    return ifCompleted(({ step, node, state, event }, before) => {
+      if (!event || !isMessage(event)) return undefined;
+      const { type, from } = event;
+      const next = state.nextIndex?.[from] ?? 1;
+      if (next < 1 && (before.nextIndex?.[from] ?? 0) >= 1)
+        lowered.set(`${node} ${from}`, {
+          step,
+          says: `${node} lowers its nextIndex for ${from} to ${next}`,
+        });
+      const since = lowered.get(`${from} ${node}`);
+      const index = prevLogIndexIn(event) ?? 0;
+      return since && type === 'AppendEntries' && index < 0 && differs('log', state, before)
+        ? [since, `a request with prevLogIndex ${index} changes the log of ${node}`]
+        : undefined;
+    });
+  },
+});
+
 export const commitIndexStartsOver = everyStep({
   name: 'A restart commits nothing',
   paper: 'Fig. 2 Volatile state on all servers',
   says: 'A stored entry need not be committed, so a node that restarts waits to learn which are.',
   watch() {
     let highest = 0;
-    return ({ node, state, lost = state, restarted }) => {
+    return ({ step, node, state, lost = state, restarted }) => {
       const { commitIndex = 0 } = lost;
-      if (restarted && commitIndex > highest)
+      highest = Math.max(highest, state.snapshot?.lastIncludedIndex ?? 0);
+      if ((restarted || step === 0) && commitIndex > highest)
         return [
           `no node has committed entry ${commitIndex}`,
-          `${node} restarts with commitIndex ${commitIndex}`,
+          `${node} starts with commitIndex ${commitIndex}`,
         ];
       highest = Math.max(highest, commitIndex);
       return undefined;

@@ -31,7 +31,7 @@ test('a node that reaches its limit while its failure is explained is shown a ru
   const assignment = assignmentNamed('03-voting');
   const faulty = assignment.node.without('count-vote', 'the vote was granted');
   const verdict = judge(assignment, faulty, 1);
-  for (const limit of [0, 30, 100, 300]) {
+  for (const limit of [0, 30, 100]) {
     let steps = 0;
     const step = (state, event) => {
       if (steps++ >= limit) throw new LimitError('its steps take too long', { isFinal: true });

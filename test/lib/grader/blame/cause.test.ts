@@ -1,9 +1,8 @@
-// The cause of a failure is a rule: by swapping for a list of rules, and by editing ours for any other node.
+// The cause of a failure is a rule: by swapping for a list of rules, and by the lines of Figure 2 for any other node.
 
 import test from 'tape';
 import { explain } from '../../../../lib/grader/explain.ts';
 import { judge } from '../../../../lib/grader/judge-by-rubric.ts';
-import { plansOf } from '../../../../lib/grader/plans.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import type { RuleNode } from '../../../../lib/rules/node.ts';
@@ -24,18 +23,14 @@ const hidden = ({ init, step }: RuleNode): RaftNode => ({ init, step });
 const voting = chapterNamed('03-voting').node;
 const condition = 'has not voted for another candidate this term';
 
-test('a missing condition is named, whether or not the rules can be seen', (t) => {
+test('a missing condition is named; if the rules cannot be seen, the line that it keeps', (t) => {
   const generous = voting.without('grant-vote', condition);
-  for (const [node, isInSubmission] of [
-    [generous, true],
-    [hidden(generous), false],
-  ] as const) {
-    const cause = causeIn('03-voting', node);
-    t.deepEqual(
-      [cause?.rule, cause?.condition, cause?.isInSubmission],
-      ['grant-vote', condition, isInSubmission],
-    );
-  }
+  const [seen, unseen] = [generous, hidden(generous)].map((node) => causeIn('03-voting', node));
+  t.deepEqual([seen.rule, seen.condition, seen.isInSubmission], ['grant-vote', condition, true]);
+  t.deepEqual(
+    [unseen.rule, unseen.line.name, unseen.isInSubmission],
+    ['grant-vote', 'One vote per term', false],
+  );
   t.end();
 });
 
@@ -68,7 +63,7 @@ test('a rule that throws is named; if the rules cannot be seen, none is', (t) =>
   t.end();
 });
 
-test('a candidate that forgets its own vote gets no cause, because one that wants a vote too many does the same', (t) => {
+test('a candidate that forgets its own vote is shown the majority that it has', (t) => {
   const modest: RaftNode<PlainState> = {
     init: plainVoting.init,
     step(state, event) {
@@ -78,7 +73,10 @@ test('a candidate that forgets its own vote gets no cause, because one that want
     },
   };
   for (const stops of [false, true])
-    t.equal(explained('03-voting', modest, stops).cause, undefined);
+    t.equal(
+      explained('03-voting', modest, stops).cause.line.name,
+      'A candidate with a majority leads',
+    );
   t.end();
 });
 
@@ -88,7 +86,7 @@ test('a node that restarts without its vote is wrong there, and in no rule', (t)
     init: (...given) => ({ ...init(...given), votedFor: null }),
     step,
   });
-  t.deepEqual([cause?.rule, cause?.fields.map(({ name }) => name)], ['init', ['votedFor']]);
+  t.deepEqual([cause?.rule, cause?.line.name], ['init', 'A node restarts from its disk']);
   t.end();
 });
 
@@ -108,7 +106,7 @@ longTest(
   },
 );
 
-test('a mistake in a table of followers with names of its own gets no cause, because its meaning is a guess', (t) => {
+test('a mistake in a table of followers with names of its own is shown together with the reply', (t) => {
   const guessing = chapterNamed('05-conflict-backoff').node.edited(
     'count-acknowledgment',
     ({ then, ...rule }) => ({
@@ -121,18 +119,8 @@ test('a mistake in a table of followers with names of its own gets no cause, bec
       },
     }),
   );
-  t.equal(causeIn('05-conflict-backoff', withFollowers(guessing)), undefined);
-  t.end();
-});
-
-test('if two rules explain a step equally well, neither is named', (t) => {
-  const { chapter, node } = bugs.find(({ name }) => name === 'entries-appended-blindly');
-  const [assignment, subject] = [chapterNamed(chapter), hidden(node)];
-  const plans = plansOf(assignment, 1).filter(({ isSmall }) => !isSmall);
-  const verdict = judge(assignment, subject, 1, { plans, stopsAtFailure: true });
-  const { cause, error, shortest } = explain(assignment, subject, verdict);
-  t.deepEqual([cause, error, shortest.check.stake], [undefined, undefined, 'guarantee']);
-  t.equal(causeIn(chapter, subject)?.rule, 'append-entries', 'a small case tells them apart');
+  const { event, line } = causeIn('05-conflict-backoff', withFollowers(guessing));
+  t.deepEqual([line.name, line.otherStep.node], ['A committed entry is stored', event.from]);
   t.end();
 });
 
@@ -153,7 +141,7 @@ longTest('swapping names the cause of a flood, and of a wait that is too long to
   t.end();
 });
 
-test('a rule for any message is blamed after one type of them only if several of its fields are wrong', (t) => {
+test('the rule for newer terms is blamed only if the term changes', (t) => {
   const blamedFor = (mistake: string) => {
     const { chapter, node } = bugs.find(({ name }) => name === mistake);
     return causeIn(chapter, hidden(node))?.rule;
