@@ -67,8 +67,11 @@ const restart = replacing(
 
 export const plainRules = {
   elect: voting.rules,
-  // A student who has worked ahead can delete the wrong entries.
-  replicate: [...replicate.rules, chapter5.truncateConflict],
+  // A student who has worked ahead can get these two wrong.
+  replicate: [
+    ...replicate.rules,
+    ...repair.rules.filter(({ name }) => ['truncate-conflict', 'jump-back'].includes(name)),
+  ],
   repair: repair.rules,
   commitSafely: commitSafely.rules,
   restart: restart.rules,
