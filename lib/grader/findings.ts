@@ -58,6 +58,7 @@ function sayCause(cause: Cause, { violation }: Failure): string {
     line && line.name !== violation?.property
       ? [sayDeed(line.facts), `What must hold (${line.paper}): ${line.says}`]
       : [];
-  const other = line?.otherStep ? [eitherStep, sayDeed([line.otherStep])] : [];
+  const other =
+    line?.otherStep && !cause.isInSubmission ? [eitherStep, sayDeed([line.otherStep])] : [];
   return [...broken, ...other, sayRule(cause, undefined), ...details].join(' ');
 }

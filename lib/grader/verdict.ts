@@ -90,14 +90,7 @@ export function sayExplained(
   const outcome = ['', sayOutcome(shortest)];
   if (line) {
     const later = failed ? sayLaterLine(failed, line) : sayWait(shortest);
-    return fitted([
-      ...sayLine(line),
-      ...sayOtherStep(line),
-      ...blame,
-      ...outcome,
-      ...later,
-      ...end,
-    ]);
+    return fitted([...sayLine(line), ...blame, ...outcome, ...later, ...end]);
   }
   if (cause) return fitted([...sayCause(cause, source), ...outcome, ...sayWait(shortest), ...end]);
   const { standstill } = shortest;
@@ -121,6 +114,12 @@ const sayOutcome = ({ harm, check }: Failure) =>
   `The ${check && check.stake !== 'guarantee' ? 'risk' : 'harm'}: ${harm}`;
 
 function sayBlame(cause: Cause, source: Source | undefined): Part[] {
+  if (cause.line && !cause.isInSubmission && cause.says === undefined) {
+    const { otherStep } = cause.line;
+    const own = listed({ step: cause.step, says: sayHandled(cause) });
+    const steps = otherStep ? [eitherStep, listed(otherStep), own] : ifRoom('values', own);
+    return [...steps, sayRule(cause, source)];
+  }
   // The other differences mostly follow from the first.
   const minor = sayDifferences(cause).slice(1);
   return [
@@ -148,9 +147,6 @@ const sayLine = (line: BrokenLine): Part[] => [
   sayBroken(line),
   ...ifRoom('line', line.says),
 ];
-
-const sayOtherStep = ({ otherStep }: BrokenLine): Part[] =>
-  otherStep ? [eitherStep, listed(otherStep)] : [];
 
 /** How the run fails in the end, unless the verdict has begun with that. */
 function sayLaterLine(failed: BrokenLine, first: BrokenLine): Part[] {

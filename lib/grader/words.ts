@@ -82,7 +82,8 @@ export function sayRule(cause: Cause, source: Source | undefined): string {
   const { rule, paper, isInSubmission, says } = cause;
   const place = placeOf(cause, source);
   // The broken line is certain, but which rule stands for the submission's code is not.
-  if (!isInSubmission && cause.line && says === undefined) return `In our node, ${rule} is the closest rule.`;
+  if (!isInSubmission && cause.line && says === undefined)
+    return `In our node, ${rule} is the closest rule.`;
   const where = isInSubmission
     ? `is in ${rule}`
     : `${says === undefined ? 'is probably' : 'is'} in what we call ${rule}`;

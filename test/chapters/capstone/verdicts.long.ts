@@ -26,19 +26,19 @@ async function failureOf(chapter: string, ...edits: Edit[]) {
 }
 
 test('a write after its reply is the cause, and no value is called wrong', { skip }, async (t) => {
-  const { finding, details } = await failureOf(
+  const { finding, verdict, details } = await failureOf(
     'capstone-restart',
     ['        for offset, entry in', '        self._late = None\n$&'],
     ['self.save_log_from(index)', 'self._late = index'],
     ['        reply(True)\n', '$&        if self._late: self.save_log_from(self._late)\n'],
   );
   t.equal(finding?.rule, 'append-entries');
-  t.match(details, /It sends AppendEntriesReply before it writes log to disk/);
-  t.doesNotMatch(details, /ours/);
+  t.match(verdict, /changes its log.*to disk only after sending.*sends AppendEntriesReply/);
+  t.doesNotMatch(verdict + details, /ours/);
 });
 
 test('a candidate that writes only its term is told about its vote', { skip }, async (t) => {
-  const { finding, details, notes } = await failureOf(
+  const { finding, verdict, notes } = await failureOf(
     'capstone-restart',
     ['self.currentTerm += 1\n', '$&        self.save_term_and_vote()\n'],
     [
@@ -47,7 +47,7 @@ test('a candidate that writes only its term is told about its vote', { skip }, a
     ],
   );
   t.equal(finding?.rule, 'start-election');
-  t.match(details, /It changes votedFor, and does not write/);
+  t.match(verdict, /sets votedFor to ., and does not get that onto its disk/);
   t.doesNotMatch(notes, /forgets a term/);
 });
 
@@ -72,7 +72,7 @@ test('a follower that restarts its timer at every newer term gets a note', { ski
 });
 
 test('writes to disk ahead of the milestone are not the cause', { skip }, async (t) => {
-  const { finding, details } = await failureOf(
+  const { finding, verdict, details } = await failureOf(
     'capstone-replicate',
     [
       '(self.term_at(self.last_index()), self.last_index())',
@@ -81,17 +81,21 @@ test('writes to disk ahead of the milestone are not the cause', { skip }, async 
     ['(msg["lastLogTerm"], msg["lastLogIndex"])', '(msg["lastLogIndex"], msg["lastLogTerm"])'],
   );
   t.equal(finding?.rule, 'grant-vote');
-  t.doesNotMatch(details, /disk/);
+  t.doesNotMatch(verdict + details, /disk/);
 });
 
-test('a reply is shown with the fields that the student gave it', { skip }, async (t) => {
-  const { details } = await failureOf('capstone-repair', [
-    ' or self.term_at(prev) != msg["prevLogTerm"]',
-    '',
-  ]);
-  t.match(details, /yours sends AppendEntriesReply/);
-  t.doesNotMatch(details, /conflictTerm|conflictIndex|lastIndex|votesGranted|…/);
-});
+test(
+  'a wrong reply is shown with the values that decide, and no field of ours',
+  { skip },
+  async (t) => {
+    const { verdict, details } = await failureOf('capstone-repair', [
+      ' or self.term_at(prev) != msg["prevLogTerm"]',
+      '',
+    ]);
+    t.match(verdict, /prevLogTerm \d+.*accepts it, although it has an entry of term \d+/);
+    t.doesNotMatch(verdict + details, /conflictTerm|conflictIndex|lastIndex|votesGranted|…/);
+  },
+);
 
 test('an exception in Python has its line, and that of the call', { skip }, async (t) => {
   const guard = 'prev > self.last_index() or ';

@@ -2,6 +2,8 @@
 
 import test from 'tape';
 import { Run } from '../../../lib/cluster/run.ts';
+import { assess } from '../../../lib/grader/assess.ts';
+import { plansOf } from '../../../lib/grader/plans.ts';
 import { standstillIn } from '../../../lib/grader/standstill.ts';
 import { sayExplained } from '../../../lib/grader/verdict.ts';
 import { chapterNamed } from '../../support.ts';
@@ -55,6 +57,21 @@ test('a stall shows the lost message, the exchange that repeats, and the values 
     details,
     /Index 1\) from B to A is lost\n.*x=1.*replies with .*Index 0\)\n.*A's commitIndex stays at 0.*\n\nThe harm: No answer/,
   );
+  t.end();
+});
+
+test('if the follower or the leader may be at fault, the verdict shows both steps', (t) => {
+  const plans = plansOf(chapter, 1).filter(({ goal }) => goal?.name === 'steady-leader');
+  const { results } = assess(chapter, ignoresDuplicates, 1, {
+    plans,
+    stopsAtFailure: true,
+  }).explained();
+  const { details } = results.find(({ isMain }) => isMain);
+  t.match(
+    details,
+    /Either .*\n {2}step \d+: . sends AppendEntriesReply.*\n {2}step \d+: . receives AppendEntriesReply/,
+  );
+  t.match(details, /The run is shown up to step \d+/);
   t.end();
 });
 

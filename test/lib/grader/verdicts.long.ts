@@ -32,9 +32,12 @@ async function verdictOn(mistake, chapter: string) {
 
 test('a vote that only a heartbeat clears is not blamed on a newer term', { skip }, async (t) => {
   const clearsVote: Edit = ['leaderId=m["from"]', 'leaderId=m["from"], votedFor=None'];
-  const { cause, details } = await verdictOn(clearsVote, 'capstone-elect');
+  const { cause, verdict } = await verdictOn(clearsVote, 'capstone-elect');
   t.equal(cause?.rule, 'follow-leader');
-  t.match(details, /afterward, votedFor is none/);
+  t.match(
+    verdict,
+    /(.) votes for . in term (\d+)\. But in step \d+, \1 has voted for nobody in term \2/,
+  );
 });
 
 test('a wrong message is traced back to the step that has sent it', { skip }, async (t) => {
@@ -42,18 +45,21 @@ test('a wrong message is traced back to the step that has sent it', { skip }, as
     'elif m["index"] == me["nextIndex"][peer] - 1 and m["index"] > me["matchIndex"][peer]:',
     'else:',
   ];
-  const { cause, details } = await verdictOn(alwaysBacksOff, 'capstone-replicate');
+  const { cause, verdict } = await verdictOn(alwaysBacksOff, 'capstone-replicate');
   t.equal(cause?.event.type, 'AppendEntriesReply');
-  t.match(details, /afterward, nextIndex\.\w is 0\b/);
+  t.match(verdict, /lowers its nextIndex for \w to 0\b/);
 });
 
 test('a node that grants a pre-vote is not told about a refusal', async (t) => {
-  const { cause, shortest, details } = await verdictOn(grantedPreVoteResetsTimer, '07-prevote');
+  const { cause, shortest, verdict, details } = await verdictOn(
+    grantedPreVoteResetsTimer,
+    '07-prevote',
+  );
   t.deepEqual(
     [cause?.rule, shortest.violation.property],
     ['grant-pre-vote', 'A pre-vote changes nothing'],
   );
-  t.doesNotMatch(details, /refus/);
+  t.doesNotMatch(verdict + details, /refus/);
 });
 
 test('of two steps in which a rule differs from ours, the one that does the harm is shown', async (t) => {
@@ -94,6 +100,10 @@ test('a node that counts a late yes is not blamed for how it asks or answers', (
     stopsAtFailure: true,
   }).explained();
   t.equal(explanation.shortest.violation.property, 'An election needs pre-votes from a majority');
-  t.equal(explanation.cause, undefined);
+  const { step, event } = explanation.cause;
+  t.deepEqual(
+    [step, event.type, event.preVote],
+    [explanation.shortest.acts.length, 'RequestVoteReply', true],
+  );
   t.end();
 });

@@ -73,7 +73,7 @@ longTest('the main message fits on 80×24, and its opening is said once', (t) =>
       .split('\n');
     const rows = lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / 80)), 0);
     t.ok(rows <= 24, `${name}: ${rows} rows`);
-    t.equal(text.split(main?.verdict ?? '').length, 2);
+    t.equal(text.replace(/\n +│/g, '').split(main.verdict).length, 2);
   }
   t.end();
 });
@@ -105,7 +105,7 @@ test('the turning points of a failed run tell what the grader has found, and the
 
 test('a run in which the mistake really happens is preferred to one in which it only would', (t) => {
   const { main } = bugNamed('vote-not-stored');
-  t.match(main.verdict, /votes for \w in term/);
+  t.match(main.details, /votes for \w in term/);
   t.doesNotMatch(main.verdict + main.details, /would|suppose/);
   t.end();
 });

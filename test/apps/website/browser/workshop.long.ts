@@ -85,7 +85,7 @@ visit(
     await says(page, 'The cause is in grant-vote');
     t.match(
       await said(),
-      /^Checking… This is from before[^]*Checking the rest…[^]*The cause is in[^]*\nIn step \d+, . votes for/,
+      /^Checking… This is from before[^]*Checking the rest…[^]*The cause is in[^]*\nIn step \d+, . grants . its vote/,
     );
 
     await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
@@ -140,9 +140,8 @@ visit(
 visit('the picture shows the violation that the verdict names', third, async (t, live, page) => {
   await write(page, solutionText(voting).replace('me.votedFor = me.id;', ''));
   await says(page, 'The cause is in start-election');
-  const opening = await textOf(verdictOf(page).locator('h2'));
-  const facts = [...opening.matchAll(/step (\d+), (.*?)\./g)];
-  t.equal(facts.length, 2, opening);
+  const details = await textOf(verdictOf(page).locator('.details'));
+  const facts = [...details.matchAll(/step (\d+): (.*)/g)].slice(-2);
   await verdictOf(page)
     .getByRole('button', { name: `step ${facts[1]?.[1]}`, exact: true })
     .first()
