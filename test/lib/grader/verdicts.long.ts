@@ -100,9 +100,9 @@ test('a node that counts a late yes is not blamed for how it asks or answers', (
     stopsAtFailure: true,
   }).explained();
   t.equal(explanation.shortest.violation.property, 'An election needs pre-votes from a majority');
-  const { step, event } = explanation.cause;
+  const { step: blamed, event } = explanation.cause;
   t.deepEqual(
-    [step, event.type, event.preVote],
+    [blamed, event.type, event.preVote],
     [explanation.shortest.acts.length, 'RequestVoteReply', true],
   );
   t.end();
