@@ -13,9 +13,7 @@ import { testsOf } from '../../lib/grader/results.ts';
 import type { Report, TestResult } from '../../lib/grader/report/report.ts';
 import { counts, forStudent, mainFailureOf, scoreIn } from '../../lib/grader/report/report.ts';
 import { barred, writeFailure, writeText } from '../../lib/grader/report/text.ts';
-import type { RuleInfo } from '../../lib/rules/rule.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
-import { ruleNamed } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { styled, wrap } from '../../lib/terminal/text.ts';
 import { pageCommand, quoted, typed } from '../../lib/terminal/typed.ts';
@@ -59,26 +57,12 @@ function sayStage(stage: Assignment, report: Report): string {
   return [head, ...barred(mainFailureOf(tests)?.verdict ?? ''), ''].join('\n');
 }
 
-/** Says what a rule is, right below the last line that names it. */
-function explaining({ name, says }: RuleInfo, details: string): string {
-  const lines = details.split('\n');
-  const naming = lines.findLastIndex((line) => line.split(' ').includes(name));
-  const below = naming < 0 ? lines.length : naming + 1;
-  return lines.toSpliced(below, 0, `What we call ${name} is this rule: ${says}`).join('\n');
-}
-
-/** The verdict names one of our rules, which the student's program does not have. */
-function withRule(test: TestResult, stage: Assignment): TestResult {
-  const rule = ruleNamed(stage, test.finding?.rule);
-  return rule ? { ...test, details: explaining(rule, test.details) } : test;
-}
-
 /** The first failure in a stage that is reached, if the verdict is about a later one. */
 function sayEarlier(stages: readonly Assignment[], report: Report, color: boolean): string[] {
   const first = stages.find((stage) => !isFlawless(stage, report.tests));
   if (!first || first === nextOf(stages, report.tests)) return [];
   const main = mainFailureOf(testsIn(first, report));
-  return main ? ['', writeFailure(withRule(main, first), color).trimEnd()] : [];
+  return main ? ['', writeFailure(main, color).trimEnd()] : [];
 }
 
 /** The verdict on the stage to work on. */
@@ -94,9 +78,8 @@ function sayVerdict(stages: readonly Assignment[], report: Report, color: boolea
     return ['', ...notes.flatMap((note) => wrap(`Note: ${note}`, 80)), done, lesson, ''].join('\n');
   }
   const own = tests.filter(({ chapter }) => chapter === next.name);
-  const main = mainFailureOf(own);
   const shown = tests.map((test) => ({
-    ...(test === main ? withRule(test, next) : test),
+    ...test,
     notes: test === own[0] ? notes : [],
   }));
   const place = milestones.includes(next) ? `Milestone ${milestones.indexOf(next) + 1}, ` : '';

@@ -18,7 +18,10 @@ export function onOwnLines(compiled: string): string {
   for (const [number, line] of kept) {
     // Lines are only joined, never broken or reordered, so the program means the same. An import has moved to the top, so its
     // own line would push all that follows past theirs.
-    const written = line.includes('require(') ? 0 : (places[number]?.[0]?.[2] ?? 0);
+    // A line's indentation may still be mapped to the line before.
+    const place =
+      places[number]?.find(([column]) => column >= line.search(/\S/)) ?? places[number]?.[0];
+    const written = line.includes('require(') ? 0 : (place?.[2] ?? 0);
     const own = Math.max(written, lines.length - 1);
     lines[own] = lines[own] === undefined ? line : `${lines[own]} ${line.trim()}`;
   }

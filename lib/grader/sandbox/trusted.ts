@@ -24,7 +24,6 @@ export const loadTrusted = async (path: string): Promise<unknown> =>
 /** A function that runs the file anew, with stand-ins for some packages, and returns its exports. */
 export async function compileTrusted(
   path: string,
-  rewritten = (code: string) => code,
 ): Promise<(packages: Readonly<Record<string, unknown>>) => unknown> {
   const file = resolve(path);
   const { outputFiles } = await build({
@@ -47,7 +46,7 @@ export async function compileTrusted(
     const module = new Module(file) as Module & Compiling;
     module.filename = file;
     module.require = (id): unknown => packages[id] ?? (id === 'tape' ? require(id) : usual(id));
-    module._compile(rewritten(outputFiles[0]?.text ?? ''), file);
+    module._compile(outputFiles[0]?.text ?? '', file);
     return module.exports as unknown;
   };
 }
