@@ -17,6 +17,8 @@ export class FirstIndex {
    * first configuration (thesis §4.4).
    */
   private startsWithEntry = false;
+  /** Whether it has written its only entry at index 1. Then a write at 0 is another mistake, such as backing up too far. */
+  private countsFromOne = false;
 
   /** What to change in a node that starts without a disk. Its state may have any shape. */
   adviceOnStart({ log, commitIndex, lastApplied }: NodeState): string | undefined {
@@ -38,7 +40,10 @@ export class FirstIndex {
     }
     if (effect.type === 'persist') {
       const { from, entries } = effect.fields.log ?? {};
+      this.countsFromOne ||= from === 1 && entries?.length === 1 && logOf(state).lastIndex === 1;
       if (from !== 0 || !entries?.length) return undefined;
+      if (this.countsFromOne)
+        return 'persist writes an entry at index 0, before the first; check that nextIndex never falls below 1';
       return this.startsWithEntry ? dummy : countFromOne('persist writes an entry at index 0');
     }
     if (effect.type !== 'apply' || effect.index > 1) return undefined;

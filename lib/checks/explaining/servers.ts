@@ -123,6 +123,7 @@ export const leadersTellTheTruth = everyStep({
       if (told > (state.commitIndex ?? 0))
         return [`${node} has commitIndex ${state.commitIndex}`, `${sends} leaderCommit ${told}`];
       const index = prevLogIndexIn(message) ?? NaN;
+      if (index > log.lastIndex) return [sayLog(state), `${sends} prevLogIndex ${index}`];
       const term = Number.isInteger(index) ? log.termAt(index) : undefined;
       if (term === undefined) continue;
       const said = index > 0 && untrue(message, 'prevLogTerm', term);

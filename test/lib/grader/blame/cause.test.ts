@@ -1,6 +1,8 @@
 // The cause of a failure is a rule: by swapping for a list of rules, and by the lines of Figure 2 for any other node.
 
 import test from 'tape';
+import { leadersTellTheTruth } from '../../../../lib/checks/explaining/servers.ts';
+import { FirstIndex } from '../../../../lib/grader/first-index.ts';
 import { explain } from '../../../../lib/grader/explain.ts';
 import { judge } from '../../../../lib/grader/judge-by-rubric.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
@@ -148,5 +150,28 @@ test('the rule for newer terms is blamed only if the term changes', (t) => {
   };
   t.equal(blamedFor('candidate-gives-up-its-vote'), 'follow-leader');
   t.equal(blamedFor('deposed-by-any-rejection'), 'adopt-newer-term');
+  t.end();
+});
+
+const entries = [{ term: 1, command: 'x=1' }];
+const withOneEntry = { id: 'A', peers: ['B'], role: 'leader', currentTerm: 1, log: entries };
+
+test("a request that points past its leader's log breaks a line", (t) => {
+  const objection = (prevLogIndex) => {
+    const message = { type: 'AppendEntries', from: 'A', to: 'B', prevLogIndex, prevLogTerm: 1 };
+    const effects = [{ type: 'send', message }];
+    return leadersTellTheTruth.watch()({ step: 1, node: 'A', state: withOneEntry, effects })?.[1];
+  };
+  t.deepEqual([1, 2].map(objection), [undefined, 'A sends B prevLogIndex 2']);
+  t.end();
+});
+
+test('a node that has counted from 1, and then writes at index 0, is asked about nextIndex', (t) => {
+  const first = new FirstIndex();
+  const write = (from) =>
+    first.adviceOn({ type: 'persist', fields: { log: { from, entries } } }, withOneEntry);
+  t.match(write(0), /^count the entries/);
+  write(1);
+  t.match(write(0), /nextIndex/);
   t.end();
 });
