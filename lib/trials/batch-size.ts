@@ -7,20 +7,17 @@ import { missedIn, nodesNamed } from './trial.ts';
 
 const largestBatch = 100;
 
-/** How many entries the follower lacks. Long logs are slow to grade, so a short one comes first. */
-const lags = [12, largestBatch + 2];
-
 const measured = new WeakMap<RaftNode, number | undefined>();
 
 /** Undefined if no limit shows. The measurement has its own cluster, so it adds nothing to a run that a student has to read. */
 export function batchSizeOf(node: RaftNode): number | undefined {
-  if (!measured.has(node)) {
-    let size: number | undefined;
-    for (const lag of lags) size ??= limitIn(batchesFor(node, lag));
-    measured.set(node, size);
-  }
+  if (!measured.has(node)) measured.set(node, batchSizeUpTo(node, largestBatch));
   return measured.get(node);
 }
+
+/** Long logs are slow to grade, so a short one comes first. */
+export const batchSizeUpTo = (node: RaftNode, largest: number): number | undefined =>
+  limitIn(batchesFor(node, 12)) ?? limitIn(batchesFor(node, largest + 2));
 
 /** The last batch is only what was left. If it is the largest, the others were probes. */
 function limitIn(batches: readonly number[]): number | undefined {

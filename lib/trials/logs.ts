@@ -12,6 +12,7 @@ import {
   replicate,
   waitFor,
 } from './expectations.ts';
+import { repeatRejections } from './repeated-rejections.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, logAt, miss, nodesNamed, others } from './trial.ts';
 
@@ -105,9 +106,10 @@ export const repairsLogs: Trial = {
   title: 'A log with wrong and missing entries is repaired',
   paper: '§5.3, Fig. 7',
   says: 'A leader is cut off and appends entries that nobody else gets. Two leaders later, it comes back, and ends up with the same log as the others.',
-  runs: 1,
-  nodes: () => nodesNamed(5),
-  play(run) {
+  runs: 2,
+  nodes: (seed) => nodesNamed(seed === 1 ? 3 : 5),
+  play(run, seed) {
+    if (seed === 1) return repeatRejections(run);
     replicate(run, 'x=1');
     const first = currentLeader(run).id;
     const rest = others(run, first);
