@@ -1,0 +1,50 @@
+// Answers the questions that exams ask about logs: can they occur, who can win, and which entries are safe?
+
+import type { History, Logs } from './logs.ts';
+import { canWin, compare, election, highestTerm, votersFor } from './logs.ts';
+import type { Possibility } from './past.ts';
+import { possibilityOf } from './past.ts';
+import type { EntryAnswer } from './safety.ts';
+import { safetyOf } from './safety.ts';
+
+export interface Votes {
+  /** All who would grant their vote in a new term, including the node itself. */
+  readonly voters: readonly number[];
+  readonly canWin: boolean;
+  /** Its election, or nothing if it can't win. */
+  readonly history: History;
+}
+
+/** The histories of `votes` and `entries` continue that of `possible`, in later terms. */
+export interface Analysis {
+  readonly logs: Logs;
+  readonly possible: Possibility;
+  /** For each node. */
+  readonly votes: readonly Votes[];
+  /** Each entry once. Empty if the logs are impossible. */
+  readonly entries: readonly EntryAnswer[];
+  /** The last safe index in the most up-to-date log, or 0. Undefined if that is not decided, or the logs are impossible. */
+  readonly safeUpTo: number | undefined;
+}
+
+/** The logs must be within the limits of parse.ts. Each search gives up after `budgetSteps`. */
+export function analyze(logs: Logs, budgetSteps = 50_000): Analysis {
+  const possible = possibilityOf(logs, budgetSteps);
+  const past = possible.answer === 'possible' ? possible.history : [];
+  const term = past.findLast((move) => move.type === 'elect')?.term ?? highestTerm(logs);
+  const votes = logs.map((log, node) => ({
+    voters: votersFor(logs, log),
+    canWin: canWin(logs, log),
+    history: canWin(logs, log) ? [election(logs, node, term + 1)] : [],
+  }));
+  if (possible.answer === 'impossible')
+    return { logs, possible, votes, entries: [], safeUpTo: undefined };
+
+  const entries = safetyOf(logs, term, budgetSteps);
+  const newest = logs.toSorted(compare).at(-1) ?? [];
+  const answers = entries
+    .filter((entry) => newest[entry.index - 1] === entry.term)
+    .map(({ safety }) => safety.answer);
+  const safeUpTo = answers.includes('undecided') ? undefined : answers.lastIndexOf('safe') + 1;
+  return { logs, possible, votes, entries, safeUpTo };
+}
