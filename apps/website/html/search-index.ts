@@ -11,6 +11,7 @@ const topicsOfChapters: Readonly<Record<string, string>> = {
   '04-replication': 'Log replication',
   '05-conflict-backoff': 'Log inconsistencies, log repair',
   '06-partitions': 'Network partitions',
+  '06-partitions/why-raft-is-safe': 'Safety proof',
   '08-persistence': 'Persistent and volatile state, crash recovery',
   '09-clients': 'Client interaction, read-only queries',
   '10-snapshots': 'Log compaction',
@@ -21,7 +22,7 @@ const topicsOfChapters: Readonly<Record<string, string>> = {
 /** The top of the page, and what follows each heading, without code. */
 export function entriesOf(tokens: readonly Token[], address: string): Section[] {
   const page = titleOf(tokens);
-  const topics = topicsOfChapters[/^chapters\/([^/]+)/.exec(address)?.[1] ?? ''];
+  const topics = topicsOfChapters[/^chapters\/(.+?)(\/index)?\.html/.exec(address)?.[1] ?? ''];
   const entries = [{ address, page, title: topics ?? '', text: '' }];
   tokens.forEach((token, index) => {
     const text = textOf(token.children ?? []);

@@ -1,7 +1,7 @@
 // The frame of every page of the website: the way to every chapter, to the sections of the page, and the search.
 
 import { chapters } from '../../../chapters/chapters.ts';
-import { mythsFile, pathBetween } from '../markdown/links.ts';
+import { mythsFile, pathBetween, safetyPage } from '../markdown/links.ts';
 import { capstoneLesson, chapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
 import { markup } from '../../../lib/story/diagram/markup.ts';
 
@@ -71,6 +71,7 @@ export function framed(
     link(tourPage, 'Raft in ten minutes'),
     ...chapters.flatMap(({ name, title }) => [
       link(lessonFile(name), `${chapterNumber(name)} ${title}`, name),
+      ...(name === safetyPage.after ? [link(safetyPage.file, safetyPage.title)] : []),
       ...(name === '08-persistence' ? [link(capstoneLesson, 'Capstone', 'capstone')] : []),
     ]),
     link(challengesPage, 'Challenges'),

@@ -84,7 +84,7 @@ export function searchEntries(): Section[] {
     .filter(isSearched)
     .flatMap((file) =>
       entriesOf(
-        markdown.parse(textOf(file).replace(forTerminals, '').replace(allRules, ''), {}),
+        markdown.parse(forWebsite(textOf(file)).replace(allRules, ''), {}),
         addressOf(shownAs(file)),
       ),
     );
@@ -161,10 +161,13 @@ function inOnePiece(word: string): string {
 const forTerminals = /^<!-- terminal -->$.*?^<!-- \/terminal -->$/gms;
 /** The same in the comments of an exercise. */
 const aboutCommands = /^\/\/.* npm run .*\n(\/\/\n)?/gm;
+/** What the Markdown has in place of an interactive part. */
+const standIns = /(?<=^<div data-\w+>)$.*?^(?=<\/div>$)/gms;
+const forWebsite = (text: string) => text.replace(forTerminals, '').replace(standIns, '');
 
 /** A page as HTML. Adds the other files that it links to, such as pictures and code, to `others`. */
 function render(text: string, file: string, pages: readonly string[], others: Set<string>) {
-  const tokens = markdown.parse(text.replace(forTerminals, ''), {});
+  const tokens = markdown.parse(forWebsite(text), {});
   rewriteAddresses(tokens, (address) => {
     if (/^([a-z]+:|#)/.test(address)) return address;
     const [path = '', anchor] = address.split('#');
@@ -198,18 +201,20 @@ function render(text: string, file: string, pages: readonly string[], others: Se
     file,
     title,
     description,
-    content: content + data + experimentFor(file, content),
+    content: content + data + programFor(file, content),
     sections,
     script: isLive ? 'notebook.js' : undefined,
   };
   return page;
 }
 
-/** What brings the paper's experiment to life, for a page that shows its picture. */
-function experimentFor(file: string, content: string): string {
+/** The paper's experiment and the grid of logs have their own programs, which only their pages load. */
+function programFor(file: string, content: string): string {
   const to = (target: string) => pathBetween(addressOf(file), target);
-  if (!content.includes(`<img src="${to(experimentFile)}"`)) return '';
-  return `<link rel="stylesheet" href="${to('downtime.css')}">\n<script defer src="${to('downtime.js')}"></script>\n`;
+  const tags = (name: string) =>
+    `<link rel="stylesheet" href="${to(`${name}.css`)}">\n<script defer src="${to(`${name}.js`)}"></script>\n`;
+  if (content.includes('<div data-logs>')) return tags('logs');
+  return content.includes(`<img src="${to(experimentFile)}"`) ? tags('downtime') : '';
 }
 
 /** The run of a myth, for the notebook. It contains all other runs itself. */

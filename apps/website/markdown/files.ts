@@ -3,14 +3,15 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../../lib/root.ts';
+import { safetyPage } from './links.ts';
 
 /** The README, the lessons, the starters, the docs and the generated pages. */
 export function pageFiles(): string[] {
   const top = ['README.md', 'CONTRIBUTING.md', 'compat/README.md'].filter((file) =>
     existsSync(join(root, file)),
   );
-  const lessons = [...within('chapters'), ...within('starters')].filter((file) =>
-    file.endsWith('/README.md'),
+  const lessons = [...within('chapters'), ...within('starters')].filter(
+    (file) => file.endsWith('/README.md') || file === safetyPage.file,
   );
   const generated = [...within('docs'), ...within('traces')].filter((file) => file.endsWith('.md'));
   return [...top, ...lessons, ...generated];

@@ -3,7 +3,7 @@
 import { exercisePlans } from '../../../chapters/exercise-plans.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { indexFile, pathBetween, ruleLink, whatBreaksFile } from './links.ts';
+import { indexFile, pathBetween, ruleLink, safetyPage, whatBreaksFile } from './links.ts';
 import { chapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
 import { code, details, event, markdown, table } from '../../../lib/story/walkthrough/markdown.ts';
 import { blocks } from '../../../lib/trace/words.ts';
@@ -66,17 +66,21 @@ export const chapterTable = (page: string, chapters: readonly Chapter[]): readon
   table(
     ['chapter', 'adds', 'still broken at its end'],
     chapters.map((chapter) => [
-      linkTo(page, chapter),
+      linkTo(page, pageOf(chapter)),
       markdown(chapter.adds),
       markdown(chapter.stillBroken),
     ]),
   );
 
 /** Links to the lesson before this one, to the list of all lessons, and to the next one. */
-export function neighborLine(lesson: string, chapters: readonly Chapter[], chapter: Chapter) {
-  const index = chapters.indexOf(chapter);
-  const before = chapters[index - 1];
-  const after = chapters[index + 1];
+export function neighborLine(lesson: string, chapters: readonly Chapter[]) {
+  const pages = chapters.flatMap((each) => [
+    pageOf(each),
+    ...(each.name === safetyPage.after ? [safetyPage] : []),
+  ]);
+  const index = pages.findIndex(({ file }) => file === lesson);
+  const before = pages[index - 1];
+  const after = pages[index + 1];
   return [
     ...(before ? [linkTo(lesson, before, '← ')] : []),
     `[All chapters](${pathBetween(lesson, 'README.md')}#the-chapters)`,
@@ -84,5 +88,14 @@ export function neighborLine(lesson: string, chapters: readonly Chapter[], chapt
   ].join(' · ');
 }
 
-const linkTo = (page: string, { name, title }: Chapter, before = '', after = '') =>
-  `[${before}${chapterNumber(name)} ${markdown(title)}${after}](${pathBetween(page, lessonFile(name))})`;
+const pageOf = ({ name, title }: Chapter) => ({
+  file: lessonFile(name),
+  title: `${chapterNumber(name)} ${title}`,
+});
+
+const linkTo = (
+  page: string,
+  { file, title }: ReturnType<typeof pageOf>,
+  before = '',
+  after = '',
+) => `[${before}${markdown(title)}${after}](${pathBetween(page, file)})`;

@@ -15,7 +15,8 @@ import {
 import { contradictionLines } from './contradiction.ts';
 import { experimentPicture } from './experiment.ts';
 import { figureMarker } from '../browser/figure/marker.ts';
-import { experimentFile } from './links.ts';
+import { experimentFile, safetyPage } from './links.ts';
+import { majoritiesPicture } from './majorities.ts';
 import { exerciseLines } from './exercise.ts';
 import { lessonFile } from '../../../lib/chapter/files.ts';
 import type { Picture } from './pictures.ts';
@@ -33,7 +34,6 @@ export function lessonsOf(
   traces: readonly Trace[],
   declarationOf: (rule: RuleInfo) => Declaration,
 ): [file: string, text: string][] {
-  const readme = 'README.md';
   const pictures = new Map<string, string>();
   const lessons = chapters.map((chapter): [string, string] => {
     const file = lessonFile(chapter.name);
@@ -53,15 +53,18 @@ export function lessonsOf(
           : foldedRules(argument.split(', ').map(cardOf)),
       exercise: () => exerciseLines(chapter),
       scenarios: () => scenarioList(file, chapter),
-      neighbors: () => ['---', '', neighborLine(file, chapters, chapter)],
+      neighbors: () => ['---', '', neighborLine(file, chapters)],
     };
     return [file, fillRegions(textOf(file), file, fillers)];
   });
-  const fillers = {
-    ...fillersOf(readme, traces, pictures),
-    chapters: () => chapterTable(readme, chapters),
-  };
-  return [[readme, fillRegions(textOf(readme), readme, fillers)], ...lessons, ...pictures];
+  const others = ['README.md', safetyPage.file].map((file): [string, string] => {
+    const fillers = {
+      ...fillersOf(file, traces, pictures),
+      chapters: () => chapterTable(file, chapters),
+    };
+    return [file, fillRegions(textOf(file), file, fillers)];
+  });
+  return [...others, ...lessons, ...pictures];
 }
 
 /** What these names stand for in a file. */
@@ -105,6 +108,7 @@ function fillersOf(
       const [name = '', ...words] = argument.split(' ');
       return shown(logsPictures(file, runNamed(name), words));
     },
+    majorities: () => shown([majoritiesPicture(file)]),
     experiment: () => {
       const { svg, line } = experimentPicture(file);
       pictures.set(experimentFile, svg);

@@ -1,0 +1,87 @@
+// The page "Why Raft is safe": its runs fail as it says, its examples are right, and readers find it.
+
+import test from 'tape';
+import { searchIn } from '../../../../apps/website/browser/find-sections.ts';
+import { searchEntries } from '../../../../apps/website/html/site.ts';
+import { knownFindings } from '../../../../apps/website/markdown/known-findings.ts';
+import { safetyPage } from '../../../../apps/website/markdown/links.ts';
+import { committedTrace } from '../../../../apps/website/markdown/myth-pages.ts';
+import { Run } from '../../../../lib/cluster/run.ts';
+import { analyze } from '../../../../lib/logs/analyze.ts';
+import { nameOf } from '../../../../lib/logs/logs.ts';
+import { parseLogs } from '../../../../lib/logs/parse.ts';
+import { textOf } from '../../../../lib/root.ts';
+import { nodesFor } from '../../../../lib/search/missing-part.ts';
+import { variantMyths } from '../../../../myths/myths.ts';
+import { paperProperties } from '../../../../myths/runs.ts';
+import { chapterNamed } from '../../../support.ts';
+
+const page = textOf(safetyPage.file);
+const nodes = ['A', 'B', 'C'];
+
+/** Also gives the terms in all logs, each time that they change. */
+function replay(node, acts, properties = paperProperties) {
+  const run = new Run(node, { nodes, properties });
+  const termsOf = (id) =>
+    JSON.parse(JSON.stringify(run.stateOf(id).log))
+      .map(({ term }) => term)
+      .join(' ') || '-';
+  const all = acts.map((act) => {
+    run.act(act);
+    return nodes.map(termsOf).join(', ');
+  });
+  return { run, logs: all.filter((logs, step) => logs !== all[step - 1]) };
+}
+
+test('in each linked myth, the logs end as the page says, and a leader lacks a committed entry', (t) => {
+  const endings = {
+    'minority-goes-on-writing': ['B', '1, -, -'],
+    'always-cut-after-prev': ['B', '1, -, 1', '1, -, -'],
+    'highest-term-wins': ['B', '1, -, 1'],
+    'longest-log-leads': ['A', '1, 2, 2'],
+    'majority-means-committed': ['B', '1, 2, 1'],
+  };
+  t.deepEqual(page.match(/(?<=myths\/)[\w-]+/g), Object.keys(endings));
+  for (const [name, [winner, ...ending]] of Object.entries(endings)) {
+    const myth = variantMyths.find((each) => each.name === name);
+    const { run, logs } = replay(
+      myth.node,
+      committedTrace(myth).steps.map(({ act }) => act),
+    );
+    t.equal(run.violation?.property, 'Leader Completeness', name);
+    t.equal(run.stateOf(winner).role, 'leader');
+    t.deepEqual(logs.slice(-ending.length), ending);
+  }
+  t.end();
+});
+
+test('without refuse-stale-leader, a node takes an old entry, and two apply different ones', (t) => {
+  const [[, name, rule], ...others] = page.matchAll(/([\w-]+)\/what-breaks\.md#([\w-]+)/g);
+  const chapter = chapterNamed(name);
+  const finding = knownFindings(chapter).find((each) => each.rule === rule);
+  const properties = paperProperties.filter((each) => each.name === 'State Machine Safety');
+  const { run, logs } = replay(nodesFor(chapter, finding).node, finding.acts, properties);
+  t.equal(run.violation?.property, 'State Machine Safety');
+  t.deepEqual(logs.slice(-2), ['1, 2, 2', '1, 1, 2']);
+  t.deepEqual(others, []);
+  t.end();
+});
+
+test('the worked examples have the winners and the safe entries that the page gives', (t) => {
+  const answers = page.match(/(?<=`)\d[\d ]*,[-\d, ]+(?=`)/g).map((text) => {
+    const { possible, votes, safeUpTo } = analyze(parseLogs(text));
+    const winners = votes.map(({ canWin }, node) => (canWin ? nameOf(node) : '')).join('');
+    return possible.answer === 'possible' ? `${winners} ${safeUpTo}` : possible.reason.kind;
+  });
+  t.deepEqual(answers, ['ABCE 1', 'AB 1', 'ABC 1', 'log-matching', 'BC 2', 'ABC 0']);
+  t.end();
+});
+
+test('the page is between lessons 6 and 7, and the search finds it', (t) => {
+  t.match(textOf('chapters/06-partitions/README.md'), /\[Why Raft is safe →\]/);
+  t.match(textOf('chapters/07-prevote/README.md'), /\[← Why Raft is safe\]/);
+  const search = searchIn(searchEntries());
+  for (const query of ['safety proof', 'practice', 'safe vs committed'])
+    t.match(search(query)[0].address, /why-raft-is-safe\.html/, query);
+  t.end();
+});
