@@ -50,7 +50,8 @@ export async function bundle(folder: string): Promise<void> {
       workshop,
       inModules,
     ),
-    bundleExperiment(folder),
+    bundleWithWorker('downtime', folder),
+    bundleWithWorker('logs', folder, { plugins }),
   ]);
   // The engine of the sandbox. The bundled code looks for it under this name.
   const engine = require.resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
@@ -60,9 +61,13 @@ export async function bundle(folder: string): Promise<void> {
   await built(['offline.ts'], folder, { define: { FILES: JSON.stringify(files) } });
 }
 
-/** The paper's experiment has a script of its own, with its worker inside. */
-async function bundleExperiment(folder: string): Promise<void> {
-  const { outputFiles } = await built(['downtime/worker.ts'], folder, { write: false });
+/** The paper's experiment and the grid of logs each have a script of their own, with its worker inside. */
+async function bundleWithWorker(
+  name: string,
+  folder: string,
+  options: BuildOptions = {},
+): Promise<void> {
+  const { outputFiles } = await built([`${name}/worker.ts`], folder, { write: false });
   const define = { WORKER: JSON.stringify(outputFiles?.[0]?.text) };
-  await built(['downtime/downtime.tsx', 'downtime/downtime.css'], folder, { define });
+  await built([`${name}/${name}.tsx`, `${name}/${name}.css`], folder, { ...options, define });
 }

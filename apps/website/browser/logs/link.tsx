@@ -1,0 +1,67 @@
+// Links to a grid, `#logs=1.2.4_1.2_-&nodes=3`, and to a practice problem, `#problem=7`.
+
+import { useLayoutEffect, useState } from 'preact/hooks';
+import type { Logs } from '../../../../lib/logs/logs.ts';
+import { parseLogs, UnclearLogs } from '../../../../lib/logs/parse.ts';
+import { linkTo } from '../lecture/embed.ts';
+
+export const damagedLink = 'This link is incomplete or damaged. Ask for the whole link.';
+
+/** The number of nodes comes last. Without it, a link that was cut off would pass for other logs. */
+export const addressOfLogs = (logs: Logs): string =>
+  `logs=${logs.map((log) => log.join('.') || '-').join('_')}&nodes=${logs.length}`;
+
+/** Undefined if the link is damaged. */
+export function logsIn(fields: URLSearchParams): Logs | undefined {
+  try {
+    const logs = parseLogs((fields.get('logs') ?? '').replaceAll('.', ' ').replaceAll('_', ','));
+    return String(logs.length) === fields.get('nodes') ? logs : undefined;
+  } catch (error) {
+    if (error instanceof UnclearLogs) return undefined;
+    throw error;
+  }
+}
+
+/** Whenever the page's address has this field, opens it and scrolls to `place`. */
+export function useLink(
+  field: string,
+  place: Element,
+  open: (fields: URLSearchParams) => void,
+): void {
+  useLayoutEffect(() => {
+    const follow = () => {
+      const fields = new URLSearchParams(location.hash.slice(1));
+      if (!fields.has(field)) return;
+      open(fields);
+      requestAnimationFrame(() => place.scrollIntoView());
+    };
+    follow();
+    addEventListener('hashchange', follow);
+    return () => removeEventListener('hashchange', follow);
+  }, []);
+}
+
+/** `address` is the part after `#`. */
+export function CopyLink({ address }: { readonly address: string }) {
+  const [last, setLast] = useState<{ address: string; says: string }>();
+  const copy = async () => {
+    try {
+      history.replaceState(null, '', linkTo(address));
+      await navigator.clipboard.writeText(linkTo(address));
+      setLast({ address, says: '✓ Link copied' });
+    } catch {
+      setLast({
+        address,
+        says: `The browser won’t let us copy. Please copy this: ${linkTo(address)}`,
+      });
+    }
+  };
+  return (
+    <>
+      <button type="button" onClick={() => void copy()}>
+        Copy a link
+      </button>
+      <span aria-live="polite">{last?.address === address && last.says}</span>
+    </>
+  );
+}
