@@ -13,6 +13,7 @@ import { benchCluster } from './bench/cluster.ts';
 import { commitsPerSecond } from './bench/commits.ts';
 import type { PartName } from './bench/commands.ts';
 import { benchCapstones, benchCommands, partNames } from './bench/commands.ts';
+import { benchLogs } from './bench/logs.ts';
 import { benchNotebook } from './bench/notebook.ts';
 import { benchStress } from './bench/stress.ts';
 import { benchVirtualTime } from './bench/virtual-time.ts';
@@ -80,7 +81,7 @@ async function benchSimulation(rounds: number, share: number): Promise<void> {
 }
 
 interface Flags extends Partial<
-  Record<'notebook' | 'cluster' | 'stress' | 'watch' | 'quick', true>
+  Record<'notebook' | 'cluster' | 'stress' | 'watch' | 'logs' | 'quick', true>
 > {
   readonly grading?: true | readonly PartName[];
   readonly virtualTime?: true;
@@ -107,11 +108,13 @@ export const bench = command(
   .option('--stress', 'measure only how fast the messages of a stress run are judged')
   .option('--virtual-time', 'measure only how fast a lab runs in virtual time, and its memory')
   .option('--watch', 'measure only how soon watch answers after a save')
+  .option('--logs', 'measure only how fast questions about logs are answered')
   .option('--rounds <number>', 'how often grading and the simulation are measured', wholeNumber(99))
   .option('--quick', 'only show, in seconds, that measuring works; the figures mean little')
   .action(async (flags: Flags) => {
     const { grading, rounds, quick } = flags;
     if (flags.capstones) return benchCapstones(flags.capstones);
+    if (flags.logs) return benchLogs(quick && 10);
     if (flags.stress) return benchStress();
     if (flags.virtualTime) return benchVirtualTime();
     if (flags.watch) return benchWatch({ isShort: quick === true });
@@ -124,6 +127,7 @@ export const bench = command(
       return benchCommands(['start', '3'], 1);
     }
     await benchSimulation(rounds ?? usualRounds, 1);
+    benchLogs();
     await benchCommands(partNames, rounds);
     await benchWatch();
     await benchStress();

@@ -12,6 +12,8 @@ export type { Report, TestResult } from '../../lib/grader/report/report.ts';
 export type { Trace } from '../../lib/trace/trace.ts';
 export type { Against, Grade } from './grade.ts';
 export { grade, gradeFile, properties, solution } from './grade.ts';
+export type { LogAnswers } from './logs.ts';
+export { analyzeLogs } from './logs.ts';
 export * from './node.ts';
 export { readTrace, writeTrace } from '../../lib/trace/files.ts';
 export type { Replay } from './traces.ts';

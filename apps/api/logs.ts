@@ -1,0 +1,27 @@
+// The API's answers about logs, with names for the nodes and without the proofs.
+
+import { analyze } from '../../lib/logs/analyze.ts';
+import type { Logs } from '../../lib/logs/logs.ts';
+import { nameOf, nodesWhere } from '../../lib/logs/logs.ts';
+import { checkLogs } from '../../lib/logs/parse.ts';
+
+/** What is not decided is undefined. */
+export interface LogAnswers {
+  /** Whether some run of Figure 2 leads to these logs. */
+  readonly possible: boolean | undefined;
+  /** The nodes that a majority would vote for in a new term. */
+  readonly canWin: readonly string[];
+  /** Every future leader has the most up-to-date log up to this index. Undefined for impossible logs, too. */
+  readonly safeUpTo: number | undefined;
+}
+
+/** Takes the terms of each node's entries, from A on. Assumes that nobody leads, and that no message is in flight. */
+export function analyzeLogs(logs: Logs): LogAnswers {
+  checkLogs(logs);
+  const { possible, votes, safeUpTo } = analyze(logs);
+  return {
+    possible: possible.answer === 'undecided' ? undefined : possible.answer === 'possible',
+    canWin: nodesWhere(votes, ({ canWin }) => canWin).map(nameOf),
+    safeUpTo,
+  };
+}
