@@ -99,9 +99,7 @@ function withOneTermChanged(logs: Logs, random: Random): Logs {
   const node = random.pick(nodesWhere(logs, (log) => log.length > 0));
   const log = logs[node] ?? [];
   const place = random.between(0, log.length - 1);
-  // Terms that decrease are easy to spot, so they are rare.
-  const lowest = random.chance(0.1) ? 1 : (log[place - 1] ?? 1);
-  const term = random.between(lowest, log[place + 1] ?? highestTerm(logs) + 1);
+  const term = random.between(1, log[place + 1] ?? highestTerm(logs) + 1);
   return logs.with(node, log.with(place, term));
 }
 
@@ -118,7 +116,8 @@ const majorityLoses = (logs: Logs) =>
   );
 
 function askIfPossible(analysis: Analysis): Question {
-  const { reason } = answersOf(analysis.logs, analysis).possible;
+  const { possible } = answersOf(analysis.logs, analysis);
+  const reason = `${possible.verdict} ${possible.reason}`;
   const isPossible = analysis.possible.answer === 'possible';
   return {
     question: questions.possible,

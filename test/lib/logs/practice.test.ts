@@ -10,6 +10,7 @@ const shareOf = (kind, is) => ofKind(kind).filter(is).length / ofKind(kind).leng
 
 test('a seed repeats its problem, other seeds give other logs, and all are decided', (t) => {
   t.deepEqual(problemFrom(7), problems[7]);
+  t.deepEqual(problems[1].logs, [[3], [], [3], [2, 2], [3]], 'a shared link keeps its problem');
   t.equal(new Set(problems.map(({ logs }) => JSON.stringify(logs))).size, problems.length);
   t.doesNotMatch(JSON.stringify(problems), /undecided|undefined/);
   t.end();
