@@ -2,6 +2,8 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type { LogsFlags } from '../../chapters/06-partitions/teaching/logs-flag.ts';
+import { openWithLogs, withLogsFlag } from '../../chapters/06-partitions/teaching/logs-flag.ts';
 import { root } from '../../lib/root.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import type { StepperFlags } from '../../lib/stepper/open.ts';
@@ -10,11 +12,11 @@ import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { chapterNamed, chapterNameFrom, withExercise } from './chapter-names.ts';
 import { ownWork } from './project.ts';
 
-interface Flags extends StepperFlags {
+interface Flags extends LogsFlags {
   readonly exercise?: string | true;
 }
 
-export const command = withStepperFlags(
+const stepper = withStepperFlags(
   subcommand(
     'run',
     'Steps through the scenarios of a chapter, or through a recorded run, or plays a challenge. Press ? to see the keys.',
@@ -22,20 +24,23 @@ export const command = withStepperFlags(
     '<what>',
     'a chapter, such as 3 or voting; a trace file; or the name of a myth, or of a run that a verdict names',
   ),
-)
+);
+
+export const command = withLogsFlag(stepper)
   .option('--exercise [file]', "let your own node take the chapter's steps")
   .action(async (what: string, { exercise, ...flags }: Flags) => {
     const trace = traceAt(what);
-    if (flags.challenge !== undefined && (trace !== undefined || exercise)) {
+    const ownRun = (['challenge', 'logs'] as const).find((flag) => flags[flag] !== undefined);
+    if (ownRun && (trace !== undefined || exercise)) {
       const other = exercise ? '--exercise' : 'a recorded run';
-      throw new UsageError(`--challenge plays with the rules of a chapter, not with ${other}.`);
+      throw new UsageError(`--${ownRun} plays with the rules of a chapter, not with ${other}.`);
     }
     if (trace !== undefined) {
       if (exercise) throw new UsageError('--exercise needs a chapter, not a recorded run.');
       return openFile(trace, flags);
     }
     const chapter = await chapterNamed(chapterNameFrom(what));
-    if (!exercise) return open(chapter, flags);
+    if (!exercise) return openWithLogs(chapter, flags);
     withExercise(chapter);
     const { recorderFor } = await import('../grader/own-runs.ts');
     const file = exercise === true ? ownWork(exerciseFile(chapter)) : exercise;

@@ -19,6 +19,7 @@ const kinds = {
   summary: [/^\uFEFF?submission,points,out of,/],
   trace: [/^\{"format":"raft-notebook-trace"/],
   story: [/^# [^]*<summary>The state of the nodes at the end<\/summary>[^]*<\/details>\s*$/],
+  worksheet: [/<!-- raft-notebook worksheet -->\s*$/],
   picture: [/^<svg [^>]*aria-labelledby="title desc"/],
   page: [
     /^<!doctype html>\n<html lang="en">\n<head>\n(<meta .*\n){2}<title>.*\n<style>\n:root \{ color-scheme: light dark; \}\nbody \{ max-width: \d+rem; margin/,

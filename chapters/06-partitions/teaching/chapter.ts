@@ -8,6 +8,7 @@ import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
+import { variant, withoutNoOp } from './without-no-op.ts';
 import { scenarios, testScenarios } from '../scenarios/index.ts';
 
 export const chapter: Chapter = {
@@ -17,6 +18,7 @@ export const chapter: Chapter = {
   stillBroken:
     'A node that was cut off comes back with a newer term, and a healthy leader has to step down.',
   node: partitions,
+  variants: { [variant]: withoutNoOp },
   properties: conflictBackoff.properties,
   ...gradedBy(rubric),
   scenarios,

@@ -51,7 +51,7 @@ export interface Walkthrough {
 
 export const pictureName = (name: string, step: number): string => `${name}.step-${step}.svg`;
 
-const image = (says: string, file: string) =>
+export const image = (says: string, file: string) =>
   `![${markdown(says)}](${encodeURIComponent(file).replaceAll('(', '%28').replaceAll(')', '%29')})`;
 
 export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {

@@ -9,7 +9,7 @@ import { blocks } from '../../trace/words.ts';
 import { markdown } from './markdown.ts';
 import { walkthroughOf } from './walkthrough.ts';
 
-/** Returns the paths of the page and its pictures. The page is written last, so that it never lacks one. */
+/** Returns the paths of the page and its pictures. */
 export function writePage(trace: Trace, node: RuleNode, file: string): string[] {
   const { title, about, story: reasons, outcome, violation, findings } = trace.header;
   const name = basename(file).replace(/\.md$/i, '');
@@ -30,6 +30,15 @@ export function writePage(trace: Trace, node: RuleNode, file: string): string[] 
       : [hasFailed ? '## What went wrong' : '## How it ends', '', markdown(ending)],
     appendix,
   );
+  return writeWithPictures(file, lines, pictures);
+}
+
+/** Returns the paths. The page is written last, so that it never lacks a picture. */
+export function writeWithPictures(
+  file: string,
+  lines: readonly string[],
+  pictures: ReadonlyMap<string, string>,
+): string[] {
   const folder = dirname(file);
   mkdirSync(folder, { recursive: true });
   for (const [picture, svg] of pictures) writeWhole(join(folder, picture), svg);

@@ -1,0 +1,116 @@
+// Plays a history of lib/logs in a real run, message by message, and names its turning points.
+
+import type { Run } from '../../../lib/cluster/run.ts';
+import type { History, Logs, Move } from '../../../lib/logs/logs.ts';
+import { afterMove, nameOf, nodesWhere, sharedLength } from '../../../lib/logs/logs.ts';
+import { nodesDo, sayNodes } from '../../../lib/logs/words.ts';
+import type { NodeId } from '../../../lib/node/contract.ts';
+import { logOf } from '../../../lib/node/log.ts';
+
+type Election = Extract<Move, { type: 'elect' }>;
+
+/** An exam gives only terms, so we make up a command, and a different one for each entry. */
+export const commandAt = (index: number, term: number): string => `x${index}=${term}`;
+
+/** A leader crashes and restarts, as in Figure 8, because Figure 2 gives it no way to resign. Returns the sentence about that. */
+function endTerm(run: Run): string {
+  const leader = run.cluster.nodes.find((id) => run.stateOf(id).role === 'leader');
+  if (leader === undefined) return '';
+  run.crash(leader);
+  run.restart(leader);
+  return `${leader} crashes, and restarts as a follower. `;
+}
+
+function elect(run: Run, logs: Logs, { node, term, voters }: Election): void {
+  const id = nameOf(node);
+  const ended = endTerm(run);
+  const timeouts = term - (run.stateOf(id).currentTerm ?? 0);
+  for (let count = 0; count < timeouts; count++) {
+    // A node that is alone wins every term on the way.
+    endTerm(run);
+    run.dropAll();
+    run.timeout(id);
+  }
+  const others = voters.filter((voter) => voter !== node);
+  for (const other of nodesWhere(logs, (_, each) => !voters.includes(each)))
+    run.drop('RequestVote', id, nameOf(other));
+  for (const voter of others) run.roundTrip('RequestVote', id, nameOf(voter));
+  const how =
+    others.length > 0
+      ? 'and only its last requests get through'
+      : 'and restarts after each earlier win';
+  const retries = timeouts > 1 ? ` until it reaches term ${term}, ${how}` : '';
+  const votes =
+    others.length > 0
+      ? `${nodesDo(others, 'votes', 'vote')} for it, because ${id}'s log is at least as up to date. With its own vote, that is ${voters.length} of ${logs.length}.`
+      : 'Its own vote is a majority.';
+  run.turningPoint(`${id} wins term ${term}`, `${ended}${id} times out${retries}. ${votes}`);
+}
+
+function copy(run: Run, leader: NodeId, follower: NodeId, upTo: number): void {
+  const hasEntry = () =>
+    logOf(run.stateOf(follower)).termAt(upTo) === logOf(run.stateOf(leader)).termAt(upTo);
+  if (!run.cluster.inFlight.some(({ message }) => message.to === follower))
+    run.timeout(leader, 'heartbeat');
+  while (!hasEntry()) run.roundTrip('AppendEntries', leader, follower);
+}
+
+const sayIndexes = (from: number, to: number) =>
+  from === to ? `entry ${to}` : `entries ${from} ${to === from + 1 ? 'and' : 'to'} ${to}`;
+
+/** What a leader's moves have done to the logs. */
+function tellWork(leader: number, before: Logs, after: Logs): { title: string; says: string } {
+  const id = nameOf(leader);
+  const [had = 0, has = 0] = [before, after].map((logs) => logs[leader]?.length);
+  const keptBy = (node: number) => sharedLength(before[node] ?? [], after[node] ?? []);
+  const reached = nodesWhere(after, (log, node) => node !== leader && keptBy(node) < log.length);
+  const copies = [...new Set(reached.map((node) => after[node]?.length))].map((upTo) => {
+    const nodes = reached.filter((node) => after[node]?.length === upTo);
+    return `${nodesDo(nodes, 'gets', 'get')} ${id}'s log up to index ${upTo}.`;
+  });
+  const overwritten = reached.filter((node) => keptBy(node) < (before[node]?.length ?? 0));
+  const deletions = [...new Set(overwritten.map(keptBy))].map((kept) => {
+    const nodes = overwritten.filter((node) => keptBy(node) === kept);
+    return `${nodesDo(nodes, 'finds', 'find')} a conflict at index ${kept + 1}, so the old entries from there on are deleted.`;
+  });
+  const appended = sayIndexes(had + 1, has);
+  const says = [
+    ...(has > had ? [`${id} appends ${appended} for a client.`] : []),
+    ...(copies.length > 0 ? copies : ['No other node gets a copy.']),
+    ...deletions,
+  ].join(' ');
+  if (overwritten.length > 0)
+    return { title: `${id} overwrites entries on ${sayNodes(overwritten)}`, says };
+  return {
+    title:
+      reached.length > 0 ? `${id} replicates to ${sayNodes(reached)}` : `${id} appends ${appended}`,
+    says,
+  };
+}
+
+/** The run must have these logs. The `conclusion` ends the last turning point, which is the main one. */
+export function playHistory(run: Run, start: Logs, history: History, conclusion: string): void {
+  let logs = start;
+  let whenElected = start;
+  for (const [at, move] of history.entries()) {
+    logs = afterMove(logs, move);
+    if (move.type === 'elect') {
+      elect(run, logs, move);
+      whenElected = logs;
+      continue;
+    }
+    const leader = nameOf(move.node);
+    if (move.type === 'copy') copy(run, leader, nameOf(move.to), move.upTo);
+    else {
+      run.dropAll();
+      run.request(leader, commandAt(logs[move.node]?.length ?? 0, move.term));
+    }
+    const next = history[at + 1];
+    if (next && next.type !== 'elect') continue;
+    const { title, says } = tellWork(move.node, whenElected, logs);
+    if (!next) return run.mainPoint(title, `${says} ${conclusion}`);
+    const lost = run.cluster.inFlight.length > 0 ? ' All remaining messages are lost.' : '';
+    run.dropAll();
+    run.turningPoint(title, says + lost);
+  }
+}

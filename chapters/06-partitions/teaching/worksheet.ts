@@ -1,0 +1,83 @@
+// Writes the questions about some logs, and their worked solution, as a page of Markdown with its pictures beside it.
+
+import { basename } from 'node:path';
+import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { record } from '../../../lib/chapter/scenario.ts';
+import type { Logs } from '../../../lib/logs/logs.ts';
+import { nameOf } from '../../../lib/logs/logs.ts';
+import type { Answer, Answers } from '../../../lib/logs/words.ts';
+import { assumptions, questions, questionsIn } from '../../../lib/logs/words.ts';
+import { momentsOf } from '../../../lib/story/moment/moment.ts';
+import { svgOf } from '../../../lib/story/picture/file.ts';
+import { sceneAt, settingOf } from '../../../lib/story/picture/recorded.ts';
+import { details, markdown, table } from '../../../lib/story/walkthrough/markdown.ts';
+import { image, pictureName } from '../../../lib/story/walkthrough/walkthrough.ts';
+import { writeWithPictures } from '../../../lib/story/walkthrough/write.ts';
+import { mustBeReplaceable } from '../../../lib/terminal/output.ts';
+import { blocks } from '../../../lib/trace/words.ts';
+import { proofOf, standstill } from '../scenarios/proofs.ts';
+import { chapter } from './chapter.ts';
+import { withoutNoOp } from './without-no-op.ts';
+
+/** Returns the number of pictures. */
+export function writeWorksheet(logs: Logs, answers: Answers, file: string): number {
+  mustBeReplaceable(file, 'worksheet');
+  const pictures = new Map<string, string>();
+  const illustrated = (scenario: Scenario, firstPoint: number) => {
+    const { trace, run } = record(chapter, scenario);
+    const moments = momentsOf(trace);
+    const setting = settingOf(trace, moments, withoutNoOp);
+    return run.turningPoints.slice(firstPoint).map(({ step, title, says }) => {
+      const name = pictureName(basename(file).replace(/md$/i, scenario.name), step);
+      pictures.set(name, svgOf(sceneAt(setting, moments, run.turningPoints, step), title));
+      return { caption: `**${markdown(title)}.** ${markdown(says)}`, picture: image(title, name) };
+    });
+  };
+  const told = (scenario: Scenario, firstPoint: number) =>
+    blocks(
+      ...illustrated(scenario, firstPoint).map(({ caption, picture }) => [caption, '', picture]),
+    );
+  const worked = ({ verdict, reason, proof }: Answer) => {
+    const answer = [`**${markdown(verdict)}** ${markdown(reason)}`];
+    if (!proof) return answer;
+    const scenario = proofOf(logs, proof);
+    // The reason has told all of an election. The other runs start with empty logs, or with those that the page has shown.
+    const shown =
+      proof.kind === 'election'
+        ? illustrated(scenario, -2).map(({ picture }) => picture)
+        : told(scenario, 1);
+    return blocks(answer, details(scenario.title, shown));
+  };
+  const lines = blocks(
+    ['# Questions about Raft logs'],
+    ['Each row is the log of one node, and each cell gives the term of an entry.'],
+    tableOf(logs),
+    [markdown(assumptions)],
+    [
+      `1. ${questions.possible} Give a sequence of events, or say why there is none, and stop there.`,
+      `2. ${questions.winners} Name the voters.`,
+      `3. ${questions.safety} An entry is safe if every future leader has it.`,
+    ],
+    ['## Solution'],
+    told(standstill(logs), 0),
+    ...questionsIn(answers).map(({ asks, summary, parts, remark }, at) =>
+      blocks(
+        [`### ${at + 1}. ${asks}`],
+        summary ? [markdown(summary)] : [],
+        ...parts.map(worked),
+        remark ? [markdown(remark)] : [],
+      ),
+    ),
+    ['<!-- raft-notebook worksheet -->'],
+  );
+  writeWithPictures(file, lines, pictures);
+  return pictures.size;
+}
+
+function tableOf(logs: Logs): readonly string[] {
+  const places = [...Array(Math.max(1, ...logs.map(({ length }) => length))).keys()];
+  return table(
+    ['index', ...places.map((at) => String(at + 1))],
+    logs.map((log, node) => [`**${nameOf(node)}**`, ...places.map((at) => String(log[at] ?? ''))]),
+  );
+}

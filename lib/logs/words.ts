@@ -1,0 +1,242 @@
+// The answers about logs as sentences, for the terminal, Markdown, and the browser. They are plain data, so a worker can send them.
+
+import { sameContent } from '../node/canonical.ts';
+import { list } from '../trace/words.ts';
+import type { Analysis, Votes } from './analyze.ts';
+import type { Impossible } from './contradictions.ts';
+import type { History, Logs, Terms } from './logs.ts';
+import {
+  afterMove,
+  compare,
+  highestTerm,
+  lastTerm,
+  majorityOf,
+  nameOf,
+  nodesWhere,
+} from './logs.ts';
+import type { EntryAnswer, Guard } from './safety.ts';
+
+/** An index and a term identify an entry (§5.3). */
+export type EntryId = Pick<EntryAnswer, 'index' | 'term'>;
+
+/** The run that shows an answer. */
+export type Proof =
+  | { readonly kind: 'origin'; readonly history: History }
+  | { readonly kind: 'election'; readonly node: number; readonly term: number }
+  | { readonly kind: 'loss'; readonly entry: EntryId; readonly history: History };
+
+export interface Answer {
+  readonly verdict: string;
+  readonly reason: string;
+  readonly proof?: Proof;
+}
+
+export interface Answers {
+  readonly possible: Answer;
+  /** For each node, unless the logs are impossible. */
+  readonly elections: readonly Answer[];
+  /** In the order of the analysis. */
+  readonly entries: readonly (Answer & EntryId)[];
+  /** The same for a list: entries that are safe, or are lost in the same run, share an answer. */
+  readonly groups: readonly Answer[];
+  readonly winners: string;
+  readonly safety: string;
+}
+
+export const questions = {
+  possible: 'Can these logs occur?',
+  winners: 'Who can win the next election?',
+  safety: 'Which entries are safe?',
+} as const;
+
+export const assumptions =
+  "The nodes follow Figure 2 of the Raft paper: a new leader adds no no-op, the members are fixed, and no disk is lost. Logs don't show who leads or which messages are in flight, and either could change an answer. So assume that every node has just restarted: nobody leads, nothing is in flight, and the next election is in a new term.";
+
+export const safeVersusCommitted =
+  'Safe is not the same as committed. An entry is safe if every future leader has it. A leader commits an entry once it knows that a majority stores an entry of its own term, at that index or a later one (§5.4.2). Every committed entry is safe, but a safe entry may not be committed yet.';
+
+export const sayNodes = (nodes: readonly number[]): string => list(nodes.map(nameOf));
+export const sayEntry = ({ index, term }: EntryId): string => `entry ${index} (term ${term})`;
+export const sayLog = (log: Terms): string => `[${log.join(' ')}]`;
+
+/** `A refuses`, or `A and B refuse`. */
+export const nodesDo = (nodes: readonly number[], one: string, several: string): string =>
+  `${sayNodes(nodes)} ${nodes.length === 1 ? one : several}`;
+
+const gaveUp = 'The search found neither a run nor a proof that there is none.';
+
+export function sayImpossible(logs: Logs, why: Impossible): string {
+  if (why.kind === 'terms-decrease') {
+    const [earlier, later] = logs[why.node]?.slice(why.index - 2) ?? [];
+    return `${nameOf(why.node)} has term ${later} at index ${why.index}, after term ${earlier}. But the terms in a log never decrease: a leader appends entries of its own term, and has none of a later one.`;
+  }
+  if (why.kind === 'log-matching')
+    return `${sayNodes(why.nodes)} both have ${sayEntry(why)}, but they differ at index ${why.differAt}. By Log Matching, two logs with the same term at an index are identical up to there (§5.3).`;
+  if (why.kind === 'term-starts-twice') {
+    const starts = why.nodes.map((node, at) => `at index ${why.indexes[at]} on ${nameOf(node)}`);
+    return `The entries of term ${why.term} start ${starts.join(', but ')}. A term has at most one leader, and every log with its entries matches that leader's log up to them. So they start at the same index everywhere.`;
+  }
+  const log = why.candidate.length > 0 ? `the log ${sayLog(why.candidate)}` : 'an empty log';
+  const elected = `The entries of term ${why.term} start at index ${why.candidate.length + 1}, so its leader was elected with ${log}.`;
+  if (why.kind === 'no-history')
+    return `${elected} A search through every choice of later leaders and voters finds no run in which it wins that election, and the logs still end up like this.`;
+  const survivors = list(why.rivals.map(sayLog));
+  const holders =
+    why.rivals.length === 1
+      ? `${survivors} is from before that term and has survived, so another node had it. That node was`
+      : `${survivors} are from before that term and have survived, so ${why.rivals.length} different nodes had them. Those nodes were`;
+  return `${elected} But ${holders} more up to date, and would have refused. That leaves at most ${logs.length - why.rivals.length} of ${logs.length} votes, which is not a majority.`;
+}
+
+function possibleAnswer(logs: Logs, { possible }: Analysis): Answer {
+  if (possible.answer === 'impossible')
+    return { verdict: "These logs can't occur.", reason: sayImpossible(logs, possible.reason) };
+  if (possible.answer === 'undecided')
+    return {
+      verdict: 'Whether these logs can occur is not decided.',
+      reason: `${gaveUp} The other answers take the logs as given.`,
+    };
+  const { history } = possible;
+  const verdict = 'These logs can occur.';
+  if (history.length === 0) return { verdict, reason: 'Every cluster starts with empty logs.' };
+  const leaders = history
+    .filter((move) => move.type === 'elect')
+    .map(({ node, term }) => `${nameOf(node)} leads term ${term}`);
+  return {
+    verdict,
+    reason: `In one run that ends with them, ${list(leaders)}.`,
+    proof: { kind: 'origin', history },
+  };
+}
+
+/** Who votes for a node, and why the others refuse (§5.4.1). */
+export function sayVotes(logs: Logs, node: number): string {
+  const own = logs[node] ?? [];
+  const others = nodesWhere(logs, (log, other) => other !== node && compare(own, log) >= 0);
+  const later = nodesWhere(logs, (log) => lastTerm(log) > lastTerm(own));
+  const longer = nodesWhere(
+    logs,
+    (log) => lastTerm(log) === lastTerm(own) && log.length > own.length,
+  );
+  const refusal = (nodes: readonly number[], one: string, several: string, how: string) =>
+    nodes.length > 0
+      ? ` ${nodesDo(nodes, `refuses, because its log ${one}`, `refuse, because their logs ${several}`)} ${how}.`
+      : '';
+  const voters = others.length > 0 ? list(['itself', ...others.map(nameOf)]) : 'itself alone';
+  return (
+    `${nameOf(node)} needs ${majorityOf(logs.length)} ${logs.length === 1 ? 'vote' : 'votes'} and gets ${others.length + 1}, from ${voters}.` +
+    (own.length > 0
+      ? refusal(later, 'ends', 'end', 'in a later term')
+      : refusal(later, 'has', 'have', 'entries')) +
+    refusal(longer, 'is', 'are', 'longer, with the same last term')
+  );
+}
+
+export function saySafe(logs: Logs, holders: readonly number[], { keepers, floor }: Guard): string {
+  if (holders.length === logs.length)
+    return 'Every node has it, so the next leader does, too. And a leader never overwrites an entry that is in its own log.';
+  if (keepers.length === 1)
+    return `Only ${sayNodes(keepers)} has it, and nobody can win without that vote. To get the vote, a node must first copy the entry.`;
+  return `${sayNodes(keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${sayLog(floor)}, so only one of them can win. Whatever that leader sends, they stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
+}
+
+export function sayLoss(logs: Logs, holders: readonly number[], history: History): string {
+  const last = history.findLast((move) => move.type === 'elect');
+  if (!last) throw new Error('expected an election in the history of a loss');
+  const copies = history.slice(0, history.indexOf(last)).filter((move) => move.type === 'copy');
+  const detours = copies.map(({ node, to }, at) => {
+    const log = sayLog(copies.slice(0, at + 1).reduce(afterMove, logs)[to] ?? []);
+    return copies[at - 1]?.node === node
+      ? ` It also leaves ${nameOf(to)} with ${log}.`
+      : ` ${at === 0 ? 'But' : 'Next,'} ${nameOf(node)} can win, and overwrite ${nameOf(to)}'s log with a part of its own, so that ${nameOf(to)} has just ${log}.`;
+  });
+  const wins = `${nameOf(last.node)}, which lacks the entry, can win with the votes of ${sayNodes(last.voters)}, and overwrite it.`;
+  if (copies.length > 0)
+    return `Every node that can win now has it.${detours.join('')} Then ${wins}`;
+  return holders.length >= majorityOf(logs.length)
+    ? `A majority has it, but that is not enough. ${wins}`
+    : wins;
+}
+
+function entryAnswer(logs: Logs, { index, term, holders, safety }: EntryAnswer): Answer & EntryId {
+  const entry = { index, term };
+  const name = `Entry ${index} (term ${term})`;
+  if (safety.answer === 'undecided')
+    return {
+      ...entry,
+      verdict: `Whether ${sayEntry(entry)} can be lost is not decided.`,
+      reason: gaveUp,
+    };
+  if (safety.answer === 'safe')
+    return { ...entry, verdict: `${name} is safe.`, reason: saySafe(logs, holders, safety.reason) };
+  const { history } = safety;
+  return {
+    ...entry,
+    verdict: `${name} can be lost.`,
+    reason: sayLoss(logs, holders, history),
+    proof: { kind: 'loss', entry, history },
+  };
+}
+
+function groupsOf(logs: Logs, entries: readonly EntryAnswer[]): Answer[] {
+  const rank = ({ safety }: EntryAnswer) => (safety.answer === 'safe' ? 0 : 1);
+  return entries
+    .toSorted((a, b) => rank(a) - rank(b))
+    .flatMap((entry) => {
+      const answer = entryAnswer(logs, entry);
+      if (entry.safety.answer === 'undecided') return answer;
+      const group = entries.filter(({ safety }) => sameContent(safety, entry.safety));
+      const isSafe = entry.safety.answer === 'safe';
+      if (entry !== group.at(isSafe ? -1 : 0)) return [];
+      if (group.length === 1) return answer;
+      const rest = isSafe
+        ? 'Whoever has it also has the entries before it, so they are safe, too.'
+        : `That also removes ${list(group.slice(1).map(sayEntry))}.`;
+      return { ...answer, reason: `${answer.reason} ${rest}` };
+    });
+}
+
+function saySafety({ safeUpTo, entries }: Analysis): string {
+  if (safeUpTo === undefined) return 'For some entries, that is not decided.';
+  if (entries.length === 0) return 'There are no entries.';
+  if (safeUpTo === 0) return 'No entry is safe.';
+  return `The most up-to-date log is safe up to index ${safeUpTo}.`;
+}
+
+export function answersOf(logs: Logs, analysis: Analysis): Answers {
+  const { votes, entries } = analysis;
+  const possible = possibleAnswer(logs, analysis);
+  if (analysis.possible.answer === 'impossible') {
+    const moot = "The question doesn't arise, because these logs can't occur.";
+    return { possible, elections: [], entries: [], groups: [], winners: moot, safety: moot };
+  }
+  const next = votes.flatMap(({ history }) => history).find((move) => move.type === 'elect');
+  const election = ({ canWin }: Votes, node: number): Answer => ({
+    verdict: `${nameOf(node)} ${canWin ? 'can' : "can't"} win.`,
+    reason: sayVotes(logs, node),
+    proof: { kind: 'election', node, term: next?.term ?? highestTerm(logs) + 1 },
+  });
+  return {
+    possible,
+    elections: votes.map(election),
+    entries: entries.map((entry) => entryAnswer(logs, entry)),
+    groups: groupsOf(logs, entries),
+    winners: `${sayNodes(nodesWhere(votes, ({ canWin }) => canWin))} can win.`,
+    safety: saySafety(analysis),
+  };
+}
+
+export const proofsIn = ({ possible, elections, entries }: Answers): Proof[] =>
+  [possible, ...elections, ...entries].flatMap(({ proof }) => proof ?? []);
+
+/** The three questions, each with its answers. */
+export const questionsIn = ({ possible, winners, elections, safety, groups }: Answers) => [
+  { asks: questions.possible, summary: '', parts: [possible], remark: '' },
+  { asks: questions.winners, summary: winners, parts: elections, remark: '' },
+  {
+    asks: questions.safety,
+    summary: safety,
+    parts: groups,
+    remark: groups.length > 0 ? safeVersusCommitted : '',
+  },
+];

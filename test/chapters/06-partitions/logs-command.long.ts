@@ -1,0 +1,75 @@
+// `--logs` works as a student or a teacher types it.
+
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { root } from '../../../lib/root.ts';
+import { emptyFolder } from '../../apps/database/folders.ts';
+
+const node = (...args: string[]) =>
+  spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
+const notebook = (...args: string[]) => node('bin/raft-notebook.js', ...args);
+const ask = (...args: string[]) => notebook('run', '6', '--logs', ...args);
+const figure8 = '1 2 4, 1 2, 1 2, 1, 1 3';
+
+test('both commands print the answers, and the run that they suggest replays', (t) => {
+  const { stdout, status } = node(
+    '--import',
+    'tsx',
+    'chapters/06-partitions/run.ts',
+    '--logs',
+    figure8,
+  );
+  t.equal(status, 0);
+  t.match(
+    stdout,
+    /can occur[^]*A, B, C, and E can win[^]*safe up to index 1[^]*committed[^]*restarted/,
+  );
+  t.equal(ask(figure8).stdout, stdout);
+  const [, logs, name] = /--logs "(.*)" --scenario (\S+)/.exec(stdout);
+  const file = join(emptyFolder(t), 'loss.trace.jsonl');
+  ask(logs, '--scenario', name, '--out', file);
+  t.match(notebook('test', file).stdout, /^ok 1 .* in the variant without-no-op/m);
+  t.match(notebook('run', file).stdout, /How entry 2 \(term 2\) can be lost/);
+  t.match(ask('-, 1, 1', '--list').stdout, /^origin .*\nelect-a /);
+  t.end();
+});
+
+test('a worksheet has the question, then the solution with its pictures, and replaces an earlier one', (t) => {
+  const folder = join(emptyFolder(t), 'quiz');
+  const file = join(folder, 'logs.md');
+  for (const logs of ['2 1, 1 3, 2 3', figure8]) t.equal(ask(logs, '--out', file).status, 0);
+  const [question, solution] = readFileSync(file, 'utf8').split('## Solution');
+  t.match(question, /\| \*\*A\*\* \| 1 \| 2 \| 4 \|[^]*restarted/);
+  t.match(solution, /Entry 2 \(term 2\) can be lost/);
+  const pictures = Array.from(solution.matchAll(/\]\((.*\.svg)\)/g), ([, name]) => name);
+  t.deepEqual(readdirSync(folder).sort(), [...pictures, 'logs.md'].sort());
+  t.end();
+});
+
+test('bad input gets one line and exit code 2, and writes nothing', (t) => {
+  const folder = emptyFolder(t);
+  const notes = join(folder, 'notes.md');
+  writeFileSync(notes, '# My notes\n');
+  for (const [{ status, stdout, stderr }, says] of [
+    [ask('1 x, 1', '--out', join(folder, 'new.md')), /"x"/],
+    [ask(''), /no logs/],
+    [ask('1, 1, 1, 1, 1, 1, 1, 1'), /7 nodes/],
+    [ask('1', '2,', '1'), /in quotes/],
+    [ask('1', '--out', notes), /not a worksheet/],
+    [ask('1', '--out', join(notes, 'new.md')), /notes\.md/],
+    [ask('1', '--out', join(folder, 'new.pdf')), /ends in \.md/],
+    [ask('1', '--challenge'), /leave out --challenge/],
+    [ask('1', '--exercise'), /not with --exercise/],
+    [ask('1', '--step', '1'), /needs --scenario/],
+    [ask('1', '--scenario', 'orign'), /Did you mean origin/],
+    [ask('2 1', '--scenario', 'origin'), /can't occur/],
+    [notebook('run', '5', '--logs', '1'), /chapter 6/],
+  ] as const) {
+    t.deepEqual([status, stdout, stderr.split('\n').length], [2, '', 2]);
+    t.match(stderr, says);
+  }
+  t.deepEqual(readdirSync(folder), ['notes.md']);
+  t.end();
+});
