@@ -137,7 +137,7 @@ export function saySafe(logs: Logs, holders: readonly number[], { keepers, floor
     return 'Every node has it, so the next leader does, too. And a leader never overwrites an entry that is in its own log.';
   if (keepers.length === 1)
     return `Only ${sayNodes(keepers)} has it, and nobody can win without that vote. To get the vote, a node must first copy the entry.`;
-  return `${sayNodes(keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${sayLog(floor)}, so only one of them can win. Whatever that leader sends, they stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
+  return `${sayNodes(keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${sayLog(floor)}, so nobody else can win. Whatever the winner sends, they stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
 }
 
 export function sayLoss(logs: Logs, holders: readonly number[], history: History): string {
@@ -190,14 +190,14 @@ function groupsOf(logs: Logs, entries: readonly EntryAnswer[]): Answer[] {
       if (entry !== group.at(isSafe ? -1 : 0)) return [];
       if (group.length === 1) return answer;
       const rest = isSafe
-        ? 'Whoever has it also has the entries before it, so they are safe, too.'
+        ? 'Whoever has this entry also has the entries before it, so they are safe, too.'
         : `That also removes ${list(group.slice(1).map(sayEntry))}.`;
       return { ...answer, reason: `${answer.reason} ${rest}` };
     });
 }
 
 function saySafety({ safeUpTo, entries }: Analysis): string {
-  if (safeUpTo === undefined) return 'For some entries, that is not decided.';
+  if (safeUpTo === undefined) return 'Whether some entries are safe is not decided.';
   if (entries.length === 0) return 'There are no entries.';
   if (safeUpTo === 0) return 'No entry is safe.';
   return `The most up-to-date log is safe up to index ${safeUpTo}.`;

@@ -108,9 +108,9 @@ export function playHistory(run: Run, start: Logs, history: History, conclusion:
     const next = history[at + 1];
     if (next && next.type !== 'elect') continue;
     const { title, says } = tellWork(move.node, whenElected, logs);
-    if (!next) return run.mainPoint(title, `${says} ${conclusion}`);
     const lost = run.cluster.inFlight.length > 0 ? ' All remaining messages are lost.' : '';
     run.dropAll();
-    run.turningPoint(title, says + lost);
+    if (next) run.turningPoint(title, says + lost);
+    else run.mainPoint(title, `${says}${lost} ${conclusion}`);
   }
 }

@@ -32,7 +32,9 @@ const adapted = (rule: Rule<Partitions>): Rule<Partitions> => ({
     const waiting: [NodeId, Body][] = [];
     // Replies and broadcasts go through send, too.
     const send: Actions['send'] = (to, body) => void waiting.push([to, body]);
-    const holdingBack: Actions = Object.create(act, { send: { value: send } });
+    const holdingBack = new Proxy(act, {
+      get: (_, name: keyof Actions) => (name === 'send' ? send : act[name]),
+    });
     rule.then(me, event, holdingBack);
     persistChanges(was, me, act);
     for (const [to, body] of waiting) act.send(to, withOneEntry(body));

@@ -72,6 +72,8 @@ test('each run ends as claimed, keeps the five guarantees, and replays', (t) => 
     '1 1 1 4 4 5 5 6 6 6, 1 1 1 4 4 5 5 6 6, 1 1 1 4, 1 1 1 4 4 5 5 6 6 6 6, 1 1 1 4 4 5 5 6 6 6 7 7, 1 1 1 4 4 4 4, 1 1 1 2 2 2 3 3 3 3 3',
     '-, -, -',
     '20, -',
+    '3 3 7',
+    '1 3 6 6, 2, 2 2, 2 2, 2 5 5, 2 5 7 7 7 8 8',
   ].map(parseLogs);
   const kinds = new Set();
   for (const logs of [...known, ...Array.from({ length: 70 }, (_, seed) => logsFrom(seed))]) {

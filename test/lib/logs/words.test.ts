@@ -16,6 +16,7 @@ test('impossible logs get their own reason, and no run', (t) => {
     ['1 3, 2 3, -', /^A and B both have entry 2 \(term 3\), but they differ at index 1/],
     ['1 2, 2, -', /start at index 2 on A, but at index 1 on B/],
     ['1 2, 1 3, 1 4', /elected with the log \[1\]\. But \[1 2\] and \[1 3\].* 1 of 3 votes/],
+    ['1, 1, 2 2, 2 3', /A search through every choice/],
   ] as const) {
     const answers = answersTo(text);
     t.match(answers.possible.reason, reason);
