@@ -22,7 +22,7 @@ function ProofRun({ logs, proof }: { readonly logs: Logs; readonly proof: Proof 
   }, []);
   return (
     <div ref={box}>
-      <Live original={original} />
+      <Live original={original} marker={{ run: original.live.scenario.name }} />
     </div>
   );
 }

@@ -46,6 +46,13 @@ export function OwnLogs({ place }: { readonly place: Element }) {
         ))}
       </div>
       <Editor {...{ logs, change }} paste={read} />
+      <p class="log-result" role="status">
+        {isWorking
+          ? 'Working out the answers…'
+          : error
+            ? 'No answers yet. See the message below.'
+            : summary}
+      </p>
       <label>
         <span class="log-note">Or type or paste logs, with - for an empty one</span>
         <textarea
@@ -62,9 +69,6 @@ export function OwnLogs({ place }: { readonly place: Element }) {
         <CopyLink address={addressOfLogs(logs)} />
         <span class="log-note">{preset?.note}</span>
       </div>
-      <p class="log-result" role="status">
-        {isWorking ? 'Working out the answers…' : !error && summary}
-      </p>
       <div class="log-answers" inert={isWorking || error !== undefined}>
         {solution && <Answers {...solution} />}
       </div>

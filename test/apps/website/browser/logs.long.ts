@@ -67,6 +67,8 @@ visit(
       t.match(await caption(), end);
     }
     t.deepEqual(await barriersIn(page), []);
+    for (const name of ['Details', 'Present']) await press(live, name);
+    t.equal((await live.boundingBox()).width, page.viewportSize().width);
   },
 );
 
