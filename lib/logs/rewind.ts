@@ -7,7 +7,7 @@
 //    A node whose log we don't know may vote for anybody, and may be the leader. So knowing less never rules out a run.
 // 3. If entries of a term have survived, they tell with which log its leader was elected.
 // 4. Any other term had no leader, or one with any log: surviving entries, perhaps followed by some that have vanished since.
-//    Vanished entries of the last surviving entry's term change no comparison with a surviving log, so we ignore them.
+//    Vanished entries of the last surviving entry's term only break ties with a surviving log, and a tie already gets the vote, so we ignore them.
 //    With those of a later term, the log has a "tail". We let it win any election, and vote as if it had no tail. But the tail
 //    must have been started by a leader without one, in a term of which nothing has survived.
 

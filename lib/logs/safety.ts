@@ -17,7 +17,8 @@ import {
  * Why the entries up to `upTo` are safe. The `keepers` all have them, and every majority includes a keeper. Their logs are at least
  * as up-to-date as `floor`, and no other log is, so only a keeper can win. A keeper that leads can overwrite another only after
  * `upTo`, and leaves there a keeper's entry or a new one, so that log stays at or above the floor. Any other node reaches the floor
- * only by getting a leader's log at least up to `upTo`, and is a keeper from then on.
+ * only by getting a leader's log at least up to `upTo`, and is a keeper from then on. This takes the steps of a run in the order of
+ * their terms (rewind.ts). A new leader's term is later than any in the logs, because a majority has voted in the latest of those.
  */
 export interface Guard {
   readonly keepers: readonly number[];

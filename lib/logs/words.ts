@@ -53,7 +53,7 @@ export const assumptions =
   "The nodes follow Figure 2 of the Raft paper: a new leader adds no no-op, the members are fixed, and no disk is lost. Logs don't show who leads or which messages are in flight, and either could change an answer. So assume that every node has just restarted: nobody leads, nothing is in flight, and the next election is in a new term.";
 
 export const safeVersusCommitted =
-  'Safe is not the same as committed. An entry is safe if every future leader has it. A leader commits an entry once it knows that a majority stores an entry of its own term, at that index or a later one (§5.4.2). Every committed entry is safe, but a safe entry may not be committed yet.';
+  'Safe is not the same as committed. An entry is safe if every future leader has it. A leader commits an entry once it knows that a majority stores an entry of its own term, at that index or a later one (§5.4.2). Every committed entry is safe, but a safe entry might not be committed yet.';
 
 export const sayNodes = (nodes: readonly number[]): string => list(nodes.map(nameOf));
 export const sayEntry = ({ index, term }: EntryId): string => `entry ${index} (term ${term})`;
@@ -83,9 +83,9 @@ export function sayImpossible(logs: Logs, why: Impossible): string {
   const survivors = list(why.rivals.map(sayLog));
   const holders =
     why.rivals.length === 1
-      ? `${survivors} is from before that term and has survived, so another node had it. That node was`
-      : `${survivors} are from before that term and have survived, so ${why.rivals.length} different nodes had them. Those nodes were`;
-  return `${elected} But ${holders} more up to date, and would have refused. That leaves at most ${logs.length - why.rivals.length} of ${logs.length} votes, which is not a majority.`;
+      ? `${survivors} is from before that term and has survived, so another node had it. That node`
+      : `${survivors} are from before that term and have survived, so ${why.rivals.length} different nodes had them. Those nodes`;
+  return `${elected} But ${holders} can't have voted for it: a node with a more up-to-date log refuses, and a node that has voted takes nothing more from an earlier term. That leaves at most ${logs.length - why.rivals.length} of ${logs.length} votes, which is not a majority.`;
 }
 
 function possibleAnswer(logs: Logs, { possible }: Analysis): Answer {
