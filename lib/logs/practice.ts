@@ -164,7 +164,7 @@ function askWhatIsSafe(analysis: Analysis): Question {
   }));
   const owner = nameOf(logs.findIndex((log) => compare(log, newest) === 0));
   return {
-    question: `Which entries of ${owner}'s log are safe? Pick the answer that covers all of them.`,
+    question: `Which entries of ${owner}'s log are safe? Pick the answer that has every safe entry, and no other.`,
     isMultiple: false,
     choices,
   };

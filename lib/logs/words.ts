@@ -124,7 +124,7 @@ export function sayVotes(logs: Logs, node: number): string {
       : '';
   const voters = others.length > 0 ? list(['itself', ...others.map(nameOf)]) : 'itself alone';
   return (
-    `${nameOf(node)} needs ${majorityOf(logs.length)} ${logs.length === 1 ? 'vote' : 'votes'} and gets ${others.length + 1}, from ${voters}.` +
+    `${nameOf(node)} needs ${majorityOf(logs.length)} ${logs.length === 1 ? 'vote' : 'votes'} and gets ${others.length + 1} (from ${voters}).` +
     (own.length > 0
       ? refusal(later, 'ends', 'end', 'in a later term')
       : refusal(later, 'has', 'have', 'entries')) +
@@ -137,7 +137,7 @@ export function saySafe(logs: Logs, holders: readonly number[], { keepers, floor
     return 'Every node has it, so the next leader does, too. And a leader never overwrites an entry that is in its own log.';
   if (keepers.length === 1)
     return `Only ${sayNodes(keepers)} has it, and nobody can win without that vote. To get the vote, a node must first copy the entry.`;
-  return `${sayNodes(keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${sayLog(floor)}, so nobody else can win. Whatever the winner sends, they stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
+  return `${sayNodes(keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${sayLog(floor)}, so nobody else can win. Whatever the winner sends, these nodes' logs stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
 }
 
 export function sayLoss(logs: Logs, holders: readonly number[], history: History): string {
@@ -150,7 +150,7 @@ export function sayLoss(logs: Logs, holders: readonly number[], history: History
       ? ` It also leaves ${nameOf(to)} with ${log}.`
       : ` ${at === 0 ? 'But' : 'Next,'} ${nameOf(node)} can win, and overwrite ${nameOf(to)}'s log with a part of its own, so that ${nameOf(to)} has just ${log}.`;
   });
-  const wins = `${nameOf(last.node)}, which lacks the entry, can win with the votes of ${sayNodes(last.voters)}, and overwrite it.`;
+  const wins = `${nameOf(last.node)}, which lacks the entry, can win with the votes of ${sayNodes(last.voters)}, and overwrite it. None of these voters has a more up-to-date log.`;
   if (copies.length > 0)
     return `Every node that can win now has it.${detours.join('')} Then ${wins}`;
   return holders.length >= majorityOf(logs.length)
@@ -173,7 +173,7 @@ function entryAnswer(logs: Logs, { index, term, holders, safety }: EntryAnswer):
   return {
     ...entry,
     verdict: `${name} can be lost.`,
-    reason: sayLoss(logs, holders, history),
+    reason: `This is the entry that ${nodesDo(holders, 'has', 'have')} at that index. ${sayLoss(logs, holders, history)}`,
     proof: { kind: 'loss', entry, history },
   };
 }
@@ -191,7 +191,7 @@ function groupsOf(logs: Logs, entries: readonly EntryAnswer[]): Answer[] {
       if (group.length === 1) return answer;
       const rest = isSafe
         ? 'Whoever has this entry also has the entries before it, so they are safe, too.'
-        : `That also removes ${list(group.slice(1).map(sayEntry))}.`;
+        : `Overwriting it also removes ${list(group.slice(1).map(sayEntry))}.`;
       return { ...answer, reason: `${answer.reason} ${rest}` };
     });
 }

@@ -34,7 +34,8 @@ const endingWith = (logs: Logs, says: string) => ({
 const restartedIn = (currentTerm: number, logs: Logs) =>
   byName(logs, (log) => ({ currentTerm, log: Log.of(entriesFor(log)) }));
 
-const madeUp = 'The commands are made up: x2=3 stands for index 2, term 3.';
+const madeUp =
+  'The commands are made up. For example, an entry at index 2 from term 3 would be x2=3.';
 
 const begin = (run: Run, ...more: string[]) =>
   run.turningPoint(

@@ -28,7 +28,7 @@ test('impossible logs get their own reason, and no run', (t) => {
 test('a refusal tells a later term from a longer log', (t) => {
   t.equal(
     answersTo('1, 1 1, 1 2').elections[0].reason,
-    'A needs 2 votes and gets 1, from itself alone. C refuses, because its log ends in a later term. B refuses, because its log is longer, with the same last term.',
+    'A needs 2 votes and gets 1 (from itself alone). C refuses, because its log ends in a later term. B refuses, because its log is longer, with the same last term.',
   );
   t.end();
 });
