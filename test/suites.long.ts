@@ -11,6 +11,7 @@ import { gradedChapters } from '../chapters/chapters.ts';
 import { runSuite } from '../lib/grader/suite.ts';
 import { writeTap } from '../lib/grader/report/tap.ts';
 import { root, textOf } from '../lib/root.ts';
+import { outsideNpm } from './apps/cli/command.ts';
 import { holding } from './apps/grader/handed-in.ts';
 import { forgetful, isShownIn, samples } from './grading-guide.ts';
 import { everyReport } from './lib/grader/report/reports.ts';
@@ -41,7 +42,7 @@ const cwd = holding({
     test('late', async (t) => underTest(3).keeps(t, 'A vote counts for one candidate'));`,
 });
 const ran = (args: string[], env = {}) =>
-  spawnSync(process.execPath, args, { cwd, env: { ...process.env, ...env }, encoding: 'utf8' });
+  spawnSync(process.execPath, args, { cwd, env: { ...outsideNpm, ...env }, encoding: 'utf8' });
 
 test('the guide to grading shows what its commands print', (t) => {
   const [grade, story, suite] = [

@@ -39,6 +39,7 @@ export function Answers({ logs, answers, only }: Solution & { readonly only?: Pr
   return sections.map(({ kind, title, list }) => (
     <div key={kind}>
       {!only && <h3>{title}</h3>}
+      {only === 'safe' && <p>{answers.safety}</p>}
       {list.map((answer) => (
         <>
           <div class="log-answer">

@@ -57,7 +57,7 @@ visit(
     await page.emulateMedia({ reducedMotion: 'reduce' });
     for (const [hasText, end] of [
       ['These logs can occur', /the logs in question/],
-      ['E can win.', /gets 4, from itself, B, C, and D/],
+      ['E can win.', /gets 4 \(from itself, B, C, and D/],
       ['Entry 2 (term 2) can be lost', /no node has entry 2/],
     ]) {
       await press(page.locator('.log-answer', { hasText }), 'Show me');
