@@ -10,7 +10,14 @@ import { solutionText } from './apps/cli/solutions.ts';
 import { emptyFolder } from './apps/database/folders.ts';
 import { longTest } from './tiers.ts';
 
-const text = ['README.md', 'docs/commands.md', 'docs/architecture.md', 'CONTRIBUTING.md']
+const text = [
+  'README.md',
+  'docs/commands.md',
+  'docs/architecture.md',
+  'docs/recipes.md',
+  'compat/README.md',
+  'CONTRIBUTING.md',
+]
   .map((name) => readFileSync(join(root, name), 'utf8'))
   .join('\n');
 const { scripts, dependencies, devDependencies } = JSON.parse(
