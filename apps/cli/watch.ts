@@ -19,7 +19,7 @@ import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import type { WatchFlags } from './capstone.ts';
 import { capstone, watchCapstone } from './capstone.ts';
 import { aboutChapter, gradedChapterFrom, featuresFrom } from './choose-chapter.ts';
-import { grade, isTypeError } from '../grader/grade.ts';
+import { grade } from '../grader/grade.ts';
 import { inProject, ownWork } from './project.ts';
 import { checkEachSave } from './saves.ts';
 import { stepLines } from './steps.ts';
@@ -155,7 +155,7 @@ function nextStep(
     ].join('\n');
   }
   // What a run makes of such a line would send a student looking for a mistake about Raft.
-  if (wrong !== undefined && tests.some(({ notes = [] }) => notes.some(isTypeError)))
+  if (wrong !== undefined && tests.some(({ hasTypeError }) => hasTypeError))
     return 'Fix the type error above first. The run may fail only because of it.';
   const rule = wrong ?? todo?.[0];
   const hasHint = rule !== undefined && rule in chapter.hints;

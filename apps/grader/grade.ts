@@ -105,16 +105,19 @@ async function gradeChapter(
       ? played.results
       : failAll(assignment, 'stopped' in played ? played.stopped : 'it did not run');
   const notes = [...onFiles, ...(types ? notesOnTypes(types) : [])];
+  const hasTypeError = types && 'mistakes' in types && types.mistakes.length > 0;
   return results.map((result) =>
     notes.length > 0 && result.id === `${assignment.name}/${paperTest.name}`
-      ? { ...result, notes: [...notes, ...(result.notes ?? [])] }
+      ? {
+          ...result,
+          notes: [...notes, ...(result.notes ?? [])],
+          ...(hasTypeError && { hasTypeError }),
+        }
       : result,
   );
 }
 
 const mostTypeErrors = 3;
-
-export const isTypeError = (note: string): boolean => note.startsWith('Type error in ');
 
 /** A program that runs is judged by what it does, so a type error costs nothing. */
 function notesOnTypes(types: JobResult): string[] {

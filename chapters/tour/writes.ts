@@ -1,6 +1,6 @@
 // The later stops of the tour: when a write is safe, and the three ways in which it could still get lost.
 
-import { gistOf } from '../../lib/story/narrator/messages.ts';
+import { carriesOnly } from '../../lib/story/narrator/messages.ts';
 import type { Message, RaftNode } from '../../lib/node/contract.ts';
 import { list } from '../../lib/trace/words.ts';
 import { elect, five, timeOut, write, writeTo } from './choices.ts';
@@ -16,7 +16,7 @@ const isDone = (play: Play, command: string) => play.statusOf(command) === 'done
 
 /** Ann's write reaches the servers one after the other, and each reply is back before the next has it. */
 const slowness = (message: Message) =>
-  message.from === 'A' && gistOf(message) === 'x=1' ? 1.3 * five.indexOf(message.to) - 0.3 : 1;
+  message.from === 'A' && carriesOnly(message, 'x=1') ? 1.3 * five.indexOf(message.to) - 0.3 : 1;
 
 const ledByA: Setup = { node: raft, nodes: five, slowness, before: (play) => elect(play, 'A') };
 

@@ -20,6 +20,7 @@ export const writtenBeforeSaid = everyStep({
   name: 'Nothing is promised before it is written',
   paper: '§5, Fig. 2 Persistent state',
   says: 'A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk.',
+  isAboutDisks: true,
   breaks: writtenBeforeSent((message, memory, saved) =>
     promisesNothing(message, memory) ? undefined : missing(message, memory, saved),
   ),
@@ -29,6 +30,7 @@ export const termIsWrittenFirst = everyStep({
   name: 'A term is written before it is sent',
   paper: 'Fig. 2 Persistent state, thesis §3.8',
   says: 'A node persists its term before it replies to a request, even if it refuses.',
+  isAboutDisks: true,
   breaks: writtenBeforeSent((message, _, saved) =>
     isReply(message) ? missingTerm(message, saved) : undefined,
   ),
@@ -39,6 +41,7 @@ export const ownVoteIsWrittenFirst = everyStep({
   name: 'A candidate writes its own vote',
   paper: 'Fig. 2 Persistent state, Candidates 1; our own addition',
   says: 'A candidate persists its term and its vote for itself before it asks for votes.',
+  isAboutDisks: true,
   breaks: writtenBeforeSent((message, memory, saved) =>
     message.type === 'RequestVote' ? missing(message, memory, saved) : undefined,
   ),
@@ -83,6 +86,7 @@ export const committedIsOnDisk = everyStep({
   name: 'A committed entry is on disk',
   paper: '§5.3, thesis §3.8, §10.2.1',
   says: 'A leader commits only entries that are on enough disks that no crash can undo them.',
+  isAboutDisks: true,
   watch() {
     const disks = new Map<NodeId, Log>();
     return (now, before) => {
@@ -111,6 +115,7 @@ export const startsFromDisk = everyStep({
   name: 'A node restarts from its disk',
   paper: '§5.2, Fig. 2 Persistent state, thesis §3.8',
   says: 'After a crash, a node has the term, the vote, and the log that are on its disk.',
+  isAboutDisks: true,
   breaks({ node, state, diskAfter, restarted }, before) {
     if (!restarted || !diskAfter) return undefined;
     const { synced } = diskAfter;
@@ -169,6 +174,7 @@ export const entriesStayOnDisk = everyStep({
   name: 'An entry stays on disk',
   paper: '§5.3, Fig. 2 Persistent state',
   says: 'A node may crash after any write, so it never deletes an entry from its disk only to write it again.',
+  isAboutDisks: true,
   breaks(now) {
     const { node, diskBefore, diskAfter } = now;
     if (!diskBefore || diskBefore === diskAfter) return undefined;
@@ -192,6 +198,7 @@ export const voteStaysOnDisk = everyStep({
   name: 'A vote stays on disk',
   paper: '§5.2, Fig. 2 Persistent state',
   says: 'A node may crash after any write, so it writes the next term before it deletes its vote, or both at once.',
+  isAboutDisks: true,
   breaks(now, before) {
     const { votedFor, currentTerm } = before?.state ?? {};
     const isNewer = (now.lost ?? now.state).currentTerm !== currentTerm;
@@ -213,6 +220,7 @@ export const commitIndexNeedsEntries = everyStep({
   name: 'commitIndex is not ahead of the disk',
   paper: '§5.3, Fig. 2 Persistent state; our own addition',
   says: 'A node may crash after any write. If it writes its commitIndex, the entries up to there are already on disk.',
+  isAboutDisks: true,
   breaks(now) {
     const log = logOf(now.lost ?? now.state);
     for (const { disk } of writesIn(now)) {
@@ -233,6 +241,7 @@ export const logOnDiskIsInOrder = everyStep({
   name: 'The log on disk is in order',
   paper: '§5.3, Fig. 2 Persistent state',
   says: 'A node may crash after any write, so no write may leave an entry in front of one from an older term.',
+  isAboutDisks: true,
   breaks(now) {
     for (const { fields, disk } of writesIn(now)) {
       const { from = 0, entries = [] } = fields.log ?? {};

@@ -81,6 +81,8 @@ export interface Property {
   readonly name: string;
   readonly paper: string;
   readonly says: string;
+  /** True if the pictures of a violation must show the disks, even in a run without a crash. */
+  readonly isAboutDisks?: true;
   /** Starts watching a run. */
   watch(): Watch;
   /** True if it reads `received` or `contact`. Tracking every message costs time and memory, so that is opt-in. */
@@ -167,7 +169,7 @@ export const everyStep = ({
   breaks,
   watch,
   ...about
-}: About & Pick<Property, 'needsHistory'> & Judging): Property => ({
+}: About & Pick<Property, 'needsHistory' | 'isAboutDisks'> & Judging): Property => ({
   ...about,
   watch: breaks ? () => breaks : watch,
 });

@@ -18,6 +18,7 @@ export const snapshotCoversLog = everyStep({
   name: 'The snapshot covers what the log lacks',
   paper: '§7, Fig. 12',
   says: 'A node discards only entries that its snapshot covers, in memory and on disk.',
+  isAboutDisks: true,
   breaks({ node, state, diskBefore, diskAfter, effects = [] }) {
     const places: [string, NodeState | Saved][] = [[node, state]];
     if (diskAfter) places.push([`the disk of ${node}`, diskAfter.synced]);

@@ -25,11 +25,9 @@ export function findingsOf(
       ? ` To see how this does harm, run “npx raft-notebook run ${harmRunOf(check.property)}”.`
       : '';
     const teaches = `What must hold: ${check.property.says}${more}`;
-    // Without a crash, the pictures would leave out the disks.
-    const isAboutDisks = /\bdisk/.test(check.property.says);
     return {
       story: { stake, teaches },
-      ...(isAboutDisks && { shows: { disks: true } }),
+      ...(check.property.isAboutDisks && { shows: { disks: true } }),
       violation,
       findings: causes,
     };

@@ -1,16 +1,23 @@
 // Decides whether a command may replace a file, so that a slip in a flag such as `--out` destroys nobody's work.
 
 import { readFileSync, statSync } from 'node:fs';
+import { unmarked } from '../../compat/unmarked-files.ts';
 import { isStream } from '../trace/files.ts';
+import type { MarkedKind } from '../trace/mark.ts';
+import { markOf } from '../trace/mark.ts';
 import { UsageError } from './flags.ts';
 import { quoted } from './typed.ts';
 
-/** Earlier releases put no mark into what they wrote, so each kind of file is known by how it begins or ends. */
+const marked = (kind: MarkedKind) => new RegExp(`${markOf(kind)}\\s*$`);
+
+/** Each kind of file is known by our mark, or by the syntax of its format. */
 const kinds = {
   result: [
+    // Plain text can't hide a mark, so these two patterns have to follow the wording of a text report.
     /\n[\d.]+ of [\d.]+ points: \d+ passed, \d+ failed, \d+ never ran\.\s+(Graded with --seed \d+\.\s+)?$/,
     /^.*\n\nIt was not graded:\n/,
-    /^<!doctype html>\n(<(html|meta) .*\n)+<title>.*([\d.]+ of [\d.]+ points|not graded).*\n<style>/,
+    marked('result'),
+    unmarked.result,
     /^TAP version \d/,
     /^(<\?xml .*?>\s*)?<testsuites?\b/,
     // An autograder may first write a result of its own, in case the grading never ends.
@@ -18,12 +25,10 @@ const kinds = {
   ],
   summary: [/^\uFEFF?submission,points,out of,/],
   trace: [/^\{"format":"raft-notebook-trace"/],
-  story: [/^# [^]*<summary>The state of the nodes at the end<\/summary>[^]*<\/details>\s*$/],
-  worksheet: [/<!-- raft-notebook worksheet -->\s*$/],
+  story: [marked('story'), unmarked.story],
+  worksheet: [marked('worksheet')],
   picture: [/^<svg [^>]*aria-labelledby="title desc"/],
-  page: [
-    /^<!doctype html>\n<html lang="en">\n<head>\n(<meta .*\n){2}<title>.*\n<style>\n:root \{ color-scheme: light dark; \}\nbody \{ max-width: \d+rem; margin/,
-  ],
+  page: [marked('page'), unmarked.page],
 } as const;
 
 /** Throws UsageError unless the file is new, empty, a stream, or an earlier one of its kind. None of the `inputs` is ever replaced. */

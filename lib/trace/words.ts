@@ -188,6 +188,9 @@ export function sayEffect(effect: Effect | EffectRecord, node?: string): string 
   }
 }
 
+/** The result of an append or a compare and set is news. That of a plain write only repeats the command. */
+export const hasNewsInResult = (command: string): boolean => /\+=| if /.test(command);
+
 /** The result of a command: `x is 1`, `x+=a gave a`, `x=1 is done`. */
 export function sayResult(command: string, result: string | null | undefined): string {
   if (result === undefined) return `${command} is done`;
@@ -195,7 +198,7 @@ export function sayResult(command: string, result: string | null | undefined): s
     const key = command.slice(0, -1);
     return result === null ? `${key} has no value` : `${key} is ${result}`;
   }
-  return /\+=| if /.test(command) ? `${command} gave ${sayValue(result)}` : `${command} is done`;
+  return hasNewsInResult(command) ? `${command} gave ${sayValue(result)}` : `${command} is done`;
 }
 
 /** `currentTerm 1, votedFor A`, `log cut after 2`, `log discarded up to 2`, `log from 3 [t1 x=1]`. */

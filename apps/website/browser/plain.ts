@@ -2,7 +2,7 @@
 
 import type { World } from '../../../lib/cluster/world.ts';
 import { reachesMajority, reachOf, runningIn } from '../../../lib/story/moment/reach.ts';
-import { gistOf, isRoutine } from '../../../lib/story/narrator/messages.ts';
+import { carriesOnly, entriesIn, gistOf, isRoutine } from '../../../lib/story/narrator/messages.ts';
 import type { Message, NodeState } from '../../../lib/node/contract.ts';
 import { noOp } from '../../../lib/node/key-value.ts';
 import type { Scene } from '../../../lib/story/picture/scene.ts';
@@ -28,8 +28,9 @@ export function withoutTerms(world: World): World {
 /** Empty for a message that needs no words. */
 export function plainWordsOn(message: Message): string {
   if (message.type === 'PreVote') return 'would you vote?';
-  const gist = gistOf(message);
-  return isRoutine(message) || gist === noOp ? '' : gist.replace('entries', 'writes');
+  if (isRoutine(message) || carriesOnly(message, noOp)) return '';
+  const { length } = entriesIn(message);
+  return length > 1 ? `${length} writes` : gistOf(message);
 }
 
 /** Each server shows its data instead of its log. */

@@ -14,6 +14,7 @@ import { details, markdown, table } from '../../../lib/story/walkthrough/markdow
 import { image, pictureName } from '../../../lib/story/walkthrough/walkthrough.ts';
 import { writeWithPictures } from '../../../lib/story/walkthrough/write.ts';
 import { mustBeReplaceable } from '../../../lib/terminal/output.ts';
+import { markOf } from '../../../lib/trace/mark.ts';
 import { blocks } from '../../../lib/trace/words.ts';
 import { proofOf, standstill } from '../scenarios/proofs.ts';
 import { chapter } from './chapter.ts';
@@ -68,7 +69,7 @@ export function writeWorksheet(logs: Logs, answers: Answers, file: string): numb
         remark ? [markdown(remark)] : [],
       ),
     ),
-    ['<!-- raft-notebook worksheet -->'],
+    [markOf('worksheet')],
   );
   writeWithPictures(file, lines, pictures);
   return pictures.size;

@@ -66,6 +66,7 @@ export const acceptedIsOnDisk = everyStep({
   name: 'An accepted value is on disk',
   paper: 'Paxos Made Simple §2.5',
   says: 'A node says that it has accepted a value only after it has written that value to its disk.',
+  isAboutDisks: true,
   breaks: writtenBeforeSent((message, memory, saved) => {
     const isAcceptance = message.type === 'AcceptReply' && 'success' in message && message.success;
     // A leader counts its own acceptance, too.

@@ -68,7 +68,7 @@ export function sayDifference(
       .filter((phrase) => !phrasesOf(other).some((each) => sameContent(each, phrase)))
       .filter(([verb], _, all) => verb !== 'write' || all.every(([each]) => each === 'write'));
   const does = only(real, flawed);
-  const omits = only(flawed, real).map((phrase) => phrase.join(' '));
+  const omits = only(flawed, real).map(([verb, rest]) => `${verb} ${rest}`);
   const not = `does not ${omits.join(' or ')}`;
   const { id } = before;
   if (does.length > 0) return `${id} ${sayPhrases(does)}.${omits.length > 0 ? ` It ${not}.` : ''}`;

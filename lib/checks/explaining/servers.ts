@@ -224,6 +224,7 @@ export const changeIsWritten = (name: Persistent, reliance: Property): Property 
     name: `A change of ${name} is written in time`,
     paper: 'Fig. 2 Persistent state',
     says: `A node writes ${name} to disk before it sends or commits anything that relies on the new value.`,
+    isAboutDisks: true,
     needsHistory: true,
     watch() {
       const relies = reliance.watch();

@@ -1,5 +1,6 @@
 // The report as a page for a browser: every test that ran, what is wrong, and a picture of the run that shows it.
 
+import { markOf } from '../../trace/mark.ts';
 import type { Report, TestResult } from './report.ts';
 import { byChapter, counts, filesOf, mainFailureOf, scoreIn, whatRan } from './report.ts';
 import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
@@ -43,6 +44,7 @@ export function writeHtml(report: Report): string {
     ...(seed === undefined || isUngraded
       ? []
       : [`<p>Graded with <code>--seed ${seed}</code>.</p>`]),
+    markOf('result'),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -40,6 +40,8 @@ export interface TestResult {
   readonly doubt?: string;
   /** What is worth knowing, and costs no points. */
   readonly notes?: readonly string[];
+  /** Whether one of its notes reports a type error. */
+  readonly hasTypeError?: true;
   /** The part of its points that it earns if it passes; all of them if not given. */
   readonly share?: number;
   /** Opens the run that went wrong, on the computer that graded it. */

@@ -1,5 +1,6 @@
 // Wraps HTML into a page that needs no other file.
 
+import { markOf } from '../../trace/mark.ts';
 import { markup } from './markup.ts';
 
 /** A page around its content, which is HTML. */
@@ -16,5 +17,6 @@ export function wholePage(title: string, css: string, content: string, look?: st
 ${content}
 </body>
 </html>
+${markOf('page')}
 `;
 }

@@ -8,8 +8,8 @@ import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { isEntry, list } from '../../trace/words.ts';
 
-/** A verb in its plain form, and the rest: `commit`, `entry 3`. */
-export type VerbPhrase = readonly [verb: string, rest: string];
+/** A verb in its plain form, and the rest: `commit`, `entry 3`. A change of role or term also has the new term. */
+export type VerbPhrase = readonly [verb: string, rest: string, term?: number | undefined];
 
 /** Only the event tells whether a new snapshot is the node's own. */
 export function changesOf(before: NodeState, after: NodeState, event?: NodeEvent): VerbPhrase[] {
@@ -38,8 +38,8 @@ function roleChanges(
   const isNewTerm = currentTerm !== before.currentTerm;
   const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
   if (role !== before.role || (isNewTerm && role !== 'follower'))
-    phrases.push(['become', `${role === 'leader' ? role : `a ${role}`}${inTerm}`]);
-  else if (isNewTerm) phrases.push(['move', `to term ${currentTerm}`]);
+    phrases.push(['become', `${role === 'leader' ? role : `a ${role}`}${inTerm}`, currentTerm]);
+  else if (isNewTerm) phrases.push(['move', `to term ${currentTerm}`, currentTerm]);
   if (votedFor && votedFor !== id && (votedFor !== before.votedFor || isNewTerm))
     phrases.push(['vote', `for ${votedFor}`]);
   return phrases;

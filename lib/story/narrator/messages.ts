@@ -5,7 +5,7 @@ import type { Message } from '../../node/contract.ts';
 import type { Entry } from '../../node/log.ts';
 import { isEntry } from '../../trace/words.ts';
 
-function entriesIn(message: Message): Entry[] {
+export function entriesIn(message: Message): Entry[] {
   const entries = fieldOf(message, 'entries');
   return Array.isArray(entries) ? entries.filter(isEntry) : [];
 }
@@ -56,5 +56,26 @@ export function gistOf(message: Message): string {
   return Object.hasOwn(words, type) ? (words[type] ?? type) : type;
 }
 
+/** The gist as a noun, for a message that was lost or ignored: `rejection`, `B’s vote`. */
+export function nounFor(message: Message): string {
+  const { type, from } = message;
+  if (isNo(message) && (isReplicationReply(message) || type === 'AcceptReply')) return 'rejection';
+  return type === 'RequestVoteReply' && !isNo(message) ? `${from}’s vote` : gistOf(message);
+}
+
+const isReplicationReply = ({ type }: Message): boolean =>
+  type === 'HeartbeatReply' || type === 'AppendEntriesReply';
+
+export const isHeartbeat = (message: Message): boolean =>
+  message.type === 'Heartbeat' ||
+  (message.type === 'AppendEntries' && entriesIn(message).length === 0);
+
+/** True if the message has exactly one entry, with this command. */
+export function carriesOnly(message: Message, command: string): boolean {
+  const entries = entriesIn(message);
+  return entries.length === 1 && entries[0]?.command === command;
+}
+
 /** True for what nodes send all the time: heartbeats, and replies that say only yes. */
-export const isRoutine = (message: Message): boolean => /^(heartbeat|ok)$/.test(gistOf(message));
+export const isRoutine = (message: Message): boolean =>
+  isHeartbeat(message) || (isReplicationReply(message) && !isNo(message));

@@ -41,10 +41,11 @@ function restartOf(before: NodeState, after: NodeState, disk?: 'lost' | 'forced'
   const { role, currentTerm, votedFor } = after;
   const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
   const changes = changesOf(before, after);
+  const candidate = before.votedFor === after.id ? 'itself' : before.votedFor;
   const lost = [
-    ...(!disk && before.votedFor && !votedFor ? [`its vote for ${before.votedFor}`] : []),
+    ...(!disk && before.votedFor && !votedFor ? [`its vote for ${candidate}`] : []),
     ...changes.flatMap(([verb, rest]) => (verb === 'delete' ? rest : [])),
-  ].map((what) => what.replace(`for ${after.id}`, 'for itself'));
+  ];
   const phrases: VerbPhrase[] = [['come', `back as a ${role}${inTerm}`]];
   if (lost.length > 0) phrases.push(['have', `lost ${list(lost)}`]);
   return [...phrases, ...changes.filter(([verb]) => verb === 'append')];

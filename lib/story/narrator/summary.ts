@@ -174,7 +174,7 @@ export function sayChangesIn(moments: readonly Moment[]): string {
       .map(([ids, phrases]) => ({
         says: `${list(ids)} ${sayPhrases(phrases, ids.length > 1)}.`,
         step: Math.min(...ids.map(at)),
-        term: Number(/(?:in|to) term (\d+)/.exec(sayPhrases(phrases))?.[1]),
+        term: phrases.flatMap(([, , term]) => term ?? [])[0] ?? NaN,
       }));
   const nodes = [...sentences(earlier, earlierAt), ...sentences(later, laterAt)];
   const linksIn = (moment: Moment) => [...moment.world.cut].sort();

@@ -8,7 +8,7 @@ import { confirmersOf } from '../moment/tallies.ts';
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
 import { shortCommand } from '../narrator/messages.ts';
 import { isRead, keyOf } from '../../node/key-value.ts';
-import { sayResult } from '../../trace/words.ts';
+import { hasNewsInResult, sayResult, sayValue } from '../../trace/words.ts';
 import { color } from './colors.ts';
 import type { Box } from './geometry.ts';
 import { inRow, leftOf, rightOf, sum } from './geometry.ts';
@@ -76,14 +76,11 @@ export function sayTold({ status, command, result, leaderId, node, isPast, round
   if (status === 'planned') return 'not sent';
   if (status === 'abandoned') return 'no answer';
   if (status === 'refused') return leaderId && leaderId !== node ? `ask ${leaderId}` : 'refused';
-  const says = sayResult(command, result);
-  if (isPast) return says.replace(/ (is|has) /, (_, verb) => (verb === 'is' ? ' was ' : ' had '));
-  return isRead(command)
-    ? says
-    : says
-        .slice(command.length)
-        .replace(/^ (is )?/, '')
-        .replace(/^gave/, 'got');
+  if (!isRead(command))
+    return result !== undefined && hasNewsInResult(command) ? `got ${sayValue(result)}` : 'done';
+  if (!isPast) return sayResult(command, result);
+  if (result === undefined) return `${command} was done`;
+  return `${command.slice(0, -1)} ${result === null ? 'had no value' : `was ${result}`}`;
 }
 
 const looks = {

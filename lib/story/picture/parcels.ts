@@ -5,7 +5,7 @@ import type { Flying, World } from '../../cluster/world.ts';
 import { islandsOf } from '../../cluster/world.ts';
 import { fieldOf, isNo, recordIn, roundOf } from '../moment/happened.ts';
 import type { Moment } from '../moment/moment.ts';
-import { gistOf, isRoutine } from '../narrator/messages.ts';
+import { carriesOnly, gistOf, isHeartbeat, isRoutine, nounFor } from '../narrator/messages.ts';
 import type { Message } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { noOp } from '../../node/key-value.ts';
@@ -94,7 +94,7 @@ function flyingParcels(scene: Scene): Parcel[] {
     const isOld = since?.inFlight.some((each) => each.id === id);
     if (isQuiet && isOld && leftover?.has(id) && !held.includes(id)) return false;
     // Without the logs, a no-op would need explaining.
-    if (!topics.logs && gistOf(message) === noOp) return false;
+    if (!topics.logs && carriesOnly(message, noOp)) return false;
     // Nothing may distract from a broken guarantee.
     if (moment.contradiction) return awaited?.has(id);
     const isFresh = happened !== undefined && before.inFlight.every((each) => each.id !== id);
@@ -174,11 +174,9 @@ export function restingParcels(scene: Scene): Parcel[] {
   const gone = (shown: Message, fate: Parcel['fate'], isTold: boolean): Parcel => ({
     ...{ shown, fate, messages: [], id: undefined },
     key: `${fate} ${link(shown.from, shown.to)}`,
-    label: isTold
-      ? `${fate}: ${gistOf(shown).replace('rejected', 'rejection').replace('my vote', `${shown.from}’s vote`)}`
-      : '',
+    label: isTold ? `${fate}: ${nounFor(shown)}` : '',
     longLabel:
-      isTold && scene.topics.rounds && gistOf(shown) === 'heartbeat' && roundOf(shown)
+      isTold && scene.topics.rounds && isHeartbeat(shown) && roundOf(shown)
         ? `${fate}: round ${roundOf(shown)}`
         : undefined,
   });

@@ -67,12 +67,9 @@ function countsOf(tally: Tally, scene: Scene): Count[] {
     const tooFew = isOld ? '' : `, needs ${needed}`;
     const verdict = `${count} of ${voters.length}${isAsking ? '' : count >= needed ? enough : tooFew}`;
     const what = sayWhat(tally, scene);
-    const title = age
-      ? `${of === 'copies' ? 'copies' : what.split(' for ')[0]} on ${age} voters`.replace(
-          /(votes) on/,
-          '$1 of',
-        )
-      : what;
+    const inGroup =
+      of === 'votes' || of === 'pre-votes' ? `${of} of` : `${of === 'copies' ? of : what} on`;
+    const title = age ? `${inGroup} ${age} voters` : what;
     return { tally, voters, age, title, verdict, isEnough: count >= needed && !isOld && !isAsking };
   });
 }

@@ -4,6 +4,7 @@ import { mkdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { RuleNode } from '../../rules/node.ts';
 import { writeWhole } from '../../trace/files.ts';
+import { markOf } from '../../trace/mark.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { blocks } from '../../trace/words.ts';
 import { markdown } from './markdown.ts';
@@ -29,6 +30,7 @@ export function writePage(trace: Trace, node: RuleNode, file: string): string[] 
       ? []
       : [hasFailed ? '## What went wrong' : '## How it ends', '', markdown(ending)],
     appendix,
+    [markOf('story')],
   );
   return writeWithPictures(file, lines, pictures);
 }

@@ -6,7 +6,7 @@ import type { World } from '../../../../lib/cluster/world.ts';
 import type { Exchange } from '../../../../lib/story/moment/clients.ts';
 import type { Contradiction, Mark } from '../../../../lib/story/moment/contradictions.ts';
 import type { Moment } from '../../../../lib/story/moment/moment.ts';
-import { gistOf } from '../../../../lib/story/narrator/messages.ts';
+import { isHeartbeat } from '../../../../lib/story/narrator/messages.ts';
 import type { Scene } from '../../../../lib/story/picture/scene.ts';
 import { plainWordsOn, withoutTerms } from '../plain.ts';
 
@@ -70,7 +70,7 @@ export function sceneOf({ shown, since, step }: Visit, moment: Moment): Scene {
     wordsOn(message) {
       if (world.down.has(message.to)) return '';
       // Beside writes, heartbeats are only arrows.
-      return !topics.logs && gistOf(message) === 'heartbeat' ? 'heartbeat' : plainWordsOn(message);
+      return !topics.logs && isHeartbeat(message) ? 'heartbeat' : plainWordsOn(message);
     },
     since: plain(since),
     isAsking: !verdicts,

@@ -1,0 +1,20 @@
+// What the trace of a failure tells its pictures to show.
+
+import test from 'tape';
+import * as persistence from '../../../lib/checks/persistence-properties.ts';
+import { findingsOf } from '../../../lib/grader/findings.ts';
+import { chapterNamed } from '../../support.ts';
+
+test('a check about disks gets disks in its picture, however it is worded', (t) => {
+  const shows = (property, says: string) => {
+    const fact = { step: 1, says: 'A replies' };
+    const violation = { property: property.name, earlier: fact, later: fact };
+    const check = { stake: 'unsafe', property: { ...property, says } };
+    return findingsOf(chapterNamed('08-persistence'), { violation, check, plan: {} }, 1).shows;
+  };
+  const { restartsAsFollower, ...aboutDisks } = persistence;
+  for (const property of Object.values(aboutDisks))
+    t.deepEqual(shows(property, 'Reworded.'), { disks: true }, property.name);
+  t.equal(shows(restartsAsFollower, 'The role is not on disk.'), undefined);
+  t.end();
+});
