@@ -94,7 +94,7 @@ test('a difference that has no part in the win is not where Raft saves you', (t)
 test('an overwritten entry is called fine only if it was never committed', (t) => {
   t.match(
     sayRealOutcome(endingOf('figure-8').real),
-    /x=1 and x=2 are overwritten.*never committed/,
+    /x=1 and x=2 are overwritten.*fine.*never committed/,
   );
   const { won } = endingOf('figure-8');
   t.doesNotMatch(sayRealOutcome({ ...won, wonAt: undefined }), /fine/);

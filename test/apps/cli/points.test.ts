@@ -59,6 +59,24 @@ test('a type error is a note, and the program is judged by what it does', async 
   t.match(text, /Note: Type error in handed-in\.ts:\d+: This is a /);
 });
 
+test('a node whose state lacks a field is told about the contract', async (t) => {
+  const { text } = await gradedText(
+    `export default { init: (id, peers) => ({ id, peers, role: 'follower' }), step: (state) => ({ state, effects: [] }) };`,
+    ['--skip-types'],
+    gradedInSandbox,
+  );
+  t.match(text, /does not keep the contract/);
+});
+
+test('a step that changes its state in place gets a note', async (t) => {
+  const inPlace = `export default {
+    init: (id, peers) => ({ id, peers, role: 'follower', currentTerm: 0, votedFor: null, steps: 0 }),
+    step: (state) => { state.steps++; return { state, effects: [] }; },
+  };`;
+  const { text } = await gradedText(inPlace, ['--skip-types'], gradedInSandbox);
+  t.match(text, /Note: A step changes the state/);
+});
+
 test('a verdict from the sandbox has the line, the values, and a command with the real path of its run', async (t) => {
   const faulty = solutionText(voting).replace(
     'me.votedFor === null || me.votedFor === request.from',

@@ -11,6 +11,7 @@ import test from 'tape';
 import { root } from '../../../lib/root.ts';
 
 const port = 14_300 + (process.pid % 10) * 10;
+const portTaken = /^Port \d+ is taken/m;
 
 const launch = (t: Test, ...args: string[]) => run(t, 'cluster', '--port', `${port}`, ...args);
 
@@ -50,7 +51,8 @@ test('the launcher serves only its own users, goes on without a majority, and re
 
   const second = await launch(t, '--data', join(folder, 'second')).ended;
   t.equal(second.code, 2);
-  t.match(second.output, /^Port \d+ is taken.*\n$/);
+  t.match(second.output, portTaken);
+  t.match(second.output, /^.*\n$/, 'in one line');
   t.notOk(existsSync(join(folder, 'second')), 'a second cluster writes nothing');
 
   await first.type('crash A\nset x 2\nstart A\n', /Still waiting[^]*set x 2: OK/);
@@ -72,7 +74,7 @@ test('a folder that is in use is refused, also with other ports and by another p
     ]);
     t.equal(code, 2);
     t.match(output, says);
-    t.doesNotMatch(output, /change the ports/);
+    t.doesNotMatch(output, portTaken);
   };
   await refuses(launch(t, '--data', data), /is already running/);
   const file = join(data, 'cluster.json');

@@ -70,6 +70,7 @@ test('each end of a leadership is named by what the leader has logged', async (t
       [20, 'a1 [term: 2] received a MsgVote message with higher term from b2 [term: 3]'],
     ],
   };
+  t.match(await told(elected(5, 3), [leads, ...ends.restart]), /a1 started again/);
   for (const [trigger, said] of Object.entries(ends))
     t.match(
       await told(elected(5, 3), [leads, ...said]),
@@ -89,8 +90,11 @@ test('a transfer is told from a transfer at shutdown, and from one that came to 
     [leads, [5, 'received terminated signal, shutting down...'], asks],
     takes,
   );
-  t.match(leaving, /End: transfer at shutdown/);
-  t.doesNotMatch(leaving, /SIG|kill/);
+  t.match(
+    leaving,
+    /End: transfer at shutdown\. a1 was shutting down, and handed its leadership to b2 at \S+ \S+\.\n/,
+    'no signal is guessed',
+  );
   t.match(await told([leads, asks], elected(9, 3)), /End: silent leader/);
 });
 

@@ -82,10 +82,18 @@ test('two leaders of a term are explained by a forced restart before it', async 
     '{"msg":"forcing restart member","cluster-id":"f1","local-member-id":"a1"}',
     'forcing restart member',
   ];
+  const gap = /nobody led|no leader is known/i;
+  const stepsDown = at(
+    5,
+    'a1 became leader at term 3',
+    'a1 stepped down to follower since quorum is not active',
+  );
+  for (const next of ['b2 became leader at term 4', 'raft.node: c3 elected leader b2 at term 4'])
+    t.match(await toldOf(stepsDown, at(9, next)), gap, 'a successor comes after a gap');
   for (const line of lines) {
     const text = await told(line, 2);
     t.match(text, /^Broken[^]*line 1 a1 was forced to start a new cluster/, line);
-    t.doesNotMatch(text, /nobody led|no leader is known/i, 'the second leader is no successor');
+    t.doesNotMatch(text, gap, 'the second leader is no successor');
     t.doesNotMatch(await told(line, 3), /forced/, 'the term is older than the new cluster');
   }
 });

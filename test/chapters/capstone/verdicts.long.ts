@@ -6,6 +6,7 @@ import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { plainRules } from '../../../chapters/capstone/teaching/plain-rules.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { judgeJob } from '../../../apps/grader/judge-job.ts';
+import { termIsWrittenFirst } from '../../../lib/checks/persistence-properties.ts';
 import { harmRunOf } from '../../../lib/checks/stakes.ts';
 import { hasHarmRun } from '../../../lib/grader/harm-runs.ts';
 import { textOf } from '../../../lib/root.ts';
@@ -48,7 +49,7 @@ test('a candidate that writes only its term is told about its vote', { skip }, a
   );
   t.equal(finding?.rule, 'start-election');
   t.match(verdict, /sets votedFor to ., and does not get that onto its disk/);
-  t.doesNotMatch(notes, /forgets a term/);
+  t.notOk(notes.includes(termIsWrittenFirst.name), notes);
 });
 
 test('a departure that costs nothing beside a missed goal says why', { skip }, async (t) => {

@@ -104,9 +104,9 @@ test('the turning points of a failed run tell what the grader has found, and the
 });
 
 test('a run in which the mistake really happens is preferred to one in which it only would', (t) => {
-  const { main } = bugNamed('vote-not-stored');
+  const { main, explanation } = bugNamed('vote-not-stored');
   t.match(main.details, /votes for \w in term/);
-  t.doesNotMatch(main.verdict + main.details, /would|suppose/);
+  t.equal(explanation.shortest.violation.property, 'A vote counts for one candidate');
   t.end();
 });
 

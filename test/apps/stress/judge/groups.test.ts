@@ -3,7 +3,7 @@
 import test from 'tape';
 import type { Happening } from '../../../../apps/stress/judge/recording.ts';
 import { momentPage } from '../../../../apps/stress/report/page.ts';
-import { Tape } from '../report/moments.ts';
+import { losesEntry, Tape } from '../report/moments.ts';
 
 class GroupTape extends Tape {
   private group: string | undefined;
@@ -57,7 +57,9 @@ test('the moment shows the first group that broke a rule, and nothing of the oth
   t.match(page, /said by gid 101/);
   t.match(page, /said by undefined/, 'the clerks belong to no group');
   t.doesNotMatch(page, /said by gid 100|is killed/);
-  t.doesNotMatch(page, /No partition/, "the tester's are not recorded");
+  const unsplit = /No partition/;
+  t.doesNotMatch(page, unsplit, "the tester's are not recorded");
+  t.match(momentPage(await losesEntry(3).moment()), unsplit, 'our own are');
 });
 
 test('a panic shows its own group, but the stacks of a test that hangs choose none', async (t) => {

@@ -71,6 +71,7 @@ test('a program that only elects is not asked for names', (t) => {
   run.answer(run.call('n1', 'n2', { type: 'AppendEntries', Term: 1, LeaderId: 0 }), {
     Success: true,
   });
+  t.match(told(withEpochs()), /--names/);
   t.doesNotMatch(told(run), /--names/);
   t.equal(namesDraft(run.judge, namesIn()), undefined);
   t.end();
@@ -89,7 +90,9 @@ test('two leaders are found in nested fields, and unused fields are not listed a
   for (const node of ['n1', 'n2'])
     run.send(node, 'n3', { type: 'AppendEntries', term: 1, payload });
   t.match(told(run), /^Broken: Two nodes led the same term\nElection Safety\n/);
-  t.doesNotMatch(told(run), /LeaderID|were off/);
+  const rulesOff = /LeaderID|were off/;
+  t.doesNotMatch(told(run), rulesOff);
+  t.match(told(withEpochs()), rulesOff, 'without a proof');
   t.end();
 });
 

@@ -86,6 +86,7 @@ test('two commands that were applied at one index are shown in the logs', async 
 
 test('a proof about votes has no table', async (t) => {
   t.doesNotMatch(momentPage(await votesTwice(1).moment()), /<table/);
+  t.match(momentPage(await losesEntry(3).moment()), /<table/, 'one about logs has');
 });
 
 test("a lab's nodes have its own numbers, if the recording tells them", async (t) => {

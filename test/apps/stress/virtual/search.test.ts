@@ -144,5 +144,8 @@ test('a run that is stopped for its memory hides nothing, and the lab is not bla
   );
   const twice = JSON.stringify(unrepeatedSections(tried(plan, stopped), tried(plan)));
   t.match(twice, /near their limits/);
-  t.doesNotMatch(twice, /from outside/);
+  const blame = /from outside/;
+  t.doesNotMatch(twice, blame);
+  const unstopped = unrepeatedSections(tried(plan), tried(plan, { messages: 1 }));
+  t.match(JSON.stringify(unstopped), blame);
 });

@@ -30,12 +30,13 @@ visit(
 
     await low.fill('10');
     await high.fill('10');
-    await experiment.getByText(/\d+ crash(es)? so far/).waitFor();
+    const progress = experiment.getByText('Crashing the leader');
+    await progress.filter({ hasText: /\d+ crash(es)? so far/ }).waitFor();
     await experiment.locator('rect.beyond').waitFor();
     await press(experiment, 'Very short');
     t.equal(await result(), expected(12, 24), 'a newer choice ends the slow experiment');
     await page.waitForTimeout(500);
-    t.equal(await experiment.getByText('Crashing the leader').count(), 0, 'for good');
+    t.equal(await progress.count(), 0, 'for good');
     t.deepEqual(await barriersIn(page, "'.experiment'"), []);
 
     await press(experiment, 'Not random');

@@ -77,6 +77,7 @@ test('two leaders that count by different lists each have their own group of vot
   const words = wordsIn(svgOf(sceneAt(setting, moments, [], step), 'own'));
   has(t, words, 'A’s voters', 'B’s voters');
   t.notOk(words.includes('no vote'));
+  has(t, drawn('11-membership', 'begins-alone', 3), 'no vote');
   t.end();
 });
 
@@ -126,9 +127,11 @@ test('a change shows whether the majorities of two configurations must overlap',
   has(t, at('machine-replaced', 14), '3 of ABCD', '2 of ABD');
   has(t, at('changed-at-once'), '2 of ABC', '3 of ABCDE', 'Yes: 2 + 3 fit into 5 nodes');
   has(t, at('no-own-entry-first', 19), '3 of ABCDE', '2 of BCD', 'Yes: 3 + 2 fit into 5 nodes');
-  t.doesNotMatch(at('changed-at-once', 14).join(), /avoid/, 'the end is not given away');
-  t.doesNotMatch(at('machine-replaced').join(), /avoid/, 'C is two changes behind');
-  t.doesNotMatch(at('joint-consensus', 14).join(), /avoid/);
+  const question = /avoid/;
+  t.match(at('changed-at-once').join(), question);
+  t.doesNotMatch(at('changed-at-once', 14).join(), question, 'the end is not given away');
+  t.doesNotMatch(at('machine-replaced').join(), question, 'C is two changes behind');
+  t.doesNotMatch(at('joint-consensus', 14).join(), question);
   t.end();
 });
 
@@ -163,11 +166,15 @@ test('an arrow without words has a key', (t) => {
 });
 
 test('a run about an election draws no logs, clients, or disks', (t) => {
-  const words = drawn('07-prevote', 'clean-pre-vote');
-  t.deepEqual(
-    words.filter((each) => /index|client|no-op|voted [A-E]$/.test(each)),
-    [],
-  );
+  const election = drawn('07-prevote', 'clean-pre-vote').join('\n');
+  const others = [
+    ...drawn('08-persistence', 'whole-cluster', 3),
+    ...drawn('08-persistence', 'executed-twice'),
+  ].join('\n');
+  for (const part of [/index/, /client/, /no-op/, /voted [A-E]$/m]) {
+    t.match(others, part);
+    t.doesNotMatch(election, part);
+  }
   t.end();
 });
 

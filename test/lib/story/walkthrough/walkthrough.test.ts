@@ -250,7 +250,9 @@ longTest('run --out writes a page, or says why it cannot, and then writes nothin
 });
 
 test('a picture draws no state machine for nodes that keep it outside of their state', (t) => {
-  t.doesNotMatch(textOf('traces/etcd/uncapped-heartbeat.step-14.svg'), />empty</);
+  const emptyMachine = />empty</;
+  t.match(textOf('traces/04-replication/counting-copies.step-7.svg'), emptyMachine);
+  t.doesNotMatch(textOf('traces/etcd/uncapped-heartbeat.step-14.svg'), emptyMachine);
   t.end();
 });
 

@@ -86,7 +86,10 @@ test('a cluster that does not serve again is told why its last elections failed'
     section!.lines.join(' '),
     /4 elections in a row.*2 with no majority reachable, 1 with lost messages, 1 with delayed messages\./,
   );
-  t.doesNotMatch(section!.lines.join(' '), /remedy/);
+  t.deepEqual(
+    run.judge.slowness.advice(true).map(({ remedy }) => remedy),
+    [undefined],
+  );
   t.end();
 });
 
