@@ -72,7 +72,9 @@ visit(
       verdicts.map((each) => each.startsWith('Solved')),
       [true, false, true],
     );
-    t.ok(result.replace(/\s+│/g, '').includes(verdicts[1]), 'the failure is the same');
+    // The workshop keeps its first short run, in which other nodes may play the parts.
+    const mistake = /In step \d+, ([A-E]) grants [A-E] its vote, but \1 has votedFor none/;
+    for (const said of [result, verdicts[1]]) t.match(said, mistake, 'the mistake is the same');
     t.doesNotMatch(result, /Type error|changes the state/);
 
     await page.evaluate('localStorage.clear()');
