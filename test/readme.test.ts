@@ -115,7 +115,7 @@ longTest(
       const line = command.replace(/run\.ts$/, '$& --step 2');
       const printed = type(line);
       t.deepEqual(
-        shown.split('…').filter((part) => !printed.includes(part)),
+        shown.split('…').filter((part) => !printed.includes(part.trim())),
         [],
         line,
       );
