@@ -223,7 +223,6 @@ function withoutRepeats(node: RaftNode, failure: Failure, cause: Cause | undefin
 }
 
 function withoutSpoiler(cause: Cause, { withheld = {} }: Assignment): Cause {
-  const guard = withheld[cause.rule];
-  const isNamed = guard !== undefined && cause.says?.includes(guard);
+  const isNamed = cause.lacksCondition && cause.condition === withheld[cause.rule];
   return isNamed ? { ...cause, says: 'It fires, and must not. Which guard does it lack?' } : cause;
 }

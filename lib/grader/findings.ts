@@ -45,10 +45,9 @@ export function findingsOf(
 const maxCharactersOfDetail = 200;
 
 function sayCause(cause: Cause, { violation }: Failure): string {
-  const details = sayStep(cause)
+  const details = sayStep(cause, 'here,')
     .filter((line) => line.length <= maxCharactersOfDetail)
     .slice(0, 4)
-    .map((line) => line.replace(/^step \d+: /, 'here, '))
     .map(asSentence);
   const { line } = cause;
   // The walkthrough tells of the run's own violation anyway.

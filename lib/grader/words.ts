@@ -105,8 +105,8 @@ export function sayHandled({ node, event }: Cause): string {
 }
 
 /** What the node handles in the step of the cause, what its conditions say, and what it does differently. */
-export const sayStep = (cause: Cause): string[] => [
-  `step ${cause.step}: ${sayHandled(cause)}`,
+export const sayStep = (cause: Cause, when = `step ${cause.step}:`): string[] => [
+  `${when} ${sayHandled(cause)}`,
   ...(cause.conditions ?? []).map((each) => {
     const held = each.held === undefined ? 'throws' : `is ${each.held}`;
     const values = sayValues(each);

@@ -113,6 +113,10 @@ export function sayAct(step: Acted): string {
   return crashesWithin(step) ? `${says}; ${node} crashes midway` : says;
 }
 
+/** A sentence as the second half of another. The names of `nodes` and words such as RequestVote keep their spelling. */
+export const midSentence = (sentence: string, nodes: readonly string[]): string =>
+  sentence.replace(/^[A-Z][a-z]*\b/, (word) => (nodes.includes(word) ? word : word.toLowerCase()));
+
 /** When a step happened: `42 ms`, or `line 42` of a log. */
 export const sayTime = ({ log }: Pick<TraceHeader, 'log'>, time: number): string =>
   log ? `line ${time}` : `${time} ms`;

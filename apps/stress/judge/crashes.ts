@@ -14,16 +14,15 @@ export const crashes: Readonly<Record<Crash, Check>> = {
 
 export const isCrash = (rule: Check): boolean => Object.values(crashes).includes(rule);
 
-/** Go itself has found this deadlock. We tell all others by how long they last. */
-export const allWait = 'Every goroutine waits, and no timer is set that could wake one.';
+/** Go's own message. */
 export const stackOverflow = 'fatal error: stack overflow';
 
 /** There is none unless one of our own limits has ended the run. */
-function assumptionOf({ reason, says }: Ending, { test }: Header): string | undefined {
+function assumptionOf({ reason, says, isFoundByGo }: Ending, { test }: Header): string | undefined {
   const onRealClock = test === undefined ? 'run stress with --real-time' : 'run go test';
   if (reason === 'spin')
     return `The lab sleeps or blocks now and then, because the virtual clock needs that to move. A loop that polls can be correct on a real clock. Put a short time.Sleep into it, or ${onRealClock}.`;
-  if (reason === 'deadlock' && says !== allWait)
+  if (reason === 'deadlock' && !isFoundByGo)
     return `A wait this long never ends. Follow the lines above to see whether anything can end it. If so, shorten the wait, or ${onRealClock}.`;
   if (says === stackOverflow)
     return `No goroutine needs a stack of more than 16 MB, the limit in virtual time. If this recursion does end, ${onRealClock}.`;

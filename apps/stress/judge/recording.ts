@@ -1,5 +1,6 @@
 // The recording of a stress run: a header, and then a line of JSON for each thing that the network did or saw.
 
+import { currentEnding } from '../../../compat/recorded-endings.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { Source } from '../../../lib/lines.ts';
 import { jsonIn, UnusableLog } from '../../../lib/lines.ts';
@@ -98,6 +99,8 @@ export interface Ending {
   readonly failure?: { readonly words: string; readonly lines: string };
   /** Only if the course's test has passed because Porcupine ran out of time. */
   readonly isHistoryUnchecked?: boolean;
+  /** Only for a deadlock that Go itself has found. We tell all others by how long they last. */
+  readonly isFoundByGo?: boolean;
   /** Only for a lab in virtual time: the goroutines that explain the end. */
   readonly stacks?: readonly Stack[];
 }
@@ -260,6 +263,7 @@ const shapes: Shapes<Happening> = {
     says: optional(isText),
     failure: optional(isFailure),
     isHistoryUnchecked: optional((value) => typeof value === 'boolean'),
+    isFoundByGo: optional((value) => typeof value === 'boolean'),
     stacks: optional((value) => isAll(value, isStack)),
   },
 };
@@ -299,7 +303,7 @@ export async function readRecording(
         throw new UnusableLog(`Line ${damaged} of ${source.name} is damaged.`);
       if (!isRecorded(event)) damaged ??= line;
       else if (group !== undefined && (event.group ?? group) !== group) continue;
-      else if (!see(event, line)) return;
+      else if (!see(event.type === 'end' ? currentEnding(event) : event, line)) return;
     }
   }
 }

@@ -22,14 +22,10 @@ export type RunResult = 'holds' | 'broken' | 'undecided';
 /** With fewer leaders than this, most bugs have had no chance to show. */
 const fewLeaders = 10;
 
-/** Released recordings may end with this, however few rules were checked. */
-const releasedClaim = ' Up to there, nothing is broken.';
-
 /** Why the run can't be called clean, although nothing is proven. */
 function doubtOf({ header, ending, history }: Judge): string | undefined {
   if (!ending) return 'The recording stops before the end of the run.';
-  if (ending.reason === 'trouble')
-    return ending.says?.replace(releasedClaim, '') ?? 'The run could not go on.';
+  if (ending.reason === 'trouble') return ending.says ?? 'The run could not go on.';
   if (ending.reason === 'proof')
     return 'The run was stopped by an accusation that does not stand now. Run it again.';
   if (header.test !== undefined) return undefined;

@@ -1,6 +1,6 @@
 // Says why a lab's program has ended, from the stacks that it has printed. Only what happens in the student's own code is held against them.
 
-import { allWait, stackOverflow } from '../judge/crashes.ts';
+import { stackOverflow } from '../judge/crashes.ts';
 import type { Ending } from '../judge/recording.ts';
 import { crowdedStacks, isOurs, isRunning, runsStudentsCode } from './stacks.ts';
 import { stackOf, waitingStacks } from './stacks.ts';
@@ -40,7 +40,8 @@ export function endingOfCrash(traceback: Traceback): Ending {
   const { message = 'Go gave no reason.', goroutines, isWhole } = traceback;
   if (message.startsWith(allAsleep) && goroutines.some(runsStudentsCode)) {
     const stacks = waitingStacks(goroutines, isWhole);
-    return { type: 'end', reason: 'deadlock', says: allWait, stacks };
+    const says = 'Every goroutine waits, and no timer is set that could wake one.';
+    return { type: 'end', reason: 'deadlock', says, isFoundByGo: true, stacks };
   }
   const [first] = goroutines;
   if (

@@ -21,7 +21,7 @@ export const runNameOf = (finding: Finding): string =>
 
 export function brokenRun(chapter: Chapter, finding: Finding): LiveRun {
   const { node } = nodesFor(chapter, finding);
-  const missing = sayMissing(chapter, finding).replace(/^w/, 'W');
+  const missing = sayMissing(chapter, finding).replace(/^./, (first) => first.toUpperCase());
   const named = { name: runNameOf(finding), title: `${finding.rule}: ${missing}` };
   const run = (unnamed: Omit<Scenario, 'name' | 'title'>) => {
     const scenario = { ...named, ...unnamed };

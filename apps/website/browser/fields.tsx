@@ -20,7 +20,7 @@ const mostFields = 4;
 const longestValue = 24;
 
 /** Values that a reader may skip. */
-const nothing = new Set(['–', 'none', '[]', '{}']);
+const nothing = new Set(['–', ...[null, [], {}].map((value) => sayValue(value))]);
 
 export function Fields({ played, moment }: { readonly played: Played; readonly moment: Moment }) {
   const fields = fieldsOf(played);

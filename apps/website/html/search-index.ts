@@ -24,12 +24,17 @@ export function entriesOf(tokens: readonly Token[], address: string): Section[] 
   const page = titleOf(tokens);
   const topics = topicsOfChapters[/^chapters\/(.+?)(\/index)?\.html/.exec(address)?.[1] ?? ''];
   const entries = [{ address, page, title: topics ?? '', text: '' }];
+  const summaries = tokens.map(summaryIn);
+  // A title that several folds share, such as that of each answer, says nothing about a section.
+  const ownSummaries = summaries.map((each) =>
+    summaries.indexOf(each) === summaries.lastIndexOf(each) ? each : '',
+  );
   tokens.forEach((token, index) => {
     const text = textOf(token.children ?? []);
     const heading = tokens[index - 1];
     const entry = entries.at(-1);
     if (heading?.type !== 'heading_open') {
-      const more = text || summaryIn(token);
+      const more = text || ownSummaries[index];
       if (entry && more) entry.text += `${more} `;
     } else if (heading.tag !== 'h1')
       entries.push({ address: `${address}#${heading.attrGet('id')}`, page, title: text, text: '' });
@@ -40,6 +45,6 @@ export function entriesOf(tokens: readonly Token[], address: string): Section[] 
   return entries.filter(({ text }) => text !== '');
 }
 
-/** The title of folded text. Every rule and every question has one, so those say nothing. */
+/** The title of folded text. */
 const summaryIn = ({ type, content }: Token): string =>
-  (type === 'html_block' && /<summary>(?!Show the|Answer)([^<]*)/.exec(content)?.[1]) || '';
+  (type === 'html_block' && /<summary>([^<]*)/.exec(content)?.[1]) || '';

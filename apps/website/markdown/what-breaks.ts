@@ -42,7 +42,7 @@ export function whatBreaksPage(chapter: Chapter, findings: readonly Finding[]): 
         [`${markdown(says)} (${markdown(paper)})`],
         ...about.map((finding) => {
           const told = tell(chapter, finding);
-          const part = sayMissing(chapter, finding).replace(/^w/, 'W');
+          const part = sayMissing(chapter, finding).replace(/^./, (first) => first.toUpperCase());
           return told ? details(`${part}: ${told.breaks}`, told.lines) : [];
         }),
         harmless.length === 0

@@ -45,6 +45,8 @@ export interface Cause {
   /** What is wrong with it, if more is known than what the node does. */
   readonly says?: string;
   readonly condition?: string;
+  /** True if the rule fires because it does not have that condition of ours at all. */
+  readonly lacksCondition?: true;
   /** The conditions of the submission's own rule in this step. */
   readonly conditions?: readonly ConditionExplanation[];
   /** From 1, in the failing run. 0 is its start. */

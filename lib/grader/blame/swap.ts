@@ -117,12 +117,13 @@ function about(
   const refusing = theirs.isFired ? reference.conditionsOf(rule, state, event) : conditions;
   const condition = refusing.find(({ held }) => held !== true)?.name;
   const wrong = conditions.filter(({ name }) => name === condition);
-  const lacks =
-    condition !== undefined && wrong.length === 0 ? `: ours also asks '${condition}'` : '';
+  const lacksCondition = condition !== undefined && wrong.length === 0;
+  const lacks = lacksCondition ? `: ours also asks '${condition}'` : '';
   return {
     ...place,
     says: theirs.isFired ? `It fires, and must not${lacks}.` : 'It does not fire, and must.',
     ...(condition !== undefined && { condition }),
+    ...(lacksCondition && { lacksCondition }),
     conditions: wrong.length > 0 ? wrong : conditions,
   };
 }

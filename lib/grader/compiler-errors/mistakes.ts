@@ -20,6 +20,8 @@ export interface Mistake {
   readonly line: number;
   /** Code in it stands between backticks. */
   readonly message: string;
+  /** The code in the message that is a whole line to write. */
+  readonly linesToWrite?: readonly string[];
 }
 
 /** The first that knows a node fixes it. */
@@ -39,7 +41,7 @@ export function mistakesIn(program: ts.Program, file: ts.SourceFile): Mistake[] 
     const line = lineAt(from, file);
     const last = lineAt(to, file);
     for (let each = line; each <= last; each++) said.add(each);
-    mistakes.push({ from, to, line, message: rewritten(line, last, fixes, file) });
+    mistakes.push({ from, to, line, ...rewritten(line, last, fixes, file) });
   }
   for (const error of errors) {
     const { start: from = 0, length = 1 } = error;
@@ -115,7 +117,7 @@ function rewritten(
   last: number,
   fixes: ReadonlyMap<ts.Node, Fix>,
   file: ts.SourceFile,
-): string {
+): Pick<Mistake, 'message' | 'linesToWrite'> {
   const used = new Set<Fix>();
   const between = (start: number, end: number, outer?: ts.Node): string => {
     let text = '';
@@ -141,7 +143,7 @@ function rewritten(
     .trim();
   const reasons = [...new Set([...used].map(({ why }) => why))].filter((why) => why !== '');
   const needs = [...new Set([...used].flatMap(({ needs }) => needs ?? []))].join(' ');
-  return [
+  const message = [
     ...reasons,
     ...(reasons.length > 0 ? [`Write: \`${line}\``] : []),
     ...(needs === ''
@@ -150,4 +152,5 @@ function rewritten(
           `${reasons.length > 0 ? 'and' : 'An import is missing. Add'} at the top of the file: \`${needs}\``,
         ]),
   ].join(' ');
+  return { message, linesToWrite: [line, needs] };
 }

@@ -8,8 +8,13 @@ import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { isEntry, list } from '../../trace/words.ts';
 
-/** A verb in its plain form, and the rest: `commit`, `entry 3`. A change of role or term also has the new term. */
-export type VerbPhrase = readonly [verb: string, rest: string, term?: number | undefined];
+/** A verb in its plain form, and the rest: `commit`, `entry 3`. A change of role or term also has the new term, and a change of role the rest for several nodes. */
+export type VerbPhrase = readonly [
+  verb: string,
+  rest: string,
+  term?: number | undefined,
+  plural?: string,
+];
 
 /** Only the event tells whether a new snapshot is the node's own. */
 export function changesOf(before: NodeState, after: NodeState, event?: NodeEvent): VerbPhrase[] {
@@ -38,7 +43,12 @@ function roleChanges(
   const isNewTerm = currentTerm !== before.currentTerm;
   const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
   if (role !== before.role || (isNewTerm && role !== 'follower'))
-    phrases.push(['become', `${role === 'leader' ? role : `a ${role}`}${inTerm}`, currentTerm]);
+    phrases.push([
+      'become',
+      `${role === 'leader' ? role : `a ${role}`}${inTerm}`,
+      currentTerm,
+      `${role}s${inTerm}`,
+    ]);
   else if (isNewTerm) phrases.push(['move', `to term ${currentTerm}`, currentTerm]);
   if (votedFor && votedFor !== id && (votedFor !== before.votedFor || isNewTerm))
     phrases.push(['vote', `for ${votedFor}`]);
@@ -112,8 +122,8 @@ export function sayPhrases(phrases: readonly VerbPhrase[], areSeveral = false): 
   const form = (verb: string) => (areSeveral ? verb : (irregular[verb] ?? `${verb}s`));
   const does = (verb: string, rest: string) =>
     phrases.some((each) => each[0] === verb && each[1] === rest);
-  const said = phrases.flatMap(([verb, rest]) => {
-    if (areSeveral && verb === 'become') return rest.replace(/^(?:a )?([\w-]+)/, 'become $1s');
+  const said = phrases.flatMap(([verb, rest, , plural]) => {
+    if (areSeveral && plural !== undefined) return `${verb} ${plural}`;
     if (!does('append', rest)) return `${form(verb)} ${rest}`;
     if (verb !== 'append') return [];
     const first = form(does('delete', rest) ? 'replace' : verb);

@@ -1,6 +1,6 @@
 // Says what has come of a step: what its node has changed, answered, or refused.
 
-import type { ClientAnswer, NodeState } from '../../node/contract.ts';
+import type { ClientAnswer, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { list, sayResult } from '../../trace/words.ts';
 import type { Happened } from '../moment/happened.ts';
@@ -76,7 +76,7 @@ export function sayOutcome(step: Happened, before?: NodeState, after?: NodeState
   const refusal = refusalIn(step, after);
   const heard = sayHeard(step, before, after);
   const isReset = effects.some((each) => each.type === 'restartTimer' && each.timer === 'election');
-  if (did.length === 0 && !refusal && !heard && act.type === 'deliver' && isReset)
+  if (did.length === 0 && !refusal && !heard.says && act.type === 'deliver' && isReset)
     did.push(['reset', 'its election timer']);
   const isAlone = before.role !== after.role && fired.some(({ rule }) => rule === 'step-down');
   const because = isAlone ? ', because it has not heard from a quorum' : '';
@@ -84,9 +84,9 @@ export function sayOutcome(step: Happened, before?: NodeState, after?: NodeState
   const refused = refusal && `${sayPhrases([refusal.phrase])}${refusal.why && `: ${refusal.why}`}.`;
   const own = (act.type === 'deliver' ? [done, refused] : [refused, done]).filter(Boolean);
   const sentences = own.map(
-    (says, place) => `${place > 0 || heard.startsWith(`${id} `) ? 'It' : id} ${says}`,
+    (says, place) => `${place > 0 || heard.subject === id ? 'It' : id} ${says}`,
   );
-  return [heard, ...sentences].filter(Boolean).join(' ');
+  return [heard.says, ...sentences].filter(Boolean).join(' ');
 }
 
 /** The number of nodes, or of reads, in a field. */
@@ -106,20 +106,32 @@ export const collected = {
   acceptedBy: 'acceptances',
 };
 
-/** What a reply means to a node that keeps its role. */
-function sayHeard({ event }: Happened, before: NodeState, after: NodeState): string {
-  if (!event || !isMessage(event) || !isReply(event) || before.role !== after.role) return '';
+/** What a reply means to a node that keeps its role. The next sentence may refer to its `subject` with a pronoun. */
+function sayHeard(
+  { event }: Happened,
+  before: NodeState,
+  after: NodeState,
+): { readonly says: string; readonly subject?: NodeId } {
+  if (!event || !isMessage(event) || !isReply(event) || before.role !== after.role)
+    return { says: '' };
   const { type, from } = event;
   const { id, nextIndex, matchIndex, commitIndex } = after;
   const [next = 0, match = 0] = [nextIndex?.[from], matchIndex?.[from]];
   if (isNo(event)) {
-    if (type === 'RequestVoteReply') return `${from} has refused its vote.`;
-    if (type === 'PreVoteReply') return `${from} would not vote for ${id}.`;
+    if (type === 'RequestVoteReply') return { says: `${from} has refused its vote.` };
+    if (type === 'PreVoteReply') return { says: `${from} would not vote for ${id}.` };
     const goesBack = next > 0 && next < (before.nextIndex?.[from] ?? 0);
-    return `The reply is a rejection${goesBack ? `, so ${id} goes back to entry ${next} for ${from}` : ''}.`;
+    return {
+      says: `The reply is a rejection${goesBack ? `, so ${id} goes back to entry ${next} for ${from}` : ''}.`,
+    };
   }
   for (const [field, what] of Object.entries(collected))
-    if (hasGrown(field, before, after)) return `${id} now has ${countIn(after, field)} ${what}.`;
+    if (hasGrown(field, before, after))
+      return { says: `${id} now has ${countIn(after, field)} ${what}.`, subject: id };
   const isNews = match > (before.matchIndex?.[from] ?? 0) && commitIndex === before.commitIndex;
-  return isNews ? `${id} notes that ${from}'s log matches its own up to entry ${match}.` : '';
+  if (!isNews) return { says: '' };
+  return {
+    says: `${id} notes that ${from}'s log matches its own up to entry ${match}.`,
+    subject: id,
+  };
 }

@@ -6,7 +6,7 @@ import { withViolation } from '../moment/moment.ts';
 import { countsVotes } from '../moment/reach.ts';
 import type { Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
 import { crashesIn } from '../../trace/trace.ts';
-import { list } from '../../trace/words.ts';
+import { list, midSentence } from '../../trace/words.ts';
 import { sayPhrases } from './changes.ts';
 import { sayConsequence } from './consequence.ts';
 import type { Event, Turn } from './events.ts';
@@ -90,16 +90,18 @@ export function foundPointsOf(trace: Trace, plain: readonly Moment[]): TurningPo
   ];
 }
 
-/** A title starts with the name of a node, or with an article. */
-const inSentence = (title: string): string => title.replace(/^The /, 'the ');
+/** The title of a violation names no node, so an A at its start is an article. */
+const inSentence = ({ kind, title, moment }: Turn): string =>
+  midSentence(title, kind === 'violation' ? [] : moment.world.nodes);
 
 /** Leads back to an event from what came before it. Only the title tells of a fault, so that is said again. */
-function sayAfterOthers({ kind, title, moment }: Turn, says: string): string {
-  const { happened } = moment;
+function sayAfterOthers(turn: Turn, says: string): string {
+  const { kind, moment } = turn;
+  const { happened, world } = moment;
   if (kind === 'fault' && happened && crashesIn(happened))
     return `Then ${happened.node} goes down. ${says}`.trim();
-  if (kind === 'fault' || kind === 'network') return `Then ${inSentence(title)}. ${says}`.trim();
-  return kind === 'election' && says.startsWith(`${happened?.node} `) ? `Then ${says}` : says;
+  if (kind === 'fault' || kind === 'network') return `Then ${inSentence(turn)}. ${says}`.trim();
+  return kind === 'election' && says !== '' ? `Then ${midSentence(says, world.nodes)}` : says;
 }
 
 /** A story opens after the prologue, and after the faults right before and after that. It opens at `latest` at the latest. */
@@ -202,12 +204,13 @@ function sayPassed(steps: readonly TraceStep[], turns: readonly Turn[]): string 
     const notes = notesOn(step);
     // A note at the beginning of a prologue tells of all its steps.
     isTold = step.prologue === true && (isTold || notes.length > 0);
-    const title = turnAt.get(step.step)?.title;
+    const turn = turnAt.get(step.step);
     told.push(...notes);
-    if (notes.length > 0 || isTold || title === undefined) continue;
+    if (notes.length > 0 || isTold || !turn) continue;
+    const { title } = turn;
     // The reader has just read the title of a later event.
-    if (told.length === 0) told.push(`Before that, ${inSentence(title)}.`);
-    else told.push(titles.has(title) ? `Once more, ${inSentence(title)}.` : `${title}.`);
+    if (told.length === 0) told.push(`Before that, ${inSentence(turn)}.`);
+    else told.push(titles.has(title) ? `Once more, ${inSentence(turn)}.` : `${title}.`);
     titles.add(title);
   }
   if (told.length <= mostPassed) return [...new Set(told)].join(' ');

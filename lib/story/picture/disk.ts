@@ -26,7 +26,7 @@ function linesOf(saved: Saved, showsLog: boolean): string[] {
   const accepted = fieldOf(saved, 'accepted');
   const snapshot = Math.max(lastIncludedIndex, saved.snapshot?.lastIncludedIndex ?? 0);
   const first = lastIncludedIndex + 1;
-  const lines = [
+  return [
     currentTerm > 0 && `term ${currentTerm}`,
     // There is room for three lines.
     snapshot > 0 && showsLog
@@ -39,7 +39,6 @@ function linesOf(saved: Saved, showsLog: boolean): string[] {
     showsLog && lastIndex >= first && `log ${lastIndex > first ? `${first}–` : ''}${lastIndex}`,
     isEntry(accepted) && accepted.command,
   ].filter((line) => line !== false);
-  return lines.length > 0 ? lines : ['empty'];
 }
 
 /** Around its center. */
@@ -49,8 +48,9 @@ export function drawDisk(id: NodeId, { moment, topics }: Scene): Shapes {
   const isGone = type === 'destroyed';
   const outline = stroke(paint, type ? 2 : 1.3, isGone ? '4 4' : undefined);
   const body = 'M-27 -23a27 6 0 0 1 54 0v46a27 6 0 0 1 -54 0Z';
-  const lines = linesOf(safeOn(id, moment) ?? {}, topics.logs === true).slice(0, 3);
-  const font = { size: 11, fill: color(lines[0] === 'empty' && type ? 'bad' : 'text') };
+  const saved = linesOf(safeOn(id, moment) ?? {}, topics.logs === true);
+  const lines = saved.length > 0 ? saved.slice(0, 3) : ['empty'];
+  const font = { size: 11, fill: color(saved.length === 0 && type ? 'bad' : 'text') };
   return [
     path(body, { fill: isGone ? undefined : color('paper'), ...outline }),
     type === 'stalls' && path(body, tint(paint, 0.12)),

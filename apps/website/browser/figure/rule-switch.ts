@@ -4,7 +4,7 @@ import { sameContent } from '../../../../lib/node/canonical.ts';
 import type { Moment } from '../../../../lib/story/moment/moment.ts';
 import { tell } from '../../../../lib/story/narrator/narrator.ts';
 import type { TurningPoint } from '../../../../lib/trace/trace.ts';
-import { list } from '../../../../lib/trace/words.ts';
+import { list, midSentence } from '../../../../lib/trace/words.ts';
 import type { Place } from '../address.ts';
 import type { LiveRun } from '../live-run.ts';
 import { play } from '../live-run.ts';
@@ -45,10 +45,7 @@ const sentencesOf = (moment: Moment) => tell(moment).outcome.split(/(?<=\.) /);
 function sayDifference(on: Moment, off: Moment): string {
   const [before, after] = [sentencesOf(on), sentencesOf(off)];
   const onlyIn = (some: string[], others: string[]) =>
-    some
-      .filter((each) => !others.includes(each))
-      .join(' ')
-      .replace(/^It\b/, 'it');
+    midSentence(some.filter((each) => !others.includes(each)).join(' '), on.world.nodes);
   const [usual, now] = [onlyIn(before, after), onlyIn(after, before)];
   if (usual) return `With the rule, ${usual} Without it, ${now || 'that doesn’t happen.'}`;
   if (now) return `This happens only without the rule: ${now}`;

@@ -27,12 +27,12 @@ export function Says(props: Props) {
   const { verdict, toLine } = props;
   return (
     <>
-      {verdict.mistakes.map(({ from, line, message }) => (
+      {verdict.mistakes.map(({ from, line, message, linesToWrite }) => (
         <p key={`${from} ${message}`} class="mistake">
           <button type="button" class="link" onClick={() => toLine(line)}>
             Line {line}
           </button>
-          : {withCode(message)}
+          : {withCode(message, linesToWrite)}
         </p>
       ))}
       {verdict.kind === 'loading' && (
@@ -65,10 +65,10 @@ export function Says(props: Props) {
   );
 }
 
-/** Code after a colon is a line to write, so it gets a line of its own. */
-const withCode = (message: string) =>
-  message.split('`').map((part, place, all) => {
-    const isLine = /(Write|file): $/.test(all[place - 1] ?? '');
+/** A line to write gets a line of its own. */
+const withCode = (message: string, linesToWrite: readonly string[] = []) =>
+  message.split('`').map((part, place) => {
+    const isLine = linesToWrite.includes(part);
     return place % 2 ? <code class={isLine ? 'line' : ''}>{part}</code> : part;
   });
 

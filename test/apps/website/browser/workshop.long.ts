@@ -231,6 +231,7 @@ visit('common type errors are put into plain words', third, async (t, _, page) =
     inTerminal.map(({ line, message }) => `Line ${line}: ${message.replaceAll('`', '')}`),
     'watch and grade say the same',
   );
+  t.ok((await page.locator('.mistake .line').allTextContents()).includes('act.send(me.id, …);'));
   t.notOk(await verdictOf(page).locator('h2').isVisible(), 'the failing run is folded away');
 });
 

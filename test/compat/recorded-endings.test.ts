@@ -1,0 +1,27 @@
+// How a run of `stress` ended is read from fields, and from the sentences of recordings that have none.
+
+import test from 'tape';
+import { judgeRecording } from '../../apps/stress/judge/groups.ts';
+import { headerOf } from '../../apps/stress/judge/recording.ts';
+import { sourceOf } from '../apps/etcd-logs/logs.ts';
+import { Tape } from '../apps/stress/report/moments.ts';
+
+async function judged(ending) {
+  const tape = new Tape();
+  tape.see({ type: 'end', ...ending });
+  const source = sourceOf('recording.jsonl', tape.lines);
+  return judgeRecording(source, await headerOf(source));
+}
+
+test('only a deadlock that Go has found is a proof without an assumption', async (t) => {
+  const assumed = async (more) => (await judged({ reason: 'deadlock', ...more })).finding.assumes;
+  t.match(await assumed({ says: 'Any words.' }), /^A wait this long never ends/);
+  t.equal(await assumed({ says: 'Any words.', isFoundByGo: true }), undefined);
+  const released = 'Every goroutine waits, and no timer is set that could wake one.';
+  t.equal(await assumed({ says: released }), undefined, 'also in a recording of 0.4.0');
+});
+
+test('the claim of a released recording that nothing is broken is not repeated', async (t) => {
+  const says = 'The run was interrupted. Up to there, nothing is broken.';
+  t.equal((await judged({ reason: 'trouble', says })).ending.says, 'The run was interrupted.');
+});

@@ -1,0 +1,16 @@
+// The words that every page and screen shares.
+
+import test from 'tape';
+import { midSentence } from '../../../lib/trace/words.ts';
+
+test('a sentence that continues another starts in lowercase, unless it starts with a name', (t) => {
+  for (const [sentence, continued] of [
+    ['It votes for A.', 'it votes for A.'],
+    ['An operator restarts A', 'an operator restarts A'],
+    ['A crashes', 'A crashes'],
+    ["B's disk stalls.", "B's disk stalls."],
+    ['RequestVote from A to B is lost', 'RequestVote from A to B is lost'],
+  ])
+    t.equal(midSentence(sentence, ['A', 'B']), continued);
+  t.end();
+});
