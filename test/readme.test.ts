@@ -78,6 +78,28 @@ test('every file that the documentation names exists', (t) => {
   t.end();
 });
 
+test('the README repeats its figures as the manual has them', (t) => {
+  const figures = [
+    [
+      /right rule for (\d+) of (\d+)/,
+      'zoo',
+      (right, all) => `of ${all} mistakes cost points. The right rule is named for ${right},`,
+    ],
+    [/The grader caught (\d+)/, 'grader', (caught) => `| ${caught} lost points`],
+    [
+      /right step and rule for (\d+)/,
+      'grader',
+      (right) => `| ${right} name the right step and rule`,
+    ],
+    [/each of the (\d+) bugs/, 'stress-reference', (bugs) => `each of the ${bugs} planted bugs`],
+  ];
+  for (const [inReadme, page, inManual] of figures) {
+    const expected = inManual(...inReadme.exec(text).slice(1));
+    t.ok(textOf(`docs/${page}.md`).includes(expected), `${page}: ${expected}`);
+  }
+  t.end();
+});
+
 test('the README quotes the walkthrough as it is, with the right pictures', (t) => {
   const page = readFileSync(join(root, 'traces/05-conflict-backoff/figure-8.md'), 'utf8');
   const quotes = [...text.matchAll(/^> \*\*(.*)\.\*\* (.*)\n>\n> !.*\/(.*\.svg)\)$/gm)];

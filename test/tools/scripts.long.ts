@@ -1,10 +1,11 @@
-// Every npm script does its job, and no generated file is out of date. SCRIPTS=site,zoo tries only some.
+// Every npm script does its job, no generated file is out of date, and a newcomer's first change works. SCRIPTS=site,zoo tries only some.
 
-import { cpSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../lib/root.ts';
+import { root, textOf } from '../../lib/root.ts';
 import { tries } from './scripts.ts';
 
 const copy = mkdtempSync(join(tmpdir(), 'raft-scripts-'));
@@ -19,3 +20,17 @@ symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
 
 for (const script of process.env.SCRIPTS?.split(',') ?? Object.keys(tries))
   test(`npm run ${script} does its job`, { timeout: 600_000 }, (t) => tries[script](t, copy));
+
+test('the first change in CONTRIBUTING fails its test, and then passes it', (t) => {
+  const steps = textOf('CONTRIBUTING.md').match(/^1\. [^]*?\n\n/m)[0];
+  const [testFile, pair, list, command, source, word, synonyms] = steps
+    .split('`')
+    .filter((_, place) => place % 2 === 1);
+  const edit = (file, from, to) => writeFileSync(join(copy, file), textOf(file).replace(from, to));
+  const run = () => spawnSync(command, { cwd: copy, shell: true, encoding: 'utf8' }).stdout;
+  edit(testFile, new RegExp(`synonym[^]*?${list} = \\[`), `$&${pair}`);
+  t.match(run(), /^\d+ passed, [1-9]\d* failed$/m);
+  edit(source, synonyms, `${synonyms.slice(0, -1)} ${word}'`);
+  t.match(run(), /^\d+ passed, 0 failed$/m);
+  t.end();
+});
