@@ -87,7 +87,7 @@ test('the README repeats its figures as the manual has them', (t) => {
     ],
     [/The grader caught (\d+)/, 'grader', (caught) => `| ${caught} lost points`],
     [
-      /right step and rule for (\d+)/,
+      /For (\d+) of them, it named the right step/,
       'grader',
       (right) => `| ${right} name the right step and rule`,
     ],

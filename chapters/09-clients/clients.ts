@@ -180,7 +180,7 @@ export const acknowledge = refine(chapter5.acknowledge, {
 });
 
 export const skipOldAcknowledgment = refine(chapter5.skipOldAcknowledgment, {
-  says: 'If a follower acknowledges entries a second time, the leader does nothing, unless that is its first reply to a round.',
+  says: 'The leader ignores a repeated acknowledgment, unless the follower is replying to a newer round than before.',
   when: {
     'the follower has replied to this round before': (me, reply) =>
       reply.round <= (me.roundAnswered[reply.from] ?? 0),

@@ -21,7 +21,7 @@ const { refine } = rulesFor<Membership>();
 const large: Limits = { entries: 1000, pieces: 1000 };
 
 export const sendHeartbeats = refine(chapter10.sendHeartbeats, {
-  says: 'The leader begins a new round, which brings each follower up to 1,000 entries that it has not acknowledged.',
+  says: 'The leader begins a new round of heartbeats. Each carries at most 1,000 entries that its follower has not acknowledged.',
   then(me, timeout, act) {
     startRound(me, act, large);
   },

@@ -20,7 +20,7 @@ const large: Limits = { entries: 1000, pieces: 1000 };
 export const compactAfter = 1000;
 
 export const sendHeartbeats = refine(chapter10.sendHeartbeats, {
-  says: 'The leader begins a new round, which brings each follower up to 1,000 entries that it has not acknowledged.',
+  says: 'The leader begins a new round of heartbeats. Each carries at most 1,000 entries that its follower has not acknowledged.',
   then(me, timeout, act) {
     startRound(me, act, large);
   },
@@ -28,7 +28,7 @@ export const sendHeartbeats = refine(chapter10.sendHeartbeats, {
 
 export const appendCommand = refine(chapter11.appendCommand, {
   paper: '§5.3, §8, Fig. 2 Leaders 2, thesis §10.2.1, §10.2.2',
-  says: 'The leader sends a new entry to each follower that has everything else, and writes it to disk meanwhile.',
+  says: 'The leader sends a new entry to each follower that has all earlier entries, and writes it to disk meanwhile.',
   then(me, request, act) {
     const entry = { term: me.currentTerm, command: request.command, ...whose(request) };
     me.log = me.log.append([entry]);

@@ -61,7 +61,7 @@ const large: Limits = { entries: 1000, pieces: 1000 };
 // Hints: npm run hint -- 13 append-command
 export const appendCommand = refine(chapter11.appendCommand, {
   paper: '§5.3, §8, Fig. 2 Leaders 2, thesis §10.2.1, §10.2.2',
-  says: 'The leader sends a new entry to each follower that has everything else, and writes it to disk meanwhile.',
+  says: 'The leader sends a new entry to each follower that has all earlier entries, and writes it to disk meanwhile.',
   then(me, request, act) {
     const entry = { term: me.currentTerm, command: request.command, ...whose(request) };
     me.log = me.log.append([entry]);

@@ -22,7 +22,7 @@ export const chapter: Chapter = {
   name: '04-replication',
   title: 'Replication',
   adds: 'Copy the data. The leader sends every write to the others, and all carry them out in the same order.',
-  stillBroken: 'A follower that lacks an entry may never catch up.',
+  stillBroken: 'A server that has missed a write may never catch up.',
   node: replication,
   properties: [
     ...voting.properties,

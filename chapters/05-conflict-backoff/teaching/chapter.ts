@@ -16,7 +16,7 @@ export const chapter: Chapter = {
   title: 'Conflict backoff',
   adds: 'Repair a copy. The leader finds where a server’s writes differ from its own, and replaces the rest.',
   stillBroken:
-    'An applied entry can be overwritten (Figure 8), and a leader does not notice that it is cut off.',
+    'A write that was already carried out can be lost (Figure 8), and a leader does not notice that it is cut off.',
   node: conflictBackoff,
   variants: { 'one-by-one': oneByOne },
   properties: replication.properties,

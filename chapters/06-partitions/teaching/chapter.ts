@@ -14,7 +14,7 @@ import { scenarios, testScenarios } from '../scenarios/index.ts';
 export const chapter: Chapter = {
   name: '06-partitions',
   title: 'Partitions',
-  adds: 'Survive a broken network. A leader that is cut off gives up, and a new one first gets a write of its own onto most servers.',
+  adds: 'Survive a broken network. A leader that is cut off gives up. A new leader declares older writes final only after most servers have stored a newer write from it.',
   stillBroken:
     'A node that was cut off comes back with a newer term, and a healthy leader has to step down.',
   node: partitions,

@@ -16,8 +16,7 @@ export const chapter: Chapter = {
   name: '11-membership',
   title: 'Membership',
   adds: 'Add and remove servers. The group can change, and the leader can hand over, while it keeps working.',
-  stillBroken:
-    'Nothing that Raft promises. What we left out mostly makes it faster or saves space.',
+  stillBroken: 'Nothing: all of Raft’s guarantees hold. What is missing is mostly optimizations.',
   node: membership,
   variants: {
     'changes-at-once': changesAtOnce,

@@ -46,7 +46,7 @@ const sentTogether: Scenario = {
     run.note('B has x=1, so x=1 is committed. The next message takes both y=2 and z=3.');
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
-      'One message carries both writes',
+      'One message carries y=2 and z=3',
       "B's reply commits x=1, and A sends B everything that has arrived in the meantime. This is batching: the busier the cluster, the more entries share a message and a disk write.",
     );
     run.deliver('AppendEntries', 'A', 'B');
