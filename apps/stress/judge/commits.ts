@@ -104,17 +104,25 @@ export class Commits {
       [sent, `${node} calls entry ${index} committed`],
     ];
     const count = 1 + stored.filter(([, known]) => known.index >= index).length;
+    // A leader can be deposed before it sends what it has committed, and only show that when it leads again.
+    const led = earlier.find(
+      (each) => each < term && this.elections.leaders.get(each)?.from === node,
+    );
+    const orEarlier =
+      led === undefined
+        ? ''
+        : ` It also led term ${led}, and may already have committed the entry too early in that term.`;
     if (count > this.size / 2)
       return {
         rule: checks.commitOwnTerm,
         indexes: [index],
-        says: `${node}, the leader of term ${term}, committed entry ${index}, which is of an earlier term, before a majority had an entry of term ${term}.`,
+        says: `${node}, the leader of term ${term}, committed entry ${index}, which is of an earlier term, before a majority had an entry of term ${term}.${orEarlier}`,
         exhibits,
       };
     return {
       rule: checks.commitMajority,
       indexes: [index],
-      says: `${node}, the leader of term ${term}, committed entry ${index} when it knew of only ${count} of ${this.size} nodes that had it, itself included.`,
+      says: `${node}, the leader of term ${term}, committed entry ${index} when it knew of only ${count} of ${this.size} nodes that had it, itself included.${orEarlier}`,
       exhibits,
     };
   }

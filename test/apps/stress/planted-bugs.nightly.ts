@@ -10,6 +10,16 @@ import { describedBy, labOnly, ownLab, ownNode, runStress, scratchFolder } from 
 
 const hasGo = spawnSync('go', ['version']).status === 0;
 
+/** In real time, chance decides which evidence of a bug comes first. */
+const provenFirst = {
+  // The clients see a wrong entry before any message proves it.
+  'skips-prev-check': [checks.linearizability],
+  // A lab applies another command in place of a dropped one before its messages show the loss.
+  'leader-drops-entries': [checks.stateMachineSafety],
+  // A leader is deposed before it announces the commit, and shows it only when it leads again.
+  'commits-without-majority': [checks.commitOwnTerm],
+};
+
 /** Four runs at once are twenty processes, which keeps a small machine busy. */
 async function inParallel(jobs: (() => Promise<void>)[]) {
   const work = async () => {
@@ -40,10 +50,10 @@ for (const kind of ['Maelstrom', '6.5840'])
           if (says.includes('Could not judge'))
             ({ says, code } = await runStress(t, args, { BUG: bug }));
           if (code === 0) return void missed.push(bug);
-          // In real time, the clients may see a wrong entry before any message proves it.
-          const seen = bug === 'skips-prev-check' ? [checks.linearizability] : [];
           t.ok(
-            [...fitting, ...seen].some(({ name }) => says.includes(` rule ${name} `)),
+            [...fitting, ...(provenFirst[bug] ?? [])].some(({ name }) =>
+              says.includes(` rule ${name} `),
+            ),
             `${bug}: ${says.slice(0, 400)}`,
           );
           t.comment(`${bug}: ${/time (\S+ s)/.exec(says)?.[1]}`);

@@ -154,6 +154,15 @@ const broken: readonly (readonly [keyof typeof checks, says: string, Story])[] =
       run.append('n2', 'n3', 2, [3, 1], [], 3);
     },
   ],
+  [
+    'commitOwnTerm',
+    'n1, the leader of term 2, committed entry 3, which is of an earlier term, before a majority had an entry of term 2. It also led term 1, and may already have committed the entry too early in that term.',
+    (run) => {
+      run.append('n1', 'n2', 1, [2, 1], [1]);
+      run.elect('n1', 2, 'n3', [3, 1]).store('n1', 'n3', 2, [0, 0], [1, 1, 1]);
+      run.append('n1', 'n3', 2, [3, 1], [], 3);
+    },
+  ],
 ];
 
 test('a broken rule is named, with one sentence and the messages that prove it', (t) => {
