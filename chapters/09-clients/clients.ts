@@ -251,7 +251,7 @@ const mayAnswer = (me: Readonly<ClientsState>): boolean => {
 export const answerReads = rule({
   name: 'answer-reads',
   paper: 'thesis §6.4',
-  says: 'Answer a read once a majority has replied to a round that started after the read arrived.',
+  says: 'Answer a read once its readIndex is applied, and a majority has replied to a round that started after the read arrived.',
   on: 'any event',
   when: {
     'a majority has replied since the oldest read arrived': (me) => mayAnswer(me),

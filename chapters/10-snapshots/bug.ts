@@ -31,7 +31,7 @@ export const skipOldSnapshot = rule({
 export const discardLog = rule({
   name: 'discard-log',
   paper: '§7, Fig. 13 InstallSnapshot 6 and 7',
-  says: 'Discard the whole log, unless it has the last entry of the snapshot. Then the entries after it stay.',
+  says: 'If the log has the last entry of the snapshot, keep the entries that follow. Otherwise, discard the whole log.',
   on: 'InstallSnapshot',
   when: {
     'the log does not have the last entry of the snapshot': (me, install) =>

@@ -56,7 +56,7 @@ export const beginChange = rule({
 export const noteSlowRound = rule({
   name: 'note-slow-round',
   paper: 'thesis §4.2.1',
-  says: "If the leader's election timer runs out while new nodes are catching up, the leader notes that this round was too slow.",
+  says: "If the leader's election timer runs out while new nodes are catching up, the leader notes that this catch-up round was too slow.",
   on: 'ElectionTimeout',
   when: {
     'a change waits for its new nodes': (me) => me.change !== null,

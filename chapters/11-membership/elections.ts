@@ -16,7 +16,7 @@ const { rule, refine } = rulesFor<Membership>();
 export const disregardCandidate = rule({
   name: 'disregard-candidate',
   paper: '§6, thesis §4.2.3',
-  says: 'A node that leads or hears from a leader ignores candidates and their newer terms.',
+  says: 'A node that leads or hears from a leader ignores candidates and their newer terms, except in a leadership transfer.',
   on: 'RequestVote',
   when: {
     'the request has a newer term': (me, request) => request.term > me.currentTerm,
@@ -57,7 +57,7 @@ export const restartElectionTimer = refine(chapter6.restartElectionTimer, {
 });
 
 export const grantVote = refine(chapter9.grantVote, {
-  says: 'Vote for the first candidate whose log is up to date, unless you hear from a leader that did not ask for this election.',
+  says: 'Vote for the first candidate whose log is up to date, unless you hear from a leader. In a leadership transfer, vote even then.',
   when: {
     'does not hear from a leader': (me, request) => !me.hearsLeader || request.transfer,
   },

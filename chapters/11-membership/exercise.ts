@@ -340,7 +340,7 @@ export const startPreVote = refine(chapter7.startPreVote, {
 export const disregardCandidate = rule({
   name: 'disregard-candidate',
   paper: '§6, thesis §4.2.3',
-  says: 'A node that leads or hears from a leader ignores candidates and their newer terms.',
+  says: 'A node that leads or hears from a leader ignores candidates and their newer terms, except in a leadership transfer.',
   on: 'RequestVote',
   when: {
     'the request has a newer term': (me, request) => todo('disregard-candidate'),

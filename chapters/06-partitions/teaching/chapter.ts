@@ -14,7 +14,7 @@ import { scenarios, testScenarios } from '../scenarios/index.ts';
 export const chapter: Chapter = {
   name: '06-partitions',
   title: 'Partitions',
-  adds: 'Survive a broken network. A leader that is cut off gives up. A new leader declares older writes final only after most servers have stored a newer write from it.',
+  adds: 'Survive a broken network. A leader that is cut off gives up. A new leader must copy one new write to most servers before it declares older writes final.',
   stillBroken:
     'A node that was cut off comes back with a newer term, and a healthy leader has to step down.',
   node: partitions,
