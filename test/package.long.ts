@@ -27,6 +27,7 @@ import { writeExamples } from './apps/api/examples.ts';
 import { solutionText } from './apps/cli/solutions.ts';
 import { filesIn } from './apps/database/folders.ts';
 import { forgetful, isShownIn, samples } from './grading-guide.ts';
+import { anyNote } from './phrases.ts';
 import { chapterNamed } from './support.ts';
 
 const home = realpathSync.native(mkdtempSync(join(tmpdir(), 'raft-package-')));
@@ -188,7 +189,7 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   t.equal(readFileSync(exercise, 'utf8'), solved);
   const { stdout } = node(join(project, 'chapters'), bin, 'grade', '3');
   t.match(stdout, /30 of 30 points/);
-  t.doesNotMatch(stdout, /Note:/);
+  t.doesNotMatch(stdout, anyNote);
   t.match(node(project, bin, 'run', '3', '--exercise', '--print').stdout, /with your node/);
   const tsc = join(folder, 'node_modules/typescript/bin/tsc');
   t.equal(node(project, tsc).stdout, '', 'an editor finds all types');

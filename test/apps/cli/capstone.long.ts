@@ -8,6 +8,7 @@ import { root } from '../../../lib/root.ts';
 import { forgettingTimer, nodeAfter } from '../../chapters/capstone/partial.ts';
 import { typedIn, watchIn } from './command.ts';
 import { holding } from '../grader/handed-in.ts';
+import { typeError } from '../../phrases.ts';
 
 const project = holding({});
 
@@ -47,7 +48,8 @@ for (const [file, program] of [
       stdout,
       /^Milestone 1, Elect[^]*notebook figure-2\n[^]*the state needs the field currentTerm/,
     );
-    t.doesNotMatch(stdout, /Type error|Replicate/);
+    t.doesNotMatch(stdout, typeError);
+    t.doesNotMatch(stdout, /Replicate/);
     t.end();
   });
 }
@@ -93,9 +95,10 @@ test('watch checks again after a save, and progress says how far it is', async (
   write(nodeAfter(1));
   const success = await until('Save again');
   t.match(success, /Your node passes Elect\.\n\nNext is Replicate/);
-  t.doesNotMatch(success, /✗ Replicate/);
+  const nextVerdict = 'Milestone 2';
+  t.notOk(success.includes(nextVerdict), success);
   write(`${nodeAfter(1)}\n// On to the log.`);
-  t.match(await until('Milestone 2'), /✓ Elect[^]*the state needs the field log/);
+  t.match(await until(nextVerdict), /✓ Elect[^]*the state needs the field log/);
   child.kill();
   for (const name of readdirSync(join(project, 'chapters')).slice(1))
     rmSync(join(project, 'chapters', name), { recursive: true });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { emptyFolder } from '../database/folders.ts';
 import { graded } from './solutions.ts';
+import { anyNote } from '../../phrases.ts';
 
 test('Figure 2 from a blank file gets full marks with --features figure-2', async (t) => {
   const folder = emptyFolder(t);
@@ -12,5 +13,5 @@ test('Figure 2 from a blank file gets full marks with --features figure-2', asyn
   cpSync('test/plain/figure-2.ts', file);
   const { ok, text } = await graded(file, '--runs', join(folder, 'runs'), '--features', 'Figure-2');
   t.ok(ok, text);
-  t.doesNotMatch(text, /Note:/);
+  t.doesNotMatch(text, anyNote);
 });

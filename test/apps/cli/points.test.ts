@@ -11,6 +11,7 @@ import { pointsFor } from '../../../apps/grader/points.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
 import { graded, gradedInSandbox } from './in-process.ts';
+import { anyNote, breaksContract, changesState, typeError } from '../../phrases.ts';
 
 const folder = holding({});
 
@@ -56,6 +57,8 @@ test('a type error is a note, and the program is judged by what it does', async 
     [],
   );
   t.equal(points, 30);
+  t.match(text, anyNote);
+  t.match(text, typeError);
   t.match(text, /Note: Type error in handed-in\.ts:\d+: This is a /);
 });
 
@@ -66,6 +69,7 @@ test('a node whose state lacks a field is told about the contract', async (t) =>
     gradedInSandbox,
   );
   t.match(text, /does not keep the contract/);
+  t.match(text, breaksContract);
 });
 
 test('a step that changes its state in place gets a note', async (t) => {
@@ -75,6 +79,7 @@ test('a step that changes its state in place gets a note', async (t) => {
   };`;
   const { text } = await gradedText(inPlace, ['--skip-types'], gradedInSandbox);
   t.match(text, /Note: A step changes the state/);
+  t.match(text, changesState);
 });
 
 test('a verdict from the sandbox has the line, the values, and a command with the real path of its run', async (t) => {

@@ -43,7 +43,11 @@ test('a slow sync is quoted, although it is logged after the election', async (t
   const text = await toldOf(...recorded('slow'));
   t.match(text, /term 2 d1bba65456e4a08d leads.*\nEnd: silent leader/);
   t.match(text, /"slow fdatasync" \(took: 3\.0\d+s\), says d1bba65456e4a08d.*\nlesson slow disk/);
-  t.doesNotMatch(text, /lost TCP|started again|majority|remov|in vain/);
+  t.doesNotMatch(text, /lost TCP|majority|remov|in vain/);
+  const restart = /started again/;
+  t.doesNotMatch(text, restart);
+  const starts = at(50, 'newRaft a1 [peers: [], term: 2, commit: 9]');
+  t.match(await toldOf([leads, starts], takesOver), restart);
 });
 
 test('with two of three members killed, the third finds no majority until one is back', async (t) => {

@@ -6,6 +6,7 @@ import test from 'tape';
 import { root } from '../../../lib/root.ts';
 import { quoted } from '../../../lib/terminal/typed.ts';
 import { ownLab, runStress, unzipped } from './command.ts';
+import { nothingIsBroken } from '../../phrases.ts';
 
 const withGo = { skip: spawnSync('go', ['version']).status !== 0 };
 const envelope = [
@@ -39,7 +40,7 @@ test('a lab with only elections gets faults, and is told what was checked', with
   t.ok(says.includes(`Testing the Raft in ${join(ownLab, 'src/raft')}`));
   t.match(says, /only elections so far, and breaks none of the 4 rules/);
   t.match(says, /faults \d+ partitions?, (1 pause, )?1 kill/);
-  t.doesNotMatch(says, /--names|Nothing is broken/);
+  for (const words of [/--names/, nothingIsBroken]) t.doesNotMatch(says, words);
   const [header] = unzipped(join(cwd, 'recording.jsonl.gz')).split('\n');
   t.equal(JSON.parse(header).firstServer, 0);
   const again = await runStress(t, ['recording.jsonl.gz'], {}, cwd);

@@ -34,8 +34,15 @@ test('a write after its reply is the cause, and no value is called wrong', { ski
     ['        reply(True)\n', '$&        if self._late: self.save_log_from(self._late)\n'],
   );
   t.equal(finding?.rule, 'append-entries');
-  t.match(verdict, /changes its log.*to disk only after sending.*sends AppendEntriesReply/);
-  t.doesNotMatch(verdict + details, /ours/);
+  t.match(
+    verdict,
+    /changes its log.*to disk only after sending.*sends AppendEntriesReply.* to .\.$/,
+  );
+  t.match(
+    details,
+    /receives .*\nIn our node, \S+ is the closest rule\.\n\n/,
+    'nothing is compared',
+  );
 });
 
 test('a candidate that writes only its term is told about its vote', { skip }, async (t) => {
@@ -117,9 +124,11 @@ test('a program that prints is told to use standard error', { skip }, async (t) 
 });
 
 test('the rules that a verdict quotes have only the ideas of Figure 2', (t) => {
-  for (const rules of Object.values(plainRules)) {
-    const words = JSON.stringify(rules, ['name', 'paper', 'says', 'conditions']);
-    t.doesNotMatch(words, /pre-|contact|no-op|round|thesis|chapter/i);
+  const wordsOf = (rules) => JSON.stringify(rules, ['name', 'paper', 'says', 'conditions']);
+  const ofChapters = wordsOf(chapters.map(({ node }) => node.rules));
+  for (const idea of [/pre-/i, /contact/i, /no-op/i, /round/i, /thesis/i, /chapter/i]) {
+    t.match(ofChapters, idea);
+    t.doesNotMatch(wordsOf(Object.values(plainRules)), idea);
   }
   t.end();
 });

@@ -5,6 +5,7 @@ import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { withFeatures } from '../../../chapters/features.ts';
 import { nodeOf } from '../../../apps/grader/load.ts';
+import { refusalKeepsTimer } from '../../../lib/checks/election-properties.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { designOf } from '../../plain/family/design.ts';
@@ -59,7 +60,9 @@ test('a node that grants a pre-vote is not told about a refusal', async (t) => {
     [cause?.rule, shortest.violation.property],
     ['grant-pre-vote', 'A pre-vote changes nothing'],
   );
-  t.doesNotMatch(verdict + details, /refus/);
+  const refusal = /refus/;
+  t.match(refusalKeepsTimer.says, refusal);
+  t.doesNotMatch(verdict + details, refusal);
 });
 
 test('of two steps in which a rule differs from ours, the one that does the harm is shown', async (t) => {

@@ -125,11 +125,13 @@ test('a voter that refuses a good candidate is told where both logs end', (t) =>
 });
 
 test('a verdict of chapter 1 does not talk about terms', (t) => {
+  const term = /\bterms?\b/;
+  t.match(bugNamed('vote-not-stored').text, term, 'a later one does');
   const { node, hints } = chapterNamed('01-roles');
   for (const rule of Object.keys(hints)) {
     const { text, main } = verdictOn('01-roles', node.without(rule));
     t.equal(main?.finding?.rule, rule);
-    t.doesNotMatch(text, /\bterms?\b/, rule);
+    t.doesNotMatch(text, term, rule);
   }
   t.end();
 });

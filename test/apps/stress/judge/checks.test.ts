@@ -3,6 +3,7 @@
 import test from 'tape';
 import { checks } from '../../../../apps/stress/judge/checks.ts';
 import { begun, Script } from './script.ts';
+import { stillActed } from '../../../phrases.ts';
 
 const [yes, no, vote] = [{ success: true }, { success: false }, { vote_granted: true }];
 const write = (value: number) => [{ term: 1, op: { type: 'write', key: 7, value } }];
@@ -167,6 +168,7 @@ test('a broken rule is named, with one sentence and the messages that prove it',
       'up to the last one',
     );
   }
+  t.match(broken.find(([rule]) => rule === 'onlyLeaders')[1], stillActed);
   const unshown = Object.entries(checks).filter(
     ([name]) => !broken.some(([rule]) => rule === name),
   );

@@ -56,7 +56,12 @@ test('the moment shows the first group that broke a rule, and nothing of the oth
   t.match(page, /<dt>gid 100<\/dt><dd>A node voted twice/, 'the other one is listed');
   t.match(page, /said by gid 101/);
   t.match(page, /said by undefined/, 'the clerks belong to no group');
-  t.doesNotMatch(page, /said by gid 100|is killed/);
+  t.doesNotMatch(page, /said by gid 100/);
+  const killed = /is killed/;
+  t.doesNotMatch(page, killed);
+  const alone = new GroupTape('gid 100').in('gid 100');
+  alone.see({ type: 'kill', node: 'n2' });
+  t.match(momentPage(await alone.ended()), killed, 'in the group that is shown');
   const unsplit = /No partition/;
   t.doesNotMatch(page, unsplit, "the tester's are not recorded");
   t.match(momentPage(await losesEntry(3).moment()), unsplit, 'our own are');

@@ -5,6 +5,7 @@ import { namesIn } from '../../../../apps/stress/judge/names.ts';
 import { namesDraft } from '../../../../apps/stress/report/names-draft.ts';
 import { summaryOf, verdictOf } from '../../../../apps/stress/report/summary.ts';
 import { begun, Script } from '../judge/script.ts';
+import { couldNotJudge, linearizability, nothingIsBroken } from '../../../phrases.ts';
 
 const told = ({ judge }: Script) =>
   summaryOf(judge, () => '')
@@ -33,6 +34,7 @@ test('the headline counts the rules, and says that nothing is broken only if ele
     [withEpochs(), /^Only \d+ of the \d+ rules for messages could be checked, and none for logs\n/],
     [new Script(), /^None of the \d+ rules/],
   ];
+  for (const claim of [nothingIsBroken, linearizability]) t.match(told(finished(begun())), claim);
   for (const [run, headline] of cases) {
     t.match(told(finished(run)), headline);
     t.equal(verdictOf(run.judge), 'holds');
@@ -42,6 +44,7 @@ test('the headline counts the rules, and says that nothing is broken only if ele
 
 test('a run that could not be judged claims no more, even if its recording does', (t) => {
   t.match(told(begun()), /^Could not judge\n.*Up to there, nothing is broken, and all/);
+  t.match(told(begun()), couldNotJudge);
   const blind = withEpochs();
   t.doesNotMatch(told(blind), /is broken/);
   const says = 'The run was interrupted. Up to there, nothing is broken.';

@@ -7,6 +7,7 @@ import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { edit, ownLab, runStress, scratchFolder, startStress, unzipped } from '../command.ts';
 import { withNewGo } from './new-go.ts';
+import { couldNotJudge, unrepeated } from '../../../phrases.ts';
 
 const recordingIn = (cwd: string) => unzipped(join(cwd, 'recording.jsonl.gz'));
 
@@ -28,7 +29,7 @@ test('the printed command repeats a failure, with the prints', withNewGo, async 
   const found = await runStress(t, [lab, '--runs', '50', '--seed', '1', '--out', '.'], env);
   t.equal(found.code, 1, found.says);
   t.match(found.says, /rule One vote per term/);
-  t.doesNotMatch(found.says, /the same run twice/);
+  t.doesNotMatch(found.says, unrepeated);
   t.match(recordingIn(found.cwd), /"text":"I run"/);
   t.match(readFileSync(join(found.cwd, 'moment.html'), 'utf8'), /I run/);
 
@@ -65,7 +66,7 @@ test('a search that `timeout` ends says what its runs have shown', withNewGo, as
   child.kill('SIGTERM');
   const { code, says, cwd } = await result;
   t.match(says, /Nothing is broken in (\S+) runs?, .* interrupted after \1 of 1,000,000 runs/);
-  t.doesNotMatch(says, /Could not judge/);
+  t.doesNotMatch(says, couldNotJudge);
   t.deepEqual([code, readdirSync(cwd)], [2, ['moment.html', 'recording.jsonl.gz']]);
 });
 

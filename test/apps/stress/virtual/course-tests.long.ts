@@ -16,6 +16,7 @@ import {
   unzipped,
 } from '../command.ts';
 import { withNewGo } from './new-go.ts';
+import { couldNotJudge, linearizability } from '../../../phrases.ts';
 
 /** Our test lab with our tester. `change` changes each of its files. */
 function labWithTester(t: Test, change = (text: string) => text) {
@@ -37,7 +38,7 @@ test('a correct lab passes, and the judge has seen what it applies', withNewGo, 
   t.match(says, /TestRestarts3C 5 runs passed/);
   t.match(says, /no broken rule, and all 13 rules for messages were checked/);
   t.match(says, /[1-9]\d+ entries checked .* and [1-9]\d* snapshots/);
-  t.doesNotMatch(says, /Could not judge|linearizab/i);
+  for (const words of [couldNotJudge, linearizability]) t.doesNotMatch(says, words);
   t.equal(code, 0);
 });
 

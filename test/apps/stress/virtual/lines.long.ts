@@ -13,6 +13,7 @@ import { runScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
 import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
 import { edit, ownLab, recordingOf, sharedFolder, stressLab, unzipped } from '../command.ts';
 import { withNewGo } from './new-go.ts';
+import { stillActed } from '../../../phrases.ts';
 
 const folder = sharedFolder('lines-');
 const raft = join(folder, 'lab/src/raft');
@@ -83,6 +84,8 @@ async function proofOf(t, bug: string, words: string) {
   throw new Error(`no proof of ${bug} says: ${words}`);
 }
 
+const assumption = /assumes/;
+
 function includes(t, says: string, ...parts: string[]) {
   for (const part of parts) t.ok(says.includes(part), `${part} is in: ${says}`);
 }
@@ -92,7 +95,7 @@ test('a lost entry leads to the senders, the returns, and the cut', withNewGo, a
   const refused = `left by the return at ${lineOf('replication.go', 'ConflictIndex = rf.last', 1)}`;
   const cut = `at ${lineOf('raft.go', 'rf.log = rf.log[:')} in truncateAfter, from ${lineOf('replication.go', 'truncateAfter(prev)')} in AppendEntries`;
   includes(t, says, sentEntries, acknowledged, refused, 'cuts rf.log from length', cut);
-  t.doesNotMatch(says, /snapshot|changed|assumes/);
+  for (const words of [/snapshot|changed/, assumption]) t.doesNotMatch(says, words);
 });
 
 test('a second vote leads to the line that cleared the first', withNewGo, async (t) => {
@@ -106,7 +109,7 @@ test('a request that changed leads to its slice, and not to terms', withNewGo, a
   const says = await proofOf(t, 'alias', 'Only a leader sends entries');
   const remedy = `Copy the entries at ${lineOf('replication.go', 'entries = rf.log[')}`;
   includes(t, says, 'Broken: A request changed after it was made', 'had changed from term', remedy);
-  t.doesNotMatch(says, /lesson|still acted/);
+  for (const words of [/a lesson/, stillActed]) t.doesNotMatch(says, words);
 });
 
 test('a wrong term at the edge of a snapshot leads to that snapshot', withNewGo, async (t) => {
@@ -127,8 +130,10 @@ test('a wrong term at the edge of a snapshot leads to that snapshot', withNewGo,
 });
 
 test('a log that is not applied again is reported with an assumption', withNewGo, async (t) => {
-  includes(t, await proofOf(t, 'keepapplied', 'After a restart'), "replays Raft's log by itself");
-  t.doesNotMatch(await proofOf(t, 'asyncapply', 'Send each entry once'), /assumes/);
+  const says = await proofOf(t, 'keepapplied', 'After a restart');
+  includes(t, says, "replays Raft's log by itself");
+  t.match(says, assumption);
+  t.doesNotMatch(await proofOf(t, 'asyncapply', 'Send each entry once'), assumption);
 });
 
 test("the course's tests and the page have the lines, too", withNewGo, async (t) => {

@@ -22,7 +22,8 @@ test('the judge watches Rafts in processes, and a seed repeats', withNewGo, asyn
   t.match(first.says, /TestRestarts3C 3 runs passed TestNoMajority3B 3 of 3 runs failed/);
   t.match(first.says, /no agreement on 2 at test\.go:\d+, raft_test\.go:\d+/);
   t.match(first.says, /up to 13 of the 13 rules .* applyCh checked/);
-  t.doesNotMatch(first.says, /rule is broken/);
+  const accusation = /rule is broken/;
+  t.doesNotMatch(first.says, accusation);
   t.match(first.says, /share package variables.* bug \(raft\.go:\d+\)/);
   const again = await stressLab(t, lab, '--tests 3B --seed 1');
   t.ok(unzipped(recordingOf(again)) === unzipped(recordingOf(first)));
@@ -30,6 +31,7 @@ test('the judge watches Rafts in processes, and a seed repeats', withNewGo, asyn
 
   const { says } = await stressLab(t, lab, '--tests 3C --runs 3 --seed 1', { BUG: 'asyncapply' });
   t.ok(says.includes(`judge: ${checks.appliesInOrder.wrong}`));
+  t.match(says, accusation);
 });
 
 test('a service runs in processes, and its panic has its line', withNewGo, async (t) => {

@@ -7,6 +7,7 @@ import type { Plan, Tried } from '../../../../apps/stress/virtual/scenario-run.t
 import { search } from '../../../../apps/stress/virtual/search.ts';
 import { shorten } from '../../../../apps/stress/virtual/shorten.ts';
 import { Script } from '../judge/script.ts';
+import { unrepeated } from '../../../phrases.ts';
 
 const plan: Plan = { seed: 10, seconds: 30, nodes: 5, faults: allFaults };
 
@@ -120,6 +121,7 @@ test('a seed that gives another run the second time is reported with both', (t) 
   t.equal(unrepeatedSections(tried(plan), tried(plan, { messages: 1 })).length, 1);
   const [{ heading, lines }] = unrepeatedSections(first, tried(plan));
   t.equal(heading, 'Seed 10 did not give the same run twice');
+  t.match(heading, unrepeated);
   t.match(lines.join(' '), /Two leaders, after 0\.500 s.*n1 and n2 lead.*Nothing was broken/);
   t.end();
 });

@@ -3,6 +3,9 @@
 import { capstoneStarter } from '../../../../lib/chapter/files.ts';
 import { forgettingTimer, nodeAfter } from '../../../chapters/capstone/partial.ts';
 import { press, visit } from './in-browser.ts';
+import { breaksContract } from '../../../phrases.ts';
+
+const solved = /Solved/;
 
 visit(
   'passing a milestone says so, keeps the cluster running, and offers the next',
@@ -17,7 +20,7 @@ visit(
     await page.keyboard.insertText('// Tidying up does not begin the next milestone.');
     await success.waitFor();
     await leader.waitFor();
-    t.doesNotMatch(await success.innerText(), /contract|Solved/);
+    for (const words of [breaksContract, solved]) t.doesNotMatch(await success.innerText(), words);
     t.equal(await page.evaluate(`localStorage.getItem('solved')`), null);
     await press(success, 'Next milestone: Replicate');
     await page.locator('aside h2', { hasText: 'needs the field log' }).waitFor();
@@ -57,6 +60,6 @@ visit(
     await press(live, 'Details');
     await write(nodeAfter(5));
     await page.getByText('5 of 5 milestones').waitFor();
-    t.match(await page.locator('aside h2').innerText(), /Solved/);
+    t.match(await page.locator('aside h2').innerText(), solved);
   },
 );

@@ -7,6 +7,7 @@ import { chapter as replication } from '../../../../chapters/04-replication/teac
 import { graded, solutionText } from '../../cli/solutions.ts';
 import { emptyFolder } from '../../database/folders.ts';
 import { visit } from './in-browser.ts';
+import { changesState, typeError } from '../../../phrases.ts';
 
 const pageOf = ({ name }) => `chapters/${name}/exercise.ts.html`;
 const storedIn = (page, { name }) => page.evaluate(`localStorage.getItem('exercise:${name}')`);
@@ -75,7 +76,7 @@ visit(
     // The workshop keeps its first short run, in which other nodes may play the parts.
     const mistake = /In step \d+, ([A-E]) grants [A-E] its vote, but \1 has votedFor none/;
     for (const said of [result, verdicts[1]]) t.match(said, mistake, 'the mistake is the same');
-    t.doesNotMatch(result, /Type error|changes the state/);
+    for (const note of [typeError, changesState]) t.doesNotMatch(result, note);
 
     await page.evaluate('localStorage.clear()');
     await page.reload();

@@ -11,9 +11,11 @@ test('a borrowed figure says whose rules it runs, and its run never says "this c
     [...textOf(lessonFile(name)).matchAll(marker)].filter(([, owner]) => owner !== name),
   );
   t.ok(borrowed.length > 0);
+  const ownChapter = /this chapter/i;
+  t.ok(ownChapter.test(textOf('traces/02-terms/late-heartbeat.trace.jsonl')), 'other runs may');
   for (const [region, owner, run] of borrowed) {
     t.ok(region.includes(`the rules of chapter ${chapterNumber(owner)}.`), run);
-    t.notOk(/this chapter/i.test(textOf(`traces/${owner}/${run}.trace.jsonl`)), run);
+    t.notOk(ownChapter.test(textOf(`traces/${owner}/${run}.trace.jsonl`)), run);
   }
   t.end();
 });

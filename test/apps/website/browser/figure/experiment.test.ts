@@ -98,7 +98,9 @@ test('a reader may press Next between the moves of an experiment', async (t) => 
 
 test('only an experiment asks for a click: no marker, lesson, or turning point does', async (t) => {
   const asksForClick = /\b(click|tap|drag)\b(?! of)|\bchoose [“"*]/i;
-  t.match('try: Watch with Next. Then go back, click B.', asksForClick);
+  const [figure] = await experiments();
+  const prompts = obey(figure).map((position) => promptAt(figure, position, false).says);
+  t.match(prompts.join('\n'), asksForClick);
   const texts = [
     ...chapters.flatMap(({ name }) => textOf(lessonFile(name)).split('\n')),
     ...(await allFigures()).flatMap(({ original }) =>
