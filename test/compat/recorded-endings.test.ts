@@ -3,6 +3,7 @@
 import test from 'tape';
 import { judgeRecording } from '../../apps/stress/judge/groups.ts';
 import { headerOf } from '../../apps/stress/judge/recording.ts';
+import { endingOfCrash } from '../../apps/stress/virtual/endings.ts';
 import { sourceOf } from '../apps/etcd-logs/logs.ts';
 import { Tape } from '../apps/stress/report/moments.ts';
 
@@ -16,7 +17,13 @@ async function judged(ending) {
 test('only a deadlock that Go has found is a proof without an assumption', async (t) => {
   const assumed = async (more) => (await judged({ reason: 'deadlock', ...more })).finding.assumes;
   t.match(await assumed({ says: 'Any words.' }), /^A wait this long never ends/);
-  t.equal(await assumed({ says: 'Any words.', isFoundByGo: true }), undefined);
+  const frames = [{ name: 'lab/raft.(*Raft).ticker', file: 'lab/raft/raft.go', line: 1 }];
+  const found = endingOfCrash({
+    ...{ message: 'fatal error: all goroutines are asleep - deadlock!', ms: 0, isWhole: true },
+    goroutines: [{ id: 1, state: 'chan receive', frames }],
+  });
+  t.equal(found.reason, 'deadlock');
+  t.equal(await assumed({ ...found, says: 'Any words.' }), undefined);
   const released = 'Every goroutine waits, and no timer is set that could wake one.';
   t.equal(await assumed({ says: released }), undefined, 'also in a recording of 0.4.0');
 });

@@ -105,8 +105,10 @@ export class Commits {
     ];
     const count = 1 + stored.filter(([, known]) => known.index >= index).length;
     // A leader can be deposed before it sends what it has committed, and only show that when it leads again.
+    const tip = this.logs.tipOf(term);
+    const entryTerm = (tip && this.logs.termAt(tip, index)) ?? 0;
     const led = earlier.find(
-      (each) => each < term && this.elections.leaders.get(each)?.from === node,
+      (each) => each >= entryTerm && each < term && this.elections.leaders.get(each)?.from === node,
     );
     const orEarlier =
       led === undefined

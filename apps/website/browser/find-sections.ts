@@ -79,7 +79,7 @@ export function searchIn(sections: readonly Section[]): (query: string) => Found
         // Two words that stand together, as in the question, count as half a word more.
         const words = matches.length + neighbors / 2;
         const fit = 1 + sameTitleBonus * likeness(gist, titles[id] ?? []);
-        return { section, matches, rank: score * words ** 2 * fit * weightOf(section) };
+        return { section, matches, rank: score * words ** 1.5 * fit * weightOf(section) };
       })
       .sort((one, other) => other.rank - one.rank)
       .slice(0, mostResults)

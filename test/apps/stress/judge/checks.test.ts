@@ -164,6 +164,24 @@ const broken: readonly (readonly [keyof typeof checks, says: string, Story])[] =
       run.append('n1', 'n3', 2, [3, 1], [], 3);
     },
   ],
+  [
+    'commitMajority',
+    'n1, the leader of term 2, committed entry 3 when it knew of only 1 of 3 nodes that had it, itself included. It also led term 1, and may already have committed the entry too early in that term.',
+    (run) => {
+      run.append('n1', 'n2', 1, [2, 1], [1]);
+      run.elect('n1', 2, 'n3', [3, 1]).append('n1', 'n3', 2, [2, 1], [1], 3);
+    },
+  ],
+  [
+    // n1 also led term 1, but that was before the entry existed.
+    'commitOwnTerm',
+    'n1, the leader of term 3, committed entry 3, which is of an earlier term, before a majority had an entry of term 3.',
+    (run) => {
+      run.elect('n2', 2, 'n3', [2, 1]).deliver(run.append('n2', 'n1', 2, [2, 1], [2]));
+      run.elect('n1', 3, 'n3', [3, 2]).store('n1', 'n3', 3, [0, 0], [1, 1, 2]);
+      run.append('n1', 'n3', 3, [3, 2], [], 3);
+    },
+  ],
 ];
 
 test('a broken rule is named, with one sentence and the messages that prove it', (t) => {

@@ -1,6 +1,8 @@
 // The search understands learners' questions.
 
+import MarkdownIt from 'markdown-it';
 import test from 'tape';
+import { entriesOf } from '../../../../apps/website/html/search-index.ts';
 import { searchEntries } from '../../../../apps/website/html/site.ts';
 import { searchIn } from '../../../../apps/website/browser/find-sections.ts';
 import { laterQuestions, questions } from './questions.ts';
@@ -58,6 +60,18 @@ test("a lesson's list of all rules is not searched", (t) => {
     ({ address, text }) => address.startsWith('chapters/') && /All \d+ rules/.test(text),
   );
   t.deepEqual(lists, []);
+  t.end();
+});
+
+test('the title of a fold is searched, unless other folds of the page have it, too', (t) => {
+  const folds = ['Answer', 'Why leases need clocks', 'Answer'].map(
+    (title) => `<details>\n<summary>${title}</summary>\n</details>`,
+  );
+  const [{ text }] = entriesOf(
+    new MarkdownIt({ html: true }).parse(`# A page\n\n${folds.join('\n\n')}`, {}),
+    '',
+  );
+  t.equal(text.trim(), 'Why leases need clocks');
   t.end();
 });
 
