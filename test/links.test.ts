@@ -28,7 +28,7 @@ test('each page and heading that a message names exists', (t) => {
 });
 
 test('a link to any section of the released manual still lands', (t) => {
-  for (const release of ['41a1adc4', 'f3cd4f9e', '0f9dca37']) {
+  for (const release of ['41a1adc4', 'f3cd4f9e', '0f9dca37', '957ba086']) {
     const pages = filesOf(release).storedJson('manual-anchors.json');
     for (const [file, anchors] of Object.entries(pages))
       t.deepEqual(missingIn(file, anchors), [], file);

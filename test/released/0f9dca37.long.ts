@@ -3,7 +3,6 @@
 import { join } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
-import { suiteFileAt } from '../../apps/grader/suite-file.ts';
 import { play } from '../../apps/website/browser/live-run.ts';
 import { runIn } from '../../apps/website/browser/opened.ts';
 import { mythTraceFile } from '../../apps/website/markdown/myth-pages.ts';
@@ -11,7 +10,6 @@ import { assignmentNamed } from '../../chapters/assignments.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { record, scenarioOf } from '../../lib/chapter/scenario.ts';
 import { passed, testsOf } from '../../lib/grader/results.ts';
-import { runSuite } from '../../lib/grader/suite.ts';
 import { root, textOf } from '../../lib/root.ts';
 import { variantMyths } from '../../myths/myths.ts';
 import { graded } from '../apps/cli/in-process.ts';
@@ -21,7 +19,7 @@ import { chapterNamed } from '../support.ts';
 import { filesOf, typed } from './files.ts';
 import { digestOf, happenedIn } from './steps.ts';
 
-const { chapterNames, hasStepsOf, stored, storedJson } = filesOf('0f9dca37');
+const { hasStepsOf, stored, storedJson } = filesOf('0f9dca37');
 
 const scenarioActs = storedJson('scenario-acts.json.gz');
 const digestOfActs = (steps) =>
@@ -57,23 +55,6 @@ test('every graded test keeps its id and its name', (t) => {
     for (const { id, name } of tests) t.equal(now.find((each) => each.id === id)?.name, name, id);
   }
   t.end();
-});
-
-test("a copy of a chapter's tape suite passes", async (t) => {
-  const folder = releasedFolder(t, '0f9dca37/suites');
-  for (const chapter of chapterNames()) {
-    const text = stored(`suites/${chapter}.ts.gz`);
-    // test/suites.long.ts runs those that have not changed.
-    if (text === textOf(`suites/${chapter}.ts`)) {
-      t.skip(`${chapter} is the suite of today`);
-      continue;
-    }
-    const assignment = assignmentNamed(chapter);
-    const suite = await suiteFileAt(join(folder, `${chapter}.ts`));
-    const results = await runSuite(assignment, suite, assignment.node, 1);
-    const failed = results.filter(({ status }) => status !== 'passed');
-    t.deepEqual([results.length, failed], [text.match(/^test\(/gm).length, []], chapter);
-  }
 });
 
 test('a course grades the capstone with its points and its own test', async (t) => {

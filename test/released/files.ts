@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Test } from 'tape';
 import { sameContent } from '../../lib/node/canonical.ts';
@@ -22,7 +22,10 @@ export function filesOf(release: string) {
     stored,
     storedJson: (name: string) => JSON.parse(stored(name)),
     /** The chapters that had an exercise. */
-    chapterNames: () => readdirSync(pathOf('solved/chapters')).sort(),
+    chapterNames: () =>
+      readdirSync(pathOf('steps'))
+        .map((file) => basename(file, '.json.gz'))
+        .sort(),
     hasStepsOf(t: Test, trace: Trace, file: string): void {
       const [now, then] = [traceText(trace), stored(file)].map(happenedIn);
       const at = then.findIndex((step, place) => !sameContent(step, now[place]));

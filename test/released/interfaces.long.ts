@@ -12,8 +12,8 @@ import { visit } from '../apps/website/browser/in-browser.ts';
 import { chapterNamed } from '../support.ts';
 import { filesOf, typed } from './files.ts';
 
-/** Earlier releases have not stored all of these lists. Of exports and blank exercises, 0f9dca37 has only the new ones. */
-const latest = ['41a1adc4', 'f3cd4f9e', '0f9dca37'];
+/** Earlier releases have not stored all of these lists. Since 0f9dca37, a list may have only what is new. */
+const latest = ['41a1adc4', 'f3cd4f9e', '0f9dca37', '957ba086'];
 
 test('every public import path exports all that it did', (t) => {
   const exported = latest.flatMap((release) =>
@@ -101,12 +101,14 @@ for (const release of latest) {
     }
     t.end();
   });
+}
 
+for (const release of ['41a1adc4', 'f3cd4f9e', '0f9dca37']) {
   visit(
     `share links of ${release} show the nodes as they were`,
     'index.html',
     async (t, _live, page, notebook) => {
-      const links = storedJson('links/links.json');
+      const links = filesOf(release).storedJson('links/links.json');
       for (const [name, { address, nodes }] of Object.entries<{ address; nodes }>(links)) {
         await page.goto(notebook.address + address);
         // Of the figures in a lesson, only the shared one has moves to undo.

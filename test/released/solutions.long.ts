@@ -1,7 +1,7 @@
 // The solutions of each release take the steps that they took there, apart from what docs/upgrade.md lists.
 // Those commits have written the solved exercises and the steps in the folders of their names.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
@@ -60,6 +60,7 @@ const duringTransfer = [
 ].map((rule) => ({ rule, condition: 'leadership is not being transferred' }));
 
 for (const [release, corrections] of [
+  ['957ba086', []],
   ['0f9dca37', []],
   ['f3cd4f9e', []],
   ['41a1adc4', [catchUp]],
@@ -71,7 +72,9 @@ for (const [release, corrections] of [
       const ours = solution(Number.parseInt(chapter, 10));
       const { rules } = stepsOf(release, chapter);
       const newer = ours.rules.flatMap(({ name }) => (rules.includes(name) ? [] : { rule: name }));
-      takesSameSteps(t, release, chapter, without(await solved(chapter), ...corrections));
+      // An exercise that has not changed is stored, and tested, with the release before.
+      if (existsSync(filesOf(release).pathOf(`solved/chapters/${chapter}`)))
+        takesSameSteps(t, release, chapter, without(await solved(chapter), ...corrections));
       takesSameSteps(t, release, chapter, without(ours, ...corrections, ...newer));
     }
   });

@@ -1,0 +1,32 @@
+// A tape suite that somebody has copied from a release still passes with our solution.
+
+import { join } from 'node:path';
+import test from 'tape';
+import '../../bin/refresh.js';
+import { suiteFileAt } from '../../apps/grader/suite-file.ts';
+import { assignmentNamed } from '../../chapters/assignments.ts';
+import { runSuite } from '../../lib/grader/suite.ts';
+import { textOf } from '../../lib/root.ts';
+import { releasedFolder } from '../apps/database/folders.ts';
+import { filesOf } from './files.ts';
+
+for (const release of ['0f9dca37', '957ba086']) {
+  const { chapterNames, stored } = filesOf(release);
+
+  test(`a copy of a tape suite of ${release} passes`, async (t) => {
+    const folder = releasedFolder(t, `${release}/suites`);
+    for (const chapter of chapterNames()) {
+      const text = stored(`suites/${chapter}.ts.gz`);
+      // test/suites.long.ts runs those that have not changed.
+      if (text === textOf(`suites/${chapter}.ts`)) {
+        t.skip(`${chapter} is the suite of today`);
+        continue;
+      }
+      const assignment = assignmentNamed(chapter);
+      const suite = await suiteFileAt(join(folder, `${chapter}.ts`));
+      const results = await runSuite(assignment, suite, assignment.node, 1);
+      const failed = results.filter(({ status }) => status !== 'passed');
+      t.deepEqual([results.length, failed], [text.match(/^test\(/gm).length, []], chapter);
+    }
+  });
+}
