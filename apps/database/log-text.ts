@@ -2,9 +2,9 @@
 // mostly extends, so only the new entries are converted. The results are those of JSON.stringify and JSON.parse.
 
 import { randomUUID } from 'node:crypto';
+import { isRecord } from '../../lib/node/canonical.ts';
 import { jsonIn } from '../../lib/lines.ts';
 import type { NodeEvent, NodeState } from '../../lib/node/contract.ts';
-import { isObject } from '../../lib/terminal/json-file.ts';
 
 /** Stands in for the log while the rest is converted. No client can guess it. */
 const placeholder = randomUUID();
@@ -49,7 +49,7 @@ export class LogText {
     const end = endOfList(line, start + printed.length);
     if (end === undefined) return undefined;
     const answer = jsonIn(`${line.slice(0, start)}"${placeholder}"${line.slice(end + 1)}`);
-    if (!isObject(answer) || !isObject(answer.state) || answer.state.log !== placeholder)
+    if (!isRecord(answer) || !isRecord(answer.state) || answer.state.log !== placeholder)
       return undefined;
     // After known entries, the text goes on with a comma, so something has to stand before it.
     const isFirst = entries.length === 0;

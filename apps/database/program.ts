@@ -1,11 +1,11 @@
 // Runs a program in any language as the node of a real cluster (docs/protocol.md). Unlike in grading, one process answers
 // everything, for as long as the node runs.
 
+import { isRecord } from '../../lib/node/canonical.ts';
 import type { NodeId, NodeState, RaftNode, StepResult } from '../../lib/node/contract.ts';
 import { timeoutEvent } from '../../lib/node/contract.ts';
 import { AnswerTooLong, Process, shortened } from '../../lib/grader/sandbox/process.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
-import { isObject } from '../../lib/terminal/json-file.ts';
 import { pageCommand } from '../../lib/terminal/typed.ts';
 import { LogText } from './log-text.ts';
 
@@ -61,8 +61,8 @@ export class ProgramNode implements RaftNode {
 }
 
 function checked(answer: unknown, line: string): StepResult<NodeState> {
-  const { state, effects = [] } = isObject(answer) ? answer : {};
-  if (!isObject(state) || !Array.isArray(effects))
+  const { state, effects = [] } = isRecord(answer) ? answer : {};
+  if (!isRecord(state) || !Array.isArray(effects))
     throw new Error(`expected {"state": …, "effects": […]}, but it printed: ${shortened(line)}`);
   if (typeof state.id !== 'string' || typeof state.role !== 'string')
     throw new Error(`expected a state with id and role, but it printed: ${shortened(line)}`);
@@ -78,10 +78,10 @@ function checked(answer: unknown, line: string): StepResult<NodeState> {
 
 /** Whether the host can carry it out. */
 function isEffect(effect: unknown): boolean {
-  if (!isObject(effect)) return false;
+  if (!isRecord(effect)) return false;
   const { type, message, fields, timer, index, command } = effect;
-  if (type === 'send') return isObject(message) && typeof message.to === 'string';
-  if (type === 'persist') return isObject(fields);
+  if (type === 'send') return isRecord(message) && typeof message.to === 'string';
+  if (type === 'persist') return isRecord(fields);
   if (type === 'apply') return typeof index === 'number' && typeof command === 'string';
   if (type === 'restartTimer' || type === 'stopTimer')
     return typeof timer === 'string' && Object.hasOwn(timeoutEvent, timer);

@@ -2,9 +2,9 @@
 
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
+import { isRecord } from '../../lib/node/canonical.ts';
 import { jsonIn } from '../../lib/lines.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
-import { isObject } from '../../lib/terminal/json-file.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { deleted, escaped, isRegistered } from './commands.ts';
 
@@ -134,7 +134,7 @@ export function orderIn(body: string, { nodes }: ClusterFile): Order {
   ]);
   const unknown = new Refusal(400, 'Expected JSON with voters, leader, cut, or isFull.');
   const order = jsonIn(body);
-  if (!isObject(order) || Object.keys(order).length === 0) throw unknown;
+  if (!isRecord(order) || Object.keys(order).length === 0) throw unknown;
   for (const [name, value] of Object.entries(order)) {
     const [isRight, expected] = fields.get(name) ?? [];
     if (!isRight) throw unknown;

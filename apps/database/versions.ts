@@ -1,8 +1,8 @@
 // Nodes that apply the same entry differently can lose an acknowledged write, although their logs agree. So each node says how it
 // applies entries, and refuses a peer that says something else, or nothing.
 
+import { isRecord } from '../../lib/node/canonical.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
-import { isObject } from '../../lib/terminal/json-file.ts';
 
 /**
  * Raise this if any log or snapshot can lead to another store, other sessions, or another answer than in the latest release, or if
@@ -18,7 +18,7 @@ export interface Version {
 }
 
 export function versionIn(value: unknown): Version | undefined {
-  if (!isObject(value)) return undefined;
+  if (!isRecord(value)) return undefined;
   const { applyVersion: number, isOwn } = value;
   const isVersion = typeof number === 'number' && typeof isOwn === 'boolean';
   return isVersion ? { applyVersion: number, isOwn } : undefined;

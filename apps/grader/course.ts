@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { isRecord } from '../../lib/node/canonical.ts';
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { testsOf } from '../../lib/grader/results.ts';
@@ -13,7 +14,7 @@ import { root } from '../../lib/root.ts';
 import { ProgramError } from '../../lib/grader/sandbox/errors.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { nearestTo, UsageError } from '../../lib/terminal/flags.ts';
-import { isObject, readJson } from '../../lib/terminal/json-file.ts';
+import { readJson } from '../../lib/terminal/json-file.ts';
 import { manifest, manifestAt, pointsFor } from './points.ts';
 
 export interface Course {
@@ -138,7 +139,7 @@ function suitesIn(home: string): Map<string, string> {
 function settingsIn(file: string) {
   const value = existsSync(file) ? readJson(file) : {};
   const refuse = (says: string) => new UsageError(`${file}: ${says}.`);
-  if (!isObject(value)) throw refuse('expected an object');
+  if (!isRecord(value)) throw refuse('expected an object');
   const { seed, hidden = [], solutionFails = [], visibility = 'hidden', ...others } = value;
   const [other] = Object.keys(others);
   if (other !== undefined)

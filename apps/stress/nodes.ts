@@ -2,8 +2,9 @@
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { isRecord } from '../../lib/node/canonical.ts';
 import type { Body, Place } from './judge/recording.ts';
-import { isBody, isCode, isReport } from './judge/recording.ts';
+import { isCode, isReport } from './judge/recording.ts';
 import { jsonIn } from '../../lib/lines.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { Program } from './program.ts';
@@ -152,10 +153,10 @@ export class Nodes {
     this.bytes += text.length;
     if (text.trim() === '') return;
     const message = jsonIn(text.replace(/^\uFEFF/, ''));
-    if (!isBody(message) || !isBody(message.body) || typeof message.dest !== 'string') {
+    if (!isRecord(message) || !isRecord(message.body) || typeof message.dest !== 'string') {
       const lack = text.includes('}{')
         ? 'two messages on one line, as threads do without a lock'
-        : isBody(message)
+        : isRecord(message)
           ? 'a message without "dest" or "body"'
           : 'a line that is no message';
       const advice =

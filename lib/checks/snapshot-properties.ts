@@ -1,6 +1,6 @@
 // Checks log compaction and InstallSnapshot (§7): a snapshot equals the entries that it replaces, and no other entry is lost.
 
-import { canonical, sameContent } from '../node/canonical.ts';
+import { canonical, isRecord, sameContent } from '../node/canonical.ts';
 import type { NodeId, NodeState, Saved, Snapshot } from '../node/contract.ts';
 import { publicPart } from '../node/contract.ts';
 import { afterWrite } from '../node/disk.ts';
@@ -50,9 +50,6 @@ export const snapshotIsApplied = everyStep({
     return [sayEnd(node, snapshot), `${node} has lastApplied ${lastApplied}`];
   },
 });
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The state machine and the sessions in a state or a snapshot, if they are in our format. Otherwise, only answers reveal them. */
 function* replicatedState(holder: object): Generator<readonly [name: string, held: unknown]> {

@@ -43,8 +43,6 @@ class Client {
   dueAt: number;
   /** When it last got the result of a command. */
   answeredAt = 0;
-  /** True once its answers are no longer dropped. */
-  hearsAll = false;
   private readonly random: Random;
   private readonly habits: Habits;
   private sequence = 0;
@@ -85,7 +83,7 @@ class Client {
   see({ node, effects = [], time }: Step): void {
     for (const effect of effects) {
       if (effect.type !== 'answer' || node === undefined || !this.waitsFor(effect)) continue;
-      const isLost = !this.hearsAll && this.random.chance(this.habits.deaf);
+      const isLost = this.random.chance(this.habits.deaf);
       if (!isLost) this.hear(effect, node, time);
     }
   }
@@ -168,10 +166,6 @@ export class Clients {
   resume(acts: readonly Act[]): this {
     for (const client of this.clients) client.resume(acts);
     return this;
-  }
-
-  hearAll(): void {
-    for (const client of this.clients) client.hearsAll = true;
   }
 
   /** One of them that has heard no answer since a time; undefined when there is none. */

@@ -49,7 +49,8 @@ export class Cluster {
   /** The virtual clock, in milliseconds since the start. It never goes back. */
   now = 0;
   readonly nodes: readonly NodeId[];
-  private readonly node: RaftNode;
+  /** The program that every node runs. */
+  readonly node: RaftNode;
   private readonly timing: Timing;
   private readonly clockRates: ClockRates;
   private readonly start: Start;

@@ -2,7 +2,7 @@
 // something that is no state or effect, gets one sentence that says what to change.
 
 import { closest, distance } from 'fastest-levenshtein';
-import { contractFields, ofLeaders } from './blame/fields.ts';
+import { isRecord } from '../node/canonical.ts';
 import { GapError } from '../exercise/todo.ts';
 import type { Effect, Message, NodeId, NodeState, RaftNode } from '../node/contract.ts';
 import { publicPart } from '../node/contract.ts';
@@ -21,6 +21,23 @@ const neededFields: readonly string[] = [
   'commitIndex',
   'lastApplied',
 ];
+
+/** The fields that the nodes of a chapter have in common, if its own node has them. A node may add others. */
+const contractFields = [
+  'currentTerm',
+  'role',
+  'votedFor',
+  'log',
+  'matchIndex',
+  'nextIndex',
+  'commitIndex',
+  'lastApplied',
+  'snapshot',
+  'configuration',
+] as const satisfies readonly (keyof NodeState)[];
+
+/** Only leaders need these, so others may keep any values there (Fig. 2, Volatile state on leaders). */
+export const ofLeaders: readonly string[] = ['matchIndex', 'nextIndex'];
 
 /** The fields of messages that properties read. */
 const messageFields: Readonly<Record<string, 'number' | 'boolean'>> = {
@@ -229,8 +246,5 @@ function similarTo(name: string, others: readonly string[]): string | undefined 
     (wanted.includes(found) || found.includes(wanted) || distance(wanted, found) <= 3);
   return isSimilar ? nearest : undefined;
 }
-
-const isRecord = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const isList = (value: unknown): boolean => Array.isArray(value);

@@ -1,7 +1,7 @@
 // Says two values so that a reader sees how they differ. The usual words for a value leave out some of its parts.
 
-import { isRecord, ofLeaders } from './blame/fields.ts';
-import { sameContent } from '../node/canonical.ts';
+import { ofLeaders } from './contract.ts';
+import { isRecord, sameContent } from '../node/canonical.ts';
 import type { PlainLog } from '../node/log.ts';
 import { Log } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';

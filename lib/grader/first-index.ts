@@ -1,6 +1,6 @@
 // Notices a node whose log does not begin at index 1. Every check would misread it, and call a correct design unsafe.
 
-import { isRecord } from './blame/fields.ts';
+import { isRecord } from '../node/canonical.ts';
 import type { Effect, NodeState } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { entriesIn } from './shapes.ts';

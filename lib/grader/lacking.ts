@@ -1,11 +1,10 @@
 // Notices fields that checks read, and that a node lacks or keeps under another name. Not every run needs every field, so this
 // matters only once the node fails: then it is told the field, because the checks may have misread it.
 
-import { isRecord } from './blame/fields.ts';
 import { messagesIn } from '../checks/effects.ts';
 import { requestIn } from '../checks/linearizability/operation.ts';
 import { field, isPreVote, termOf } from '../checks/steps.ts';
-import { sameContent } from '../node/canonical.ts';
+import { isRecord, sameContent } from '../node/canonical.ts';
 import type { Effect, NodeEvent, NodeState, StepResult, Write } from '../node/contract.ts';
 import { publicPart } from '../node/contract.ts';
 import { isRead } from '../node/key-value.ts';

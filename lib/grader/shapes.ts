@@ -1,7 +1,7 @@
 // The shapes that our checks and trials rely on when they read a state or a write. Whatever they can read is allowed, such as more
 // fields in an entry, or null for a field that a node does not use yet.
 
-import { isRecord } from './blame/fields.ts';
+import { isRecord } from '../node/canonical.ts';
 import type { NodeState } from '../node/contract.ts';
 
 /** A state or a write, of which nothing is known yet. */

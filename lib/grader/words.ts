@@ -1,7 +1,6 @@
 // Puts the parts of a failure into words: what a node did, the cause, and the harm. verdict.ts lays them out.
 
 import type { Cause } from './blame/evidence.ts';
-import { pick } from './blame/fields.ts';
 import { messagesIn } from '../checks/effects.ts';
 import { factsOf } from '../checks/property.ts';
 import type { Fact } from '../checks/property.ts';
@@ -150,7 +149,9 @@ function sayOtherValues(extra: readonly Effect[], missing: readonly Effect[]) {
     (name) => name in theirs && name in ours,
   );
   if (names.length === 0) return undefined;
-  const [own, other] = [theirs, ours].map((message) => sayFields(pick(message, names)));
+  const [own, other] = [theirs, ours].map((message) =>
+    sayFields(Object.fromEntries(Object.entries(message).filter(([name]) => names.includes(name)))),
+  );
   if (own === other) return undefined;
   return [`yours sends ${theirs.type} to ${theirs.to} with ${own}; ours, with ${other}`];
 }

@@ -28,6 +28,3 @@ function syntaxErrorIn(text: string): string {
   const line = text.slice(0, first?.offset).split('\n').length;
   return `${line}: this is not valid JSON${words ? ` (${words.toLowerCase()})` : ''}.`;
 }
-
-export const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

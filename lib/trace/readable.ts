@@ -1,6 +1,7 @@
 // A trace has states, messages, and writes as the node gave them. This puts them into the forms that the stepper and the pictures read,
 // and leaves out what is private.
 
+import { isRecord } from '../node/canonical.ts';
 import { noOp } from '../node/key-value.ts';
 import type { EffectRecord, Trace, TraceStep } from './trace.ts';
 import { onceForEach } from './trace.ts';
@@ -9,9 +10,6 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** Gives a value its usual form. Undefined if it has none, and then it is left out. */
 type Form = (value: unknown) => unknown;
-
-const isRecord = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 

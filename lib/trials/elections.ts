@@ -70,6 +70,7 @@ export const majorityElects: Trial = {
   paper: '§5.2',
   says: 'Five nodes are split into three and two. The three elect a leader, and the two do not.',
   runs: 1,
+  ignoresAbilities: true,
   nodes: () => nodesNamed(5),
   play(run) {
     electNobody(run, 1000, ['A', 'B', 'C'], ['D', 'E']);
@@ -83,6 +84,7 @@ export const evenSplit: Trial = {
   paper: '§5.2, Fig. 2 Candidates 2',
   says: 'Four nodes are split into two halves, so nobody can win. When the network heals, somebody does.',
   runs: 2,
+  ignoresAbilities: true,
   nodes: () => nodesNamed(4),
   play(run) {
     electNobody(run, 900, ['A', 'B'], ['C', 'D']);
@@ -102,6 +104,7 @@ export const scatteredTerms: Trial = {
   paper: '§5.1, §5.2',
   says: 'Two of five nodes crash while they lead. One of the other three was cut off and has missed an election. These three elect a leader.',
   runs: 2,
+  ignoresAbilities: true,
   nodes: () => nodesNamed(5),
   play(run) {
     const first = elect(run).id;

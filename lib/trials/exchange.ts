@@ -6,6 +6,7 @@ import type { Message, NodeId, NodeState } from '../node/contract.ts';
 import { isReply } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { gapsBetweenWrites } from './between-writes.ts';
+import { leads, miss } from './trial.ts';
 
 /** A node starts an election in a group that no longer hears from a leader. */
 export function startElection(run: Run, group: readonly NodeId[], candidate: NodeId): void {
@@ -14,6 +15,36 @@ export function startElection(run: Run, group: readonly NodeId[], candidate: Nod
   for (let tries = 0; tries < 3; tries++) {
     run.attempt({ type: 'timeout', node: candidate, timer: 'election' });
     if (run.stateOf(candidate).role.endsWith('candidate')) return;
+  }
+}
+
+/** An attempt may only teach a candidate the term. */
+export const maxElections = 4;
+
+/** A node stands until it wins a new term. `deliver` is the network: it lets the messages of one attempt arrive. */
+export function winElection(
+  run: Run,
+  candidate: NodeId,
+  voters: readonly NodeId[],
+  deliver: () => void,
+): void {
+  for (let tries = 0; tries < maxElections && !run.violation; tries++) {
+    // Some nodes stand by their leader until their own election timeout (thesis §4.2.3).
+    if (tries === 2) timeOutUnheard(run, voters);
+    startElection(run, [candidate, ...voters], candidate);
+    deliver();
+    if (leads(run, candidate)) return;
+  }
+  miss(`${candidate} is not elected`);
+}
+
+function timeOutUnheard(run: Run, nodes: readonly NodeId[]): void {
+  const sent = nodes.flatMap(
+    (node) => run.attempt({ type: 'timeout', node, timer: 'election' })?.sent ?? [],
+  );
+  for (const each of sent) {
+    if (run.cluster.inFlight.includes(each))
+      run.act({ type: 'drop', message: run.cluster.addressOf(each) });
   }
 }
 

@@ -8,11 +8,11 @@ import { logOf } from '../node/log.ts';
 import { batchSizeOf } from './batch-size.ts';
 import type { Steering } from './steering.ts';
 import { steered } from './steering.ts';
-import { logAt, nodeOf } from './trial.ts';
+import { logAt } from './trial.ts';
 
 /** If a node has no limit, only a heartbeat ends early, and short logs are enough for that. */
 const fitted = (name: string, nodes: number, script: (steer: Steering, batch: number) => void) =>
-  steered(name, nodes, (steer) => script(steer, batchSizeOf(nodeOf(steer.run)) ?? 2));
+  steered(name, nodes, (steer) => script(steer, batchSizeOf(steer.run.cluster.node) ?? 2));
 
 /** All share one batch of C's term, which nobody knows to be committed. So a hint by term or by commitIndex skips all of it. */
 export const backByHint = fitted('back-by-a-hint', 3, (steer, batch) => {

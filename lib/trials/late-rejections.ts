@@ -14,6 +14,7 @@ import { leads, nodesNamed } from './trial.ts';
 export const lateHeartbeats: ShortRun = {
   name: 'late-heartbeats',
   runs: 1,
+  ignoresAbilities: true,
   nodes: () => nodesNamed(3),
   play(run) {
     const { nodes } = run.cluster;
@@ -36,6 +37,7 @@ export const lateHeartbeats: ShortRun = {
 export const lateRejections: ShortRun = {
   name: 'late-rejections',
   runs: 2,
+  ignoresAbilities: true,
   nodes: () => nodesNamed(3),
   play(run, seed) {
     const { nodes } = run.cluster;
@@ -72,6 +74,7 @@ export const lateRejections: ShortRun = {
 export const sentTooFarBack: ShortRun = {
   name: 'sent-too-far-back',
   runs: 1,
+  ignoresAbilities: true,
   nodes: () => nodesNamed(3),
   play(run) {
     const { cluster } = run;

@@ -14,7 +14,7 @@ import {
 } from './expectations.ts';
 import { repeatRejections } from './repeated-rejections.ts';
 import type { Trial } from './trial.ts';
-import { expect, isolate, logAt, miss, nodesNamed, others } from './trial.ts';
+import { expect, isolate, logAt, miss, nodesNamed, oneRunOfEach, others } from './trial.ts';
 
 export const replicates: Trial = {
   name: 'replicates',
@@ -22,6 +22,7 @@ export const replicates: Trial = {
   paper: '§5.3',
   says: 'Nothing goes wrong. Clients send commands, one after the other, and every node applies them.',
   runs: 1,
+  ignoresAbilities: true,
   nodes: () => nodesNamed(3),
   play(run) {
     for (const value of [1, 2, 3]) replicate(run, `x=${value}`);
@@ -34,6 +35,7 @@ export const longerButOlder: Trial = {
   paper: '§5.4.1',
   says: 'One node has the longer log, and the other the newer one. The node with the newer log is elected.',
   runs: 2,
+  ignoresAbilities: true,
   nodes: () => nodesNamed(3),
   play(run) {
     const first = elect(run).id;
@@ -82,6 +84,7 @@ export const successor: Trial = {
   paper: '§5.3, §5.4.2',
   says: 'The leader crashes after all others have stored an entry, but before they can tell it. The next leader commits that entry together with a new one.',
   runs: 2,
+  ignoresAbilities: true,
   nodes: () => nodesNamed(3),
   play(run) {
     expect(run, neverApplied, (run) => {
@@ -106,22 +109,21 @@ export const repairsLogs: Trial = {
   title: 'A log with wrong and missing entries is repaired',
   paper: '§5.3, Fig. 7',
   says: 'A leader is cut off and appends entries that nobody else gets. Two leaders later, it comes back, and ends up with the same log as the others.',
-  runs: 2,
-  nodes: (seed) => nodesNamed(seed === 1 ? 3 : 5),
-  play(run, seed) {
-    if (seed === 1) return repeatRejections(run);
-    replicate(run, 'x=1');
-    const first = currentLeader(run).id;
-    const rest = others(run, first);
-    isolate(run, first);
-    for (const value of [1, 2, 3]) run.request(first, `lost=${value}`);
-    for (const value of [2, 3, 4, 5]) replicate(run, `x=${value}`, rest);
-    run.crash(currentLeader(run, rest).id);
-    elect(run, rest);
-    run.heal();
-    replicate(run, 'x=6');
-  },
+  ...oneRunOfEach({ size: 5, play: returnTwoLeadersLater }, { size: 3, play: repeatRejections }),
 };
+
+function returnTwoLeadersLater(run: Run): void {
+  replicate(run, 'x=1');
+  const first = currentLeader(run).id;
+  const rest = others(run, first);
+  isolate(run, first);
+  for (const value of [1, 2, 3]) run.request(first, `lost=${value}`);
+  for (const value of [2, 3, 4, 5]) replicate(run, `x=${value}`, rest);
+  run.crash(currentLeader(run, rest).id);
+  elect(run, rest);
+  run.heal();
+  replicate(run, 'x=6');
+}
 
 export const inheritedEntries: Trial = {
   name: 'inherited-entries',

@@ -10,6 +10,7 @@ import { leads, nodesNamed } from './trial.ts';
 export const oldTail: ShortRun = {
   name: 'old-tail',
   runs: 5,
+  ignoresAbilities: true,
   runsBesideHeavy: 3,
   nodes: (seed) => nodesNamed(seed % 3 === 2 ? 5 : 3),
   play: (run) => replaceOldTail(run, run.random),

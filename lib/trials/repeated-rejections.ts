@@ -6,14 +6,14 @@ import type { Envelope } from '../cluster/step.ts';
 import { batchSizeUpTo } from './batch-size.ts';
 import { Command, neverApplied } from './expectations.ts';
 import { Steering } from './steering.ts';
-import { expect, miss, missedIn, nodeOf } from './trial.ts';
+import { expect, miss, missedIn } from './trial.ts';
 
 /** Longer logs belong in the heavy runs, where a node that reaches a limit loses nothing. */
 const largestBatch = 50;
 
 /** For three nodes. A leader may go back as far as it likes, if it also comes forward again. */
 export function repeatRejections(run: Run): void {
-  const batch = batchSizeUpTo(nodeOf(run), largestBatch);
+  const batch = batchSizeUpTo(run.cluster.node, largestBatch);
   // Without a limit, every request reaches the end of the log, wherever it starts.
   if (batch === undefined) return;
   const steer = new Steering(run);

@@ -10,6 +10,7 @@ import { nodesNamed } from './trial.ts';
 export const rivals: ShortRun = {
   name: 'rivals',
   runs: 2,
+  ignoresAbilities: true,
   nodes: () => nodesNamed(5),
   play(run, seed) {
     const ofA = stand(run, 'A');

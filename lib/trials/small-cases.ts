@@ -3,18 +3,23 @@
 
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { beat, converse, holdBack, startElection, write } from './exchange.ts';
+import {
+  beat,
+  converse,
+  holdBack,
+  maxElections,
+  startElection,
+  winElection,
+  write,
+} from './exchange.ts';
 import type { SmallCases } from './trial.ts';
-import { endless, leads, logAt, miss, nodesNamed, others } from './trial.ts';
+import { endless, leads, logAt, miss, oneRunOfEach, others } from './trial.ts';
 
 /** No case has a longer log. */
 const maxEntries = 3;
 
 /** A leader that goes back one entry with each heartbeat, and then sends one with each, needs this many. */
 const maxBeats = 2 * (maxEntries + 2);
-
-/** An attempt may only teach a candidate the term. */
-const maxElections = 3;
 
 /** Nodes that talk without end would use up their limits in so many runs. */
 const maxSteps = 200;
@@ -26,27 +31,24 @@ function casesOf<Case>(
   cases: readonly (Case & { readonly size: number })[],
   play: (run: Run, each: Case) => void,
 ): SmallCases {
-  const at = (seed: number) => cases[seed % cases.length] ?? miss('there is no case');
-  return {
-    ...about,
-    runs: cases.length,
-    nodes: (seed) => nodesNamed(at(seed).size),
-    play(run, seed) {
+  const scripts = cases.map((each) => ({
+    size: each.size,
+    play(run: Run) {
       run.listen(() => run.steps > maxSteps && miss(endless(maxSteps)));
-      play(run, at(seed));
+      play(run, each);
     },
-  };
+  }));
+  return { ...about, ...oneRunOfEach(...scripts) };
 }
 
 /** The voters hear the candidate in this order. Nobody hears of its victory yet. */
 function elect(run: Run, candidate: NodeId, voters: readonly NodeId[], late: Set<number>): void {
   const until = () => leads(run, candidate);
-  for (let tries = 0; tries < maxElections && !until() && !run.violation; tries++) {
-    startElection(run, [candidate, ...voters], candidate);
+  if (until()) return;
+  winElection(run, candidate, voters, () => {
     // The second round is for the votes that follow pre-votes.
     for (const voter of [...voters, ...voters]) converse(run, [candidate, voter], { late, until });
-  }
-  if (!until()) miss(`${candidate} is not elected`);
+  });
 }
 
 /** Clients fill a leader's log. A no-op takes the place of a command. */

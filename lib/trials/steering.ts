@@ -3,9 +3,9 @@
 import type { Run } from '../cluster/run.ts';
 import type { Envelope, Step } from '../cluster/step.ts';
 import type { Message, NodeId } from '../node/contract.ts';
-import { beat, startElection } from './exchange.ts';
+import { beat, winElection } from './exchange.ts';
 import type { ShortRun } from './trial.ts';
-import { leads, logAt, miss, missedIn, nodesNamed } from './trial.ts';
+import { leads, logAt, miss, missedIn, oneRunOfEach } from './trial.ts';
 
 /** Enough to go back through the longest log twice, by one entry with each heartbeat. */
 const mostSteps = 2000;
@@ -61,18 +61,10 @@ export class Steering {
 
   /** A node wins a new term. Its first AppendEntries are lost. */
   elect(candidate: NodeId, ...voters: NodeId[]): void {
-    const { run } = this;
-    const group = [candidate, ...voters];
-    for (let tries = 0; tries < 4; tries++) {
-      // Some nodes stand by their leader until their own election timeout (thesis §4.2.3).
-      if (tries === 2)
-        for (const node of voters) run.attempt({ type: 'timeout', node, timer: 'election' });
-      this.dropWaiting();
-      startElection(run, group, candidate);
-      this.talk(group, ({ message }) => !isReplication(message));
-      if (leads(run, candidate)) return;
-    }
-    miss(`${candidate} is not elected`);
+    this.dropWaiting();
+    winElection(this.run, candidate, voters, () =>
+      this.talk([candidate, ...voters], ({ message }) => !isReplication(message)),
+    );
   }
 
   /** A node that still leads an old term learns of the new one from a reply, so its log stays as it is. */
@@ -136,9 +128,5 @@ export const steered = (
   script: (steer: Steering) => void,
 ): ShortRun => ({
   name,
-  runs: 1,
-  nodes: () => nodesNamed(nodes),
-  play(run) {
-    missedIn(() => script(new Steering(run)));
-  },
+  ...oneRunOfEach({ size: nodes, play: (run) => missedIn(() => script(new Steering(run))) }),
 });

@@ -35,6 +35,8 @@ export interface Trial extends Pick<RunOptions, 'timing'> {
   readonly says: string;
   /** The grader plays the seeds from 0 to one less than this. Together, they cover the cases of the trial. */
   readonly runs: number;
+  /** Its runs are the same for all abilities, so assignments that share it play them only once. */
+  readonly ignoresAbilities?: boolean;
   /** The nodes of the run with this seed. */
   nodes(seed: number): readonly NodeId[];
   /** Drives the run. Throws Missed if something does not happen in time. */
@@ -42,7 +44,10 @@ export interface Trial extends Pick<RunOptions, 'timing'> {
 }
 
 /** A run without a goal. It brings nodes into situations in which their mistakes break a property. */
-export interface ShortRun extends Pick<Trial, 'name' | 'runs' | 'nodes' | 'timing' | 'play'> {
+export interface ShortRun extends Pick<
+  Trial,
+  'name' | 'runs' | 'ignoresAbilities' | 'nodes' | 'timing' | 'play'
+> {
   /** How many of its runs are played if a rubric has heavy runs, which find much of the same. */
   readonly runsBesideHeavy?: number;
   /** Whether its runs differ so much that one with a drawn seed is new to a node that knows the others by heart. */
@@ -100,8 +105,6 @@ export function missedIn(play: () => unknown): Missed | undefined {
   }
 }
 
-const startedWith = new WeakMap<Run, RaftNode>();
-
 /** The cluster of a trial, before anything has happened. */
 export function startOf(
   trial: ShortRun,
@@ -109,16 +112,7 @@ export function startOf(
   seed: number,
   properties: readonly Property[] = [],
 ): Run {
-  const run = new Run(node, { ...trial, nodes: trial.nodes(seed), seed, properties });
-  startedWith.set(run, node);
-  return run;
-}
-
-/** The node under test, for a trial that first watches it in another cluster. */
-export function nodeOf(run: Run): RaftNode {
-  const node = startedWith.get(run);
-  if (!node) throw new Error('expected a run that startOf has made');
-  return node;
+  return new Run(node, { ...trial, nodes: trial.nodes(seed), seed, properties });
 }
 
 /** The longest run of our own nodes has a third of this. */
@@ -177,9 +171,23 @@ export function restartAll(run: Run): void {
   for (const node of run.cluster.nodes) run.attempt({ type: 'restart', node });
 }
 
+/** The runs of a trial that has a different script for each seed. */
+export function oneRunOfEach(
+  ...scripts: readonly { readonly size: number; readonly play: (run: Run) => void }[]
+): Pick<Trial, 'runs' | 'ignoresAbilities' | 'nodes' | 'play'> {
+  const at = (seed: number) => scripts[seed % scripts.length] ?? miss('there is no script');
+  return {
+    runs: scripts.length,
+    ignoresAbilities: true,
+    nodes: (seed) => nodesNamed(at(seed).size),
+    play: (run, seed) => at(seed).play(run),
+  };
+}
+
 /** The same run, but empty for nodes that have no disk yet. */
 export const ifNodesRestart = (trial: ShortRun): ShortRun => ({
   ...trial,
+  ignoresAbilities: false,
   play(run, seed, abilities) {
     if (abilities.restarts) trial.play(run, seed, abilities);
   },

@@ -1,8 +1,8 @@
 // Reads who has handed in a file from the name that a platform has given it in the download of a class.
 
+import { isRecord } from '../../../lib/node/canonical.ts';
 import { savedText } from '../../../lib/saved-text.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { isObject } from '../../../lib/terminal/json-file.ts';
 import { canvasOrigins, isFromCanvas } from './canvas.ts';
 import type { Item } from './items.ts';
 import type { Origin, Student } from './origin.ts';
@@ -68,9 +68,9 @@ async function submittersIn(items: readonly Item[]): Promise<ReadonlyMap<string,
   const document = parseDocument(wanted.join(''), { schema: 'failsafe' });
   const all: unknown = document.errors.length === 0 ? document.toJS() : {};
   return new Map(
-    Object.entries(isObject(all) ? all : {}).map(([folder, about]) => {
-      const listed = isObject(about) ? about[':submitters'] : [];
-      const group = (Array.isArray(listed) ? listed : []).filter(isObject);
+    Object.entries(isRecord(all) ? all : {}).map(([folder, about]) => {
+      const listed = isRecord(about) ? about[':submitters'] : [];
+      const group = (Array.isArray(listed) ? listed : []).filter(isRecord);
       const joined = (...fields: string[]) =>
         group
           .map(

@@ -1,9 +1,9 @@
 // Finds the fields of Figure 2 in the body of a message, whatever the program calls them and wherever it nests them.
 
+import { isRecord } from '../../../lib/node/canonical.ts';
 import type { Field, Kind, Meaning, Names } from './names.ts';
 import { usualField, usualKind } from './names.ts';
 import type { Body } from './recording.ts';
-import { isBody } from './recording.ts';
 
 export interface Fields {
   /** What the program calls the message. A message in an envelope has both names: `raft/append`. */
@@ -100,13 +100,13 @@ export class FieldFinder {
       const isOpen = known.term !== undefined || kind === 'Client';
       const [only, ...more] = isOpen
         ? []
-        : Object.entries(inner).filter(([, value]) => isBody(value));
+        : Object.entries(inner).filter(([, value]) => isRecord(value));
       if (!only || more.length > 0 || depth === maxEnvelopes)
         return kind || body.in_reply_to ? fields : { ...fields, kind: this.byShape(fields) };
       const [key, value] = only;
       // Rust's serde puts the name of a variant around it.
       if (this.kindOf(key)) types.push(key);
-      if (isBody(value)) inner = this.partsOf(types, key, value);
+      if (isRecord(value)) inner = this.partsOf(types, key, value);
     }
   }
 
@@ -115,8 +115,10 @@ export class FieldFinder {
    * then the object is something else, such as a request that a reply repeats.
    */
   private withPayload(body: Body, types: readonly string[], isReply: boolean): Body | undefined {
-    if (!Object.values(body).some(isBody)) return undefined;
-    const objects = Object.entries(body).filter((each): each is [string, Body] => isBody(each[1]));
+    if (!Object.values(body).some(isRecord)) return undefined;
+    const objects = Object.entries(body).filter((each): each is [string, Body] =>
+      isRecord(each[1]),
+    );
     const fieldsIn = (part: Body) => {
       const { term, ignore: _ignore, ...rest } = this.within(part, types).known;
       return { term, rest };
@@ -216,7 +218,8 @@ export class FieldFinder {
     const add = (key: string, value: unknown): boolean => {
       const test = this.hasValues ? this.testOf(type, key, value) : undefined;
       const meaning: Meaning | undefined = test ? [test.field, -1] : this.meaningOf(type, key);
-      if (!meaning || (isBody(value) && !['entries', 'ignore'].includes(meaning[0]))) return false;
+      if (!meaning || (isRecord(value) && !['entries', 'ignore'].includes(meaning[0])))
+        return false;
       const [field, rank] = meaning;
       if (rank < (ranks[field] ?? Infinity)) {
         known[field] = test ? test.holds : value;
@@ -228,7 +231,7 @@ export class FieldFinder {
     /** Also finds fields such as `prev_log: {index, term}`. */
     const addAll = (key: string, value: unknown, depth: number): boolean => {
       if (add(key, value)) return true;
-      if (!isBody(value) || depth >= maxEnvelopes) return false;
+      if (!isRecord(value) || depth >= maxEnvelopes) return false;
       const parts = Object.entries(value);
       if (parts.length > maxParts && !this.isNamed(type, key)) return false;
       return parts.filter(([part, of]) => addAll(`${key}.${part}`, of, depth + 1)).length > 0;

@@ -1,10 +1,10 @@
 // What a message between two nodes says in Raft's terms. Whatever is in doubt is left out, so that no rule rests on a guess.
 
+import { isRecord } from '../../../lib/node/canonical.ts';
 import type { FieldFinder, Fields } from './fields.ts';
 import type { Request } from './names.ts';
 import { answerIn, plain } from './names.ts';
 import type { Body, Place, Recorded } from './recording.ts';
-import { isBody } from './recording.ts';
 
 /** Entries of one term, from an index up to the next part. */
 interface Part {
@@ -153,7 +153,7 @@ export const isData = (value: unknown): boolean =>
 function dataIn({ known, others }: Fields): string | undefined {
   // Beside the entries, a whole message of Maelstrom only says which client is waiting for them.
   const isNote = (value: unknown) =>
-    isData(known.entries) && isBody(value) && 'src' in value && 'body' in value;
+    isData(known.entries) && isRecord(value) && 'src' in value && 'body' in value;
   return others.find(
     ([name, value]) =>
       (isData(value) && !isNote(value)) || (plain(name) === 'key' && Boolean(value)),
@@ -311,7 +311,7 @@ function appendEntriesOf(term: number, fields: Fields, finder: FieldFinder): App
 
 /** False if an entry has an index of its own that is not this one, counted from 0 or from 1. */
 function mayBeAt(entry: unknown, index: number): boolean {
-  const own = isBody(entry) ? whole(entry.index ?? entry.Index) : undefined;
+  const own = isRecord(entry) ? whole(entry.index ?? entry.Index) : undefined;
   return !own || own === index || own === index - 1;
 }
 
@@ -321,7 +321,7 @@ function mayBeAt(entry: unknown, index: number): boolean {
  */
 function commandIn(value: unknown, depth = 0): string | undefined {
   if (typeof value !== 'object' || value === null || depth > 3) return undefined;
-  if (isBody(value) && whole(value.key ?? value.Key)) {
+  if (isRecord(value) && whole(value.key ?? value.Key)) {
     const key = whole(value.key ?? value.Key);
     // A node may keep the result of a read in its entry.
     const writes = Object.values(value).some(

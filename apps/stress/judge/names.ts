@@ -1,8 +1,8 @@
 // What programs call Raft's messages and their fields: the usual spellings, and a user's file for the others.
 
 import { distance } from 'fastest-levenshtein';
+import { isRecord } from '../../../lib/node/canonical.ts';
 import { UnusableLog } from '../../../lib/lines.ts';
-import { isBody } from './recording.ts';
 
 const list = (words: string) => words.split(' ');
 
@@ -86,11 +86,11 @@ export function namesIn(json: unknown = {}, file = 'The recording'): Names {
     new UnusableLog(
       `${file}: ${says} See: npx raft-notebook notebook 'stress-reference#other-names'`,
     );
-  if (!isBody(json)) throw wrong('expected an object with "types" and "fields".');
+  if (!isRecord(json)) throw wrong('expected an object with "types" and "fields".');
   const other = Object.keys(json).find((key) => key !== 'types' && key !== 'fields');
   if (other !== undefined) throw wrong(`expected "types" or "fields", found "${other}".`);
   function table<Ours extends string>(key: string, theirs: unknown, known: readonly Ours[]) {
-    if (!isBody(theirs)) throw wrong(`"${key}" must be an object.`);
+    if (!isRecord(theirs)) throw wrong(`"${key}" must be an object.`);
     return new Map(
       Object.entries(theirs).flatMap(([name, meant]): [string, Ours][] => {
         if (meant === undecided) return [];

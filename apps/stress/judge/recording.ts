@@ -1,5 +1,6 @@
 // The recording of a stress run: a header, and then a line of JSON for each thing that the network did or saw.
 
+import { isRecord } from '../../../lib/node/canonical.ts';
 import { currentEnding } from '../../../compat/recorded-endings.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { Source } from '../../../lib/lines.ts';
@@ -143,9 +144,6 @@ export interface Changed {
 /** `ms` counts from the start of the run. */
 export type Recorded = Happening & { readonly ms: number; readonly group?: string };
 
-export const isBody = (value: unknown): value is Body =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isTexts = (value: unknown) => Array.isArray(value) && value.every(isText);
 
@@ -154,7 +152,7 @@ export async function headerOf(source: Source): Promise<Header | undefined> {
   for await (const [first] of source.lines()) {
     if (first === undefined) continue;
     const header = jsonIn(first);
-    if (!isBody(header) || header.format !== recordingFormat) return undefined;
+    if (!isRecord(header) || header.format !== recordingFormat) return undefined;
     if (![1, 2, recordingVersion].some((each) => each === header.version))
       throw new UnusableLog(`${source.name} is from a newer raft-notebook. Update yours.`);
     if (isHeader(header)) return header;
@@ -164,7 +162,7 @@ export async function headerOf(source: Source): Promise<Header | undefined> {
 }
 
 const isHeader = (value: unknown): value is Header =>
-  isBody(value) &&
+  isRecord(value) &&
   isText(value.program) &&
   typeof value.seed === 'number' &&
   (value.firstServer === undefined || Number.isInteger(value.firstServer)) &&
@@ -177,28 +175,28 @@ const isAll = (value: unknown, isOne: (each: unknown) => boolean) =>
   Array.isArray(value) && value.every(isOne);
 
 const isFrame = (value: unknown) =>
-  isBody(value) && isText(value.name) && isText(value.file) && Number.isInteger(value.line);
+  isRecord(value) && isText(value.name) && isText(value.file) && Number.isInteger(value.line);
 
 const isPlace = (value: unknown) =>
-  isBody(value) && isFrame(value) && lineActions.some((each) => each === value.does);
+  isRecord(value) && isFrame(value) && lineActions.some((each) => each === value.does);
 
 export const isCode = (value: unknown): value is Place[] => isAll(value, isPlace);
 
 const isChanged = (value: unknown) =>
-  isBody(value) &&
+  isRecord(value) &&
   isText(value.field) &&
   isNumber(value.ms) &&
   isPlace(value.place) &&
-  isBody(value.was);
+  isRecord(value.was);
 
 const isStack = (value: unknown) =>
-  isBody(value) &&
+  isRecord(value) &&
   isText(value.node ?? '') &&
   isText(value.group ?? '') &&
   isText(value.says) &&
   isAll(value.frames, isFrame);
 
-const isFailure = (value: unknown) => isBody(value) && isText(value.words) && isText(value.lines);
+const isFailure = (value: unknown) => isRecord(value) && isText(value.words) && isText(value.lines);
 
 type Test = (value: unknown) => boolean;
 
@@ -246,7 +244,7 @@ const shapes: Shapes<Happening> = {
   send: {
     from: isText,
     to: isText,
-    body: isBody,
+    body: isRecord,
     code: optional(isCode),
     changed: optional(isChanged),
   },
@@ -273,7 +271,7 @@ const fieldsByType = new Map<unknown, readonly (readonly [string, Test])[]>(
 );
 
 const isHappening = (value: unknown): value is Happening & Body =>
-  isBody(value) && !!fieldsByType.get(value.type)?.every(([name, test]) => test(value[name]));
+  isRecord(value) && !!fieldsByType.get(value.type)?.every(([name, test]) => test(value[name]));
 
 export const isRecorded = (value: unknown): value is Recorded =>
   isHappening(value) && isNumber(value.ms) && isText(value.group ?? '');

@@ -1,12 +1,12 @@
 // Drafts a names file for what keeps rules off. Each new line has a question mark, so no guess counts until the user has confirmed it.
 
+import { isRecord } from '../../../lib/node/canonical.ts';
 import type { Need } from '../judge/checks.ts';
 import { noType } from '../judge/fields.ts';
 import type { Judge } from '../judge/judge.ts';
 import { isData } from '../judge/message.ts';
 import type { Field, Kind, Names } from '../judge/names.ts';
 import { undecided, usualField, usualKind } from '../judge/names.ts';
-import { isBody } from '../judge/recording.ts';
 import type { Word } from '../judge/vocabulary.ts';
 import { isConstant } from '../judge/vocabulary.ts';
 import { messageRules } from './coverage.ts';
@@ -26,7 +26,9 @@ const namesNode =
 
 /** An object that was always empty keeps nothing off. */
 const unreadIn = ({ unread }: Word) =>
-  [...unread].filter(([name, value]) => !namesNode.test(name) && (!isBody(value) || isData(value)));
+  [...unread].filter(
+    ([name, value]) => !namesNode.test(name) && (!isRecord(value) || isData(value)),
+  );
 
 /** The types of message in which something is not read that might turn a rule on. */
 export function suspectsOf({ vocabulary }: Judge): Word[] {
