@@ -7,7 +7,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { assignmentNamed } from '../chapters/assignments.ts';
 import { explain } from '../lib/grader/explain.ts';
-import type { Verdict } from '../lib/grader/judge-by-rubric.ts';
+import type { Verdict } from '../lib/grader/verdict.ts';
 import { judge } from '../lib/grader/judge-by-rubric.ts';
 import { resultsOf } from '../lib/grader/results.ts';
 import type { RaftNode } from '../lib/node/contract.ts';

@@ -8,10 +8,11 @@ import { JsonNode } from './sandbox/json-node.ts';
 import type { Assignment } from '../chapter/assignment.ts';
 import type { Explanation } from './explain.ts';
 import { explain } from './explain.ts';
-import type { Options as Judging, Verdict } from './judge-by-rubric.ts';
+import type { Options as Judging } from './judge-by-rubric.ts';
 import { judge } from './judge-by-rubric.ts';
 import type { Context } from './results.ts';
 import { resultsOf } from './results.ts';
+import type { Verdict } from './verdict.ts';
 
 export type Options = Judging & Pick<Context, 'source' | 'waived' | 'linksToHarm'>;
 

@@ -12,6 +12,7 @@ import type { Trial } from '../trials/trial.ts';
 import { miss, Missed, others } from '../trials/trial.ts';
 import type { Plan } from './plans.ts';
 import { play } from './play.ts';
+import type { NoProgress } from './verdict.ts';
 
 /** One success is enough. A correct cluster may be unlucky in one run, but not in all of these. */
 const attempts = 4;
@@ -22,21 +23,14 @@ const leaders = 4;
 /** In this time, an old leader hears of the new one, and a command is committed. */
 const pauseMs = 100;
 
-export interface Stall {
-  /** What was shown, as a sentence. */
-  readonly says: string;
-  /** Whether it does not even elect a first leader. */
-  readonly isTotal: boolean;
-}
-
 /** Undefined if the node keeps working. */
-export function stallOf(
+export function noProgressOf(
   node: RaftNode,
   { rubric, node: ours }: Assignment,
   known: readonly Plan[],
   seed: number,
   maxThrows: number,
-): Stall | undefined {
+): NoProgress | undefined {
   const nodes = unknownCluster(known);
   const random = randomFrom(seed);
   const seeds = Array.from({ length: attempts }, () => random.between(1000, 1_000_000));
@@ -51,7 +45,7 @@ export function stallOf(
     const trial: Trial = { ...about, nodes: () => nodes, play: drive };
     let problem: string | undefined;
     for (const seed of seeds) {
-      const plan = { trial, goal: trial, seed };
+      const plan: Plan = { kind: 'fixed', script: trial, goal: trial, seed };
       const { stopped, threw } = play(plan, each, rubric, { checks: [], maxThrows });
       if (!stopped) return undefined;
       problem = threw && !(stopped instanceof Missed) ? 'a node fails in a step' : stopped.message;
@@ -73,7 +67,7 @@ export function stallOf(
 
 /** Early chapters have so few states that the other runs go through most of them. With other peers, every state is new. */
 function unknownCluster(known: readonly Plan[]): NodeId[] {
-  const sizes = new Set(known.map(({ trial, seed }) => trial.nodes(seed).length));
+  const sizes = new Set(known.map(({ script, seed }) => script.nodes(seed).length));
   let size = 3;
   while (sizes.has(size)) size++;
   return Array.from({ length: size }, (_, place) => String.fromCharCode(65 + place));

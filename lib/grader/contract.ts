@@ -173,7 +173,7 @@ export class ContractKeeper implements RaftNode {
   }
 
   private checkEffect(effect: Effect, id: NodeId): void {
-    if (!isRecord(effect)) this.fail(`an effect must be an object, not ${say(effect)}`);
+    if (!isRecord(effect as unknown)) this.fail(`an effect must be an object, not ${say(effect)}`);
     switch (effect.type) {
       case 'send':
         return this.checkMessage(effect.message, id);

@@ -5,12 +5,12 @@ import type { Check } from '../checks/stakes.ts';
 import type { RaftNode } from '../node/contract.ts';
 import { byRule } from '../rules/by-rule.ts';
 import { explain } from './explain.ts';
-import type { Failure } from './judge-by-rubric.ts';
+import type { Failure } from './verdict.ts';
 import { judge } from './judge-by-rubric.ts';
 import type { Plan } from './plans.ts';
 import { JsonNode } from './sandbox/json-node.ts';
 import type { Source } from './words.ts';
-import { sayExplained } from './verdict.ts';
+import { sayExplained } from './say-verdict.ts';
 
 export interface Diagnosis {
   readonly says: string;
@@ -26,8 +26,8 @@ export function diagnoseRun(
   check: Check | undefined,
 ): Diagnosis | undefined {
   const rubric = { ...assignment.rubric, checks: check ? [check] : [] };
-  // In a drawn run, the grader would look only at safety.
-  const { isDrawn: _isDrawn, ...known } = plan;
+  // In a drawn run, the grader would ignore a throw.
+  const known: Plan = plan.kind === 'drawn' ? { ...plan, kind: 'fixed' } : plan;
   // A single run has too few messages to tell whether the node has misnamed one.
   const { contract: _, ...verdict } = judge({ ...assignment, rubric }, node, plan.seed, {
     plans: [known],

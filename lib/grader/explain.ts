@@ -13,7 +13,7 @@ import { runActs, shorten } from '../search/shorten.ts';
 import { actsUntilRepeat, shortenMiss } from '../search/shorten-miss.ts';
 import { expect, Missed, missedIn, startOf } from '../trials/trial.ts';
 import { Budget } from './budget.ts';
-import type { Failure, Verdict } from './judge-by-rubric.ts';
+import type { Failure, Verdict } from './verdict.ts';
 import { play } from './play.ts';
 import { standstillIn } from './standstill.ts';
 
@@ -52,7 +52,7 @@ export function explain(
     } catch (error) {
       if (!budget.isSpent()) throw error;
     }
-    const { cause: swapped, cut } = diagnosis(budget, assignment, counted, rules, { of, shortest });
+    const { cause: swapped, cut } = swapRules(budget, assignment, counted, rules, { of, shortest });
     // Two more replays, whatever is left.
     budget.grant(Infinity);
     const broken = budget.outcomeOf(() => byLines(assignment, counted, cut ?? shortest));
@@ -70,20 +70,20 @@ export function explain(
   }
 }
 
-interface Diagnosis {
+interface Swapped {
   readonly cause?: Cause | undefined;
   /** The failure without its repeats, if the cause was looked for in that. */
   readonly cut?: Failure;
 }
 
 /** What swapping rules finds within the budget. */
-function diagnosis(
+function swapRules(
   budget: Budget,
   assignment: Assignment,
   node: RaftNode,
   rulesOf: () => ByRule | undefined,
   { of, shortest }: Explanation,
-): Diagnosis {
+): Swapped {
   const steps = stepsToExplain(assignment);
   const isCovered = () => budget.coversReplaysOf(shortest.acts.length);
   const evidenceOf = (...replays: ((other: RaftNode) => boolean)[]): Evidence => ({
@@ -126,9 +126,9 @@ const stepsToExplain = ({ rubric }: Assignment): number => 4000 + 1000 * rubric.
 const shares = { shortening: 0.6, cause: 0.3, causeInShortRun: 0.1 };
 
 const startFor =
-  ({ plan: { trial, seed }, start }: Failure) =>
+  ({ plan: { script, seed }, start }: Failure) =>
   (node: RaftNode) =>
-    startOf(trial, startingFrom(start, node), seed);
+    startOf(script, startingFrom(start, node), seed);
 
 const settingFor = ({ nodes, start, check }: Failure, node: RaftNode) => ({
   node: startingFrom(start, node),
@@ -144,8 +144,10 @@ function shortened(
 ): Failure {
   const { isSpent } = budget;
   const correct = budget.ours(assignment.node);
-  const { acts, violation, expectation } = failure;
-  if (expectation) {
+  const { acts } = failure;
+  if (failure.kind === 'miss') {
+    const { expectation } = failure;
+    if (!expectation) return failure;
     // Each attempt waits until the deadline.
     if (!budget.coversReplaysOf(acts.length - expectation.after)) return failure;
     const found = shortenMiss(
@@ -162,10 +164,10 @@ function shortened(
       expectation: { ...expectation, after },
     };
   }
+  const { violation } = failure;
   const setting = settingFor(failure, node);
   // An earlier step in which a node throws ends the replay.
-  if (!violation || runActs(setting, acts).violation?.property !== violation.property)
-    return failure;
+  if (runActs(setting, acts).violation?.property !== violation.property) return failure;
   // Reads by lease rely on clocks, and an arbitrary part of a run does not keep to them.
   const ours = settingFor(failure, correct);
   const isFair = !runActs(ours, acts).violation;
@@ -181,9 +183,10 @@ function shortened(
 
 /** Whether another node fails after the same acts. */
 function failsAgain(node: RaftNode, failure: Failure): boolean {
-  const { acts, violation, expectation } = failure;
-  if (violation)
+  const { kind, acts, violation } = failure;
+  if (kind !== 'miss')
     return runActs(settingFor(failure, node), acts).violation?.property === violation.property;
+  const { expectation } = failure;
   if (!expectation) return false;
   const run = startFor(failure)(node);
   for (const act of acts.slice(0, expectation.after)) run.attempt(act);
@@ -209,8 +212,8 @@ function failsInPlan(
 
 /** A wait in vain ends once it only repeats itself. */
 function withoutRepeats(node: RaftNode, failure: Failure, cause: Cause | undefined): Failure {
-  const { acts, violation, expectation } = failure;
-  if (violation) return failure;
+  if (failure.kind !== 'miss') return failure;
+  const { acts, expectation } = failure;
   const named = cause?.line?.facts.map(({ step }) => step) ?? [];
   const after = Math.max(expectation?.after ?? 0, cause?.step ?? 0, ...named);
   const run = startFor(failure)(node);
@@ -223,6 +226,7 @@ function withoutRepeats(node: RaftNode, failure: Failure, cause: Cause | undefin
 }
 
 function withoutSpoiler(cause: Cause, { withheld = {} }: Assignment): Cause {
+  if (cause.foundBy === 'line') return cause;
   const isNamed = cause.lacksCondition && cause.condition === withheld[cause.rule];
   return isNamed ? { ...cause, says: 'It fires, and must not. Which guard does it lack?' } : cause;
 }

@@ -5,7 +5,7 @@ import { harmRunOf } from '../checks/stakes.ts';
 import type { Assignment } from '../chapter/assignment.ts';
 import type { TraceHeader } from '../trace/trace.ts';
 import { hasHarmRun } from './harm-runs.ts';
-import type { Failure } from './judge-by-rubric.ts';
+import type { Failure } from './verdict.ts';
 import { asSentence, eitherStep, sayDeed, sayFacts, sayHarm, sayRule, sayStep } from './words.ts';
 
 /** `end` is the last step of the trace. */
@@ -15,7 +15,7 @@ export function findingsOf(
   end: number,
   cause?: Cause,
 ): Pick<TraceHeader, 'story' | 'shows' | 'violation' | 'findings'> {
-  const { violation, check, plan, standstill } = failure;
+  const { violation, check, plan } = failure;
   const stake = `${sayHarm(failure).replace(/\.?$/, '.')} The grader has found this run, in which every node runs the code that was graded.`;
   const causes = cause
     ? [{ step: cause.step, title: 'This step shows the cause', says: sayCause(cause, failure) }]
@@ -32,6 +32,7 @@ export function findingsOf(
       findings: causes,
     };
   }
+  const standstill = failure.kind === 'miss' && failure.standstill;
   const says = [...sayFacts(failure), ...(standstill ? [standstill.says] : [])].join(' ');
   const step = violation?.later.step ?? end;
   const expected = violation ? 'A node never throws.' : plan.goal?.says;

@@ -3,7 +3,7 @@
 
 import type { Unscored } from './report/manifest.ts';
 import type { Assignment } from '../chapter/assignment.ts';
-import type { Verdict } from './judge-by-rubric.ts';
+import type { Verdict } from './verdict.ts';
 import type { Plan } from './plans.ts';
 import { plansOf } from './plans.ts';
 import { play } from './play.ts';
@@ -48,13 +48,13 @@ function shortestPlans(assignment: Assignment): readonly Plan[] {
   // Without the drawn runs, the seed makes no difference.
   const all = plansOf(assignment, 0);
   const others = all
-    .filter(({ isDrawn, isHeavy, isSmall }) => !isDrawn && !isHeavy && !isSmall)
+    .filter(({ kind }) => kind === 'fixed')
     .map((plan) => ({ plan, length: lengthOf(plan) }))
     .sort((one, other) => one.length - other.length)
     .filter(({ length }) => (steps += length) <= maxSteps)
     .map(({ plan }) => plan);
   // In the order of the whole grading, so that both show the same smallest case.
-  const plans = [...all.filter(({ isSmall }) => isSmall), ...others];
+  const plans = [...all.filter(({ kind }) => kind === 'small'), ...others];
   shortest.set(name, plans);
   return plans;
 }

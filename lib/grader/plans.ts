@@ -14,25 +14,32 @@ import { isOnDisk, startingFrom } from '../chapter/start.ts';
 import type { Schedule } from '../search/shorten.ts';
 import type { Abilities, ShortRun, Trial } from '../trials/trial.ts';
 
+/** policy.ts says what counts in each kind. */
+export type RunKind =
+  /** One of the small cases of committing, voting, and repair. */
+  | 'small'
+  /** A run for a goal, or another that is the same for everybody. */
+  | 'fixed'
+  /** Chosen by the seed of the grading. It only keeps a node from learning the others by heart. */
+  | 'drawn'
+  /** It asks more than a node has to carry. */
+  | 'heavy';
+
 /** One run, for any node. */
 export interface Plan {
-  readonly trial: ShortRun;
+  readonly kind: RunKind;
+  readonly script: ShortRun;
   readonly seed: number;
-  /** What the trial may ask of the nodes, if less than the rubric says. */
+  /** What the script may ask of the nodes, if less than the rubric says. */
   readonly abilities?: Abilities;
   /** What is on the disks at the start. */
   readonly start?: Start;
   /** The goal that is missed if something does not happen in time. */
   readonly goal?: Trial;
-  /** Whether the seed of the grading chose it. Such a run only keeps a node from learning the others by heart. */
-  readonly isDrawn?: true;
-  /** Whether only unsafe behavior counts in it. */
-  readonly isHeavy?: true;
-  /** Whether it is one of the small cases. */
-  readonly isSmall?: true;
 }
 
-const seedsOf = (runs: number) => Array.from({ length: runs }, (_, seed) => seed);
+const eachSeed = (kind: RunKind, script: ShortRun, runs = script.runs): Plan[] =>
+  Array.from({ length: runs }, (_, seed) => ({ kind, script, seed }));
 
 export function plansOf(assignment: Assignment, seed: number): Plan[] {
   const { rubric, includes = [] } = assignment;
@@ -45,15 +52,17 @@ export function plansOf(assignment: Assignment, seed: number): Plan[] {
     }
   }
   // A node may use up its limits in the heavy runs, so nothing else can come after them.
-  return [...plans.filter(({ isHeavy }) => !isHeavy), ...plans.filter(({ isHeavy }) => isHeavy)];
+  return [
+    ...plans.filter(({ kind }) => kind !== 'heavy'),
+    ...plans.filter(({ kind }) => kind === 'heavy'),
+  ];
 }
 
 /** Whether two plans give the same run. `usual` are the abilities of a plan that names none. */
 function isSameRun(one: Plan, other: Plan, usual: Abilities): boolean {
-  const { trial, seed, goal } = one;
-  if (trial !== other.trial || seed !== other.seed || goal !== other.goal) return false;
-  // Most trials do not even take the abilities.
-  if (trial.play.length < 3) return true;
+  const { script, seed, goal } = one;
+  if (script !== other.script || seed !== other.seed || goal !== other.goal) return false;
+  if (script.ignoresAbilities) return true;
   // That nodes catch up is a demand, and a run without a goal makes none.
   const relevant = ({ abilities = usual }: Plan) => ({
     ...abilities,
@@ -70,19 +79,15 @@ function ownPlans(assignment: Assignment, seed: number): Plan[] {
     heavyRuns.length > 0 ? runsBesideHeavy : runs;
   return [
     // The first failure is the one that is explained.
-    ...smallCases.flatMap((trial) =>
-      seedsOf(trial.runs).map((seed): Plan => ({ trial, seed, isSmall: true })),
-    ),
-    ...goals.flatMap((goal) => seedsOf(goal.runs).map((seed) => ({ trial: goal, seed, goal }))),
+    ...smallCases.flatMap((script) => eachSeed('small', script)),
+    ...goals.flatMap((goal) => eachSeed('fixed', goal).map((plan) => ({ ...plan, goal }))),
     ...recordedPlans(assignment),
     ...(assignment.schedules ?? []).map((schedule) => replaying('found-by-search', schedule)),
-    ...shortRuns.flatMap((trial) => seedsOf(runsOf(trial)).map((seed) => ({ trial, seed }))),
+    ...shortRuns.flatMap((script) => eachSeed('fixed', script, runsOf(script))),
     ...shortRuns
       .filter(({ isVaried }) => isVaried)
-      .map((trial): Plan => ({ trial, seed: drawn, isDrawn: true })),
-    ...heavyRuns.flatMap((trial) =>
-      seedsOf(trial.runs).map((seed): Plan => ({ trial, seed, isHeavy: true })),
-    ),
+      .map((script): Plan => ({ kind: 'drawn', script, seed: drawn })),
+    ...heavyRuns.flatMap((script) => eachSeed('heavy', script)),
   ];
 }
 
@@ -122,7 +127,8 @@ function replaying(name: string, { nodes, start, acts }: Schedule): Plan {
   const play = (run: Run) => {
     for (const act of acts) if (!run.violation) run.attempt(act);
   };
-  return { trial: { name, runs: 1, nodes: () => nodes, play }, seed: 0, ...(start && { start }) };
+  const script = { name, runs: 1, ignoresAbilities: true, nodes: () => nodes, play };
+  return { kind: 'fixed', script, seed: 0, ...(start && { start }) };
 }
 
 /** What makes nodes stop waiting for the leader that they had before they restarted. */

@@ -13,6 +13,7 @@ import type { Rubric } from '../chapter/rubric.ts';
 import { startingFrom } from '../chapter/start.ts';
 import { floodIn, Missed, startOf } from '../trials/trial.ts';
 import type { Plan } from './plans.ts';
+import { policyOf } from './policy.ts';
 
 /** Why a run ended early, if not because of something that did not happen. */
 class Abandoned extends Error {}
@@ -46,22 +47,23 @@ export interface Watching {
 }
 
 export function play(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watching): Played {
-  if (!plan.isHeavy && !plan.isSmall) return playAndWatch(plan, node, rubric, watching);
-  // A node that throws, floods the network, or reaches a limit only ends such a run.
-  const checks = watching.checks.filter(isAboutSafety);
+  const policy = policyOf[plan.kind];
+  const checks = watching.checks.filter((each) => policy.checks === 'all' || isAboutSafety(each));
+  if (policy.failedStep !== 'ends the run')
+    return playAndWatch(plan, node, rubric, { ...watching, checks });
   const { acts, broken, isComplete } = playAndWatch(plan, node, rubric, { checks, maxThrows: 1 });
   return { acts, broken, isComplete, throws: 0 };
 }
 
 function playAndWatch(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watching): Played {
-  const { trial, seed, start, goal, abilities = rubric.abilities } = plan;
+  const { script, seed, start, goal, abilities = rubric.abilities } = plan;
   const watch = new Watch(watching.checks, rubric);
   let acts: readonly Act[] = [];
   const throws: Throw[] = [];
   let stopped: Error | undefined;
   let isComplete = false;
   try {
-    const run = startOf(trial, startingFrom(start, node), seed);
+    const run = startOf(script, startingFrom(start, node), seed);
     acts = run.acts;
     watch.begin(run);
     run.listen(({ error }) => {
@@ -74,7 +76,7 @@ function playAndWatch(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watc
       const flood = floodIn(run);
       if (flood !== undefined) throw new Abandoned(flood);
     });
-    trial.play(run, seed, abilities);
+    script.play(run, seed, abilities);
     isComplete = throws.length === 0 && !watch.unread;
   } catch (error) {
     // After a loss that the protocol itself allows, nothing can be expected any more.

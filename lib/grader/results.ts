@@ -1,16 +1,15 @@
-// Turns a verdict into one result for each test: the goals, `paper`, and `safety`. docs/grader.md explains the rules.
+// Turns a verdict into one result for each test: the goals, `paper`, and `safety`. policy.ts decides which of them fail.
 
 import type { RaftNode } from '../node/contract.ts';
 import type { Unscored } from './report/manifest.ts';
 import type { Assignment } from '../chapter/assignment.ts';
-import type { Trial } from '../trials/trial.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
 import { codeOfCheck, codeOfGoal } from './checks-code.ts';
-import type { Stall } from './at-work.ts';
 import type { Explanation } from './explain.ts';
-import type { Failure, Verdict } from './judge-by-rubric.ts';
+import type { Failure, Verdict } from './verdict.ts';
+import { againstGoal, againstPaper, againstSafety } from './policy.ts';
 import { placesOfThrow } from './thrown.ts';
-import { sayExplained, sayUnexplained } from './verdict.ts';
+import { sayExplained, sayUnexplained } from './say-verdict.ts';
 import type { Source } from './words.ts';
 import { placeOf, sayNote } from './words.ts';
 
@@ -69,7 +68,7 @@ export function resultsOf(
   verdict: Verdict,
   context: Context = {},
 ): Unscored[] {
-  const { contract, gap, stall, missed, departures, differences, milliseconds } = verdict;
+  const { contract, gap, departures, differences, milliseconds } = verdict;
   if (gap !== undefined) return failAll(assignment, `The rule ${gap} is still to be written.`);
   if (contract !== undefined)
     return failAll(assignment, `it does not keep the contract: ${contract}`);
@@ -80,9 +79,8 @@ export function resultsOf(
     ...(failure !== undefined && { status: 'failed', ...said(assignment, failure, context) }),
   });
   const { goals } = assignment.rubric;
-  const unearned = stall?.isTotal ? onlyInKnownRuns(stall) : undefined;
   const paper = againstPaper(goals, verdict);
-  const safety = againstSafety(assignment, verdict, context);
+  const safety = againstSafety(assignment, verdict, context.waived);
   const free = [...departures, ...differences].filter((each) => each !== paper);
   const isWaived = paper === undefined && departures.length > 0;
   const notes = [
@@ -91,7 +89,7 @@ export function resultsOf(
     ...free.map(sayNote),
   ];
   return [
-    ...goals.map((goal) => resultOf(goal, missed.get(goal) ?? unearned, milliseconds.get(goal))),
+    ...goals.map((goal) => resultOf(goal, againstGoal(goal, verdict), milliseconds.get(goal))),
     withNotes(resultOf(paperTest, paper), notes),
     {
       ...resultOf(safetyTest, safety, milliseconds.get(undefined)),
@@ -125,35 +123,6 @@ function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
 
 const notChargedTwice =
   'This test leaves out what follows. It may be the same mistake that misses a goal, and one mistake costs points only once.';
-
-const nothingReached = 'It reaches no goal, and a node that does nothing breaks nothing.';
-
-const onlyInKnownRuns = ({ says }: Stall) =>
-  `The runs that are the same for everybody count only if it also elects a leader in others. ${says}`;
-
-/** A departure that has already cost a goal must not cost more, and nobody can tell which one has. Throwing always costs. */
-function againstPaper(goals: readonly Trial[], verdict: Verdict) {
-  const { unsafe, threw, stall, missed, departures } = verdict;
-  if (unsafe) return 'An unsafe node does not keep to the paper.';
-  if (missed.size === goals.length) return nothingReached;
-  if (stall?.isTotal) return onlyInKnownRuns(stall);
-  // If a goal has shown that run already, its sentence is enough.
-  if (threw && missed.size > 0) return [...missed.values()].includes(threw) ? threw.harm : threw;
-  return missed.size > 0 ? undefined : departures[0];
-}
-
-function againstSafety(
-  { rubric }: Assignment,
-  { unsafe, exhausted, stall, missed }: Verdict,
-  { waived = [] }: Context,
-) {
-  if (unsafe) return unsafe;
-  if (exhausted !== undefined) return `Its safety is unknown, because ${exhausted}.`;
-  if (missed.size === rubric.goals.length) return nothingReached;
-  const lacking = rubric.idea.find((goal) => missed.has(goal) && !waived.includes(goal.name));
-  if (lacking) return `These points have to be earned with the goal "${lacking.title}".`;
-  return stall && `These points have to be earned by a node that keeps working. ${stall.says}`;
-}
 
 function said(
   assignment: Assignment,

@@ -1,15 +1,15 @@
 // Finds where a node throws. Keeping track of lines would slow down every step, so the failing run is played again instead.
 
-import { nodeError, Run } from '../cluster/run.ts';
+import { Run } from '../cluster/run.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Place } from './sandbox/errors.ts';
 import { ThrownError } from './sandbox/errors.ts';
 import { startingFrom } from '../chapter/start.ts';
-import type { Failure, Verdict } from './judge-by-rubric.ts';
+import type { Failure, Verdict } from './verdict.ts';
 
 /** A node that throws when it starts has no run. A step that is stopped has no line, and would take long again. */
-const mayBeThrown = ({ violation, acts, isAtLimit }: Failure): boolean =>
-  violation ? violation.property === nodeError && !isAtLimit : acts.length === 0;
+const mayBeThrown = ({ kind, acts }: Failure): boolean =>
+  kind === 'throw' || (kind === 'miss' && acts.length === 0);
 
 export const hasThrown = ({ missed, departures }: Verdict): boolean =>
   [...missed.values(), ...departures].some(mayBeThrown);

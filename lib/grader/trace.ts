@@ -10,7 +10,7 @@ import { startingFrom } from '../chapter/start.ts';
 import type { Trace } from '../trace/trace.ts';
 import { ContractKeeper } from './contract.ts';
 import { findingsOf } from './findings.ts';
-import type { Failure } from './judge-by-rubric.ts';
+import type { Failure } from './verdict.ts';
 import { paperTest, safetyTest } from './results.ts';
 import { sayFacts, sayHarm } from './words.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
@@ -32,7 +32,8 @@ function recorded(
   /** Hears the number of each step once it is taken, and 0 once the nodes have started. */
   onStep?: (step: number) => void,
 ): Trace | undefined {
-  const { nodes, start, acts, violation, check, plan, expectation, isCut } = failure;
+  const { nodes, start, acts, violation, check, plan } = failure;
+  const miss = failure.kind === 'miss' ? failure : undefined;
   const harm = sayHarm(failure);
   if (acts.length === 0) return undefined;
   const chapter = chapterOf(assignment);
@@ -45,7 +46,7 @@ function recorded(
     violation && check
       ? `${harm} ${violation.property} (${violation.paper}): ${violation.later.says}.`
       : `${harm} ${sayFacts(failure).join(' ')}`;
-  const { trial, seed } = plan;
+  const { script, seed } = plan;
   const keeper = new ContractKeeper(node, assignment);
   const { trace } = recordRun(
     {
@@ -61,15 +62,15 @@ function recorded(
       // Then the trace says that the nodes do not start fresh.
       ...(start && { start: {} }),
       // A deadline is about time.
-      ...(!violation && { seed, ...(trial.timing && { timing: trial.timing }) }),
+      ...(!violation && { seed, ...(script.timing && { timing: script.timing }) }),
     },
     (run) => {
       onStep?.(0);
       run.listen(() => onStep?.(run.steps));
       for (const [place, act] of acts.entries()) {
-        if (place === expectation?.after && place < acts.length - 1)
+        if (place === miss?.expectation?.after && place < acts.length - 1)
           run.note('From here on, the test waits.');
-        if (place === acts.length - 1 && isCut)
+        if (place === acts.length - 1 && miss?.isCut)
           run.note('The rest of the wait only repeats itself, and is left out.');
         run.attempt(act);
       }

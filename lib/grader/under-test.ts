@@ -88,9 +88,9 @@ export function underTestOf(assignment: Assignment, subject: () => Subject): Und
     allBreaches().find(({ check }) => !check || check.property === wanted);
 
   function shown(found: Found, diagnosis?: Diagnosis): string {
-    const { trial, seed, start } = found.plan;
+    const { script, seed, start } = found.plan;
     const { acts } = diagnosis?.shortest ?? found;
-    subject().show?.({ nodes: trial.nodes(seed), acts, seed, ...(start && { start }) });
+    subject().show?.({ nodes: script.nodes(seed), acts, seed, ...(start && { start }) });
     return (diagnosis ?? found).says;
   }
 

@@ -1,212 +1,74 @@
-// Lays out a verdict on one screen: what the node did, the line of the paper that this breaks, the rule, and then the harm.
+// What judging a node finds: its verdict, and the failures in it. policy.ts says what they cost.
 
-import type { Assignment } from '../chapter/assignment.ts';
-import type { Fact } from '../checks/property.ts';
-import { factsOf } from '../checks/property.ts';
-import { harmRunOf } from '../checks/stakes.ts';
-import { sameContent } from '../node/canonical.ts';
-import type { BrokenLine, Cause } from './blame/evidence.ts';
-import type { Explanation } from './explain.ts';
-import { hasHarmRun } from './harm-runs.ts';
-import type { Failure } from './judge-by-rubric.ts';
-import type { TestResult } from './report/report.ts';
-import type { Place } from './sandbox/errors.ts';
-import type { Source } from './words.ts';
-import {
-  asSentence,
-  eitherStep,
-  sayDeed,
-  sayDifferences,
-  sayFacts,
-  sayHandled,
-  sayRule,
-  sayStep,
-  sayThrown,
-  shortened,
-} from './words.ts';
+import type { Violation } from '../checks/property.ts';
+import type { Check } from '../checks/stakes.ts';
+import type { Schedule } from '../search/shorten.ts';
+import type { Expectation, ShortRun, Trial } from '../trials/trial.ts';
+import type { Plan } from './plans.ts';
+import type { Standstill } from './standstill.ts';
 
-type Said = Pick<TestResult, 'verdict' | 'details'>;
-
-/** What is left of 80×24 beside the name of the test, the commands that show the run, and the score. */
-const screen = { columns: 76, rows: 15 };
-
-/** The result formats cut off a first line that is much longer. */
-const maxCharactersOfOpening = 290;
-
-/** What is shown only if there is room, the most telling first. */
-const extras = ['values', 'line', 'harm run', 'background'] as const;
-
-/** A plain string is always shown. */
-type Part = string | { readonly text: string; readonly extra: (typeof extras)[number] };
-
-const ifRoom = (extra: (typeof extras)[number], ...texts: string[]): Part[] =>
-  texts.map((text) => ({ text, extra }));
-
-const indented = (line: string) => `  ${line}`;
-const listed = ({ step, says }: Fact) => shortened(`  step ${step}: ${says}`);
-
-/** A failure whose run nobody gets to see, because a worse one is explained. */
-export function sayUnexplained(failure: Failure, thrownAt: readonly Place[]): Said {
-  const line = lineOf(failure);
-  return fitted(
-    line
-      ? [...sayLine(line), '', sayOutcome(failure)]
-      : [failure.harm, ...sayFacts(failure), ...sayThrown(thrownAt)],
-  );
+export interface Verdict {
+  /** A name that the contract fixes and the node does not use. Then nothing else counts. */
+  readonly contract?: string;
+  /** A gap of an exercise that the node got to. Then nothing else counts. */
+  readonly gap?: string;
+  /** Why its safety is unknown: it stopped answering at a limit, or a check could not read it. */
+  readonly exhausted?: string;
+  readonly missed: ReadonlyMap<Trial, Failure>;
+  readonly unsafe?: Failure;
+  /** The first time that it threw, in the runs that are the same for everybody. */
+  readonly threw?: Failure;
+  readonly noProgress?: NoProgress;
+  /** Where it departs from the paper, or throws. */
+  readonly departures: readonly Failure[];
+  readonly differences: readonly Failure[];
+  /** For each kind of small cases, the number of runs that got to their case. */
+  readonly covered: ReadonlyMap<ShortRun, number>;
+  /** How long the runs of each goal took, and those without one. */
+  readonly milliseconds: ReadonlyMap<Trial | undefined, number>;
 }
 
-export function sayExplained(
-  assignment: Assignment,
-  { shortest, cause, error }: Explanation,
-  source: Source | undefined,
-  thrownAt: readonly Place[],
-  linksToHarm = false,
-): Said {
-  const { check, violation, harm, acts } = shortest;
-  const blame = cause ? sayBlame(cause, source) : [];
-  const end = [
-    ...(error === undefined ? [] : [shortened(`The search for the cause failed: ${error}`)]),
-    ...(check && !linksToHarm && hasHarmRun(assignment, check)
-      ? ifRoom(
-          'harm run',
-          `See the harm in another faulty node:\n  npx raft-notebook run ${harmRunOf(check.property)}`,
-        )
-      : []),
-  ];
-  // If a node throws or can't start, that is both what it did and the harm.
-  if (!check && (violation || acts.length === 0)) {
-    const before = cause?.line ? [sayDeed(cause.line.facts), sayBroken(cause.line)] : [];
-    return fitted([
-      harm,
-      ...sayFacts(shortest),
-      ...sayThrown(thrownAt),
-      ...before,
-      ...blame,
-      ...end,
-    ]);
-  }
-  const failed = lineOf(shortest);
-  const line = cause?.line ?? failed;
-  const outcome = ['', sayOutcome(shortest)];
-  if (line) {
-    const later = failed ? sayLaterLine(failed, line) : sayWait(shortest);
-    return fitted([...sayLine(line), ...blame, ...outcome, ...later, ...end]);
-  }
-  if (cause) return fitted([...sayCause(cause, source), ...outcome, ...sayWait(shortest), ...end]);
-  const { standstill } = shortest;
-  if (!standstill) return fitted([...sayFacts(shortest), ...outcome, ...sayCut(shortest), ...end]);
-  return fitted([
-    standstill.says,
-    ...ifRoom(
-      'values',
-      ...standstill.facts.map(listed),
-      ...standstill.stuck.slice(1).map(indented),
-    ),
-    ...outcome,
-    ...sayFacts(shortest),
-    ...sayCut(shortest),
-    ...end,
-  ]);
+/** A node stops working in the random runs that it cannot know. */
+export interface NoProgress {
+  /** What was shown, as a sentence. */
+  readonly says: string;
+  /** Whether it does not even elect a first leader. */
+  readonly isTotal: boolean;
 }
 
-/** A run ends at the first check that fails. Unless that is a guarantee, no harm need have been done yet. */
-const sayOutcome = ({ harm, check }: Failure) =>
-  `The ${check && check.stake !== 'guarantee' ? 'risk' : 'harm'}: ${harm}`;
+/** Something that went wrong, and the run up to there. */
+export type Failure = BrokenCheck | FailedStep | Miss;
 
-function sayBlame(cause: Cause, source: Source | undefined): Part[] {
-  if (cause.line && !cause.isInSubmission && cause.says === undefined) {
-    const { otherStep } = cause.line;
-    const own = listed({ step: cause.step, says: sayHandled(cause) });
-    const steps = otherStep ? [eitherStep, listed(otherStep), own] : ifRoom('values', own);
-    return [...steps, sayRule(cause, source)];
-  }
-  // The other differences mostly follow from the first.
-  const minor = sayDifferences(cause).slice(1);
-  return [
-    sayRule(cause, source),
-    ...sayStep(cause).flatMap((line) =>
-      ifRoom(minor.includes(line) ? 'background' : 'values', indented(line)),
-    ),
-  ];
+interface FailedRun extends Schedule {
+  readonly plan: Plan;
+  /** What it means for a cluster, in one sentence. */
+  readonly harm: string;
 }
 
-/** The check that has failed the run. */
-const lineOf = ({ check, violation }: Failure): BrokenLine | undefined =>
-  check &&
-  violation && {
-    name: violation.property,
-    paper: violation.paper,
-    says: check.property.says,
-    facts: factsOf(violation),
-  };
-
-const sayBroken = ({ name, paper }: BrokenLine) => `That breaks "${name}" (${paper}).`;
-
-const sayLine = (line: BrokenLine): Part[] => [
-  sayDeed(line.facts),
-  sayBroken(line),
-  ...ifRoom('line', line.says),
-];
-
-/** How the run fails in the end, unless the verdict has begun with that. */
-function sayLaterLine(failed: BrokenLine, first: BrokenLine): Part[] {
-  if (sameContent(failed.facts, first.facts)) return [];
-  return [
-    `This run also breaks "${failed.name}" (${failed.paper}).`,
-    ...ifRoom('line', failed.facts.map(listed).join('\n')),
-  ];
+export interface BrokenCheck extends FailedRun {
+  readonly kind: 'check';
+  readonly check: Check;
+  readonly violation: Violation;
 }
 
-/** A step that breaks no line, but in which a rule differs from ours. */
-function sayCause(cause: Cause, source: Source | undefined): Part[] {
-  const [difference] = sayDifferences(cause);
-  const deed = sayDeed([{ step: cause.step, says: sayHandled(cause) }]);
-  const rest = sayStep(cause)
-    .slice(1)
-    .filter((each) => each !== difference);
-  return [
-    difference === undefined ? deed : `${deed} ${asSentence(difference)}`,
-    sayRule(cause, source),
-    ...ifRoom('values', ...rest.map(indented)),
-  ];
+/** A node throws, or is stopped at a limit. */
+export interface FailedStep extends FailedRun {
+  readonly kind: 'throw' | 'limit';
+  readonly check?: never;
+  readonly violation: Violation;
 }
 
-const sayWait = (failure: Failure): Part[] => [
-  ...sayFacts(failure),
-  ...sayCut(failure),
-  ...(failure.standstill ? ifRoom('background', failure.standstill.says) : []),
-];
-
-/** Otherwise, the time in the verdict would contradict the clock of the run. */
-const sayCut = ({ isCut, acts }: Failure): Part[] =>
-  isCut ? [`The run is shown up to step ${acts.length}, because the rest only repeats.`] : [];
-
-const textOf = (part: Part) => (typeof part === 'string' ? part : part.text);
-
-/** A terminal breaks lines between words, and an indented one goes on with a deeper indent. */
-const rowsOf = (part: Part): number =>
-  textOf(part)
-    .split('\n')
-    .flatMap((line) => {
-      const width = screen.columns - (line.startsWith(' ') ? 4 : 0);
-      return line.match(new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S{${width}}`, 'g')) ?? [line];
-    }).length;
-
-/** The first part is the opening. An extra that does not fit is left out whole, because half a value misleads. */
-function fitted(parts: readonly Part[]): Said {
-  const shown = new Set<Part>(parts.filter((part) => typeof part === 'string'));
-  let rows = parts.reduce((sum, part) => sum + (shown.has(part) ? rowsOf(part) : 0), 0);
-  for (const extra of extras) {
-    for (const part of parts) {
-      if (typeof part === 'string' || part.extra !== extra || rows + rowsOf(part) > screen.rows)
-        continue;
-      shown.add(part);
-      rows += rowsOf(part);
-    }
-  }
-  const [opening = '', ...rest] = parts.filter((part) => shown.has(part)).map(textOf);
-  const details = rest.join('\n').replace(/^\n/, '');
-  if (opening.length <= maxCharactersOfOpening) return { verdict: opening, details };
-  const start = opening.slice(0, maxCharactersOfOpening).replace(/ \S*$/, '');
-  return { verdict: `${start} …`, details: `…${opening.slice(start.length)}\n${details}` };
+/** Something did not happen in time, or the run could not go on. */
+export interface Miss extends FailedRun {
+  readonly kind: 'miss';
+  readonly check?: never;
+  readonly violation?: never;
+  readonly problem: string;
+  readonly expectation?: Expectation;
+  /** What ended the run, if it was not a deadline. */
+  readonly error?: Error;
+  /** Whether the acts end before the deadline. */
+  readonly isCut?: boolean;
+  /** What the cluster does until the deadline. Only an explained failure has it. */
+  readonly standstill?: Standstill | undefined;
 }

@@ -1,4 +1,4 @@
-// Puts the parts of a failure into words: what a node did, the cause, and the harm. verdict.ts lays them out.
+// Puts the parts of a failure into words: what a node did, the cause, and the harm. say-verdict.ts lays them out.
 
 import type { Cause } from './blame/evidence.ts';
 import { messagesIn } from '../checks/effects.ts';
@@ -12,7 +12,7 @@ import type { Place } from './sandbox/errors.ts';
 import { sayEffect, sayFields, sayMessage, sayValues } from '../trace/words.ts';
 import { contrastOf, contrastOfParts, sayLogDifference } from './contrast.ts';
 import { sayBriefly } from './standstill.ts';
-import type { Failure } from './judge-by-rubric.ts';
+import type { Failure } from './verdict.ts';
 
 /** The file that was handed in. */
 export interface Source {
@@ -47,8 +47,9 @@ export const eitherStep = "Either the leader's step or the follower's may be at 
 export const sayHarm = ({ harm, check }: Failure): string =>
   check?.stake === 'unsafe' ? `${harm} A safeguard against that fails.` : harm;
 
-export function sayFacts({ violation, check, problem = '' }: Failure): string[] {
-  if (!violation) return [shortened(asSentence(problem))];
+export function sayFacts(failure: Failure): string[] {
+  if (failure.kind === 'miss') return [shortened(asSentence(failure.problem))];
+  const { violation, check } = failure;
   if (!check) return [`In step ${violation.earlier.step}, ${violation.earlier.says}.`];
   return [
     `It breaks "${violation.property}" (${violation.paper}):`,
@@ -57,8 +58,10 @@ export function sayFacts({ violation, check, problem = '' }: Failure): string[] 
 }
 
 /** Something that costs no points. */
-export function sayNote({ harm, violation, check, problem }: Failure): string {
-  if (!violation || !check) return problem === undefined ? harm : `${harm} (${problem})`;
+export function sayNote(failure: Failure): string {
+  if (failure.kind === 'miss') return `${failure.harm} (${failure.problem})`;
+  const { harm, violation, check } = failure;
+  if (!check) return harm;
   const differs = check.stake === 'difference' ? 'It differs from our lesson in' : 'It breaks';
   return `${harm} ${differs} "${violation.property}" (${violation.paper}).`;
 }
@@ -106,7 +109,7 @@ export function sayHandled({ node, event }: Cause): string {
 /** What the node handles in the step of the cause, what its conditions say, and what it does differently. */
 export const sayStep = (cause: Cause, when = `step ${cause.step}:`): string[] => [
   `${when} ${sayHandled(cause)}`,
-  ...(cause.conditions ?? []).map((each) => {
+  ...(cause.foundBy === 'swapping' ? (cause.conditions ?? []) : []).map((each) => {
     const held = each.held === undefined ? 'throws' : `is ${each.held}`;
     const values = sayValues(each);
     return `your '${each.name}' ${held}${values === '' ? '' : `: ${values}`}`;
@@ -115,7 +118,9 @@ export const sayStep = (cause: Cause, when = `step ${cause.step}:`): string[] =>
 ];
 
 /** What the node does differently from ours, the most telling first. */
-export function sayDifferences({ node, fields, missing, extra }: Cause): string[] {
+export function sayDifferences(cause: Cause): string[] {
+  if (cause.foundBy === 'line') return [];
+  const { node, fields, missing, extra } = cause;
   const sayFirst = (who: string, [first, ...rest]: readonly Effect[]) =>
     first
       ? [

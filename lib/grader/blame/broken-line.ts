@@ -88,6 +88,7 @@ function causeIn(
   if (!rule) return undefined;
   const otherStep = isShared?.(breach) && replyHandledIn(now, steps);
   return {
+    foundBy: 'line',
     line: { name, says, paper, facts: factsOf(violation), ...(otherStep && { otherStep }) },
     rule: rule.name,
     paper: rule.paper,
@@ -95,9 +96,6 @@ function causeIn(
     step,
     node,
     ...(event && { event }),
-    fields: [],
-    missing: [],
-    extra: [],
   };
 }
 

@@ -34,26 +34,42 @@ export interface BrokenLine {
   readonly otherStep?: Fact & { readonly node: NodeId };
 }
 
-export interface Cause {
-  /** Absent if swapping rules has found the cause, and no check objects to that step. */
-  readonly line?: BrokenLine;
+/** The step and the rule that are to blame for a failure. */
+export type Cause = CauseByLine | CauseBySwapping;
+
+interface BlamedStep {
   /** The name of a rule, or `init`. */
   readonly rule: string;
   readonly paper: string;
   /** Whether the submission has this rule. Otherwise, it is ours, and stands for the code that does its job. */
   readonly isInSubmission: boolean;
-  /** What is wrong with it, if more is known than what the node does. */
+  /** From 1, in the failing run. 0 is its start. */
+  readonly step: number;
+  readonly node: NodeId;
+  /** What the node handles; nothing if it starts. */
+  readonly event?: NodeEvent;
+}
+
+/** The first step that breaks a line. Nothing is known about the code that took it. */
+export interface CauseByLine extends BlamedStep {
+  readonly foundBy: 'line';
+  readonly line: BrokenLine;
+  readonly says?: never;
+  readonly condition?: never;
+}
+
+/** A step of a rule whose replacement by ours cures the run. */
+export interface CauseBySwapping extends BlamedStep {
+  readonly foundBy: 'swapping';
+  /** Absent if no check objects to that step. */
+  readonly line?: BrokenLine;
+  /** What is wrong with the rule, if more is known than what the node does. */
   readonly says?: string;
   readonly condition?: string;
   /** True if the rule fires because it does not have that condition of ours at all. */
   readonly lacksCondition?: true;
   /** The conditions of the submission's own rule in this step. */
   readonly conditions?: readonly ConditionExplanation[];
-  /** From 1, in the failing run. 0 is its start. */
-  readonly step: number;
-  readonly node: NodeId;
-  /** What the node handles; nothing if it starts. */
-  readonly event?: NodeEvent;
   /** The fields that it leaves with another value than ours would. */
   readonly fields: readonly {
     readonly name: string;
@@ -72,7 +88,7 @@ export const valuesIn = (
   theirs: object,
   ours: object,
   before?: object,
-): Cause['fields'] =>
+): CauseBySwapping['fields'] =>
   names.map((name) => ({
     name,
     theirs: Reflect.get(theirs, name) as unknown,

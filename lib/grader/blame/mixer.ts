@@ -6,7 +6,7 @@ import { publicPart } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { listenersTo } from '../../rules/step.ts';
 import { compareEffects } from '../../chapter/effects.ts';
-import type { Cause, HandledStep } from './evidence.ts';
+import type { CauseBySwapping, HandledStep } from './evidence.ts';
 import { valuesIn } from './evidence.ts';
 
 /** What a rule does with an event, or throws. */
@@ -18,7 +18,7 @@ interface RuleResult extends StepResult<NodeState> {
 }
 
 /** What the student's rule and ours do with the same state and event. */
-export interface RuleDifference extends Pick<Cause, 'fields' | 'missing' | 'extra'> {
+export interface RuleDifference extends Pick<CauseBySwapping, 'fields' | 'missing' | 'extra'> {
   readonly rule: string;
   readonly step: HandledStep;
   /** What the earlier rules of that step have left. */
@@ -133,7 +133,7 @@ function differenceOf(
   theirs: RuleResult,
   ours: RuleResult,
   before: NodeState,
-): Pick<Cause, 'fields' | 'missing' | 'extra'> | undefined {
+): Pick<CauseBySwapping, 'fields' | 'missing' | 'extra'> | undefined {
   if ('error' in theirs)
     return 'error' in ours ? undefined : { fields: [], missing: [], extra: [] };
   const names =

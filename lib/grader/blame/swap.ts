@@ -7,7 +7,7 @@ import type { ByRule } from '../../rules/by-rule.ts';
 import { byRule } from '../../rules/by-rule.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import { listenersTo } from '../../rules/step.ts';
-import type { Cause, Evidence, HandledStep } from './evidence.ts';
+import type { CauseBySwapping, Evidence, HandledStep } from './evidence.ts';
 import { stepsIn } from './evidence.ts';
 import type { RuleDifference } from './mixer.ts';
 import { RuleMixer } from './mixer.ts';
@@ -25,7 +25,7 @@ export function bySwapping(
   node: RaftNode,
   theirs: ByRule,
   evidence: Evidence,
-): Cause | undefined {
+): CauseBySwapping | undefined {
   const ours = byRule(reference);
   const fresh = node.init('A', ['B', 'C']);
   if (!ours || Object.keys(reference.init('A', ['B', 'C'])).some((field) => !(field in fresh)))
@@ -62,7 +62,7 @@ export function bySwapping(
   if (!wrong) return undefined;
   const { step, event, fields, missing, extra } = wrong;
   const at = { step: step.number, node: step.before.id, event };
-  return { ...at, fields, missing, extra, ...about(mixer, wrong) };
+  return { foundBy: 'swapping', ...at, fields, missing, extra, ...about(mixer, wrong) };
 }
 
 /** Some steps for each way in which the node differs from ours. */

@@ -2,7 +2,7 @@
 
 import { differences } from '../../node/canonical.ts';
 import type { NodeId, NodeState, RaftNode } from '../../node/contract.ts';
-import type { Cause, Started } from './evidence.ts';
+import type { CauseBySwapping, Started } from './evidence.ts';
 import { valuesIn } from './evidence.ts';
 
 export const init = { name: 'init', paper: 'Fig. 2 State' };
@@ -12,7 +12,8 @@ const causeInInit = (
   fields: readonly string[],
   theirs: NodeState,
   ours: NodeState,
-): Cause => ({
+): CauseBySwapping => ({
+  foundBy: 'swapping',
   rule: init.name,
   paper: init.paper,
   isInSubmission: true,
@@ -28,7 +29,7 @@ export function wrongStart(
   reference: RaftNode,
   nodes: readonly NodeId[],
   starts: readonly Started[],
-): Cause | undefined {
+): CauseBySwapping | undefined {
   for (const { number, state, saved } of starts) {
     const ours = reference.init(
       state.id,

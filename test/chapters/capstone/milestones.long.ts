@@ -81,7 +81,7 @@ test('every run of a milestone is a run of figure-2', (t) => {
       );
     });
     t.deepEqual(
-      lacking.map(({ trial, seed }) => `${trial.name} ${seed}`),
+      lacking.map(({ script, seed }) => `${script.name} ${seed}`),
       [],
       milestone.name,
     );

@@ -29,7 +29,7 @@ test('each listed node fails its check in a run of the grader, and our node does
     const assignment = assignmentNamed(chapter)!;
     const { rubric } = assignment;
     const plans = plansOf(assignment, 1).filter(
-      ({ trial, seed }) => `${trial.name} ${seed}` === run,
+      ({ script, seed }) => `${script.name} ${seed}` === run,
     );
     const watching = {
       checks: rubric.checks.filter(({ property }) => property.name === name),

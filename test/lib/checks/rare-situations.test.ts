@@ -27,10 +27,10 @@ function said({ chapter, node }: Subject, trial: string, name: string): string {
   const assignment = assignmentNamed(chapter)!;
   const checks = assignment.rubric.checks.filter(({ property }) => property.name === name);
   const properties = checks.map(({ property }) => property);
-  for (const plan of plansOf(assignment, 1).filter((each) => each.trial.name === trial)) {
+  for (const plan of plansOf(assignment, 1).filter((each) => each.script.name === trial)) {
     const { acts, broken } = play(plan, node, assignment.rubric, { checks, maxThrows: 1 });
     if (broken.size === 0) continue;
-    const { violation } = runActs({ node, nodes: plan.trial.nodes(plan.seed), properties }, acts);
+    const { violation } = runActs({ node, nodes: plan.script.nodes(plan.seed), properties }, acts);
     return violation?.later.says ?? 'not again';
   }
   return 'nothing';

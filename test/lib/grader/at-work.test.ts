@@ -3,7 +3,7 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { startElection, voting } from '../../../chapters/03-voting/voting.ts';
-import { stallOf } from '../../../lib/grader/at-work.ts';
+import { noProgressOf } from '../../../lib/grader/at-work.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
@@ -35,7 +35,7 @@ test('an ordinary mistake that slows a cluster down is not taken for stopping', 
   for (const name of ['client-never-answered', 'heartbeats-too-rare']) {
     const { chapter, node } = bugs.find((each) => each.name === name);
     const assignment = assignmentNamed(chapter);
-    t.equal(stallOf(node, assignment, plansOf(assignment, 1), 1, 1), undefined, name);
+    t.equal(noProgressOf(node, assignment, plansOf(assignment, 1), 1, 1), undefined, name);
   }
   t.end();
 });

@@ -12,9 +12,11 @@ const lookAt = (node) => assess(voting, node, 1, firstLookAt(voting));
 
 test('a first look plays some of the runs that are the same for everybody', (t) => {
   const { plans } = firstLookAt(voting);
-  const all = plansOf(voting, 7).filter(({ isDrawn }) => !isDrawn);
-  const isGraded = ({ trial, seed, goal }) =>
-    all.some((each) => each.trial.name === trial.name && each.seed === seed && each.goal === goal);
+  const all = plansOf(voting, 7).filter(({ kind }) => kind !== 'drawn');
+  const isGraded = ({ script, seed, goal }) =>
+    all.some(
+      (each) => each.script.name === script.name && each.seed === seed && each.goal === goal,
+    );
   t.ok(plans.length > 0 && plans.length < all.length && plans.every(isGraded));
   t.deepEqual(firstLookIn(lookAt(voting.node).explained().results), { failure: undefined });
   t.end();

@@ -25,7 +25,7 @@ const assignment = assignmentNamed('11-membership');
 const trials =
   /^(remove-and-add|power-failure|retries|left-behind|handing-over-under-load|late-snapshots|old-tail)$/;
 const fewPlans = plansOf(assignment, 1).filter(
-  ({ trial, seed }) => seed === 0 && trials.test(trial.name),
+  ({ script, seed }) => seed === 0 && trials.test(script.name),
 );
 
 function outcomeOf(isRenamed, plans = fewPlans) {
@@ -56,8 +56,8 @@ test('a node with another name for one field passes or is told the field, and is
 });
 
 test('a node with another name for a field in all places is told the field', (t) => {
-  const plans = plansOf(assignment, 1).filter(({ trial }) =>
-    /^(retries|remove-and-add|retry-after-snapshot|late-snapshots)$/.test(trial.name),
+  const plans = plansOf(assignment, 1).filter(({ script }) =>
+    /^(retries|remove-and-add|retry-after-snapshot|late-snapshots)$/.test(script.name),
   );
   for (const name of ['configuration', 'snapshot', 'client']) {
     const { isAccused, says } = outcomeOf((each) => each.endsWith(`.${name}`), plans);

@@ -12,7 +12,7 @@ import { nodeWith } from '../../plain/family/node.ts';
 /** What a design is accused of in the runs of some trials. */
 function accusations(design, trials, node = nodeWith(design)) {
   const assignment = assignmentFor(design);
-  const plans = plansOf(assignment, 1).filter(({ trial }) => trials.test(trial.name));
+  const plans = plansOf(assignment, 1).filter(({ script }) => trials.test(script.name));
   if (plans.length === 0) throw new Error(`there is no trial ${trials}`);
   const { contract, unsafe, missed, departures } = judge(assignment, node, 1, { plans });
   const failures = [unsafe ?? [], ...missed.values(), ...departures].flat();

@@ -26,9 +26,9 @@ for (const name of isNightly
       );
       return JSON.stringify(one) !== JSON.stringify(other);
     });
-    t.ok(plans.some(({ isHeavy }) => isHeavy));
+    t.ok(plans.some(({ kind }) => kind === 'heavy'));
     t.deepEqual(
-      differing.map(({ trial, seed }) => `${trial.name} with seed ${seed}`),
+      differing.map(({ script, seed }) => `${script.name} with seed ${seed}`),
       [],
     );
   });

@@ -10,7 +10,7 @@ import { nodeWith } from '../../plain/family/node.ts';
 
 function outcomeOf(name, node, trials) {
   const assignment = assignmentNamed(name);
-  const plans = plansOf(assignment, 1).filter(({ trial }) => trials.test(trial.name));
+  const plans = plansOf(assignment, 1).filter(({ script }) => trials.test(script.name));
   const { contract, unsafe, missed, departures } = judge(assignment, node, 1, { plans });
   return {
     contract,

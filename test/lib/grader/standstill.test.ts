@@ -5,7 +5,7 @@ import { Run } from '../../../lib/cluster/run.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { standstillIn } from '../../../lib/grader/standstill.ts';
-import { sayExplained } from '../../../lib/grader/verdict.ts';
+import { sayExplained } from '../../../lib/grader/say-verdict.ts';
 import { chapterNamed } from '../../support.ts';
 
 const chapter = chapterNamed('04-replication');
@@ -47,7 +47,13 @@ test('a stall shows the lost message, the exchange that repeats, and the values 
     message: { type: 'AppendEntriesReply', from: 'B', to: 'A' },
   });
   const count = steps.slice(lost.step).filter(({ node }) => node === 'B').length;
-  const shortest = { acts, standstill, harm: 'No answer.', problem: 'nothing is committed' };
+  const shortest = {
+    acts,
+    standstill,
+    harm: 'No answer.',
+    kind: 'miss',
+    problem: 'nothing is committed',
+  };
   const { verdict, details } = sayExplained(chapter, { shortest }, undefined, []);
   t.equal(
     verdict,

@@ -40,7 +40,7 @@ function byHeart(assignment, plans) {
 
 /** The ways to stop that get more than a third of the points. */
 export function rewardedIn(assignment) {
-  const fixed = plansOf(assignment, 1).filter(({ isDrawn }) => !isDrawn);
+  const fixed = plansOf(assignment, 1).filter(({ kind }) => kind !== 'drawn');
   const nodes = {
     throws: afterFirstElection(assignment, fail),
     rests: afterFirstElection(assignment, nothing),

@@ -85,7 +85,7 @@ test('a leader that only applies late is not blamed for what a follower makes of
     return { state: { ...state, commitIndex }, effects };
   };
   const assignment = assignmentNamed('capstone-repair');
-  const plans = plansOf(assignment, 1).filter(({ isHeavy }) => isHeavy);
+  const plans = plansOf(assignment, 1).filter(({ kind }) => kind === 'heavy');
   const { explanation } = assess(assignment, { ...member, step }, 1, { plans }).explained();
   t.equal(explanation?.cause?.rule, 'learn-commit-index');
   t.end();

@@ -29,7 +29,9 @@ const skipsTerms = [
 ];
 
 const underLoad = (assignment, node) =>
-  assess(assignment, node, 1, { plans: plansOf(assignment, 1).filter(({ isHeavy }) => isHeavy) });
+  assess(assignment, node, 1, {
+    plans: plansOf(assignment, 1).filter(({ kind }) => kind === 'heavy'),
+  });
 
 const failedIn = (results) => results.filter(({ status }) => status === 'failed');
 

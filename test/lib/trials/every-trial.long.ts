@@ -97,7 +97,7 @@ test('each of these nodes fails its trial, in a run that our own node passes', (
     const assignment = assignmentNamed(chapter);
     const { rubric, node: ours } = assignment;
     const plans = plansOf(assignment, 1).filter(
-      (plan) => plan.trial.name === trial && !plan.isDrawn,
+      (plan) => plan.script.name === trial && plan.kind !== 'drawn',
     );
     t.ok(
       plans.some((plan) => fails(plan, node, rubric) && !fails(plan, ours, rubric)),

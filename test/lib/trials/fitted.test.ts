@@ -20,7 +20,7 @@ const base = hosts['eight-by-term'];
 
 function tellsApart(t, design, planted, assignment = assignmentFor(design)) {
   const trials = [leadsAgain, backByHint, backByOldRequests, batchOfOldEntries];
-  const plans = plansOf(assignment, 1).filter(({ trial }) => trials.includes(trial));
+  const plans = plansOf(assignment, 1).filter(({ script }) => trials.includes(script));
   t.equal(catchOf(design, assignment, plans), undefined);
   for (const mistake of planted) t.ok(catchOf({ ...design, mistake }, assignment, plans), mistake);
 }

@@ -29,7 +29,7 @@ const afterOldAcknowledgment = (node, next) => ({
 const problemsOf = (node) =>
   plansOf(assignmentFor(design), 1)
     .filter(({ goal }) => goal === repairsLogs)
-    .flatMap(({ trial, seed }) => tryOut(trial, node, seed, [], {}).problem ?? []);
+    .flatMap(({ script, seed }) => tryOut(script, node, seed, [], {}).problem ?? []);
 
 for (const entriesPerMessage of [1, 8, 50]) {
   test(`with batches of ${entriesPerMessage}, nextIndex may recover slowly, but must not stay low`, (t) => {

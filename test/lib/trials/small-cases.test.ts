@@ -14,7 +14,7 @@ import figure2 from '../../plain/figure-2.ts';
 
 function inSmallCases(name, node) {
   const assignment = assignmentNamed(name);
-  const plans = plansOf(assignment, 1).filter(({ isSmall }) => isSmall);
+  const plans = plansOf(assignment, 1).filter(({ kind }) => kind === 'small');
   return assess(assignment, node, 1, { plans });
 }
 

@@ -12,7 +12,7 @@ import { hostNames, hosts } from '../../plain/family/hosts.ts';
 import { assignmentFor, catchOf } from '../../plain/family/marks.ts';
 
 function caughtIn(trial: ShortRun, choices: Partial<Design>): string[] {
-  const plans = [{ trial, seed: 0 }];
+  const plans = [{ kind: 'fixed', script: trial, seed: 0 }];
   return hostNames.filter((name) => {
     const design = { ...hosts[name], ...choices };
     return catchOf(design, assignmentFor(design), plans);

@@ -40,9 +40,9 @@ export function catchOf(
   const node = nodeWith(design);
   const checks = checksFor(node, rubric).filter(isAboutSafety);
   // Without its goal, a run ends at the first violation.
-  for (const { goal: _goal, ...plan } of plans.filter(({ isDrawn }) => !isDrawn)) {
+  for (const { goal: _goal, ...plan } of plans.filter(({ kind }) => kind !== 'drawn')) {
     const [check] = play(plan, node, rubric, { checks, maxThrows: 100 }).broken.keys();
-    if (check) return `"${check.property.name}" in ${plan.trial.name} ${plan.seed}`;
+    if (check) return `"${check.property.name}" in ${plan.script.name} ${plan.seed}`;
   }
   return undefined;
 }

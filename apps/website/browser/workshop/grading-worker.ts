@@ -109,7 +109,7 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
 }
 
 function runOf({ shortest, cause }: Explanation): FailingRun | undefined {
-  const { nodes, start, acts, violation, isCut } = shortest;
+  const { nodes, start, acts, violation } = shortest;
   if (acts.length === 0) return undefined;
   return {
     nodes,
@@ -120,7 +120,7 @@ function runOf({ shortest, cause }: Explanation): FailingRun | undefined {
     violation,
     outcome: violation
       ? ''
-      : isCut
+      : shortest.isCut
         ? 'From here on, nothing new happens.'
         : sayFacts(shortest).join(' '),
     // The step in which a rule leaves something out looks healthy. Only the end shows what fails to happen.

@@ -21,7 +21,7 @@ function blamed(
   assignment,
   node,
   correct,
-  isPlayed = ({ seed, isSmall }) => seed === 0 || isSmall,
+  isPlayed = ({ seed, kind }) => seed === 0 || kind === 'small',
 ) {
   const plans = plansOf(assignment, 1).filter(isPlayed);
   const verdict = judge(assignment, node, 1, { plans, stopsAtFailure: true });
@@ -134,11 +134,11 @@ test('a harmless departure breaks no line', (t) => {
   const zoo = departing.map(({ name, chapter, node }) => [name, assignmentNamed(chapter), node]);
   for (const [name, assignment, node] of [...zoo, ...family]) {
     const plans = plansOf(assignment, 1).filter(
-      ({ seed, trial }) => seed === 0 && /rounds|recovery|deaf|power/.test(trial.name),
+      ({ seed, script }) => seed === 0 && /rounds|recovery|deaf|power/.test(script.name),
     );
     const broken = plans.flatMap((plan) => {
       const { acts } = play(plan, node, assignment.rubric, { checks: [], maxThrows: 1 });
-      const run = { nodes: plan.trial.nodes(0), start: plan.start, acts };
+      const run = { nodes: plan.script.nodes(0), start: plan.start, acts };
       return byLines(assignment, node, run)?.line.name ?? [];
     });
     t.deepEqual(broken, [], name);
