@@ -86,7 +86,7 @@ export const lines: readonly Line[] = [
   graded(snapshot.snapshotKeepsWhatFollows, 'discard-log'),
   graded(snapshot.snapshotsReplaceConflicts, 'discard-log'),
   graded(snapshot.snapshotCoversLog, culprit.ofSnapshot),
-  graded(snapshot.snapshotIsApplied, culprit.ofSnapshot, { explains: 'unsafety' }),
+  graded(snapshot.snapshotIsApplied, culprit.ofSnapshot, { explains: 'unsafety', isEarlier: true }),
   graded(snapshot.chunkIsSignOfLife, 'follow-snapshot-leader'),
 
   // Replication

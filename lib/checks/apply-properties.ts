@@ -10,6 +10,7 @@ import { Committed, coveredBy } from './committed.ts';
 import type { Property } from './property.ts';
 import { agreement, everyStep, ifCompleted } from './property.ts';
 import { isSame } from './quorums.ts';
+import { hasResigned } from './steps.ts';
 
 /** Invariant: a node never truncates its log at or below its commitIndex (§5.3, §5.4). Each change to the log is checked. */
 export const committedStays = everyStep({
@@ -41,9 +42,10 @@ export const appliesInOrder = everyStep({
       const { lastApplied = 0 } = state;
       // `machineFollowsLog` checks a state machine inside the node's state. An external one sees only the apply effects.
       const hasMachine = 'machine' in state;
+      const covered = coveredBy(state);
       // After a restart, an external state machine starts from the snapshot, or empty.
       if (restarted || step === 0)
-        last.set(node, { step, index: restarted && !hasMachine ? coveredBy(state) : lastApplied });
+        last.set(node, { step, index: restarted && !hasMachine ? covered : lastApplied });
       for (const effect of effects) {
         if (effect.type !== 'apply') continue;
         const { index, command } = effect;
@@ -63,15 +65,18 @@ export const appliesInOrder = everyStep({
           ];
         }
         // A run may begin with entries already applied.
-        if (!before || index === nextToApply(log, before.index, index)) continue;
+        if (!before) continue;
+        // A node may install a snapshot, and go on from there in the same step.
+        const applied = Math.max(before.index, Math.min(covered, index - 1));
+        if (index === nextToApply(log, applied, index)) continue;
         return [
           { step: before.step, says: `${node} has applied ${before.index}` },
           `${node} applies ${index}`,
         ];
       }
-      // Installing a snapshot counts as applying everything that it covers.
-      const covered = coveredBy(state);
-      if ((last.get(node)?.index ?? 0) < covered) last.set(node, { step, index: covered });
+      // Installing a snapshot counts as applying what it covers. A node that keeps those entries may apply them instead.
+      const installed = Math.max(log.lastIncludedIndex, Math.min(covered, lastApplied));
+      if ((last.get(node)?.index ?? 0) < installed) last.set(node, { step, index: installed });
       const done = last.get(node)?.index ?? lastApplied;
       const skipped = nextToApply(log, done, lastApplied + 1);
       if (hasMachine || lost || skipped > lastApplied) return undefined;
@@ -95,14 +100,16 @@ function nextToApply(log: Log, applied: number, limit: number): number {
 }
 
 /** Whether a membership change or a leadership transfer may be reported as done. Only a change to other voters needs an entry. */
-function isAdminRequestDone(command: string, state: NodeState): boolean {
+function isAdminRequestDone(command: string, state: NodeState, committed: Committed): boolean {
   const [verb, ...voters] = command.split(' ');
   if (keyOf(command) !== undefined || !state.configuration) return false;
   if (verb !== 'voters') return verb === 'leader';
   const { commitIndex = 0, snapshot, configuration } = state;
   const log = logOf(state);
-  const committed = log.upTo(commitIndex).entriesFrom(1);
-  const known = [snapshot, ...committed].map((each) => each?.configuration);
+  const entries = Array.from({ length: commitIndex }, (_, place) =>
+    committed.entryAt(state, place + 1),
+  );
+  const known = [snapshot, ...entries].map((each) => each?.configuration);
   if (log.lastConfigurationIndex <= commitIndex) known.push(configuration);
   return known.some((each) => each && isSame(each, [voters]));
 }
@@ -127,7 +134,7 @@ const answeredUpTo =
         const log = logOf(state);
         const entries = log.upTo(state[limit] ?? 0).entriesFrom(1);
         if (entries.some((entry) => entry.command === command)) continue;
-        if (isAdminRequestDone(command, state)) continue;
+        if (isAdminRequestDone(command, state, committed)) continue;
         return [
           `${node} has not ${done} ${command}`,
           `${node} answers that ${command} was applied`,
@@ -160,6 +167,8 @@ function isInSnapshot(
 ): boolean {
   for (let index = coveredBy(state); index > 0; index--) {
     const entry = committed.entryAt(state, index);
+    // The only voter may discard an entry in the step that appends it. Then it could be any command.
+    if (!entry && committed.given.every((given) => given.lastIncludedIndex < index)) return true;
     // Of entries that were compacted before the run began, only the sessions are left.
     if (!entry) return (state.snapshot?.sessions?.[client]?.sequence ?? 0) >= sequence;
     if (entry.command === command) return true;
@@ -216,7 +225,8 @@ export const clientsAreSentToLeaders = everyStep({
   needsHistory: true,
   watch() {
     const leaders = new Set<NodeId>();
-    return ({ node, state, event, received, contact, effects = [] }, before) => {
+    return ({ node, state, lost = state, event, received, contact, effects = [] }, before) => {
+      if (before && hasResigned(before.state, lost)) leaders.add(node);
       // A leader may have crashed in the step in which it was elected, but its messages have arrived.
       for (const each of [before?.state, state, received?.sender]) {
         if (each?.role === 'leader') leaders.add(each.id);

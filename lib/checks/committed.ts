@@ -4,6 +4,7 @@ import type { NodeState, Snapshot } from '../node/contract.ts';
 import type { Entry } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
 import type { NodeStep } from './property.ts';
+import { ledBefore } from './steps.ts';
 
 /** The last index that a snapshot covers. */
 export const coveredBy = (state: NodeState): number =>
@@ -19,11 +20,13 @@ export class Committed {
     if (!before && state.snapshot) this.given.push(state.snapshot);
     const { commitIndex = 0 } = state;
     const log = logOf(state);
-    const last = Math.min(commitIndex, log.lastIndex);
+    // If the only voter crashes before it writes a new entry, that entry was never committed.
+    const last = Math.min(commitIndex, logOf(after).lastIndex);
+    const leads = state.role === 'leader' || ledBefore(before?.state, state);
     for (let index = (before?.state.commitIndex ?? 0) + 1; index <= last; index++) {
       if (this.entries.has(index)) continue;
       // A leader may compact an entry in the step that commits it, and a sole voter even in the step that appends it.
-      const leaderLog = before?.state.role === 'leader' ? logOf(before.state) : undefined;
+      const leaderLog = before && leads ? logOf(before.state) : undefined;
       const entry = log.entryAt(index) ?? leaderLog?.entryAt(index) ?? writtenAt(index, effects);
       if (entry) this.entries.set(index, entry);
     }

@@ -4,7 +4,7 @@ import type { Effect, Message, NodeEvent, NodeState, Saved } from '../node/contr
 import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
 import { sayMessage } from '../trace/words.ts';
-import { nameOf } from './linearizability/operation.ts';
+import { nameOf, requestIn } from './linearizability/operation.ts';
 import type { NodeStep, Watch } from './property.ts';
 
 /** The messages that a node sends, in order. This is a hot path, and a plain loop is fastest. */
@@ -51,17 +51,36 @@ export const writtenBeforeSent =
   };
 
 /**
+ * Names the lease read that a node gets for the first time in a step. An answer to it in that step rests on a lease. Any other
+ * answer may have been confirmed earlier, and only have waited for an entry to be applied.
+ */
+export function newLeaseReads(): (now: NodeStep) => string | undefined {
+  const seen = new Set<string>();
+  return ({ node, event }) => {
+    const request = requestIn(event);
+    if (request?.read !== 'lease') return undefined;
+    const name = nameOf(request);
+    if (seen.has(`${node} ${name}`)) return undefined;
+    seen.add(`${node} ${name}`);
+    return name;
+  };
+}
+
+/**
  * Tracks the names of the client commands that have entered any log. Any node may answer a retry of one from its sessions (thesis
  * §6.3), and we can't read those, because each node has its own fields for them.
  */
 export function loggedCommands(): (now: NodeStep, before?: NodeStep) => ReadonlySet<string> {
   const names = new Set<string>();
-  return ({ state }, before) => {
+  return ({ state, event, interrupted = event }, before) => {
     const log = logOf(state);
     const known = before && logOf(before.state);
     if (known === log) return names;
     const added = log.entriesFrom(known?.firstDifference(log) ?? log.lastIncludedIndex + 1);
     for (const entry of added) names.add(nameOf(entry));
+    // The only voter may discard an entry in the step that appends it.
+    const request = requestIn(interrupted);
+    if (request && known && log.lastIncludedIndex > known.lastIndex) names.add(nameOf(request));
     if (!before) {
       for (const [client, { sequence }] of Object.entries(state.snapshot?.sessions ?? {})) {
         names.add(nameOf({ client, sequence }));

@@ -6,7 +6,7 @@ import { isMessage, isReply } from '../node/contract.ts';
 import { messagesIn, resetsElectionTimer, startedTermOf } from './effects.ts';
 import { agreement, everyStep, ifCompleted } from './property.ts';
 import { groupsOf, isMajority, sayShare } from './quorums.ts';
-import { field, inTerm, isPreVote, ledBefore, termOf, transfers } from './steps.ts';
+import { field, hasResigned, inTerm, isPreVote, ledBefore, termOf, transfers } from './steps.ts';
 
 /** Invariant: currentTerm increases monotonically (Fig. 2). By induction, it is enough to compare consecutive steps. */
 export const termsNeverDecrease = everyStep({
@@ -182,11 +182,12 @@ export const refusalKeepsTimer = everyStep({
   name: 'A refusal does not reset the election timer',
   paper: '§5.2, Fig. 2 Followers 2',
   says: 'A node that refuses a vote or a pre-vote keeps waiting as before.',
-  breaks({ node, state: { votedFor, currentTerm }, event, effects }, before) {
+  breaks({ node, state, event, effects }, before) {
+    const { votedFor, currentTerm } = state;
     const isAsked = event !== undefined && (event.type === 'RequestVote' || isPreVote(event));
     // Adopting a newer term may reset the timer, and so may a vote, even when it is given again.
     if (!before || before.state.currentTerm !== currentTerm || !isAsked) return undefined;
-    if (isReply(event)) return undefined;
+    if (isReply(event) || hasResigned(before.state, state)) return undefined;
     const votes = event.type === 'RequestVote' && 'from' in event && votedFor === event.from;
     // Other checks cover what a node may do when it grants the request.
     const grants = messagesIn(effects).some((reply) => field(reply, 'voteGranted') === true);

@@ -1,13 +1,14 @@
 // Checks that followers are passive: only a leader's RPCs extend or truncate a follower's log, or advance its commitIndex.
 
-import type { NodeId, NodeState } from '../node/contract.ts';
+import type { NodeId } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
 import type { Log } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
+import { coveredBy } from './committed.ts';
 import { messagesIn } from './effects.ts';
 import type { Watch } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
-import { isFromLeader, termOf } from './steps.ts';
+import { hasResigned, isFromLeader, termOf } from './steps.ts';
 
 /** Invariant: a follower never raises its commitIndex beyond the highest that it has heard of (§5.3). Only a leader commits. */
 export const followersOnlyLearn = everyStep({
@@ -25,25 +26,15 @@ export const followersOnlyLearn = everyStep({
       const heard = Math.max(told.get(node) ?? 0, received?.sender.commitIndex ?? 0);
       told.set(node, heard);
       if (role === 'leader' || was === 'leader') return undefined;
-      if (commitIndex <= Math.max(known, heard)) return undefined;
+      if (commitIndex <= Math.max(known, heard, coveredBy(before))) return undefined;
       const hears = `${node} is ${role} and hears that ${heard} is committed`;
       return [hears, `${node} raises its commitIndex to ${commitIndex}`];
     });
   },
 });
 
-/** A node outside its own latest configuration may win an election and step down in the same step. */
-const hasResigned = (
-  before: NodeState,
-  { id, role, votedFor, currentTerm, configuration }: NodeState,
-) =>
-  configuration?.flat().includes(id) === false &&
-  role === 'follower' &&
-  votedFor === id &&
-  (before.role !== role || before.currentTerm !== currentTerm);
-
 /** Excuses a follower that buffers entries and appends them in a later step. Its log is then a prefix of its leader's. */
-const unlessFromLeader = (judge: Watch) => (): Watch => {
+export const unlessFromLeader = (judge: Watch) => (): Watch => {
   const leaders = new Map<number, Log>();
   return (now, before) => {
     const { state, lost = state } = now;
@@ -106,12 +97,13 @@ export const onlyLeadersReplicate = everyStep({
   name: 'Only a leader sends entries',
   paper: '§5.1, §5.2',
   says: 'Followers are passive. A node sends entries, heartbeats, and snapshots only while it leads.',
-  breaks({ node, state: { role, currentTerm }, event, effects = [] }, before) {
+  breaks({ node, state, event, effects = [] }, before) {
+    const { role, currentTerm } = state;
     if (role === 'leader' || before?.state.role === 'leader' || !event) return undefined;
     const wrong = messagesIn(effects).find(
       ({ type }) => type === 'AppendEntries' || type === 'InstallSnapshot',
     );
-    if (!wrong) return undefined;
+    if (!wrong || (before && hasResigned(before.state, state))) return undefined;
     const is = `${node} is ${role} in term ${currentTerm}`;
     return [is, `${node} sends ${wrong.type} to ${wrong.to}`];
   },
@@ -139,11 +131,11 @@ export const onlyConflictsDelete = everyStep({
     const stores = `${node} stores an entry of term ${lost.term} at index ${index}`;
     const deletes = `${node} handles ${event.type} and deletes it`;
     if (!isFromLeader(now)) return [stores, deletes];
-    const covered = Math.max(
-      logOf(state).lastIncludedIndex,
-      state.snapshot?.lastIncludedIndex ?? 0,
-    );
-    if (index <= covered || !received || logOf(received.sender).termAt(index) !== lost.term)
+    if (
+      index <= coveredBy(state) ||
+      !received ||
+      logOf(received.sender).termAt(index) !== lost.term
+    )
       return undefined;
     return [`${stores}, and so did ${received.sender.id} when it sent ${event.type}`, deletes];
   }),

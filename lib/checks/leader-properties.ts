@@ -1,11 +1,17 @@
 // Checks a leader's replication state (nextIndex and matchIndex) and its commit rule.
 
-import type { Configuration } from '../node/log.ts';
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { Log, logOf } from '../node/log.ts';
 import type { Contradiction, NodeStep, Watch } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
-import { groupsOf, isMajority, meetsMajorities, sayShare } from './quorums.ts';
+import {
+  configurationsIn,
+  groupsOf,
+  isMajority,
+  isSame,
+  meetsMajorities,
+  sayShare,
+} from './quorums.ts';
 import { decidesCommits, ledBefore, termOf } from './steps.ts';
 
 /** Invariant: within a term, a follower's log matches its leader's up to matchIndex (Fig. 2). Checked whenever either side changes. */
@@ -132,8 +138,7 @@ function commitWatch(
       for (const [id, other] of logs) if (other.lastIncludedIndex >= index) known.add(id);
       return known;
     };
-    // A leader may have counted just before it changed the configuration.
-    const groups: Configuration[] = [groupsOf(state), groupsOf(before.state)];
+    const groups = configurationsIn(now, before);
     const says = judge(state, log, storedBy, (known) =>
       groups.some((each) => meetsMajorities(each, known)),
     );
@@ -167,9 +172,14 @@ export const halfDoesNotCommit = everyStep({
       if (!meetsQuorums(stored) || isMajority(groupsOf(leader), stored)) return undefined;
       return `${sayShare(groupsOf(leader), 'nodes', stored)} ever stored the entry at ${commitIndex}`;
     });
+    let isFixedAndEven = true;
     return (now, before) => {
-      const { peers, configuration } = now.state;
-      const isFixedAndEven = !configuration && (peers.length + 1) % 2 === 0;
+      if (!isFixedAndEven) return undefined;
+      const { state } = now;
+      const was = before?.state ?? state;
+      isFixedAndEven =
+        groupsOf(state).every((group) => group.length % 2 === 0) &&
+        (was.configuration === state.configuration || isSame(groupsOf(was), groupsOf(state)));
       return isFixedAndEven ? watch(now, before) : undefined;
     };
   },
@@ -194,22 +204,20 @@ export const commitNeedsOwnTerm = everyStep({
     }),
 });
 
-const isMember = ({ configuration, peers }: NodeState, id: NodeId): boolean =>
-  configuration?.flat().includes(id) ?? peers.includes(id);
-
 export const matchIndexOnlyGrows = everyStep({
   name: 'matchIndex only grows',
   paper: 'Fig. 2 matchIndex',
   says: 'While it leads a term, a leader never forgets how much a follower stores.',
-  breaks({ node, state }, before) {
+  breaks(now, before) {
+    const { node, state } = now;
     if (!before || state.role !== 'leader' || !ledBefore(before.state, state)) return undefined;
     const was = before.state.matchIndex ?? {};
     const is = state.matchIndex ?? {};
     if (was === is) return undefined;
-    // A node that joins the cluster starts from nothing, even if it was a member before.
-    const peer = state.peers.find(
-      (id) => isMember(before.state, id) && (is[id] ?? 0) < (was[id] ?? 0),
-    );
+    // A leader may forget a node in the step that removes it, and one that joins again starts from nothing.
+    const staysMember = (id: NodeId) =>
+      configurationsIn(now, before).every((groups) => groups.flat().includes(id));
+    const peer = state.peers.find((id) => (is[id] ?? 0) < (was[id] ?? 0) && staysMember(id));
     if (peer === undefined) return undefined;
     const had = { step: before.step, says: `${node} has matchIndex ${was[peer]} for ${peer}` };
     return [had, `${node} has matchIndex ${is[peer] ?? 0} for ${peer}`];

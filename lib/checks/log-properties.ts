@@ -133,7 +133,8 @@ export const stateMachineSafety = agreement({
       const term = log.termAt(index);
       const from = term === undefined ? '' : ` (term ${term})`;
       const says = `${node} applies ${command || 'nothing'}${from} at index ${index}`;
-      claims.push({ about, is: command, says });
+      // An empty command may be applied under any name, which is all that shows once its entry is compacted.
+      if (log.entryAt(index)?.command !== '') claims.push({ about, is: command, says });
       if (term !== undefined) {
         claims.push({ about: `term of the entry applied at ${index}`, is: `${term}`, says });
       }

@@ -10,13 +10,21 @@ import { everyStep, ifCompleted } from './property.ts';
 import { follows, isEnough, isMajority, isSame, sayVoters, tooFew } from './quorums.ts';
 import { decidesCommits, ledBefore, Successors, termOf } from './steps.ts';
 
-/** The latest configuration in a log up to an index, or else the snapshot's, with its index. */
+/**
+ * The latest configuration in a log up to an index, or else the snapshot's, with its index. Entries may stay behind a snapshot. If
+ * one of those changes the configuration after that index, the snapshot doesn't tell what it was before.
+ */
 function latest(log: Log, snapshot: Snapshot | null | undefined, upTo = log.lastIndex) {
   for (let index = upTo; index > log.lastIncludedIndex; index--) {
     const configuration = log.entryAt(index)?.configuration;
     if (configuration) return { index, configuration };
   }
-  return { index: log.lastIncludedIndex, configuration: snapshot?.configuration };
+  const later = log.entriesFrom(upTo + 1, (snapshot?.lastIncludedIndex ?? 0) - upTo);
+  const isNewer = later.some((entry) => entry.configuration);
+  return {
+    index: log.lastIncludedIndex,
+    configuration: isNewer ? undefined : snapshot?.configuration,
+  };
 }
 
 /** Invariant: a node uses the latest configuration in its log (§6). So it falls back to an earlier one if that entry is truncated. */
@@ -59,11 +67,13 @@ const configurationsAppended =
   ({ node, state, event }: NodeStep, before: NodeStep | undefined) => {
     if (!before || state.role !== 'leader' || !event) return undefined;
     const log = logOf(state);
-    for (let index = logOf(before.state).lastIndex + 1; index <= log.lastIndex; index++) {
+    const { lastIndex: oldEnd } = logOf(before.state);
+    // The only voter may append a configuration and discard its entry in one step.
+    const atFirst = log.lastIncludedIndex <= oldEnd ? before.state.configuration : undefined;
+    for (let index = oldEnd + 1; index <= log.lastIndex; index++) {
       const configuration = log.entryAt(index)?.configuration;
       if (!configuration) continue;
-      const previous =
-        latest(log, state.snapshot, index - 1).configuration ?? before.state.configuration;
+      const previous = latest(log, state.snapshot, index - 1).configuration ?? atFirst;
       const wrong = judge(state, log, index, configuration, previous);
       if (wrong === undefined) continue;
       return [wrong, `${node} appends the voters ${sayVoters(configuration)} at ${index}`] as const;
@@ -79,13 +89,13 @@ export const oneChangeAtATime = everyStep({
   name: 'One change at a time',
   paper: '§6, thesis §4.1; the correction of 2015',
   says: 'A leader appends a configuration only after the previous one is committed. To change one voter at once, it also needs a committed entry of its own term.',
-  breaks: configurationsAppended((leader, log, index, next) => {
+  breaks: configurationsAppended((leader, log, index, next, previous) => {
     const { id, commitIndex = 0, currentTerm, snapshot } = leader;
     const committed = Math.min(commitIndex, index - 1);
     const before = latest(log, snapshot, index - 1);
     if (before.index > committed) return `${id} does not know that ${before.index} is committed`;
     // Joint consensus needs no entry of the leader's term: two rival joint configurations both need a majority of the old voters.
-    const isJoint = next.length > 1 || (before.configuration?.length ?? 0) > 1;
+    const isJoint = next.length > 1 || (previous?.length ?? 0) > 1;
     if (isJoint || log.termAt(committed) === currentTerm) return undefined;
     return `${id} knows no committed entry of term ${currentTerm}`;
   }),
@@ -140,10 +150,11 @@ export const removedLeaderLeaves = everyStep({
   watch() {
     const heartbeats = new Map<string, number>();
     return ifCompleted(({ node, state, event }) => {
-      const { role, configuration, currentTerm, commitIndex = 0 } = state;
+      const { role, configuration, currentTerm, lastApplied = 0 } = state;
       if (event?.type !== 'HeartbeatTimeout' || role !== 'leader') return undefined;
       if (!configuration || configuration.flat().includes(node)) return undefined;
-      if (latest(logOf(state), state.snapshot).index > commitIndex) return undefined;
+      // A leader may notice its removal only when it applies that entry.
+      if (latest(logOf(state), state.snapshot).index > lastApplied) return undefined;
       const count = (heartbeats.get(`${node} ${currentTerm}`) ?? 0) + 1;
       heartbeats.set(`${node} ${currentTerm}`, count);
       if (count < heartbeatsToLeave) return undefined;

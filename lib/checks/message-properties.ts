@@ -4,11 +4,13 @@
 import type { NodeId } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { messagesIn, resetsElectionTimer } from './effects.ts';
+import { unlessFromLeader } from './follower-properties.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { groupsOf } from './quorums.ts';
 import {
   answerTo,
   field,
+  hasResigned,
   inTerm,
   isFromLeader,
   isPreVote,
@@ -85,7 +87,8 @@ export const votesAreNotRefused = everyStep({
       if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
       if (contact?.hears) return undefined;
       const { sender } = received;
-      const isOver = led.get(before.id) === termOf(sender);
+      // The only voter wins in the step in which it asks, and its log may have grown since.
+      const isOver = led.get(before.id) === termOf(sender) || sender.role === 'leader';
       // A second copy of a request may be refused, because the first reply still counts.
       const hasVoted = termOf(sender) === termOf(before) && (before.votedFor ?? null) !== null;
       if (termOf(sender) < termOf(before) || isOver || hasVoted || !isUpToDate(sender, before))
@@ -108,20 +111,22 @@ export const staleEntriesAreRejected = everyStep({
   paper: '§5.1, §5.4.3, Fig. 2 AppendEntries 1',
   says: 'A leader whose term is over cannot change the log of a node that knows a newer term.',
   needsHistory: true,
-  breaks: ifCompleted(({ event, received, state }, before) => {
-    // A leader may append entries of its own while it handles any event.
-    if (!received || event?.type !== 'AppendEntries' || state.role === 'leader') return undefined;
-    const { sender } = received;
-    if (termOf(sender) >= termOf(before)) return undefined;
-    const log = logOf(state);
-    const old = logOf(before);
-    const index = log.firstDifference(old);
-    if (index > Math.max(log.lastIndex, old.lastIndex)) return undefined;
-    return [
-      `${before.id} is in term ${termOf(before)}`,
-      `${before.id} changes its log at ${index} for ${sender.id}, which leads term ${termOf(sender)}`,
-    ];
-  }),
+  watch: unlessFromLeader(
+    ifCompleted(({ event, received, state }, before) => {
+      // A leader may append entries of its own while it handles any event.
+      if (!received || event?.type !== 'AppendEntries' || state.role === 'leader') return undefined;
+      const { sender } = received;
+      if (termOf(sender) >= termOf(before)) return undefined;
+      const log = logOf(state);
+      const old = logOf(before);
+      const index = log.firstDifference(old);
+      if (index > Math.max(log.lastIndex, old.lastIndex)) return undefined;
+      return [
+        `${before.id} is in term ${termOf(before)}`,
+        `${before.id} changes its log at ${index} for ${sender.id}, which leads term ${termOf(sender)}`,
+      ];
+    }),
+  ),
 });
 
 export const staleLeadersChangeNothing = everyStep({
@@ -129,24 +134,37 @@ export const staleLeadersChangeNothing = everyStep({
   paper: '§5.1, Fig. 2 AppendEntries 1',
   says: 'A node rejects entries and heartbeats if their term is older than its own.',
   needsHistory: true,
-  breaks: ifCompleted(({ event, received, effects, state }, before) => {
-    const isLeaderRpc = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
-    if (!received || !isLeaderRpc) return undefined;
-    const term = termOf(received.sender);
-    if (term >= termOf(before)) return undefined;
-    const log = logOf(state);
-    const old = logOf(before);
-    const differs = log.firstDifference(old) <= Math.max(log.lastIndex, old.lastIndex);
-    // A leader may append and commit on its own while it handles any event.
-    const obeys = before.role !== 'leader' && (differs || state.commitIndex !== before.commitIndex);
-    const changed = state.role !== before.role || obeys;
-    if (!changed && !resetsElectionTimer(effects)) return undefined;
-    const what = changed ? 'obeys' : 'restarts its election timer for';
-    return [
-      `${before.id} is in term ${termOf(before)}`,
-      `${before.id} ${what} ${received.sender.id}, which leads term ${term}`,
-    ];
-  }),
+  watch() {
+    /** The highest commitIndex that each node has heard of from a current leader. It may act on that in any later step. */
+    const told = new Map<NodeId, number>();
+    const judge = ifCompleted(({ node, event, received, effects, state }, before) => {
+      const isLeaderRpc = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
+      if (!received || !isLeaderRpc) return undefined;
+      const term = termOf(received.sender);
+      const heard = told.get(node) ?? 0;
+      if (term >= termOf(before)) {
+        told.set(node, Math.max(heard, received.sender.commitIndex ?? 0));
+        return undefined;
+      }
+      if (hasResigned(before, state)) return undefined;
+      const { commitIndex = 0 } = state;
+      const { commitIndex: known = 0 } = before;
+      const takesCommit = commitIndex < known || commitIndex > Math.max(known, heard);
+      const log = logOf(state);
+      const old = logOf(before);
+      const differs = log.firstDifference(old) <= Math.max(log.lastIndex, old.lastIndex);
+      // A leader may append and commit on its own while it handles any event.
+      const obeys = before.role !== 'leader' && (differs || takesCommit);
+      const changed = state.role !== before.role || obeys;
+      if (!changed && !resetsElectionTimer(effects)) return undefined;
+      const what = changed ? 'obeys' : 'restarts its election timer for';
+      return [
+        `${before.id} is in term ${termOf(before)}`,
+        `${before.id} ${what} ${received.sender.id}, which leads term ${term}`,
+      ];
+    });
+    return unlessFromLeader(judge)();
+  },
 });
 
 export const leadersAreFollowed = everyStep({
@@ -186,7 +204,8 @@ export const timeoutsStartElections = everyStep({
       return [fact, `${before.id} asks ${asked} of ${before.peers.length} other nodes`];
     if (!inPreVote && termOf(state) !== termOf(before) + 1)
       return [fact, `${before.id} stands for election in term ${termOf(state)}`];
-    return resetsElectionTimer(effects)
+    // A cluster of one node has its leader in the same step.
+    return state.role === 'leader' || resetsElectionTimer(effects)
       ? undefined
       : [fact, `${before.id} does not restart its election timer`];
   }),

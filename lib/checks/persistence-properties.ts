@@ -3,14 +3,22 @@
 
 import type { Message, NodeId, NodeState, Saved, Write } from '../node/contract.ts';
 import { isReply } from '../node/contract.ts';
-import type { Log } from '../node/log.ts';
 import { afterWrite } from '../node/disk.ts';
-import { logOf } from '../node/log.ts';
+import { Log, logOf } from '../node/log.ts';
 import { startedTermOf, writtenBeforeSent } from './effects.ts';
 import type { NodeStep } from './property.ts';
 import { everyStep } from './property.ts';
-import { groupsOf, meetsMajorities, sayShare } from './quorums.ts';
+import { configurationsIn, groupsOf, meetsMajorities, sayShare } from './quorums.ts';
 import { decidesCommits, field, isPreVote, termOf } from './steps.ts';
+
+/** The log that a disk stands for. A snapshot replaces a log that lacks its last entry, even if a later write discards that log. */
+function durableLog(saved: Saved): Log {
+  const log = logOf(saved);
+  const { lastIncludedIndex: end = 0, lastIncludedTerm: term = 0 } = saved.snapshot ?? {};
+  return end <= log.lastIncludedIndex || log.mayHold(end, term)
+    ? log
+    : Log.empty.compactedTo(end, term);
+}
 
 /**
  * Invariant: the term, vote, and entries that a message vouches for are durable before it is sent (Fig. 2), so no crash undoes
@@ -49,7 +57,7 @@ export const ownVoteIsWrittenFirst = everyStep({
 
 /** Rejections and pre-votes promise nothing. Neither does a candidate's request, because a crash ends its candidacy. */
 const promisesNothing = (message: Message, { role }: NodeState): boolean =>
-  role.endsWith('candidate') && !isReply(message)
+  message.type === 'RequestVote' || (role.endsWith('candidate') && !isReply(message))
     ? true
     : message.type.includes('PreVote') ||
       isPreVote(message) ||
@@ -75,7 +83,7 @@ function missing(message: Message, memory: NodeState, saved: Saved): string | un
     type === 'InstallSnapshotReply';
   if (!acknowledges) return undefined;
   const inMemory = logOf(memory);
-  const onDisk = logOf(saved);
+  const onDisk = durableLog(saved);
   // By Log Matching, two logs that end with the same index and term are the same.
   const isSame = inMemory.lastIndex === onDisk.lastIndex && inMemory.lastTerm === onDisk.lastTerm;
   return isSame ? undefined : `a log that ends at ${onDisk.lastIndex} with term ${onDisk.lastTerm}`;
@@ -92,7 +100,7 @@ export const committedIsOnDisk = everyStep({
     return (now, before) => {
       const { node, state, diskAfter, restarted } = now;
       if (!diskAfter) return undefined;
-      disks.set(node, logOf(diskAfter.synced));
+      disks.set(node, durableLog(diskAfter.synced));
       const { commitIndex = 0 } = state;
       const known = before?.state.commitIndex ?? 0;
       if (!decidesCommits(now, before) || !before || restarted || commitIndex <= known)
@@ -101,8 +109,7 @@ export const committedIsOnDisk = everyStep({
       const written = new Set(
         [...disks].flatMap(([id, log]) => (log.mayHold(commitIndex, term) ? [id] : [])),
       );
-      // A leader may have counted just before it changed the configuration.
-      const groups = [groupsOf(state), groupsOf(before.state)];
+      const groups = configurationsIn(now, before);
       if (groups.some((each) => meetsMajorities(each, written))) return undefined;
       const share = sayShare(groupsOf(state), 'disks', written);
       return [`${share} hold the entry at ${commitIndex}`, `${node} commits up to ${commitIndex}`];
@@ -225,7 +232,7 @@ export const commitIndexNeedsEntries = everyStep({
     const log = logOf(now.lost ?? now.state);
     for (const { disk } of writesIn(now)) {
       const { commitIndex = 0 } = disk;
-      const end = logOf(disk).firstDifference(log) - 1;
+      const end = durableLog(disk).firstDifference(log) - 1;
       if (commitIndex <= end) continue;
       return [
         `the disk of ${now.node} holds the right entries up to ${end}`,

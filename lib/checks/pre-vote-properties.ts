@@ -9,6 +9,7 @@ import { groupsOf, isMajority, sayShare } from './quorums.ts';
 import {
   answerTo,
   field,
+  hasResigned,
   isFromLeader,
   isPreVote,
   isUpToDate,
@@ -25,6 +26,7 @@ export const preVotesChangeNothing = everyStep({
   needsHistory: true,
   breaks: ifCompleted(({ event, effects, received, state }, before) => {
     if (!event || !isPreVote(event) || event.type.endsWith('Reply')) return undefined;
+    if (hasResigned(before, state)) return undefined;
     // It may adopt a term that has begun (Fig. 2 All Servers 2), but not the one that the candidate asks about.
     const term = received ? termOf(received.sender) : 0;
     if (term > termOf(before) && term === termOf(state) && !state.votedFor) return undefined;
@@ -65,7 +67,8 @@ export const preVotesAreHonest = everyStep({
       if (!isUpToDate(sender, before))
         return granted ? [`${sayLog(sender)}, and ${sayLog(before)}`, says] : undefined;
       const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
-      if (granted || isBusy) return undefined;
+      // The only voter wins in the step in which it asks, so its request is older than its state.
+      if (granted || isBusy || sender.role === 'leader') return undefined;
       return [
         `${before.id} hears from no leader and could vote for ${sender.id}${sayLogs(sender, before)}`,
         says,
@@ -125,8 +128,8 @@ export const electionsNeedPreVotes = everyStep({
   says: 'A node starts an election only after a quorum has granted it a pre-vote in this term.',
   needsHistory: true,
   watch() {
-    /** For each node that is asking for pre-votes: who has granted one. */
-    const grants = new Map<NodeId, Set<NodeId>>();
+    /** For each node that is asking for pre-votes: who has granted one, and the latest term in which that one was asked. */
+    const grants = new Map<NodeId, Map<NodeId, number>>();
     /** A node without PreVote already misses that goal, so it is not penalized again here. */
     let usesPreVote = false;
     return ifCompleted(({ node, event, received, state, effects }, before) => {
@@ -138,7 +141,7 @@ export const electionsNeedPreVotes = everyStep({
       if (hears && state.role === 'follower') grants.delete(node);
       // A successor may ask for pre-votes, too.
       const asks = event?.type === 'TimeoutNow' && messagesIn(effects).some(isPreVote);
-      if (asks || event?.type === 'ElectionTimeout') grants.set(node, new Set([node]));
+      if (asks || event?.type === 'ElectionTimeout') grants.set(node, new Map([[node, term]]));
       const isGrant =
         event !== undefined &&
         isMessage(event) &&
@@ -146,15 +149,24 @@ export const electionsNeedPreVotes = everyStep({
         (event.type.endsWith('PreVoteReply') || isPreVote(event)) &&
         field(event, 'voteGranted') === true;
       const asked = received?.asked;
-      const voters = grants.get(node) ?? new Set();
-      if (isGrant && grants.has(node) && asked && termOf(asked) === term) voters.add(event.from);
+      const granted = grants.get(node);
+      if (isGrant && granted && asked)
+        granted.set(event.from, Math.max(granted.get(event.from) ?? 0, termOf(asked)));
       // An election that TimeoutNow starts (thesis §3.10) needs no pre-votes.
       const needsPreVotes = isGrant || event?.type === 'ElectionTimeout';
       if (!needsPreVotes || state.role !== 'candidate' || termOf(state) === term) return undefined;
       const groups = groupsOf(state);
+      const all = [...(granted ?? [])];
+      const voters = new Set(all.flatMap(([id, askedIn]) => (askedIn === term ? id : [])));
       if (!usesPreVote || isMajority(groups, voters)) return undefined;
+      const late = all
+        .filter(([id]) => id !== node && !voters.has(id))
+        .map(
+          ([id, askedIn]) => `${id}'s yes answers a request that ${node} sent in term ${askedIn}`,
+        );
+      const aside = late.length > 0 ? ` (${late.join('; ')})` : '';
       return [
-        `${sayShare(groups, 'nodes', voters)} said yes to ${node} in term ${term}`,
+        `${sayShare(groups, 'nodes', voters)} said yes to ${node} in term ${term}${aside}`,
         `${node} stands for election`,
       ];
     });

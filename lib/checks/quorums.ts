@@ -1,6 +1,7 @@
 // Quorum arithmetic for the checks. A quorum is a majority of the voters; during joint consensus, of each of the two groups.
 
 import type { Configuration } from '../node/log.ts';
+import { logOf } from '../node/log.ts';
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { list } from '../trace/words.ts';
 import type { Contradiction, NodeStep } from './property.ts';
@@ -51,12 +52,22 @@ export function follows(before: Configuration, next: Configuration): boolean {
   return removed.length + added.length <= 1;
 }
 
-/** True for a quorum of the configuration before or after the step, since a node may count first and then change it. */
-export const isEnough = (
-  nodes: ReadonlySet<NodeId>,
-  { state }: NodeStep,
-  before?: NodeStep,
-): boolean => [state, before?.state ?? state].some((each) => isMajority(groupsOf(each), nodes));
+/**
+ * The configurations by which a leader may have counted during a step: the first, the last, and any that it appended in between.
+ * If it has already discarded such an entry, its snapshot has the configuration.
+ */
+export function configurationsIn({ state }: NodeStep, before?: NodeStep): Configuration[] {
+  const was = before?.state ?? state;
+  const log = logOf(state);
+  const next = logOf(was).lastIndex + 1;
+  const added = [...log.entriesFrom(next), log.lastIncludedIndex >= next ? state.snapshot : null];
+  const between = added.map((each) => each?.configuration).filter((each) => !!each);
+  return [groupsOf(state), groupsOf(was), ...(state.configuration ? between : [])];
+}
+
+/** True for a quorum of any configuration of the step, since a node may count first and then change it. */
+export const isEnough = (nodes: ReadonlySet<NodeId>, now: NodeStep, before?: NodeStep): boolean =>
+  configurationsIn(now, before).some((groups) => isMajority(groups, nodes));
 
 /** `of the voters A B C, only A has confirmed the read`. It names the first group that lacks a majority. */
 export function tooFew(

@@ -3,10 +3,10 @@
 import type { NodeId } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
 import { isRead } from '../node/key-value.ts';
-import { loggedCommands } from './effects.ts';
+import { loggedCommands, newLeaseReads } from './effects.ts';
 import { nameOf, requestIn } from './linearizability/operation.ts';
 import { everyStep } from './property.ts';
-import { groupsOf, isEnough, tooFew } from './quorums.ts';
+import { configurationsIn, isEnough, tooFew } from './quorums.ts';
 
 /**
  * Invariant: a ReadIndex read waits until a quorum has replied to a message sent after it arrived (thesis §6.4). That shows that
@@ -28,8 +28,10 @@ export const readsAreConfirmed = everyStep({
     const reads = new Map<string, { readonly node: NodeId; readonly since: number }>();
     const confirmed = new Set<string>();
     const logged = loggedCommands();
+    const leaseReadIn = newLeaseReads();
     return (now, before) => {
       const repeatable = logged(now, before);
+      const leaseRead = leaseReadIn(now);
       const { step, node, state, event, interrupted = event, effects = [] } = now;
       if (interrupted && isMessage(interrupted)) {
         const [at, back] = sent.get(interrupted) ?? [0, 0];
@@ -37,7 +39,7 @@ export const readsAreConfirmed = everyStep({
         raise(replied, `${node} ${interrupted.from}`, back);
       }
       const confirming = (since: number) => {
-        const voters = [state, before?.state ?? state].flatMap((each) => groupsOf(each).flat());
+        const voters = configurationsIn(now, before).flat(2);
         const others = voters.filter((id) => (replied.get(`${node} ${id}`) ?? 0) >= since);
         return new Set([node, ...others]);
       };
@@ -62,7 +64,7 @@ export const readsAreConfirmed = everyStep({
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
         if (repeatable.has(nameOf(effect))) continue;
         const leads = [state, before?.state].some((each) => each?.role === 'leader');
-        if (asked?.read === 'lease' && !leads)
+        if (nameOf(effect) === leaseRead && !leads)
           return [`${node} is ${state.role}`, `${node} answers ${effect.command} by lease`];
         const waiting = reads.get(`${node} ${nameOf(effect)}`);
         if (!waiting) continue;

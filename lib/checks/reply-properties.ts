@@ -6,7 +6,7 @@ import { isMessage } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { messagesIn } from './effects.ts';
 import { everyStep, ifCompleted } from './property.ts';
-import { field, ledBefore, termOf } from './steps.ts';
+import { field, hasResigned, ledBefore, termOf } from './steps.ts';
 
 /** A heuristic for livelock, since a node that counts its messages never repeats a state: this many round trips without progress. */
 const endlessRoundTrips = 30;
@@ -117,7 +117,8 @@ export const oldRepliesDoNoHarm = everyStep({
   says: 'A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term.',
   needsHistory: true,
   breaks: ifCompleted(({ node, state, event, received }, before) => {
-    if (before.role !== 'leader' || ledBefore(state, before)) return undefined;
+    if (before.role !== 'leader' || ledBefore(state, before) || hasResigned(before, state))
+      return undefined;
     if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received?.asked)
       return undefined;
     const { sender, asked } = received;

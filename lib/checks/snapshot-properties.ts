@@ -7,7 +7,7 @@ import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
 import { resetsElectionTimer } from './effects.ts';
-import type { Claim } from './property.ts';
+import type { Claim, Fact } from './property.ts';
 import { agreement, everyStep, ifCompleted } from './property.ts';
 
 const sayEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm }: Snapshot) =>
@@ -40,14 +40,46 @@ export const snapshotCoversLog = everyStep({
   },
 });
 
+/** A node may load a snapshot in a later step. It has failed to once it has applied nothing for this many heartbeats. */
+const heartbeatsToLoad = 3;
+
 export const snapshotIsApplied = everyStep({
   name: 'A snapshot is applied',
   paper: '§7, Fig. 13 InstallSnapshot 8',
-  says: 'A node that has a snapshot has applied everything in it.',
-  breaks({ node, state: { snapshot, lastApplied = 0 }, lost }) {
-    // After a crash during a step, only what is on disk is visible.
-    if (!snapshot || lost || lastApplied >= snapshot.lastIncludedIndex) return undefined;
-    return [sayEnd(node, snapshot), `${node} has lastApplied ${lastApplied}`];
+  says: 'A node that has a snapshot goes on to apply everything in it.',
+  watch() {
+    /** For each node that is behind its snapshot: since when, and the heartbeats since it last applied anything. */
+    const behind = new Map<NodeId, { readonly since: Fact; heartbeats: number }>();
+    return ifCompleted(
+      ({ step, node, state, event, effects = [], restarted, isRunning }, before) => {
+        const { snapshot, lastApplied = 0 } = state;
+        const known = behind.get(node);
+        const missing = effects
+          .filter((each) => each.type === 'apply')
+          .find(({ index }) => index <= logOf(before).lastIncludedIndex);
+        if (known && missing)
+          return [known.since, `${node} applies the discarded entry ${missing.index}`];
+        const isBehind = snapshot && lastApplied < snapshot.lastIncludedIndex;
+        if (!isBehind || restarted) behind.delete(node);
+        if (!isBehind) return undefined;
+        const wait = behind.get(node) ?? {
+          since: { step, says: sayEnd(node, snapshot) },
+          heartbeats: 0,
+        };
+        behind.set(node, wait);
+        // A node with a heartbeat timer of its own may do its work when that runs out.
+        const heartbeat = isRunning?.('heartbeat') ? 'HeartbeatTimeout' : 'AppendEntries';
+        const applies = lastApplied > (before.lastApplied ?? 0);
+        if (applies) wait.heartbeats = 0;
+        else if (event?.type === heartbeat) wait.heartbeats += 1;
+        // A node that has loaded the snapshot is not putting that off. It has forgotten lastApplied.
+        const holdsIt = (of: NodeState) =>
+          'machine' in of && sameContent(of.machine, snapshot.machine);
+        const hasLoaded = !applies && !restarted && holdsIt(state) && !holdsIt(before);
+        if (!hasLoaded && wait.heartbeats < heartbeatsToLoad) return undefined;
+        return [wait.since, `${node} has lastApplied ${lastApplied}`];
+      },
+    );
   },
 });
 
@@ -103,8 +135,9 @@ export const snapshotKeepsWhatFollows = everyStep({
     if (!before || event?.type !== 'InstallSnapshot') return undefined;
     const log = logOf(state);
     const old = logOf(before.state);
-    const holdsEnd = old.termAt(log.lastIncludedIndex) === log.lastIncludedTerm;
-    if (log === old || !holdsEnd || log.lastIndex >= old.lastIndex) return undefined;
+    // Entries that come with the snapshot may replace conflicting ones. Then the new log is no prefix of the old one.
+    const isPrefix = old.termAt(log.lastIndex) === log.lastTerm;
+    if (log === old || !isPrefix || log.lastIndex >= old.lastIndex) return undefined;
     const ended = { step: before.step, says: `the log of ${node} ends at ${old.lastIndex}` };
     return [ended, `${node} has a snapshot, and its log ends at ${log.lastIndex}`];
   },
@@ -128,12 +161,17 @@ export const snapshotsReplaceConflicts = everyStep({
   name: 'A snapshot replaces a log that conflicts with it',
   paper: '§7, Fig. 13 InstallSnapshot 7',
   says: 'A node that lacks the last entry of a snapshot discards its whole log when it gets the snapshot.',
-  breaks: ifCompleted(({ event, state }, before) => {
+  needsHistory: true,
+  breaks: ifCompleted(({ event, state, received }, before) => {
     const log = logOf(state);
     const old = logOf(before);
     const { lastIndex, lastIncludedIndex: end, lastIncludedTerm } = log;
     const isInstalled = event?.type === 'InstallSnapshot' && end > old.lastIncludedIndex;
     if (!isInstalled || old.termAt(end) === lastIncludedTerm || lastIndex === end) return undefined;
+    // The leader may send entries with its snapshot. By Log Matching, the old log has none of those.
+    const areNew = old.termAt(end + 1) !== log.termAt(end + 1);
+    if (areNew && received && logOf(received.sender).mayHold(lastIndex, log.lastTerm))
+      return undefined;
     return [
       `${state.id} gets a snapshot up to ${end}, and has another entry there, or none`,
       `${state.id} keeps the entries up to ${lastIndex}`,

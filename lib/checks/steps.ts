@@ -11,6 +11,19 @@ export const termOf = ({ currentTerm = 0 }: NodeState) => currentTerm;
 export const ledBefore = (before: NodeState | undefined, state: NodeState): boolean =>
   before?.role === 'leader' && termOf(before) === termOf(state);
 
+/**
+ * Whether a node outside its own configuration may have stopped leading by itself (§6). It can do that while it handles any event,
+ * such as once it has applied its removal, and even in the step in which it wins.
+ */
+export const hasResigned = (
+  before: NodeState,
+  { id, role, votedFor, currentTerm, configuration }: NodeState,
+): boolean =>
+  role === 'follower' &&
+  votedFor === id &&
+  (before.role !== role || before.currentTerm !== currentTerm) &&
+  configuration?.flat().includes(id) === false;
+
 /** ` in term 2`, or nothing for a node that has no terms. */
 export const inTerm = ({ currentTerm }: NodeState): string =>
   currentTerm === undefined ? '' : ` in term ${currentTerm}`;

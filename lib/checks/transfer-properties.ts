@@ -3,11 +3,11 @@
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { isRead } from '../node/key-value.ts';
 import { Log, logOf } from '../node/log.ts';
-import { loggedCommands, resetsElectionTimer } from './effects.ts';
+import { loggedCommands, newLeaseReads, resetsElectionTimer } from './effects.ts';
 import { nameOf } from './linearizability/operation.ts';
 import type { Fact } from './property.ts';
 import { everyStep } from './property.ts';
-import { groupsOf, isMajority, sayVoters } from './quorums.ts';
+import { groupsOf, isEnough, sayVoters } from './quorums.ts';
 import { answerTo, isUpToDate, termOf, transfers } from './steps.ts';
 
 export const successorIsComplete = everyStep({
@@ -18,8 +18,9 @@ export const successorIsComplete = everyStep({
     const latest = new Map<NodeId, NodeState>();
     /** The nodes to which each leader has sent TimeoutNow. It may retransmit that, in case the message was lost. */
     const told = new Set<string>();
-    return ({ node, state, lost, effects = [] }) => {
-      const log = logOf(lost ?? state);
+    return ({ node, state, lost, effects = [] }, before) => {
+      // A leader may send TimeoutNow first, and append an entry later in the step.
+      const log = logOf(before?.state ?? state);
       latest.set(node, state);
       for (const effect of effects) {
         if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
@@ -51,9 +52,11 @@ export const noLeaseAfterTransfer = everyStep({
   watch() {
     const told = new Map<NodeId, { step: number; term: number; to: NodeId }>();
     const logged = loggedCommands();
+    const leaseReadIn = newLeaseReads();
     return (now, earlier) => {
-      const { step, node, state, event, effects = [] } = now;
+      const { step, node, state, effects = [] } = now;
       const repeatable = logged(now, earlier);
+      const leaseRead = leaseReadIn(now);
       const { currentTerm: term = 0 } = state;
       const before = told.get(node);
       for (const effect of effects) {
@@ -61,12 +64,10 @@ export const noLeaseAfterTransfer = everyStep({
           told.set(node, { step, term, to: effect.message.to });
         }
         if (effect.type !== 'answer' || !effect.applied || before?.term !== term) continue;
-        const byLease =
-          event && 'read' in event && event.read === 'lease' && isRead(effect.command);
-        const isOwn = byLease && effect.sequence === event.sequence;
-        if (!isOwn || repeatable.has(nameOf(effect))) continue;
+        const byLease = nameOf(effect) === leaseRead && isRead(effect.command);
+        if (!byLease || repeatable.has(nameOf(effect))) continue;
         // The only voter needs no lease, because nobody can be elected without its vote.
-        if (isMajority(groupsOf(state), new Set([node]))) continue;
+        if (isEnough(new Set([node]), now, earlier)) continue;
         const tells = `${node} tells ${before.to} to start an election`;
         return [{ step: before.step, says: tells }, `${node} answers ${effect.command} at once`];
       }

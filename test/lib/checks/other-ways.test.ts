@@ -2,27 +2,13 @@
 
 import test from 'tape';
 import { appliesInOrder } from '../../../lib/checks/apply-properties.ts';
-import { checkerOf } from '../../../lib/checks/checker.ts';
 import { votersKeepQuiet } from '../../../lib/checks/client-properties.ts';
 import {
   followersOnlyLearn,
   onlyConflictsDelete,
   onlyLeadersCreate,
 } from '../../../lib/checks/follower-properties.ts';
-
-const step = (node, fields, event, ...effects) => ({
-  node,
-  state: { id: node, peers: [], role: 'follower', currentTerm: 2, ...fields },
-  event,
-  effects,
-});
-
-const send = (message) => ({ type: 'send', message });
-
-function isBroken(property, ...steps) {
-  const check = checkerOf([property]);
-  return steps.some((each, place) => check({ ...each, step: place }));
-}
+import { isBroken, send, step } from './written-steps.ts';
 
 const tick = { type: 'HeartbeatTimeout' };
 const append = { type: 'AppendEntries', from: 'A', to: 'B', term: 2 };
