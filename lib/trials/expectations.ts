@@ -103,6 +103,10 @@ export const keepLeader = (run: Run, forMs: number, load: Load = {}): Leader =>
     return leader;
   });
 
+/** How many of the entries up to an index the nodes have applied together. */
+export const appliedUpTo = (run: Run, index: number): number =>
+  run.cluster.nodes.reduce((sum, id) => sum + Math.min(index, run.stateOf(id).lastApplied ?? 0), 0);
+
 /** What becomes of a command that a client sends. */
 export class Command {
   readonly request: ClientCommand;
@@ -177,28 +181,19 @@ export class Command {
       const withinMs = appliedWithinMs + repairPerEntryMs * lastIndex;
       let waitedMs = 0;
       let deadlineMs = withinMs;
-      let applied = this.appliedUpTo(lastIndex);
+      let applied = appliedUpTo(run, lastIndex);
       for (; waitedMs < deadlineMs && !isDone() && stillLeads(run, leader); waitedMs += 5) {
         if (this.asksAgain()) this.sendTo(leader);
         run.runFor(5);
         // Raft sets no minimum speed, so a node that is still catching up gets more time.
-        if (this.appliedUpTo(lastIndex) <= applied) continue;
-        applied = this.appliedUpTo(lastIndex);
+        if (appliedUpTo(run, lastIndex) <= applied) continue;
+        applied = appliedUpTo(run, lastIndex);
         deadlineMs = Math.max(deadlineMs, waitedMs + 2 * appliedWithinMs);
       }
       if (isDone() || stillLeads(run, leader)) return { id: leader.id, waitedMs };
       if (leaders === 5)
         miss(`five leaders in a row are gone before they finish ${this.request.command}`);
     }
-  }
-
-  /** How many of the entries up to an index the nodes have applied together. */
-  private appliedUpTo(index: number): number {
-    const { run } = this;
-    return run.cluster.nodes.reduce(
-      (sum, id) => sum + Math.min(index, run.stateOf(id).lastApplied ?? 0),
-      0,
-    );
   }
 
   /** Any client asks again after a refusal. One that numbers its commands also does if it hears nothing. */

@@ -6,6 +6,7 @@ import { randomFrom } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
 import {
+  appliedUpTo,
   appliedWithinMs,
   Command,
   currentLeader,
@@ -247,7 +248,12 @@ export const shortLogs: Trial = {
         for (let hops = 0; hops < hopsPerCommand; hops++) run.deliverAll();
         run.runFor(1);
       }
-      waitFor(run, appliedWithinMs, () => !keepingAll());
+      const end = Math.max(...others(run).map((id) => logAt(run, id).lastIndex));
+      // Raft sets no minimum speed, so nodes that are still applying these commands get more time.
+      for (let applied = -1; applied < appliedUpTo(run, end);) {
+        applied = appliedUpTo(run, end);
+        waitFor(run, appliedWithinMs, () => !keepingAll());
+      }
       const id = keepingAll();
       if (id)
         miss(`${id} has applied ${run.stateOf(id).lastApplied} entries, and still keeps them all`);

@@ -174,11 +174,19 @@ export type Feature = (typeof features)[number];
 type Choices = { readonly [Name in keyof typeof switches]: (typeof switches)[Name][number] };
 
 /** The switches of a feature that it lacks have no effect. */
-export type Design = Omit<Choices, 'entriesPerMessage'> & {
+export type Design = Omit<Choices, 'entriesPerMessage' | 'entriesPerSnapshot'> & {
+  readonly entriesPerSnapshot: number;
   readonly entriesPerMessage: number;
   readonly features: readonly Feature[];
   /** The optional fields of Figure 2, such as matchIndex, have other names, so no check can read them. No seed draws this. */
   readonly hidesOptionalFields?: boolean;
+  /**
+   * No seed draws this. A follower also installs a snapshot of entries that it has committed but not applied, and keeps some of
+   * them; or it gets the next entries with the snapshot; or its state machine loads the snapshot only in the next step.
+   */
+  readonly installs?: 'skippingAhead' | 'withEntries' | 'inTwoSteps';
+  /** A removed leader goes once it has applied its removal, whatever event it handles then. No seed draws this. */
+  readonly leavesOnceApplied?: boolean;
   /** No seed draws one, so every numbered member is correct. */
   readonly mistake?: MistakeName;
 };

@@ -77,7 +77,6 @@ export const hosts = {
       pipelines: true,
       duringTransfer: 'refused',
       successor: 'standsAtOnce',
-      appliesPerStep: Infinity,
     },
     features,
   ),

@@ -133,7 +133,9 @@ function appendConfiguration(server: Server, configuration: Configuration): void
 }
 
 function leave(server: Server, isHeartbeat: boolean): void {
-  const { removedLeader } = server.design;
+  const { removedLeader, leavesOnceApplied } = server.design;
+  if (leavesOnceApplied && server.me.lastApplied < server.configurationAt(server.lastIndex).index)
+    return;
   if (removedLeader === 'leavesAtHeartbeat' && !isHeartbeat) return;
   if (removedLeader === 'namesSuccessor' && server.has('transfers')) {
     const [best] = server.groups.flat().sort((a, b) => matchOf(server, b) - matchOf(server, a));

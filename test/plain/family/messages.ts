@@ -62,6 +62,8 @@ export interface InstallSnapshot extends Rpc<'InstallSnapshot'> {
   readonly data: Snapshot | string;
   readonly offset?: number;
   readonly done?: boolean;
+  /** Entries that follow the snapshot. */
+  readonly tail?: readonly Entry[];
 }
 
 /** The reply to a leader of an earlier term has only the term. */

@@ -27,6 +27,7 @@ import {
   allowResending,
   compactIfDue,
   discardStaleLog,
+  loadSnapshot,
   onInstallSnapshot,
   onInstallSnapshotReply,
   startFrom,
@@ -103,6 +104,7 @@ function step(design: Design, before: State, event: Event) {
   const { me, effects } = server;
   if (design.countsEvents) me.events += 1;
   discardStaleLog(server);
+  loadSnapshot(server);
   handle(server, event);
   if (me.role === 'leader' && server.has('membership'))
     advanceChange(server, event.type === 'HeartbeatTimeout');

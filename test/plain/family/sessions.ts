@@ -50,6 +50,8 @@ export function releaseClients(server: Server, before: State): void {
 
 export function applyCommitted(server: Server): void {
   const { me, design, effects } = server;
+  // A snapshot has to be loaded first.
+  if (me.lastApplied < server.base) return;
   const ready = server.errs('applies-uncommitted-entries') ? server.lastIndex : me.commitIndex;
   const upTo = Math.min(ready, me.lastApplied + design.appliesPerStep);
   for (const { term, configuration, ...request } of server.entriesAfter(me.lastApplied, upTo)) {

@@ -59,9 +59,16 @@ function save(server: Server, snapshot: Snapshot, upTo: number): void {
 }
 
 function restore({ me }: Server, snapshot: Snapshot): void {
-  me.commitIndex = me.lastApplied = snapshot.lastIncludedIndex;
+  me.lastApplied = snapshot.lastIncludedIndex;
+  me.commitIndex = Math.max(me.commitIndex, me.lastApplied);
   me.machine = snapshot.machine;
   if (me.sessions) me.sessions = sessionsIn(snapshot);
+}
+
+/** Gives the state machine a snapshot that is ahead of it. */
+export function loadSnapshot(server: Server): void {
+  const { snapshot, lastApplied } = server.me;
+  if (snapshot && lastApplied < snapshot.lastIncludedIndex) restore(server, snapshot);
 }
 
 /** After a crash. It may have come between the two writes of an installation. */
@@ -100,7 +107,13 @@ export function sendSnapshot(server: Server, peer: NodeId): void {
   if (!snapshot || begun?.isSent) return;
   const offset = begun?.offset ?? 0;
   setSending(server, peer, { snapshot, offset, isSent: true });
-  const request = { type: 'InstallSnapshot', ...endOf(snapshot) };
+  const end = snapshot.lastIncludedIndex;
+  const hasTail = design.installs === 'withEntries' && end >= server.base;
+  const request = {
+    type: 'InstallSnapshot',
+    ...endOf(snapshot),
+    ...(hasTail && { tail: server.entriesAfter(end) }),
+  };
   if (size === Infinity) return server.send(peer, { ...request, data: snapshot });
   const text = JSON.stringify(snapshot);
   const done = offset + size >= text.length;
@@ -109,18 +122,25 @@ export function sendSnapshot(server: Server, peer: NodeId): void {
 
 export function onInstallSnapshot(server: Server, request: InstallSnapshot): void {
   const { me, design } = server;
-  const { from, term, lastIncludedIndex } = request;
+  const { from, term, lastIncludedIndex, tail = [] } = request;
+  const skipsAhead = design.installs === 'skippingAhead';
   const reply = (body = {}) => server.send(from, { type: 'InstallSnapshotReply', ...body });
   if (term < me.currentTerm) return repliesToStale(server) ? reply() : undefined;
   acceptLeader(server, from);
   if (design.skipsKnownSnapshot && holdsEnd(server, request))
     me.commitIndex = Math.max(me.commitIndex, lastIncludedIndex);
   // A late snapshot would take the state machine back in time.
-  if (lastIncludedIndex <= me.commitIndex) return reply({ lastIncludedIndex });
+  if (lastIncludedIndex <= (skipsAhead ? me.lastApplied : me.commitIndex))
+    return reply({ lastIncludedIndex });
   const snapshot = assemble(server, request);
   if (typeof snapshot === 'number') return reply({ lastIncludedIndex, received: snapshot });
-  save(server, snapshot, lastIncludedIndex);
-  restore(server, snapshot);
+  const trailing = skipsAhead && holdsEnd(server, snapshot) ? design.trailingEntries : 0;
+  save(server, snapshot, Math.max(server.base, lastIncludedIndex - trailing));
+  if (design.installs !== 'inTwoSteps') loadSnapshot(server);
+  const held = tail.findIndex(
+    (entry, i) => server.termAt(lastIncludedIndex + 1 + i) !== entry.term,
+  );
+  if (held >= 0) server.store(lastIncludedIndex + held, tail.slice(held));
   server.refreshConfiguration();
   reply({ lastIncludedIndex });
 }
