@@ -190,9 +190,13 @@ export const commitNeedsOwnTerm = everyStep({
   name: 'A leader commits by an entry of its own term',
   paper: '§5.4.2, Fig. 2 Leaders 4',
   says: 'Entries of older terms are committed only together with one of the current term.',
-  watch: () =>
-    commitWatch((leader, log, storedBy, meetsQuorums) => {
-      const { commitIndex = 0, currentTerm } = leader;
+  watch() {
+    const committed = new Map<NodeId, number>();
+    /** What a node's leaders had committed. It may put off committing that until it leads itself. */
+    const heard = new Map<NodeId, number>();
+    const watch = commitWatch((leader, log, storedBy, meetsQuorums) => {
+      const { id, commitIndex = 0, currentTerm } = leader;
+      if (commitIndex <= (heard.get(id) ?? 0)) return undefined;
       // Nothing can replace an entry that every node stores (§5.4.2).
       const stored = storedBy(commitIndex);
       if (groupsOf(leader).every((group) => group.every((id) => stored.has(id)))) return undefined;
@@ -201,7 +205,16 @@ export const commitNeedsOwnTerm = everyStep({
         if (meetsQuorums(storedBy(index))) return undefined;
       }
       return `no entry of term ${currentTerm} from ${commitIndex} on is on a majority`;
-    }),
+    });
+    return (now, before) => {
+      const { node, state, event, restarted } = now;
+      committed.set(node, state.commitIndex ?? 0);
+      if (restarted) heard.delete(node);
+      if (event?.type === 'AppendEntries' && 'from' in event)
+        heard.set(node, Math.max(heard.get(node) ?? 0, committed.get(event.from) ?? 0));
+      return watch(now, before);
+    };
+  },
 });
 
 export const matchIndexOnlyGrows = everyStep({

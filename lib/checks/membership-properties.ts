@@ -202,17 +202,16 @@ export const newVotersHaveCaughtUp = everyStep({
   says: 'A leader gives a node a vote only once that node stores what was in the log when the leader was asked to add it.',
   watch() {
     const logs = new Map<NodeId, Log>();
-    /** The log of a leader when it was first asked to add a node. */
-    const asked = new Map<string, Log>();
+    /** The log of a leader when it was first asked to add a node. A later leader may truncate a log that has caught up. */
+    const asked = new Map<string, { voter: NodeId; start: Log; hasCaughtUp?: boolean }>();
     const judge = configurationsAppended(
       ({ id, currentTerm }, log, index, next, previous = next) => {
         const voters = previous.flat();
         for (const voter of next.flat()) {
-          const start = asked.get(`${id} ${currentTerm} ${voter}`);
+          const { start, hasCaughtUp } = asked.get(`${id} ${currentTerm} ${voter}`) ?? {};
           asked.delete(`${id} ${currentTerm} ${voter}`);
-          if (!start || voters.includes(voter) || voter === id) continue;
+          if (!start || hasCaughtUp || voters.includes(voter) || voter === id) continue;
           const stored = logs.get(voter) ?? Log.empty;
-          if (stored.mayHold(start.lastIndex, start.lastTerm)) continue;
           return `the log of ${voter} ends at ${stored.lastIndex}, and ${id} was asked to add it at ${start.lastIndex}`;
         }
         return undefined;
@@ -224,7 +223,11 @@ export const newVotersHaveCaughtUp = everyStep({
       const voters = before && event && 'voters' in event ? event.voters : [];
       for (const voter of voters) {
         const key = `${node} ${state.currentTerm} ${voter}`;
-        asked.set(key, asked.get(key) ?? logOf(before?.state ?? state));
+        asked.set(key, asked.get(key) ?? { voter, start: logOf(before?.state ?? state) });
+      }
+      for (const each of asked.values()) {
+        const { lastIndex, lastTerm } = each.start;
+        each.hasCaughtUp ||= (logs.get(each.voter) ?? Log.empty).mayHold(lastIndex, lastTerm);
       }
       return judge(now, before);
     };

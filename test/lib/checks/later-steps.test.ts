@@ -1,9 +1,13 @@
 // The checks accept a node that leaves work to a later step, and still catch the mistake that looks most like it.
 
 import test from 'tape';
+import { commitNeedsOwnTerm } from '../../../lib/checks/leader-properties.ts';
 import { appliesInOrder } from '../../../lib/checks/apply-properties.ts';
 import { refusalKeepsTimer } from '../../../lib/checks/election-properties.ts';
-import { removedLeaderLeaves } from '../../../lib/checks/membership-properties.ts';
+import {
+  newVotersHaveCaughtUp,
+  removedLeaderLeaves,
+} from '../../../lib/checks/membership-properties.ts';
 import {
   staleEntriesAreRejected,
   staleLeadersChangeNothing,
@@ -127,5 +131,40 @@ test('an earlier read may be answered in the step in which a lease read arrives'
       property.name,
     );
   }
+  t.end();
+});
+
+test('a node that leads by now may still commit what its former leader had committed', (t) => {
+  const state = { log: entries(1), peers: ['A', 'C'] };
+  const leads = { ...state, role: 'leader', currentTerm: 3 };
+  const breaks = (commitIndex) =>
+    isBroken(
+      commitNeedsOwnTerm,
+      step('A', { log: entries(1), commitIndex }),
+      step('B', state, append),
+      step('B', leads, tick),
+      step('B', { ...leads, commitIndex: 1 }, tick),
+    );
+  t.deepEqual([breaks(1), breaks(0)], [false, true]);
+  t.end();
+});
+
+test('a new voter has caught up, even if a later leader has since replaced its entries', (t) => {
+  const leads = { role: 'leader', log: entries(2), configuration: [['A']] };
+  const configuration = [['A', 'B']];
+  const breaks = (log) =>
+    isBroken(
+      newVotersHaveCaughtUp,
+      step('A', leads),
+      step('A', leads, { type: 'ChangeConfiguration', voters: ['A', 'B'] }),
+      step('B', { log }, append),
+      step('B', { log: entries(3) }, stale),
+      step(
+        'A',
+        { ...leads, configuration, log: [...entries(2), { term: 2, configuration }] },
+        tick,
+      ),
+    );
+  t.deepEqual([breaks(entries(2)), breaks([])], [false, true]);
   t.end();
 });
