@@ -129,26 +129,41 @@ const runProcess = (waiting: string[], onResult: OnResult): Promise<void> =>
     let result = emptyResult(waiting.shift());
     let running = 'the test runner starts';
     let startMs: number | undefined;
+    let hasRunAll = false;
+    // After a failed assertion, tape exits with 1. That is no second failure.
+    let expectedCode = 0;
     for (const stream of [child.stdout, child.stderr])
       stream?.setEncoding('utf8').on('data', (text: string) => (result.output += text));
     child.on('message', (event: TestEvent) => {
       if (event.type === 'next') {
         if (startMs !== undefined) {
-          onResult({ ...result, ...event, seconds: (performance.now() - startMs) / 1000 });
+          result = { ...result, ...event, seconds: (performance.now() - startMs) / 1000 };
+          // The last result waits for the process to end, because work that a test has left behind can still fail.
+          hasRunAll = waiting.length === 0;
+          if (hasRunAll) {
+            running = 'nothing fails after the last test';
+            return void child.send('');
+          }
+          onResult(result);
           result = emptyResult(waiting.shift());
         }
         startMs = performance.now();
         child.send(result.file);
       } else if (event.type === 'test') running = event.text;
       else if (event.type === 'comment') result.comments.push(event.text);
-      // A test can fail after it has ended, when no file is left to blame.
-      else if (result.file === '') throw new Error(`A test failed after its end: ${event.text}`);
-      else result.failures.push({ test: running, text: event.text });
+      else {
+        result.failures.push({ test: running, text: event.text });
+        expectedCode = 1;
+      }
     });
     child.on('close', (code, signal) => {
-      const text = `Its process ended (${signal ?? `exit code ${code}`}) before all tests had run.`;
-      if (result.file !== '')
-        onResult({ ...result, failures: [...result.failures, { test: running, text }] });
+      const ended = `Its process ended (${signal ?? `exit code ${code}`})`;
+      const text = hasRunAll
+        ? `${ended}. The cause may also be in a file that the process ran earlier.`
+        : `${ended} before all tests had run.`;
+      if (!hasRunAll || (code !== 0 && code !== expectedCode))
+        result.failures.push({ test: running, text });
+      onResult(result);
       resolve();
     });
   });

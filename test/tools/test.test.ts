@@ -53,6 +53,20 @@ test('a file that exits, throws, or never ends has failed, and the other files s
   );
 });
 
+longTest('a file has failed if its process fails after the last test', async (t) => {
+  for (const [late, failures] of [
+    ["void Promise.reject(new Error('boom'))", 1],
+    ['process.exit(3)', 1],
+    ["process.kill(process.pid, 'SIGKILL')", 1],
+    ["t.fail('too late')", 1],
+    ['{}', 0],
+  ]) {
+    const text = `test('ends', async (t) => { t.pass(); process.once('beforeExit', () => ${late}); });`;
+    const [result] = await resultsOf(t, text);
+    t.deepEqual([result.passed, result.failures.length], [1, failures], late);
+  }
+});
+
 longTest('npm test -- 7 tests that chapter, and nothing else', async (t) => {
   const { status, stdout } = spawnSync('npm test --silent -- 7', {
     shell: true,
