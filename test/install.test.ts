@@ -25,16 +25,18 @@ test('a package that was not built gives the commands of the manual', (t) => {
 });
 
 /** What `.ci/run` prints where a font is missing. Every tool that it calls is a stand-in. */
-function ciAs(userId: number, sudo: string): string {
+function ciAs(userId: number, sudo: string, others = {}): string {
   const tools = {
     id: `echo ${userId}`,
     sudo,
     uname: 'echo Linux',
     dirname: 'echo .',
     go: 'echo go1.22',
+    dlv: 'echo Version: 1.22.1',
     npm: '[ "$1" = ci ] || echo "1 passed, 0 failed"',
     'apt-get': 'echo apt-get "$1"',
     ...Object.fromEntries(['fc-match', 'chromium', 'python3', 'ps'].map((name) => [name, ''])),
+    ...others,
   };
   const PATH = holding(
     Object.fromEntries(Object.entries(tools).map(([name, does]) => [name, `#!/bin/sh\n${does}\n`])),
@@ -50,6 +52,13 @@ test('.ci/run uses sudo only without root, and otherwise says what to install', 
     ciAs(1000, 'exit 1'),
     /to run: apt-get install .* fonts-liberation.*\n0 passed, 1 failed\n$/,
   );
+  t.end();
+});
+
+test('.ci/run installs the Delve that fits its Go, from conda-forge or else from source', (t) => {
+  const go = '[ "$1" = version ] && echo go1.24.3 || echo go "$@"';
+  t.match(ciAs(0, '', { go, micromamba: 'echo "$@"' }), /conda-forge delve=1\.24\n1 passed/);
+  t.match(ciAs(0, '', { go }), /go install .*dlv@v1\.24\n1 passed/);
   t.end();
 });
 

@@ -117,7 +117,7 @@ const minorOf = (command: string) =>
 const isUsable = {
   python3: spawnSync('python3', ['--version']).status === 0,
   // Delve refuses a Go that is newer than itself.
-  dlv: minorOf('dlv') >= minorOf('go'),
+  dlv: Boolean(process.env.NO_SKIPS) || minorOf('dlv') >= minorOf('go'),
 };
 
 /** The printed command, which has to be for the step at which the stepper opens. */
