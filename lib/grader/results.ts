@@ -81,15 +81,22 @@ export function resultsOf(
   const { goals } = assignment.rubric;
   const paper = againstPaper(goals, verdict);
   const safety = againstSafety(assignment, verdict, context.waived);
-  const free = [...departures, ...differences].filter((each) => each !== paper);
-  const isWaived = paper === undefined && departures.length > 0;
+  const uncharged = departures.filter((each) => each !== paper).map(sayNote);
+  // If `paper` passes only because a missed goal has cost points already, the departures are listed under that goal.
+  const missed = paper === undefined && uncharged.length > 0 ? [...verdict.missed.keys()] : [];
+  const charged = missed.find(({ name }) => !context.waived?.includes(name)) ?? missed[0];
   const notes = [
     ...(context.notes ?? []),
-    ...(isWaived ? [notChargedTwice] : []),
-    ...free.map(sayNote),
+    ...(charged ? [] : uncharged),
+    ...differences.map(sayNote),
   ];
   return [
-    ...goals.map((goal) => resultOf(goal, againstGoal(goal, verdict), milliseconds.get(goal))),
+    ...goals.map((goal) =>
+      withNotes(
+        resultOf(goal, againstGoal(goal, verdict), milliseconds.get(goal)),
+        goal === charged ? [notChargedTwice, ...uncharged] : [],
+      ),
+    ),
     withNotes(resultOf(paperTest, paper), notes),
     {
       ...resultOf(safetyTest, safety, milliseconds.get(undefined)),
@@ -122,7 +129,7 @@ function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
 }
 
 const notChargedTwice =
-  'This test leaves out what follows. It may be the same mistake that misses a goal, and one mistake costs points only once.';
+  'The node also departs from the paper, as follows. That costs no extra points, because the same mistake may be why it misses a goal.';
 
 function said(
   assignment: Assignment,

@@ -23,7 +23,7 @@ async function failureOf(chapter: string, ...edits: Edit[]) {
   const submitted = pythonWith(python, edits);
   const { results } = await judgeJob({ kind: 'runs', chapter, seed: 1, submitted });
   const notes = results.flatMap((each) => each.notes ?? []).join('\n');
-  return { ...(results.find(({ isMain }) => isMain) ?? results[0]), notes };
+  return { ...(results.find(({ isMain }) => isMain) ?? results[0]), notes, results };
 }
 
 test('a write after its reply is the cause, and no value is called wrong', { skip }, async (t) => {
@@ -60,7 +60,7 @@ test('a candidate that writes only its term is told about its vote', { skip }, a
 });
 
 test('a departure that costs nothing beside a missed goal says why', { skip }, async (t) => {
-  const { notes } = await failureOf(
+  const { notes, results } = await failureOf(
     'capstone-repair',
     [
       'msg["from"]\n        self.reset_timer("election")\n        if prev',
@@ -68,7 +68,13 @@ test('a departure that costs nothing beside a missed goal says why', { skip }, a
     ],
     ['        reply(True)\n', '$&        self.reset_timer("election")\n'],
   );
-  t.match(notes, /This test leaves out what follows.*\n.*"A node follows the leader"/);
+  t.match(notes, /costs no extra points.*\n.*"A node follows the leader"/);
+  const noted = results.filter((each) => /It breaks/.test(each.notes?.join() ?? ''));
+  t.deepEqual(
+    noted.map(({ status }) => status),
+    ['failed'],
+    'under the goal, not under a pass',
+  );
 });
 
 test('a follower that restarts its timer at every newer term gets a note', { skip }, async (t) => {
