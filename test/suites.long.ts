@@ -35,6 +35,14 @@ const cwd = holding({
   'ada.ts': forgetful,
   'fixed.ts': textOf('chapters/03-voting/voting.ts'),
   'helper.js': '',
+  'week-5.ts': `import test from 'tape';
+    import { underTest } from 'raft-notebook';
+    const { start } = underTest(3);
+    test('Two candidates', async (t) => {
+      const run = start();
+      for (const id of ['A', 'B']) run.timeout(id);
+      t.ok(run.leader());
+    });`,
   '03-voting/course.ts': `import test from 'tape';
     import { underTest } from 'raft-notebook';
     test('values', async (t) => t.deepEqual({ a: 'x: y' }, 'two\\nlines'));
@@ -118,6 +126,43 @@ test('a suite that asks for its node inside a test gets the submission, too', (t
   t.match(
     ran([bin, 'test', '03-voting/course.ts', 'ada.ts']).stdout,
     /\nnot ok 3 shows no violation/,
+  );
+  t.end();
+});
+
+/** The test points as tap-junit gets them. */
+const pointsIn = (tap: string) =>
+  Parser.parse(tap, { strict: true }).flatMap(([type, point]) => (type === 'assert' ? point : []));
+
+test('a failure has its cause in its YAML, and checks are skipped only if a run was cut short', (t) => {
+  const [broken, fixed] = ['ada.ts', 'fixed.ts'].map((SUBMISSION) =>
+    pointsIn(ran([tsx, voting], { SUBMISSION }).stdout),
+  );
+  t.match(broken.find(({ ok }) => !ok).diag.stack, /The cause is in grant-vote/);
+  t.match(broken.find(({ name }) => name.includes('One vote per term')).skip, /cut short/);
+  t.equal(fixed.filter(({ ok, skip }) => ok && !skip).length, broken.length);
+  t.end();
+});
+
+test('a replay that differs says how in its YAML', (t) => {
+  const trace = join(root, 'traces/03-voting/clean-election.trace.jsonl');
+  const [{ diag }] = pointsIn(ran([bin, 'test', trace, 'ada.ts']).stdout);
+  t.match(diag.stack, /differs in state\.votedFor/);
+  t.end();
+});
+
+test("a grader's own test takes its chapter from underTest, and a violation gets its rule and the test's line", (t) => {
+  const { status, stdout } = ran([bin, 'test', 'week-5.ts', 'ada.ts']);
+  t.equal(status, 1);
+  t.match(stdout, /^# Testing ada\.ts \(03-voting/m);
+  const { stack } = pointsIn(stdout)[0].diag;
+  t.match(stack, /The cause is in grant-vote .*, line \d+/);
+  t.deepEqual(stack.match(/[\w.-]+:\d+(?=:\d+)/g), ['week-5.ts:7']);
+  const [, lastStep] = /See this run: .* --step (\d+)/.exec(stdout);
+  t.match(
+    stack,
+    new RegExp(`step ${lastStep}: . votes for`),
+    'the stored run is the explained one',
   );
   t.end();
 });

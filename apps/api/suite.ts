@@ -3,7 +3,12 @@
 import { relative, resolve } from 'node:path';
 import type tape from 'tape';
 import type { Subject, UnderTest } from '../../lib/grader/under-test.ts';
-import { gradedSubject, sayWhose, underTestOf } from '../../lib/grader/under-test.ts';
+import {
+  closingComments,
+  gradedSubject,
+  sayWhose,
+  underTestOf,
+} from '../../lib/grader/under-test.ts';
 import { oneLine } from '../../lib/grader/report/clean.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
 import type { Against } from './grade.ts';
@@ -13,12 +18,13 @@ import { isSuite, submissionsAmong } from './ignored-submission.ts';
 /** Call it at the top of the file, before the first test. */
 export function underTest(against: Against): UnderTest {
   const assignment = assignmentOf(against);
-  const graded = gradedSubject();
+  const graded = gradedSubject(assignment);
   if (graded) return underTestOf(assignment, () => graded);
-  const { path, seed } = settings(assignment.name);
+  const { path, seed } = settings();
   const whose = sayWhose(assignment, path, seed);
   let subject: Subject | undefined =
     path === undefined ? { node: assignment.node, seed } : undefined;
+  let skipped = 0;
   const test = loadedTape();
   // The sandbox loads asynchronously, and tape runs one test after the other.
   test(`Testing ${whose}`, async () => {
@@ -28,10 +34,12 @@ export function underTest(against: Against): UnderTest {
       console.log(`Bail out! ${oneLine(error instanceof Error ? error.message : String(error))}`);
       return process.exit(2);
     });
-    subject = { ...loaded, seed, explains: true };
+    subject = { ...loaded, seed, explains: true, onSkip: () => skipped++ };
   });
   // tape prints its totals only when the process exits, and then ends its streams.
-  test.onFinish(() => test.createStream().on('end', () => console.log(`# Tested ${whose}`)));
+  test.onFinish(() =>
+    test.createStream().on('end', () => process.stdout.write(closingComments(whose, skipped))),
+  );
   return underTestOf(assignment, () => {
     if (subject) return subject;
     throw new Error(`${path} is not loaded`);
@@ -39,14 +47,13 @@ export function underTest(against: Against): UnderTest {
 }
 
 /** Ends the process if the suite would test something else than its user thinks. */
-function settings(chapter: string) {
+function settings() {
   const { SUBMISSION: path, SEED: seed = '1' } = process.env;
   const args = process.argv.slice(1);
   const commandFor = (file: string) => {
     const suite = args.find(isSuite);
     const shown = suite === undefined ? 'SUITE' : quoted(relative('.', suite));
-    const flag = shown.includes(chapter) ? '' : ` --chapter ${chapter}`;
-    return `npx raft-notebook test ${shown} ${quoted(file)}${flag}`;
+    return `npx raft-notebook test ${shown} ${quoted(file)}`;
   };
   const ignored = submissionsAmong(args).find((each) => !path || resolve(each) !== resolve(path));
   if (ignored !== undefined)

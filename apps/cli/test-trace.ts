@@ -4,6 +4,7 @@ import { firstMismatch } from '../../lib/chapter/replay.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { nodeOf } from '../../lib/chapter/scenario.ts';
 import { oneLine } from '../../lib/grader/report/clean.ts';
+import { causeInYaml, yamlBlock } from '../../lib/grader/report/tap.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { partName } from '../../lib/rules/node.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
@@ -68,8 +69,11 @@ export function testTrace({ file, trace, rules }: StoredRun, { node, title } = r
       ];
   // In the name of a test, `# TODO` would turn a failure into a pass.
   const name = oneLine(`${file} repeats with ${title}`).replace(/[\\#]/g, '\\$&');
-  const comments = notes.map((note) => `# ${note.replace(/\p{Cc}/gu, ' ')}`);
-  const point = `${mismatch ? 'not ok' : 'ok'} 1 - ${name}`;
-  console.log(['TAP version 13', point, ...comments, '1..1'].join('\n'));
+  const lines = notes.map((note) => note.replace(/\p{Cc}/gu, ' '));
+  // tap-spec crashes at a failure that has no comment as its heading.
+  const result = mismatch
+    ? ['# Replay', `not ok 1 - ${name}`, ...yamlBlock(causeInYaml(lines.join('\n')))]
+    : [`ok 1 - ${name}`, ...lines.map((line) => `# ${line}`)];
+  console.log(['TAP version 13', ...result, '1..1'].join('\n'));
   return !mismatch;
 }

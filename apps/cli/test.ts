@@ -14,7 +14,7 @@ import { commandsFrom, programAt } from '../grader/programs.ts';
 import { submissionAt } from '../grader/submissions.ts';
 import { suiteFileAt } from '../grader/suite-file.ts';
 import { writeRun } from '../grader/write-run.ts';
-import { runSuite } from '../../lib/grader/suite.ts';
+import { assignmentAskedBy, runSuite } from '../../lib/grader/suite.ts';
 import { counts } from '../../lib/grader/report/report.ts';
 import { root } from '../../lib/root.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
@@ -94,7 +94,7 @@ export const command = subcommand(
   .argument('[submission]', 'a file, a folder, or a zip file; without it, our solution')
   .option(
     '--chapter <chapter>',
-    'the chapter, capstone, or features such as figure-2, if the path of the suite does not say',
+    'the chapter, capstone, or features such as figure-2, if the suite does not call underTest',
     assignmentFrom,
   )
   .option('--allow-unsandboxed', aboutUnsandboxed)
@@ -114,15 +114,22 @@ export const command = subcommand(
     const isFile = /\.[cm]?[jt]s$/i.test(suite);
     const file = isFile ? suite : join(root, 'suites', `${gradedChapterFrom(suite).name}.ts`);
     if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
+    const refuse = (error: unknown): never => {
+      throw suiteError(file, error);
+    };
+    const compiled = suiteFileAt(file);
+    // A file that doesn't compile is refused before the submission is loaded.
+    await compiled.catch(refuse);
     const named =
       flags.chapter ??
       assignmentNamed(basename(dirname(resolve(file)))) ??
+      (await compiled.then(assignmentAskedBy).catch(refuse)) ??
       namedBy(resolve(file).split(/[\\/]/));
     const assignment = assignmentNamed(named?.name ?? '');
     if (!assignment)
       throw new UsageError(`Say which chapter ${file} tests: --chapter N, capstone, or figure-2.`);
     const { submission, node } = await loaded(path, assignment, flags);
-    const results = await suiteFileAt(file)
+    const results = await compiled
       .then((tests) =>
         runSuite(assignment, tests, node || assignment.node, flags.seed, {
           ...(submission && {
@@ -134,9 +141,7 @@ export const command = subcommand(
             writeRun(trace, { folder: inProject('graded/runs') }, trace.header.steps),
         }),
       )
-      .catch((error: unknown) => {
-        throw suiteError(file, error);
-      })
+      .catch(refuse)
       .finally(async () => {
         if (node) node.stop();
         if (submission) await submission.close?.();

@@ -34,7 +34,7 @@ export type Define = (...args: Args) => void;
 
 export interface Listeners {
   /** Called when a test starts, and when its first assertion fails. */
-  readonly onStart: () => void;
+  readonly onStart: (test: Ran) => void;
   readonly onFailure: (test: Ran) => void;
   /** Gets the output of tape. */
   readonly onTap?: ((text: string) => void) | undefined;
@@ -42,6 +42,15 @@ export interface Listeners {
 
 /** A simulation takes no real time. So a test that has had nothing to do for this long waits in vain. */
 const patience = { ticks: 50, tickMs: 100 };
+
+/** Adds what else a suite may use of the module `tape`. */
+export function asTape(test: Define): Define {
+  const only = () => {
+    throw new Error('test.only would leave out the other tests');
+  };
+  const nothing = () => {};
+  return Object.assign(test, { test, only, skip: nothing, onFinish: nothing, onFailure: nothing });
+}
 
 /** `define` gets a stand-in for the module `tape`. Throws what `define` throws. */
 export async function runTests(
@@ -67,7 +76,7 @@ export async function runTests(
               code: String(play),
             }),
           );
-          listeners.onStart();
+          listeners.onStart(current);
         }
         open.add(t);
         if (t instanceof EventEmitter) t.once('end', () => open.delete(t));
@@ -82,10 +91,6 @@ export async function runTests(
       add(...args.map((arg) => (arg === play ? guard : arg)));
     };
 
-  const test = guarded(harness as Define, true);
-  const only = () => {
-    throw new Error('test.only would leave out the other tests');
-  };
   // These streams report only the tests that are added after them.
   if (listeners.onTap) harness.createStream().on('data', listeners.onTap);
   const rows = harness.createStream({ objectMode: true });
@@ -97,8 +102,7 @@ export async function runTests(
     listeners.onFailure(current);
   });
   const ended = new Promise((resolve) => rows.on('end', resolve));
-  const nothing = () => {};
-  define(Object.assign(test, { test, only, skip: nothing, onFinish: nothing, onFailure: nothing }));
+  define(asTape(guarded(harness as Define, true)));
 
   const watch = setInterval(() => {
     const waiting = [...open].at(-1);

@@ -123,7 +123,7 @@ function planOf(chapter: Chapter, scenario: Scenario): Plan {
   return replaying(name, { nodes, acts, ...(start && { start }) });
 }
 
-function replaying(name: string, { nodes, start, acts }: Schedule): Plan {
+export function replaying(name: string, { nodes, start, acts }: Schedule): Plan {
   const play = (run: Run) => {
     for (const act of acts) if (!run.violation) run.attempt(act);
   };

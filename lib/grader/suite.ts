@@ -11,11 +11,12 @@ import { recordRun } from '../chapter/scenario.ts';
 import { startingFrom } from '../chapter/start.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Define, Failed, Ran } from './harness.ts';
-import { runTests } from './harness.ts';
+import { asTape, runTests } from './harness.ts';
 import { passed } from './results.ts';
+import { Violated } from './test-run.ts';
 import { explainedOnlyIfSame } from './trace.ts';
 import type { Subject, UnderTest } from './under-test.ts';
-import { sayWhose, underTestOf, Unmet, whileGrading } from './under-test.ts';
+import { closingComments, sayWhose, underTestOf, Unmet, whileGrading } from './under-test.ts';
 import type { Source } from './words.ts';
 
 export type Start = UnderTest['start'];
@@ -58,6 +59,19 @@ type ShownRun = Parameters<NonNullable<Subject['show']>>[0];
 /** A longer run would take too long to open. */
 const maxStepsInTrace = 20_000;
 
+/** What the file passes to `underTest` while it loads. None of its tests run. */
+export function assignmentAskedBy(file: SuiteFile): Assignment | undefined {
+  let asked: Assignment | undefined;
+  whileGrading(
+    (assignment) => {
+      asked ??= assignment;
+      return { node: assignment.node, seed: 1 };
+    },
+    () => file.load(asTape(() => {})),
+  );
+  return asked;
+}
+
 /** The results. In points.json, the test 'Elects one of five' is called `elects-one-of-five`. */
 export async function runSuite(
   assignment: Assignment,
@@ -69,37 +83,62 @@ export async function runSuite(
   const file = typeof suite === 'function' ? undefined : suite;
   let latest: ShownRun | undefined;
   const runs = new Map<Ran, ShownRun>();
+  let latestSkips: string[] = [];
+  const skips = new Map<Ran, string[]>();
   const explains = onTap !== undefined;
-  const subject: Subject = { node, seed, source, explains, show: (run) => void (latest = run) };
+  const subject: Subject = {
+    node,
+    seed,
+    source,
+    explains,
+    show: (run) => void (latest = run),
+    onSkip: (note) => void latestSkips.push(note),
+  };
   const whose = sayWhose(assignment, node === assignment.node ? undefined : submission, seed);
-  const all = await whileGrading(subject, () =>
-    runTests(
-      (tape) => {
-        const loaded = file ? file.load(tape) : { default: suite };
-        const { default: exported } = loaded as { readonly default?: Suite };
-        exported?.(
-          (name, play) => tape(name, endingByItself(play)),
-          underTestOf(assignment, () => subject).start,
-        );
-      },
-      {
-        onStart: () => (latest = undefined),
-        onFailure: (test) => latest && runs.set(test, { ...latest, acts: [...latest.acts] }),
-        onTap:
-          onTap &&
-          ((text) =>
-            onTap(text.startsWith('TAP version') ? `${text}# Testing ${whose}\n` : forProve(text))),
-      },
-    ),
+  const all = await whileGrading(
+    () => subject,
+    () =>
+      runTests(
+        (tape) => {
+          const loaded = file ? file.load(tape) : { default: suite };
+          const { default: exported } = loaded as { readonly default?: Suite };
+          exported?.(
+            (name, play) => tape(name, endingByItself(play)),
+            underTestOf(assignment, () => subject).start,
+          );
+        },
+        {
+          onStart(test) {
+            latest = undefined;
+            skips.set(test, (latestSkips = []));
+          },
+          onFailure: (test) => latest && runs.set(test, { ...latest, acts: [...latest.acts] }),
+          onTap:
+            onTap &&
+            ((text) =>
+              onTap(
+                text.startsWith('TAP version') ? `${text}# Testing ${whose}\n` : forProve(text),
+              )),
+        },
+      ),
   );
   const results = all.map((test, place): SuiteResult => {
     const { name: title, code, failed } = test;
     const name = idOf(title);
     const formerId = `${assignment.name}/${hyphenated(formerIdWords(title))}`;
-    const result = { ...passed(assignment, { name, title }), code, formerId };
+    const notes = skips.get(test) ?? [];
+    const result = {
+      ...passed(assignment, { name, title }),
+      code,
+      formerId,
+      ...(notes.length > 0 && { notes }),
+    };
     if (!failed) return result;
-    const said = sayFailed(failed, file);
-    const run = hidden.includes(result.id) ? undefined : runs.get(test);
+    // All tests have run, so the search for a cause can no longer change a result.
+    const diagnosis = failed.error instanceof Violated ? failed.error.diagnosis() : undefined;
+    const said = sayFailed(failed, file, diagnosis?.says);
+    const shortest = diagnosis?.shortest && { ...diagnosis.shortest, seed };
+    const run = hidden.includes(result.id) ? undefined : (shortest ?? runs.get(test));
     const isShown = write && run && run.acts.length > 0 && run.acts.length <= maxStepsInTrace;
     // The format of a trace allows only ASCII here.
     const scenario = /^[a-z0-9-]+$/.test(name) ? name : `course-test-${place + 1}`;
@@ -116,7 +155,7 @@ export async function runSuite(
   });
   for (const { command } of results)
     if (command !== undefined) onTap?.(`# See this run: ${command}\n`);
-  if (results.length > 0) onTap?.(`# Tested ${whose}\n`);
+  if (results.length > 0) onTap?.(closingComments(whose, [...skips.values()].flat().length));
   return results;
 }
 
@@ -142,7 +181,7 @@ function endingByItself(play: (t: Test) => void | Promise<void>) {
   return Object.assign(test, { toString: () => String(play) });
 }
 
-function sayFailed(failed: Failed, file: SuiteFile | undefined) {
+function sayFailed(failed: Failed, file: SuiteFile | undefined, diagnosis: string | undefined) {
   const { name = '', operator, expected, actual, error } = failed;
   const thrown = operator === 'error' && error instanceof Error ? error : undefined;
   const value = (each: unknown) =>
@@ -154,7 +193,7 @@ function sayFailed(failed: Failed, file: SuiteFile | undefined) {
   const stack = error instanceof Error ? (error.stack ?? '') : '';
   const [, line] = (file && /^:(\d+)/.exec(stack.split(file.path)[1] ?? '')) ?? [];
   const [verdict = '', ...more] = (
-    error instanceof Unmet ? error.message : (thrown?.message ?? name)
+    error instanceof Unmet ? error.message : (diagnosis ?? thrown?.message ?? name)
   ).split('\n');
   return {
     verdict,

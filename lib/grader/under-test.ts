@@ -3,20 +3,23 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Test } from 'tape';
 import type { Check } from '../checks/stakes.ts';
+import { isAboutSafety } from '../checks/stakes.ts';
 import { describeViolation } from '../checks/property.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
 import type { Assignment } from '../chapter/assignment.ts';
 import type { Schedule } from '../search/shorten.ts';
 import { named } from '../terminal/flags.ts';
 import type { Trial } from '../trials/trial.ts';
+import { Missed } from '../trials/trial.ts';
 import type { Diagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
 import { plansOf } from './plans.ts';
 import type { Plan } from './plans.ts';
 import type { Played } from './play.ts';
 import { checksFor, play } from './play.ts';
-import { oneLine, severalLines } from './report/clean.ts';
-import { TestRun } from './test-run.ts';
+import { oneLine } from './report/clean.ts';
+import { causeInYaml } from './report/tap.ts';
+import { TestRun, withStackLimit } from './test-run.ts';
 import type { Source } from './words.ts';
 
 /** The node that is tested. */
@@ -24,10 +27,12 @@ export interface Subject {
   readonly node: RaftNode;
   readonly seed: number;
   readonly source?: Source | undefined;
-  /** Whether to look for the cause of a failure. That can use up a node's limits, so not where tests are worth points. */
+  /** Whether to look for the cause as soon as a test fails. That can use up a node's limits, so not where tests are worth points. */
   readonly explains?: boolean;
   /** Gets each run that may explain a failure. Its acts may still grow. */
   readonly show?: (run: Schedule & { readonly seed: number }) => void;
+  /** Hears of each check that is skipped, in a sentence. */
+  readonly onSkip?: (note: string) => void;
 }
 
 export interface UnderTest {
@@ -35,11 +40,11 @@ export interface UnderTest {
   readonly start: (...nodes: NodeId[]) => TestRun;
   /** Plays the runs of one of our goals, and says how it is missed. Undefined if it is reached. */
   readonly missed: (goal: string) => string | undefined;
-  /** Says how one of our checks is broken in any of our runs. Undefined if it holds. */
+  /** Says how one of our checks is broken in any of our runs. Undefined if no run shows that, even if some were cut short. */
   readonly broken: (check: string) => string | undefined;
-  /** Asserts that the node reaches one of our goals, and explains a failure in comments. */
+  /** Asserts that the node reaches one of our goals, and explains a failure in its YAML. */
   readonly reaches: (t: Test, goal: string) => void;
-  /** The same for one of our checks. */
+  /** The same for one of our checks. If it is not broken, but a run was cut short, the assertion is skipped. */
   readonly keeps: (t: Test, check: string) => void;
 }
 
@@ -52,6 +57,11 @@ export const sayWhose = (
   submission === undefined
     ? `our own solution, not a submission (${name}, seed ${seed})`
     : `${oneLine(submission)} (${name}, seed ${seed})`;
+
+/** The comments below tape's totals. */
+export const closingComments = (whose: string, skipped: number): string =>
+  (skipped > 0 ? `# Skipped checks, which tape counts as passes: ${skipped}\n` : '') +
+  `# Tested ${whose}\n`;
 
 /** Why `reaches` or `keeps` fails. It is no Error, because tape would print the stack, and `prove` stops at that. */
 export class Unmet {
@@ -70,13 +80,20 @@ interface Found {
   readonly check?: Check | undefined;
 }
 
+/** What all of our runs show about the checks. */
+interface Breaches {
+  readonly found: Found[];
+  /** Why a run was not checked to its end. */
+  cutShort?: string | undefined;
+}
+
 /** `subject` is asked only once a test runs, because a submission takes time to load. */
 export function underTestOf(assignment: Assignment, subject: () => Subject): UnderTest {
   const { rubric } = assignment;
   const properties = rubric.checks.map(({ property }) => property);
   const misses = new Map<Trial, Found | undefined>();
   const diagnoses = new Map<Found, Diagnosis | undefined>();
-  let breaches: Found[] | undefined;
+  let breaches: Breaches | undefined;
 
   const missOf = (goal: Trial) => {
     if (!misses.has(goal)) misses.set(goal, firstMiss(assignment, subject(), goal));
@@ -85,7 +102,7 @@ export function underTestOf(assignment: Assignment, subject: () => Subject): Und
   const allBreaches = () => (breaches ??= breachesIn(assignment, subject()));
   // A node that throws has not shown that it keeps anything.
   const breachOf = (wanted: Check['property']) =>
-    allBreaches().find(({ check }) => !check || check.property === wanted);
+    allBreaches().found.find(({ check }) => !check || check.property === wanted);
 
   function shown(found: Found, diagnosis?: Diagnosis): string {
     const { script, seed, start } = found.plan;
@@ -107,9 +124,9 @@ export function underTestOf(assignment: Assignment, subject: () => Subject): Und
 
   return {
     start(...given) {
-      const { node, seed, show } = subject();
+      const { seed, show } = subject();
       const nodes = given.length > 0 ? given : ['A', 'B', 'C'];
-      const run = new TestRun(node, rubric, nodes, seed);
+      const run = new TestRun(assignment, subject(), nodes);
       show?.({ nodes, acts: run.acts, seed });
       return run;
     },
@@ -127,7 +144,13 @@ export function underTestOf(assignment: Assignment, subject: () => Subject): Und
     },
     keeps(t, name) {
       const property = named(name, properties, 'check');
-      assert(t, `shows no violation of "${property.name}"`, breachOf(property));
+      const found = breachOf(property);
+      const { cutShort } = allBreaches();
+      if (found || cutShort === undefined)
+        return assert(t, `shows no violation of "${property.name}"`, found);
+      const claim = `"${property.name}" is undecided`;
+      t.skip(claim, { skip: cutShort });
+      subject().onSkip?.(`${claim}, because ${cutShort}.`);
     },
   };
 }
@@ -144,37 +167,47 @@ function firstMiss(
   return undefined;
 }
 
-function breachesIn(assignment: Assignment, { node, seed }: Subject): Found[] {
+function breachesIn(assignment: Assignment, { node, seed }: Subject): Breaches {
   const watching = { checks: checksFor(node, assignment.rubric), maxThrows: 1 };
-  return plansOf(assignment, seed).flatMap((plan) => {
-    const { acts, broken, threw } = play(plan, node, assignment.rubric, watching);
+  const breaches: Breaches = { found: [] };
+  for (const plan of plansOf(assignment, seed)) {
+    const played = play(plan, node, assignment.rubric, watching);
+    const { broken, threw } = played;
     const all = [...broken, ...(threw ? [[undefined, threw.violation] as const] : [])];
-    return all.map(([check, violation]) => ({
-      plan,
-      check,
-      acts: acts.slice(0, violation.later.step),
-      says: describeViolation(violation),
-    }));
-  });
+    for (const [check, violation] of all) {
+      const acts = played.acts.slice(0, violation.later.step);
+      breaches.found.push({ plan, check, acts, says: describeViolation(violation) });
+    }
+    breaches.cutShort ??= whyCutShort(played);
+  }
+  return breaches;
+}
+
+function whyCutShort({ broken, unread, stopped }: Played): string | undefined {
+  const unsafe = [...broken.keys()].find(isAboutSafety);
+  if (unsafe) return `a run was cut short when it broke "${unsafe.property.name}"`;
+  if (unread) return `our check "${unread.property.name}" cannot read the node's state`;
+  // A run that misses its goal has been checked up to the deadline.
+  if (!stopped || stopped instanceof Missed) return undefined;
+  return `a run was cut short: ${oneLine(stopped.message)}`;
 }
 
 function fail(t: Test, claim: string, why: string): void {
-  // tape would name this line as the place of the failure.
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = 0;
-  try {
-    const extra = { message: claim, error: new Unmet(why) };
-    t.fail(claim, extra);
-  } finally {
-    Error.stackTraceLimit = stackTraceLimit;
-  }
-  // tape trims each line of a comment, and the bar keeps its indentation.
-  t.comment(severalLines(why).replace(/^/gm, '| '));
+  // tape would begin an error's stack with `|-`, at which `prove` stops. But it copies the operator into the YAML as it is.
+  const operator = ['fail', ...causeInYaml(why)].join('\n    ');
+  const extra = { message: claim, operator, error: new Unmet(why) };
+  // With a stack, tape would name this line as the place of the failure.
+  withStackLimit(0, () => t.fail(claim, extra));
 }
 
-const graded = new AsyncLocalStorage<Subject>();
+/** Gets the assignment that a suite names in `underTest`. */
+type SubjectFor = (assignment: Assignment) => Subject;
+
+const graded = new AsyncLocalStorage<SubjectFor>();
 
 /** The node that the grader tests while it runs a suite; undefined if the suite runs by itself. */
-export const gradedSubject = (): Subject | undefined => graded.getStore();
+export const gradedSubject = (assignment: Assignment): Subject | undefined =>
+  graded.getStore()?.(assignment);
 
-export const whileGrading = <T>(subject: Subject, run: () => T): T => graded.run(subject, run);
+export const whileGrading = <T>(subjectFor: SubjectFor, run: () => T): T =>
+  graded.run(subjectFor, run);

@@ -1,8 +1,8 @@
 // TAP: a subtest for each chapter, a test point for each test. https://testanything.org/tap-version-14-specification.html
 
 import type { Report, TestResult } from './report.ts';
-import { byChapter, counts, filesOf } from './report.ts';
-import { notesOf, oneLine, severalLines } from './clean.ts';
+import { byChapter, counts, filesOf, mainFailureOf } from './report.ts';
+import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 
 /** The report as TAP. A report without tests bails out: `1..0` would count as a pass. */
 export function writeTap(report: Report): string {
@@ -22,12 +22,43 @@ export function writeTap(report: Report): string {
       `    1..${tests.length}`,
       ...tests.flatMap(testLines).map((each) => `    ${each}`),
       `${tests.every(counts) ? 'ok' : 'not ok'} ${index + 1} - ${plain(chapter)}`,
+      ...summary(tests, report.error),
     ]),
   ];
   return lines.join('\n') + '\n';
 }
 
 const plain = (chapter: string): string => oneLine(chapter).replace(/[^\w .-]/g, '_');
+
+/** Why a chapter fails. tap-junit and tap-spec don't read subtests, and tap-spec exits with 0 unless a failure has YAML. */
+function summary(tests: readonly TestResult[], error: string | undefined): string[] {
+  const failed = tests.filter((test) => !counts(test));
+  const main = mainFailureOf(failed) ?? failed[0];
+  if (!main) return [];
+  const others = failed.filter((test) => test !== main);
+  const why =
+    error ??
+    [
+      `${oneLine(main.name)}: ${explanation(main)}`,
+      ...others.map(({ name, verdict }) => `\n${oneLine(name)}: ${oneLine(verdict)}`),
+    ].join('\n');
+  return yamlBlock(causeInYaml(why));
+}
+
+/**
+ * Why a test fails, as lines of YAML. The key is `stack`, as for an error in tape, because tap-spec crashes at several lines
+ * of text under any other. `prove` knows `|`, but not `|-`.
+ */
+export const causeInYaml = (why: string): string[] => [
+  'stack: |',
+  ...severalLines(why)
+    .trimStart()
+    .split('\n')
+    .map((each) => `  ${each}`),
+];
+
+export const yamlBlock = (lines: readonly string[]): string[] =>
+  ['---', ...lines, '...'].map((each) => `  ${each}`);
 
 /** Ends with the points, so that a name cannot end with `{`, which opens a subtest for some readers. */
 function testLines(test: TestResult, index: number): string[] {
@@ -56,5 +87,5 @@ function diagnostics({ status, verdict, finding, file, line, details }: TestResu
   });
   const block = severalLines(details).trimStart();
   if (block !== '') written.push('details: |', ...block.split('\n').map((each) => `  ${each}`));
-  return ['---', ...written, '...'].map((each) => `  ${each}`);
+  return yamlBlock(written);
 }

@@ -44,7 +44,7 @@ test('a trace replays through a submission, and a difference has its step and bo
   t.match(type('test ours.trace.jsonl good.ts'), /^ok 1 - ours.trace.jsonl repeats with good.ts$/m);
   t.match(
     type('test ours.trace.jsonl bad.ts', 1),
-    /Step 2 .* state.votedFor:\n# +recorded: "A"\n# +replayed: null\n[^]*another design may differ/,
+    /Step 2 .* state.votedFor:\n +recorded: "A"\n +replayed: null\n[^]*another design may differ/,
   );
   t.match(type('test ours.trace.jsonl throws.ts', 1), /Step 2 [^]*oops/);
   type('run 3 --exercise bad.ts --out own.trace.jsonl');

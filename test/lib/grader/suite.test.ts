@@ -1,9 +1,11 @@
 // A course adds its own tests in a few lines, and they count like the others.
 
 import test from 'tape';
+import { underTest } from '../../../apps/api/suite.ts';
 import type { Suite } from '../../../lib/grader/suite.ts';
 import { runSuite } from '../../../lib/grader/suite.ts';
 import { chapterNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
 
 const suite: Suite = (check, start) => {
   check('Elects one of five', (t) => {
@@ -31,3 +33,29 @@ test("each test of a course's own suite has a result", async (t) => {
     ],
   );
 });
+
+longTest(
+  'where tests are worth points, a violation gets its cause, and a skipped check a note',
+  async (t) => {
+    const voting = chapterNamed('03-voting');
+    const generous = voting.node.without(
+      'grant-vote',
+      'has not voted for another candidate this term',
+    );
+    const own: Suite = (check, start) => {
+      check('Two candidates', () => {
+        const run = start();
+        for (const id of ['A', 'B']) run.timeout(id);
+        run.settle();
+      });
+      check('Terms', (inner) => underTest(3).keeps(inner, 'Terms never decrease'));
+    };
+    const [violated, skipped] = await runSuite(voting, own, generous, 1);
+    t.match(violated.details, /The cause is in grant-vote/);
+    t.equal(skipped.status, 'passed');
+    t.match(
+      skipped.notes.join(),
+      /^"Terms never decrease" is undecided, because a run was cut short/,
+    );
+  },
+);

@@ -91,6 +91,17 @@ test('TAP passes when every test counts, and neither for an empty report nor for
   t.end();
 });
 
+test('a reader that skips subtests finds the cause in the YAML of the chapter', (t) => {
+  const causesIn = (report) =>
+    Parser.parse(writeTap(report)).flatMap(([type, point]) =>
+      type === 'assert' ? (point.diag?.stack ?? []) : [],
+    );
+  t.match(causesIn(honest)[0], /^Voting: one vote a term: it votes for two[^]*votedFor +expected/);
+  t.match(causesIn(brokenSubmission)[0], /error TS1005/);
+  t.deepEqual(causesIn(allPassed), []);
+  t.end();
+});
+
 test('a name keeps its # and its \\ in TAP', (t) => {
   const [first] = honest.tests;
   const name = 'C:\\#1 # SKIP \\\\# {';
