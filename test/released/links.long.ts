@@ -1,4 +1,4 @@
-// A link that a release has made leads to the run that it led to there. Each link of 0f9dca37 has a reader's "Time out" in it.
+// A link that a release has made leads to the run that it led to there. Each link since 0f9dca37 has a reader's "Time out" in it.
 
 import test from 'tape';
 import { Run } from '../../apps/api/index.ts';
@@ -20,6 +20,7 @@ for (const [release, link, chapter] of [
   ['0f9dca37', 'figure-03-voting', '03-voting'],
   ['0f9dca37', 'figure-07-prevote', '07-prevote'],
   ['0f9dca37', 'figure-09-clients', '09-clients'],
+  ['957ba086', 'figure-expire', '07-prevote'],
 ]) {
   test(`the link "${link}" of ${release} leads to the same run of a figure`, (t) => {
     const place = placeIn(hashOf(release, link), chapterNamed(chapter));
@@ -34,6 +35,7 @@ for (const [release, link] of [
   ['0f9dca37', 'playground-03-voting'],
   ['0f9dca37', 'playground-07-prevote'],
   ['0f9dca37', 'playground-09-clients'],
+  ['957ba086', 'playground-expire'],
 ]) {
   test(`the link "${link}" of ${release} leads to the same run of the playground`, (t) => {
     const then = filesOf(release).storedJson(`links/${link}.json.gz`);
