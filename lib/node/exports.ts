@@ -3,8 +3,8 @@
 import type { RaftNode } from './contract.ts';
 
 /**
- * The RaftNode that a module exports: its default export, or else the one with the preferred name, or else the only one.
- * Throws if there is none or more than one.
+ * The RaftNode that a module exports: its default export, or else the one with the preferred name, or else the only one,
+ * or else the module itself, if it exports `init` and `step`. Throws if there is none or more than one.
  */
 export function nodeIn(module: unknown, preferred?: string): RaftNode {
   const nodes = nodesIn(module);
@@ -12,6 +12,7 @@ export function nodeIn(module: unknown, preferred?: string): RaftNode {
   if (chosen) return chosen;
   const [node, ...others] = new Set(nodes.values());
   if (!node) {
+    if (isNode(module)) return module;
     const [name] = Object.values(module ?? {})
       .filter(isNodeClass)
       .map((each) => each.name);
