@@ -5,6 +5,7 @@ import { Screening } from '../../lib/grader/screening.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
 import { settle } from '../../lib/grader/report/manifest.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
+import { clockDecided } from '../../lib/grader/report/report.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { Course } from './course.ts';
@@ -93,18 +94,29 @@ async function gradeChapter(
     if (screening && !screening.isOver) await workers.run({ ...job, kind: 'screening' });
     return types;
   };
-  const [played, types] = await Promise.all([
+  const [first, types] = await Promise.all([
     workers.run({ ...job, kind: 'runs' }, { signal, onFirstLook }).finally(() => screening?.end()),
     beside(),
   ]);
+  const played = wasTooSlow(first)
+    ? await workers.run({ ...job, kind: 'runs', shared: undefined, isAlone: true }, { signal })
+    : first;
   signal?.throwIfAborted();
   if ('failed' in played)
     throw played.hasNoRoom ? new UsageError(played.failed) : new Error(played.failed);
   const results =
     'results' in played
       ? played.results
-      : failAll(assignment, 'stopped' in played ? played.stopped : 'it did not run');
-  const notes = [...onFiles, ...(types ? notesOnTypes(types) : [])];
+      : failAll(
+          assignment,
+          'stopped' in played ? played.stopped : 'it did not run',
+          wasTooSlow(played) ? { wasTooSlow: true } : {},
+        );
+  const notes = [
+    ...(wasTooSlow(played) ? [clockDecided] : []),
+    ...onFiles,
+    ...(types ? notesOnTypes(types) : []),
+  ];
   const hasTypeError = types && 'mistakes' in types && types.mistakes.length > 0;
   return results.map((result) =>
     notes.length > 0 && result.id === `${assignment.name}/${paperTest.name}`
@@ -116,6 +128,9 @@ async function gradeChapter(
       : result,
   );
 }
+
+const wasTooSlow = (played: JobResult): boolean =>
+  'results' in played ? played.results.some((result) => result.wasTooSlow) : 'wasTooSlow' in played;
 
 const mostTypeErrors = 3;
 

@@ -21,6 +21,8 @@ export interface Job {
   readonly hidden?: readonly string[];
   /** Whether a script may run without the sandbox. That is only for its author, on their own computer. */
   readonly skipsSandbox: boolean;
+  /** Whether no other job may run beside it. A job gets this second attempt if the clock has stopped its first. */
+  readonly isAlone?: boolean;
   /** Whether somebody waits for it, and is told of a first look. */
   readonly looksFirst?: boolean;
   /** The memory of a Pulse, if it runs on a thread. */
@@ -40,7 +42,7 @@ export type Interim =
 export type JobResult =
   | { readonly mistakes: readonly TypeMistake[] }
   | { readonly results: readonly Unscored[] }
-  /** The limit at which the submission was stopped. */
-  | { readonly stopped: string }
+  /** The limit at which the submission was stopped, and whether it is one of time. */
+  | { readonly stopped: string; readonly wasTooSlow?: true }
   /** What went wrong in the grader, and whether this computer's limit on memory is why. It must not become a grade. */
   | { readonly failed: string; readonly hasNoRoom?: true };

@@ -26,11 +26,14 @@ export async function judgeJob(job: Job, tell: Tell = () => {}): Promise<JobResu
   if (!assignment) throw new Error(`there is no chapter ${job.chapter}`);
   try {
     if (job.kind === 'runs') return { results: await gradeRuns(assignment, job, tell) };
-    new Screening(job.shared).screen(assignment, await nodeOf(job.submitted), job.seed);
+    const node = await nodeOf(job.submitted);
+    new Screening(job.shared, () => node.shareUsed()).screen(assignment, node, job.seed);
     return { results: [] };
   } catch (error) {
     if (error instanceof Cancelled) return { results: [] };
     if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
+    if (error instanceof LimitError && error.wasTooSlow)
+      return { stopped: error.message, wasTooSlow: true };
     const place =
       error instanceof ProgramError ? (error.place ?? placeOfUse(error.refused, job)) : undefined;
     const results = failAll(assignment, `it cannot be loaded: ${error.message}`, place);
@@ -54,9 +57,7 @@ async function gradeRuns(assignment: Assignment, job: Job, tell: Tell) {
   try {
     const { results } = await inStages({ ...common, runner: processRunner(node) }, tell);
     if (!(node instanceof ProcessNode)) return results;
-    if (!node.wasTooSlow)
-      return withDoubt(results, node.crash && doubtAbout(submitted.version, node.crash));
-    return results.map((result) => ({ ...result, wasTooSlow: true as const }));
+    return withDoubt(results, node.crash && doubtAbout(submitted.version, node.crash));
   } finally {
     node.stop();
   }

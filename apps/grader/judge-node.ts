@@ -5,6 +5,7 @@ import type { Explanation } from '../../lib/grader/explain.ts';
 import { worstOf } from '../../lib/grader/explain.ts';
 import type { FirstLook } from '../../lib/grader/first-look.ts';
 import { firstLookAt, firstLookIn, isTelling } from '../../lib/grader/first-look.ts';
+import { LimitError } from '../../lib/grader/sandbox/errors.ts';
 import { Screening } from '../../lib/grader/screening.ts';
 import { hasThrown } from '../../lib/grader/thrown.ts';
 import { traceOf } from '../../lib/grader/trace.ts';
@@ -43,30 +44,46 @@ export const lookFirst = ({ assignment, job, pulse, runner, source }: Judging) =
 
 /** If there is a failure to explain, `onPoints` hears the results before that. */
 export const judgeInFull = (
-  { assignment, job, pulse, runner, source }: Judging,
+  judging: Judging,
   onPoints: (results: readonly Unscored[]) => void,
-) =>
-  runner.use(async (node): Promise<Outcome> => {
+): Promise<Outcome> =>
+  judging.runner.use(async (node): Promise<Outcome> => {
+    const { assignment, job, pulse, runner, source } = judging;
     const { seed, shared, waived, suite, runs } = job;
+    const throwIfPointless = () => {
+      pulse.throwIfCancelled();
+      // Only the second attempt will count.
+      if (node.wasTooSlow && !job.isAlone)
+        throw new LimitError('it takes too long', { wasTooSlow: true });
+    };
+    const screening = shared && new Screening(shared, () => node.shareUsed());
     const { verdict, unexplained, explained } = assess(assignment, node, seed, {
       source,
       waived,
-      screening: shared && new Screening(shared),
-      beforeRun: pulse.throwIfCancelled,
+      screening,
+      beforeRun: throwIfPointless,
     });
+    throwIfPointless();
+    if (screening?.mayHaveChanged(verdict))
+      return judgeInFull({ ...judging, job: { ...job, shared: undefined } }, onPoints);
+    // A step that is stopped later, during the explanation, changes no points.
+    let { wasTooSlow } = node;
     const hasGap = verdict.gap !== undefined;
     const isRefused = verdict.contract !== undefined;
     let ofCourse: readonly Unscored[] = [];
     // Otherwise, all that the course's tests could say has been said.
     if (suite !== undefined && !hasGap && !isRefused) {
       const { courseResults } = await import('./course-results.ts');
-      ofCourse = await courseResults(assignment, suite, await runner.fresh(), job);
+      const fresh = await runner.fresh();
+      ofCourse = await courseResults(assignment, suite, fresh, job);
+      wasTooSlow ||= fresh.wasTooSlow;
     }
     const place = node.brokenAt ?? (isRefused ? placeOfUse(node.refused, job) : undefined);
-    const complete = (ours: readonly Unscored[]) => [
-      ...ours.map((result) => ({ ...result, ...place })),
-      ...ofCourse,
-    ];
+    const complete = (ours: readonly Unscored[]) =>
+      [...ours.map((result) => ({ ...result, ...place })), ...ofCourse].map((result) => ({
+        ...result,
+        ...(wasTooSlow && { wasTooSlow }),
+      }));
     const points = complete(unexplained());
     if (!worstOf(verdict) || hasGap || isRefused) return { hasGap, results: points };
     onPoints(points);

@@ -1,10 +1,14 @@
 // What a thread that is busy with a job still shares with the thread that gave it: whether the job is wanted, and whether the
 // submission's steps end. Messages cannot do that, because a busy thread reads none.
 
+import { threadUsage } from '../../lib/grader/sandbox/stopwatch.ts';
+
 const cancelledCell = 0;
 /** Counts each beginning and each end of a step, so it is odd during one. */
 const stepCell = 1;
-const cellCount = 2;
+/** The ID that the system has for the busy thread, or 0. */
+const threadCell = 2;
+const cellCount = 3;
 
 /**
  * A step that the sandbox allows takes a few milliseconds without it. This is CPU time, which does not pass while a busy
@@ -26,6 +30,16 @@ export class Pulse {
     this.cells = new Int32Array(memory);
   }
 
+  /** The thread that takes the job calls this first. */
+  begin(): void {
+    Atomics.store(this.cells, threadCell, threadUsage()?.id ?? 0);
+  }
+
+  /** The CPU time of that thread since it was started. Undefined before `begin`, or if the system does not tell. */
+  threadCpuMs(): number | undefined {
+    return threadUsage(Atomics.load(this.cells, threadCell))?.cpuMs;
+  }
+
   cancel(): void {
     Atomics.store(this.cells, cancelledCell, 1);
   }
@@ -44,7 +58,7 @@ export class Pulse {
     }
   };
 
-  /** Whether one step has gone on for too long. Ask again and again, with the CPU time that the process has used. */
+  /** Whether one step has gone on for too long. Ask again and again, with the CPU time that the job has used. */
   isStuck(cpuMs: number): boolean {
     const count = Atomics.load(this.cells, stepCell);
     if (count !== this.seen.count) this.seen = { count, atCpuMs: cpuMs };

@@ -2,6 +2,7 @@
 
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
+import { LimitError } from '../../lib/grader/sandbox/errors.ts';
 import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
 import { mappedProgramOf, programOf } from '../../lib/grader/sandbox/program.ts';
 import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
@@ -42,7 +43,11 @@ export async function scriptRunner(
     return Sandbox.loadTraced(mapped.program, mapped.map);
   };
   // If the program cannot be loaded, the second attempt also says where it fails.
-  const fresh = () => Sandbox.load(program).catch(loadTraced);
+  const fresh = () =>
+    Sandbox.load(program).catch((error: unknown) => {
+      if (error instanceof LimitError) throw error;
+      return loadTraced();
+    });
   return {
     async use(work) {
       const direct = pulse && DirectNode.load(program, pulse.during);

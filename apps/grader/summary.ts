@@ -2,7 +2,13 @@
 
 import { oneLine } from '../../lib/grader/report/clean.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
-import { counts, filesOf, mainFailureIn, scoreOf } from '../../lib/grader/report/report.ts';
+import {
+  counts,
+  filesOf,
+  mainFailureIn,
+  onClock,
+  scoreOf,
+} from '../../lib/grader/report/report.ts';
 import type { HandedIn } from './intake/class.ts';
 
 /** How one submission fared. */
@@ -26,15 +32,12 @@ export interface Row {
   readonly originals?: readonly string[];
 }
 
-const tooSlow =
-  'It was stopped at a limit of time. If the machine was busy, grade it again by itself.';
-
 export function rowOf(name: string, seed: number, report: Report, notes: readonly string[]): Row {
   const { error, tests } = report;
   if (error !== undefined) return ungradedRow(name, seed, error);
   const failed = tests.filter((test) => !counts(test));
   const problem = oneLine((mainFailureIn(report) ?? failed[0])?.verdict ?? '', 200);
-  const doubts = failed.flatMap(({ wasTooSlow, doubt }) => (wasTooSlow ? tooSlow : (doubt ?? [])));
+  const doubts = failed.flatMap(({ doubt }) => doubt ?? []);
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));
   return {
     name,
@@ -43,7 +46,7 @@ export function rowOf(name: string, seed: number, report: Report, notes: readonl
     tests: tests.length,
     seed,
     problem,
-    notes: [...notes, ...new Set(doubts)],
+    notes: [...onClock(tests), ...notes, ...new Set(doubts)],
     byTest,
     files: filesOf(report),
   };

@@ -3,6 +3,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { NoRoomError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
 import type { Interim, Job, JobResult } from './job.ts';
+import { Pulse } from './pulse.ts';
 
 export async function work(job: Job, tell?: (interim: Interim) => void): Promise<JobResult> {
   try {
@@ -24,5 +25,6 @@ if (workerData === 'preload') import('./judge-job.ts').catch(() => undefined);
 
 parentPort?.on('message', (job: Job) => {
   const tell = (message: Interim | JobResult) => parentPort?.postMessage(message);
+  new Pulse(job.pulse).begin();
   void work(job, tell).then(tell);
 });

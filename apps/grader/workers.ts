@@ -4,12 +4,13 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { FirstLook } from '../../lib/grader/first-look.ts';
+import { msOf, threadUsage } from '../../lib/grader/sandbox/stopwatch.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 import { Pulse } from './pulse.ts';
 import { root } from '../../lib/root.ts';
 
-/** While a job runs, the process may use this much CPU time for each thread. Honest jobs need at most half of it. */
-const usualMaxCpuMs = 90_000;
+/** The CPU time that a job's thread may use. */
+const usualMaxCpuMs = 180_000;
 
 const maxHeapMegabytes = 1500;
 
@@ -30,10 +31,18 @@ interface Waiting extends Following {
   readonly resolve: (result: JobResult) => void;
 }
 
-const cpuMs = (): number => {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
-};
+/** Returns a function that tells the CPU time of a job's thread since it was first asked. */
+function stopwatchOf(pulse: Pulse): () => number {
+  const start = { wallMs: performance.now(), usage: process.cpuUsage() };
+  // This may count other jobs, but not in a job's second attempt, which runs alone.
+  if (!threadUsage())
+    return () => Math.min(performance.now() - start.wallMs, msOf(process.cpuUsage(start.usage)));
+  let firstMs: number | undefined;
+  return () => {
+    const cpuMs = pulse.threadCpuMs();
+    return cpuMs === undefined ? 0 : cpuMs - (firstMs ??= cpuMs);
+  };
+}
 
 const newThread = (workerData?: 'preload') =>
   new Worker(join(root, 'dist/apps/grader/worker.js'), {
@@ -56,6 +65,7 @@ export class Workers {
   private readonly idle: Worker[] = [];
   private readonly waiting: Waiting[] = [];
   private readonly all = new Set<Worker>();
+  private readonly running = new Set<Waiting>();
   private readonly lastKinds = new WeakMap<Worker, Job['kind']>();
   private readonly size: number;
   private readonly maxCpuMs: number;
@@ -83,7 +93,7 @@ export class Workers {
   private next(): void {
     while (this.waiting[0]?.signal?.aborted) this.waiting.shift()?.resolve(cancelled);
     const [next] = this.waiting;
-    if (!next) return;
+    if (!next || [...this.running].some(({ job }) => job.isAlone || next.job.isAlone)) return;
     // A thread is fastest at what it has done before. If none has done this, -1 takes the last one.
     const place = this.idle.findLastIndex((each) => this.lastKinds.get(each) === next.job.kind);
     const [idle] = this.idle.splice(place, 1);
@@ -91,7 +101,10 @@ export class Workers {
     if (!worker) return;
     this.waiting.shift();
     this.lastKinds.set(worker, next.job.kind);
+    this.running.add(next);
     this.give(worker, next);
+    // After a job that ran alone, all threads are free.
+    this.next();
   }
 
   private start(): Worker {
@@ -110,9 +123,10 @@ export class Workers {
       pulse.cancel();
       cancelling = setTimeout(() => done(cancelled, true), maxMsToCancel);
     };
-    const end = cpuMs() + this.maxCpuMs * this.size;
+    const usedMs = stopwatchOf(pulse);
     let judged: JobResult | undefined;
     const done = (result: JobResult, isBroken: boolean) => {
+      this.running.delete(waiting);
       clearInterval(watch);
       clearTimeout(cancelling);
       signal?.removeEventListener('abort', cancel);
@@ -128,10 +142,13 @@ export class Workers {
       this.next();
     };
     const watch = setInterval(() => {
-      const now = cpuMs();
-      if (now > end || pulse.isStuck(now))
+      const cpuMs = usedMs();
+      if (cpuMs > this.maxCpuMs || pulse.isStuck(cpuMs))
         done(
-          { stopped: `it takes too long: more than ${this.maxCpuMs / 1000} s of CPU time` },
+          {
+            stopped: `it takes too long: more than ${this.maxCpuMs / 1000} s of CPU time`,
+            wasTooSlow: true,
+          },
           true,
         );
     }, 200);

@@ -122,6 +122,11 @@ export class ContractKeeper implements RaftNode {
     this.broken ??= `there is no message ${say(own)}; the nearest name is ${closest(own, missing)}`;
   }
 
+  /** Whether a field seems to be lacking, by the runs so far. */
+  get lacksField(): boolean {
+    return this.lacking.advice !== undefined;
+  }
+
   /** Whether the nodes have sent every message whose name is fixed. */
   get hasSentAll(): boolean {
     return Object.keys(this.chapter.rubric.messages).every((type) => this.sent.has(type));
@@ -134,7 +139,8 @@ export class ContractKeeper implements RaftNode {
       if (error instanceof ContractError) this.fail(error.message);
       if (error instanceof GapError) this.gap ??= error.gap;
       if (error instanceof LimitError) {
-        this.limit = error;
+        // A node repeats the errors that it remembers, even after its final one.
+        if (!this.limit?.isFinal) this.limit = error;
         this.limitMessages.add(error.message);
       }
       throw error;

@@ -8,7 +8,7 @@ import { Outcomes } from './outcomes.ts';
 import type { Plan } from './plans.ts';
 import { plansOf } from './plans.ts';
 import { checksFor, play } from './play.ts';
-import { patience, policyOf } from './policy.ts';
+import { maxFloods, patience, policyOf } from './policy.ts';
 import type { Screening } from './screening.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -35,17 +35,21 @@ export function judge(
   const allChecks = checksFor(node, rubric);
   const outcomes = new Outcomes();
   const keepsContract = () => node.broken === undefined && node.gap === undefined;
+  const keepsFlooding = () =>
+    outcomes.floods >= maxFloods && rubric.idea.some((goal) => outcomes.missed.has(goal));
   // A step that runs into a limit takes long.
   const throwsPerRun = () => (node.limit ? 1 : patience.throwsPerRun);
 
   function playIfNeeded(plan: Plan, place: number): void {
     const { kind, goal } = plan;
-    const { afterLimit, isLast } = policyOf[kind];
+    const { isLast } = policyOf[kind];
     if (stopsAtFailure && outcomes.hasFailed) return;
     // Once a node is known to be unsafe, no other check can cost it anything.
-    const checks = outcomes.unsafe ? [] : allChecks.filter((each) => !outcomes.broken.has(each));
+    const checks =
+      outcomes.unsafe || keepsFlooding()
+        ? []
+        : allChecks.filter((each) => !outcomes.broken.has(each));
     if (checks.length === 0 && (!goal || outcomes.missed.has(goal))) return;
-    if (node.limit && afterLimit === 'skipped') return;
     // The other thread neither counts the small cases, nor tells which messages the node sends.
     if (screening?.reaches(place) && kind !== 'small' && (isLast || node.hasSentAll)) return;
     beforeRun?.();
@@ -55,20 +59,29 @@ export function judge(
     outcomes.add(plan, played, performance.now() - begunMs, node.limitMessages);
   }
 
-  for (const [place, plan] of plans.entries())
-    if (!policyOf[plan.kind].isLast && keepsContract()) playIfNeeded(plan, place);
+  const last = new Map<number, Plan>();
+  for (const [place, plan] of plans.entries()) {
+    const { isLast, afterLimit } = policyOf[plan.kind];
+    if (isLast || (node.limit && afterLimit === 'postponed')) last.set(place, plan);
+    else if (keepsContract()) playIfNeeded(plan, place);
+  }
   node.checkNames(outcomes.missed.size > 0 || outcomes.unsafe !== undefined);
   const canBeJudged = keepsContract() && !node.limit?.isFinal;
+  const hadNoStop = !node.limit;
   const noProgress =
     canBeJudged && !chosen && noProgressOf(node, assignment, plans, seed, throwsPerRun());
   const settled: Partial<Verdict> = {
     ...(node.gap === undefined
       ? node.broken !== undefined && { contract: node.broken }
       : { gap: node.gap }),
-    ...(node.limit?.isFinal ? { exhausted: node.limit.message } : noProgress && { noProgress }),
+    ...(keepsFlooding() && { keepsFlooding: true }),
+    // A node that had nearly used up a limit before these runs had no chance in them.
+    ...(noProgress && (hadNoStop || !node.limit?.isFinal) && { noProgress }),
   };
-  for (const [place, plan] of plans.entries())
-    if (policyOf[plan.kind].isLast && canBeJudged) playIfNeeded(plan, place);
+  const wasStopped = node.limit !== undefined;
+  if (canBeJudged) last.forEach(playIfNeeded);
   screening?.end();
-  return { ...outcomes.verdict, ...settled };
+  // Otherwise, a loop would spare an unsafe node the runs that catch it.
+  const exhausted = wasStopped && node.limit?.isFinal && node.limit.message;
+  return { ...outcomes.verdict, ...settled, ...(exhausted && { exhausted }) };
 }

@@ -7,6 +7,7 @@ import type { ShortRun, Trial } from '../trials/trial.ts';
 import { Missed } from '../trials/trial.ts';
 import type { Plan } from './plans.ts';
 import type { Played } from './play.ts';
+import { Flooded } from './play.ts';
 import { policyOf } from './policy.ts';
 import type { Failure, Verdict } from './verdict.ts';
 
@@ -15,6 +16,8 @@ export class Outcomes {
   readonly broken = new Map<Check, Failure>();
   /** The number of steps in which the node threw. */
   throws = 0;
+  /** The number of runs that were stopped as a flood. */
+  floods = 0;
   private readonly covered = new Map<ShortRun, number>();
   private readonly milliseconds = new Map<Trial | undefined, number>();
   /** The steps that failed, and the runs without a goal that could not go on. */
@@ -36,6 +39,7 @@ export class Outcomes {
       });
     }
     this.throws += played.throws;
+    if (played.stopped instanceof Flooded) this.floods += 1;
     this.unread ??= played.unread;
     const failure = policyOf[kind].failedStep === 'charged' && failureIn(plan, played, limits);
     if (!failure) return;

@@ -18,6 +18,8 @@ import { policyOf } from './policy.ts';
 /** Why a run ended early, if not because of something that did not happen. */
 class Abandoned extends Error {}
 
+export class Flooded extends Abandoned {}
+
 /** A step in which a node throws. */
 interface Throw {
   readonly violation: Violation;
@@ -74,7 +76,7 @@ function playAndWatch(plan: Plan, node: RaftNode, rubric: Rubric, watching: Watc
       run.violation = goal ? undefined : watch.unsafe;
       if (error !== undefined && throws.length >= watching.maxThrows) throw new Abandoned(error);
       const flood = floodIn(run);
-      if (flood !== undefined) throw new Abandoned(flood);
+      if (flood !== undefined) throw new Flooded(flood);
     });
     script.play(run, seed, abilities);
     isComplete = throws.length === 0 && !watch.unread;

@@ -10,14 +10,14 @@ interface RunPolicy {
   readonly checks: 'all' | 'safety';
   /** What comes of a step that throws or is stopped. Only a run that charges for that also charges for a flood. */
   readonly failedStep: 'charged' | 'ignored' | 'ends the run';
-  /** Whether the run is still played after a step was stopped. Many short runs into the same limit would leave nothing for the goals. */
-  readonly afterLimit: 'played' | 'skipped';
-  /** A last run comes after all else is settled, so using up a limit in it costs nothing. */
+  /** Once a step was stopped, whether the run waits until the end. Many short runs into the same limit would leave nothing for the goals. */
+  readonly afterLimit: 'played' | 'postponed';
+  /** A last run comes after all else is settled, so using up a limit in it costs nothing, unless a step was stopped before. */
   readonly isLast: boolean;
 }
 
 export const policyOf: Readonly<Record<RunKind, RunPolicy>> = {
-  small: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'skipped', isLast: false },
+  small: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'postponed', isLast: false },
   fixed: { checks: 'all', failedStep: 'charged', afterLimit: 'played', isLast: false },
   drawn: { checks: 'safety', failedStep: 'ignored', afterLimit: 'played', isLast: false },
   heavy: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'played', isLast: true },
@@ -25,6 +25,14 @@ export const policyOf: Readonly<Record<RunKind, RunPolicy>> = {
 
 /** A program in another language starts again after each throw, which takes long. After `throwsInAll`, a run ends at its first. */
 export const patience = { throwsPerRun: 100, throwsInAll: 1000 };
+
+/**
+ * A flooded run takes long. After this many, a node that has also missed a goal which `safety` asks for is no longer checked, and
+ * plays only for its remaining goals.
+ */
+export const maxFloods = 10;
+
+const unchecked = `It was not checked to the end, because the nodes send more and more messages in ${maxFloods} runs.`;
 
 const nothingReached = 'It reaches no goal, and a node that does nothing breaks nothing.';
 
@@ -39,6 +47,7 @@ export const againstGoal = (goal: Trial, { missed, noProgress }: Verdict) =>
 export function againstPaper(goals: readonly Trial[], verdict: Verdict) {
   const { unsafe, threw, noProgress, missed, departures } = verdict;
   if (unsafe) return 'An unsafe node does not keep to the paper.';
+  if (verdict.keepsFlooding) return unchecked;
   if (missed.size === goals.length) return nothingReached;
   if (noProgress?.isTotal) return onlyInKnownRuns(noProgress);
   // If a goal has shown that run already, its sentence is enough.
@@ -48,10 +57,11 @@ export function againstPaper(goals: readonly Trial[], verdict: Verdict) {
 
 export function againstSafety(
   { rubric }: Assignment,
-  { unsafe, exhausted, noProgress, missed }: Verdict,
+  { unsafe, exhausted, keepsFlooding, noProgress, missed }: Verdict,
   waived: readonly string[] = [],
 ) {
   if (unsafe) return unsafe;
+  if (keepsFlooding) return unchecked;
   if (exhausted !== undefined) return `Its safety is unknown, because ${exhausted}.`;
   if (missed.size === rubric.goals.length) return nothingReached;
   const lacking = rubric.idea.find((goal) => missed.has(goal) && !waived.includes(goal.name));

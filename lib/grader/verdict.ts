@@ -14,6 +14,8 @@ export interface Verdict {
   readonly gap?: string;
   /** Why its safety is unknown: it stopped answering at a limit, or a check could not read it. */
   readonly exhausted?: string;
+  /** Whether runs were left out because so many were stopped as a flood. */
+  readonly keepsFlooding?: true;
   readonly missed: ReadonlyMap<Trial, Failure>;
   readonly unsafe?: Failure;
   /** The first time that it threw, in the runs that are the same for everybody. */

@@ -2,14 +2,12 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { cpuMsInStat } from '../../../lib/grader/sandbox/stopwatch.ts';
 
 export interface Usage {
   readonly cpuMs: number;
   readonly residentBytes: number;
 }
-
-/** Linux counts CPU time in hundredths of a second, whatever its own clock does. */
-const tickMs = 10;
 
 /** Undefined if the process is gone. */
 export function usageOf(pid: number): Usage | undefined {
@@ -22,14 +20,9 @@ export function usageOf(pid: number): Usage | undefined {
 
 function usageInProc(pid: number): Usage {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-  // The fields utime and stime of proc(5). The name before them may have spaces.
-  const [user, system] = stat
-    .slice(stat.lastIndexOf(')') + 2)
-    .split(' ')
-    .slice(11, 13);
   const kilobytes = /^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1];
   return {
-    cpuMs: (Number(user) + Number(system)) * tickMs,
+    cpuMs: cpuMsInStat(stat),
     residentBytes: Number(kilobytes ?? 0) * 1024,
   };
 }

@@ -42,7 +42,8 @@ function json(report: Report, limit: number): string {
 const statuses = { passed: 'pass', failed: 'fail', missing: 'error' } as const;
 
 const testOf = (test: TestResult, limit: number) => ({
-  name: oneLine(test.name),
+  // The name is the only text that the reporter prints for every test.
+  name: oneLine(test.name) + (test.wasTooSlow ? ' (the clock decided)' : ''),
   status: statuses[test.status],
   score: test.points,
   message: oneLine(test.verdict, limit > 0 ? 300 : 60),

@@ -1,12 +1,12 @@
 // Exercism's results.json, version 3. https://exercism.org/docs/building/tooling/test-runners/interface
 
 import type { Report, TestResult } from './report.ts';
-import { counts } from './report.ts';
+import { clockDecided, counts, onClock } from './report.ts';
 import { explanation, oneLine, severalLines } from './clean.ts';
 
 /**
- * The report for Exercism. There is no `output`: that field is for what a submission prints, and the report does not
- * hold it. There is no `task_id` either: a task is a part of an exercise, and ours have none.
+ * The report for Exercism. `output` is the only text that a passed test can have, so it says if the clock decided.
+ * There is no `task_id`: a task is a part of an exercise, and ours have none.
  */
 export function writeExercism(report: Report): string {
   const { tests } = report;
@@ -15,7 +15,7 @@ export function writeExercism(report: Report): string {
     version: 3,
     ...(problem === undefined
       ? { status: tests.every(counts) ? 'pass' : 'fail', tests: tests.map(testOf) }
-      : { status: 'error', message: problem }),
+      : { status: 'error', message: [problem, ...onClock(tests)].join('\n\n') }),
   };
   return JSON.stringify(results, null, 2) + '\n';
 }
@@ -37,5 +37,6 @@ const testOf = (test: TestResult) => ({
   name: oneLine(test.name),
   status: statuses[test.status],
   ...(test.status === 'passed' ? {} : { message: explanation(test) }),
+  ...(test.wasTooSlow && { output: clockDecided }),
   test_code: test.code ?? `// ${test.id}`,
 });

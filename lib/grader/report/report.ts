@@ -85,6 +85,13 @@ export interface Report {
 /** True for a test that earns its points. */
 export const counts = ({ status }: Pick<TestResult, 'status'>): boolean => status === 'passed';
 
+export const clockDecided =
+  'The clock decided this result: the node was stopped at a limit of time, and again when it was graded alone. Another machine may give other points.';
+
+/** That sentence, if it holds for one of these tests. It is also a note of their chapter, but not every format shows every note. */
+export const onClock = (tests: readonly TestResult[]): string[] =>
+  tests.some(({ wasTooSlow }) => wasTooSlow) ? [clockDecided] : [];
+
 export interface Score {
   readonly points: number;
   readonly maxPoints: number;

@@ -47,9 +47,12 @@ export const maxStepsOutOfMemory = 5;
 export class LimitError extends Error {
   /** Whether it has used up what all of its steps together may use, so that it will never answer again. */
   readonly isFinal: boolean;
+  /** Whether the clock stopped it, and not a count, so that another machine might not have. */
+  readonly wasTooSlow: boolean;
 
-  constructor(message: string, { isFinal = false } = {}) {
+  constructor(message: string, { isFinal = false, wasTooSlow = false } = {}) {
     super(message);
     this.isFinal = isFinal;
+    this.wasTooSlow = wasTooSlow;
   }
 }

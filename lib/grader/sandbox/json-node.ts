@@ -68,6 +68,8 @@ export abstract class JsonNode implements RaftNode {
   brokenAt: Place | undefined;
   /** The first thing that it has used and must not, such as `Date`. */
   refused: string | undefined;
+  /** Whether the clock has stopped one of its steps. */
+  wasTooSlow = false;
   /** How much of all its answers was `$private`. */
   protected privateCharacters = 0;
   private characters = 0;
@@ -119,6 +121,14 @@ export abstract class JsonNode implements RaftNode {
   forget(): void {
     this.results.clear();
     this.remembered = 0;
+  }
+
+  /** How near it is to a limit on all of its steps together: 0 at first, and 1 at the limit. */
+  shareUsed(): number {
+    return Math.max(
+      this.characters / limits.answerCharactersInAll,
+      this.privateCharacters / limits.privateCharactersInAll,
+    );
   }
 
   /** Ends what the node runs in, if that does not end by itself. */

@@ -43,8 +43,6 @@ const usualLimits = { secondsPerAnswer: 10, secondsInAll: 120 };
 const forReplays = 5;
 
 export class ProcessNode extends JsonNode {
-  /** Whether it was stopped at a limit of time. */
-  wasTooSlow = false;
   /** The first time that its program ended instead of answering. */
   crash: { readonly during: 'start' | 'step'; readonly says: string } | undefined;
   private readonly program: Program;

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type { BuildFailure, Plugin } from 'esbuild';
 import { build, stop } from 'esbuild';
-import { ProgramError } from './errors.ts';
+import { LimitError, ProgramError } from './errors.ts';
 import type { MappedFile } from './places.ts';
 import type { Submitted } from './submitted.ts';
 import { fileAt, isJavaScript, resolveImport } from './submitted.ts';
@@ -11,7 +11,7 @@ import { fileAt, isJavaScript, resolveImport } from './submitted.ts';
 /** Bundling takes 20 ms. Only a file that was made to block the bundler takes longer than this. */
 const maxBundlingMs = 20_000;
 
-/** The script. It returns the function that steps the node (inside.ts). Throws ProgramError. */
+/** The script. It returns the function that steps the node (inside.ts). Throws ProgramError or LimitError. */
 export const programOf = async (submitted: Submitted): Promise<string> =>
   (await bundled(submitted, false)).program;
 
@@ -41,7 +41,8 @@ async function bundled(submitted: Submitted, withMap: boolean) {
   const isSlow = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
       void stop();
-      reject(new ProgramError(`it takes too long to parse: more than ${maxBundlingMs / 1000} s`));
+      const says = `it takes too long to parse: more than ${maxBundlingMs / 1000} s`;
+      reject(new LimitError(says, { wasTooSlow: true }));
     }, maxBundlingMs);
   });
   try {

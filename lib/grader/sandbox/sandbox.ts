@@ -7,6 +7,7 @@
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten';
 import { newQuickJSWASMModule, newVariant, RELEASE_SYNC } from 'quickjs-emscripten';
 import type { NodeId } from '../../node/contract.ts';
+import type { ByRule } from '../../rules/by-rule.ts';
 import type { Place } from './errors.ts';
 import {
   LimitError,
@@ -33,11 +34,17 @@ const limits = {
   stackBytes: 200_000,
   interruptsToLoad: 2_000,
   interruptsPerStep: 300,
-  interruptsInAll: 10_000,
+  /** In the steps that were not stopped. */
+  interruptsInAll: 100_000,
 };
 
-/** Copying a long list or string is a single call, so a loop that does it can run for hours within the limits above. */
-const maxMs = { perStep: 2000, toLoad: 5000, inStoppedSteps: 5000 };
+/** The last resort, for a loop whose work the engine does not count, such as copying an object or searching a string. */
+const maxMsPerCall = 5000;
+
+/** A stopped step takes long, so a node is not asked again after this many. Each limit has its own count. */
+const maxStopped = { work: 100, memory: maxStepsOutOfMemory, clock: 2 };
+
+type Limit = keyof typeof maxStopped;
 
 const space = (bytes: number) => moreThan(bytes / 1_000_000, 'MB');
 
@@ -87,15 +94,27 @@ const loading = {
   when: 'to load',
   interrupts: limits.interruptsToLoad,
   bytes: limits.bytesToLoad,
-  ms: maxMs.toLoad,
 };
 
 const stepping = {
   when: 'in one step',
   interrupts: limits.interruptsPerStep,
   bytes: limits.bytesPerStep,
-  ms: maxMs.perStep,
 };
+
+/** A node that has looped this often will loop again. A tenth of the work per step gets it through the remaining runs in seconds. */
+const loopsAtFullLimit = 3;
+
+const steppingAfterLoops = {
+  ...stepping,
+  when: `in one step, after ${loopsAtFullLimit} steps took more than ten times that`,
+  interrupts: limits.interruptsPerStep / 10,
+};
+
+const sayExceeded = (limit: Limit, { interrupts, bytes }: typeof loading): string =>
+  limit === 'memory'
+    ? `it needs too much memory: ${space(bytes)}`
+    : `it takes too long: ${limit === 'work' ? work(interrupts) : time(maxMsPerCall)}`;
 
 export class Sandbox extends JsonNode {
   private readonly context: QuickJSContext;
@@ -104,10 +123,11 @@ export class Sandbox extends JsonNode {
   private readonly map: SourceMap | undefined;
   private interrupts = 0;
   /** The current call into the engine. */
-  private call = { allowed: loading, interruptsBefore: 0, elapsedMs: stopwatch() };
+  private call = { allowed: loading, interrupts: 0, elapsedMs: stopwatch() };
   /** The limit at which that call was interrupted. */
-  private exceeded: string | undefined;
-  private readonly stopped = { steps: 0, outOfMemory: 0, ms: 0 };
+  private exceeded: Limit | undefined;
+  /** The number of steps that each limit has stopped. */
+  private readonly stopped = { work: 0, memory: 0, clock: 0 };
   private fatal: LimitError | undefined;
   private asking: NodeId | undefined;
 
@@ -154,6 +174,16 @@ export class Sandbox extends JsonNode {
     this.memory.save();
   }
 
+  override byRule(): ByRule | undefined {
+    return this.fatal ? undefined : super.byRule();
+  }
+
+  override shareUsed(): number {
+    // After a few stopped steps, the limits of the other steps change.
+    if (Object.values(this.stopped).some((steps) => steps > 0)) return 1;
+    return Math.max(super.shareUsed(), this.interrupts / limits.interruptsInAll);
+  }
+
   protected ask(question: Question): NodeOutput {
     if (this.fatal) throw this.fatal;
     this.memory.reset();
@@ -163,8 +193,9 @@ export class Sandbox extends JsonNode {
     const asked = context.newString(
       this.linesFor(this.map ? { ...question, want: { careful: true, stack: true } } : question),
     );
+    const allowed = this.stopped.work < loopsAtFullLimit ? stepping : steppingAfterLoops;
     const text = context.getString(
-      this.attempt(stepping, () => context.callFunction(this.program, context.undefined, asked)),
+      this.attempt(allowed, () => context.callFunction(this.program, context.undefined, asked)),
     );
     try {
       return this.answerIn(text, (stack) => this.placesIn(stack));
@@ -184,7 +215,7 @@ export class Sandbox extends JsonNode {
 
   /** The result of a call into the engine. Throws LimitError if the program was stopped. */
   private attempt(allowed: typeof loading, call: () => CallResult): QuickJSHandle {
-    this.call = { allowed, interruptsBefore: this.interrupts, elapsedMs: stopwatch() };
+    this.call = { allowed, interrupts: 0, elapsedMs: stopwatch() };
     this.exceeded = undefined;
     let result: CallResult;
     try {
@@ -193,44 +224,35 @@ export class Sandbox extends JsonNode {
       const says = `it uses up the stack, which has ${limits.stackBytes / 1000} kB`;
       throw (this.fatal = new LimitError(says, { isFinal: true }));
     }
-    if (!result.error) return result.value;
-    throw this.limitReached();
+    if (result.error) throw this.limitReached();
+    // The first interrupt of a step can come after a single jump, because the engine counts on from where loading ended.
+    this.interrupts += Math.max(0, this.call.interrupts - 1);
+    if (this.interrupts <= limits.interruptsInAll) return result.value;
+    const says = `its steps take too long: ${work(limits.interruptsInAll)} together`;
+    throw (this.fatal = new LimitError(says, { isFinal: true }));
   }
 
   private mustStop(): boolean {
-    const { allowed, interruptsBefore, elapsedMs } = this.call;
-    if (++this.interrupts - interruptsBefore > allowed.interrupts)
-      this.exceeded = work(allowed.interrupts);
-    else if (elapsedMs() > allowed.ms) this.exceeded = time(allowed.ms);
+    const { allowed, elapsedMs } = this.call;
+    if (++this.call.interrupts > allowed.interrupts) this.exceeded ??= 'work';
+    else if (elapsedMs() > maxMsPerCall) this.exceeded = 'clock';
     return this.exceeded !== undefined;
   }
 
   /** Counts a call that was interrupted or ran out of memory, and says why it has no result. */
   private limitReached(): LimitError {
-    const { stopped, exceeded } = this;
-    const { allowed, elapsedMs } = this.call;
-    stopped.steps += 1;
-    stopped.ms += elapsedMs();
-    if (exceeded === undefined) stopped.outOfMemory += 1;
-    const usedUp = this.usedUp();
-    if (usedUp !== undefined) return (this.fatal = new LimitError(usedUp, { isFinal: true }));
-    return new LimitError(
-      exceeded === undefined
-        ? `it needs too much memory: ${space(allowed.bytes)} ${allowed.when}`
-        : `it takes too long: ${exceeded} ${allowed.when}`,
-    );
-  }
-
-  /** The limit on all steps together that is reached, if one is. */
-  private usedUp(): string | undefined {
-    const { steps, outOfMemory, ms } = this.stopped;
-    if (this.interrupts > limits.interruptsInAll)
-      return `its steps take too long: ${work(limits.interruptsInAll)} together`;
-    if (outOfMemory >= maxStepsOutOfMemory)
-      return `it needs too much memory: ${space(limits.bytesPerStep)} in each of ${outOfMemory} steps`;
-    // The first may have been in a small case, where it is not reported.
-    if (steps > 1 && ms > maxMs.inStoppedSteps)
-      return `its steps take too long: ${time(maxMs.inStoppedSteps)} in those that were stopped`;
-    return undefined;
+    const { stopped, exceeded = 'memory' } = this;
+    const { allowed } = this.call;
+    const wasTooSlow = exceeded === 'clock';
+    this.wasTooSlow ||= wasTooSlow;
+    const steps = ++stopped[exceeded];
+    const isFinal = steps >= maxStopped[exceeded];
+    const when = isFinal ? `in each of ${steps} steps` : allowed.when;
+    const error = new LimitError(`${sayExceeded(exceeded, allowed)} ${when}`, {
+      isFinal,
+      wasTooSlow,
+    });
+    if (isFinal) this.fatal = error;
+    return error;
   }
 }

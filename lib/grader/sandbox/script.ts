@@ -14,6 +14,35 @@ export const unavailable: ReadonlyMap<string, string> = new Map(
   }).map(([name, instead]) => [name, `${name} cannot be used: ${instead}`]),
 );
 
+/**
+ * QuickJS counts a call of a built-in function as one jump, however much it copies or searches. This adds idle jumps in proportion
+ * to that work, so that the counter stops a loop of such calls before the clock has to.
+ */
+const countingCopies = `
+  const charge = (size, perTurn) => { for (let left = size; left > perTurn; left -= perTurn); };
+  const count = (owner, names, perTurn, sizeOf = (made) => made.length) => {
+    for (const name of names) {
+      const builtIn = owner[name];
+      owner[name] = function (...given) {
+        const made = builtIn.apply(this, given);
+        charge(sizeOf(made, this), perTurn);
+        return made;
+      };
+    }
+  };
+  count(String.prototype, ['repeat', 'padStart', 'padEnd'], 200);
+  count(Array.prototype, ['fill'], 200);
+  count(Array.prototype, ['slice', 'concat', 'reverse', 'toReversed', 'toSpliced', 'with', 'flat', 'join'], 1);
+  count(Array.prototype, ['indexOf', 'lastIndexOf', 'includes', 'splice', 'unshift'], 16, (_, list) => list.length);
+  count(Object, ['keys', 'values', 'entries'], 1);
+  // Spreading a list calls none of its methods, but does look this one up.
+  const { values } = Array.prototype;
+  Object.defineProperty(Array.prototype, Symbol.iterator, {
+    get() { if (this.length > 8) charge(this.length, 2); return values },
+    set(value) { Object.defineProperty(this, Symbol.iterator, { value, writable: true, configurable: true }) },
+  });
+`;
+
 /** Takes away the clock and chance, lets debugging code do nothing, and removes the differences between QuickJS and Node.js. */
 const prelude = `'use strict';
 {
@@ -29,16 +58,8 @@ const prelude = `'use strict';
   delete globalThis.Intl;
   String.prototype.localeCompare = function (other) { return this < other ? -1 : this > other ? 1 : 0 };
   Number.prototype.toLocaleString = function () { return String(this) };
-  // QuickJS looks at its limits only after many jumps, so a call that can make a lot out of nothing has to count as more than one.
   // Only QuickJS has InternalError.
-  for (const [{ prototype }, name] of [[String, 'repeat'], [String, 'padStart'], [String, 'padEnd'], [Array, 'fill']]) {
-    const make = prototype[name];
-    if (typeof InternalError === 'function') prototype[name] = function (...given) {
-      const made = make.apply(this, given);
-      for (let left = made.length; left > 200; left -= 200);
-      return made;
-    };
-  }
+  if (typeof InternalError === 'function') {${countingCopies}}
 }
 globalThis.structuredClone = (value) =>
   typeof value !== 'object' || value === null ? value

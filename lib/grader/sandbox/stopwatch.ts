@@ -1,17 +1,50 @@
-// Measures how long this thread computes, as far as that can be known.
+// Measures how long one thread computes, as far as the system tells. It also runs in a browser, so it imports nothing of Node.js.
 
-function cpuMs(): number {
+/** Linux counts CPU time in hundredths of a second. */
+const tickMs = 10;
+
+/** The ID and the CPU time of a thread of this process, or else of the calling thread. Only Linux tells them. */
+export function threadUsage(id?: number): { id: number; cpuMs: number } | undefined {
+  try {
+    const folder = id === undefined ? 'thread-self' : `self/task/${id}`;
+    const stat = process.getBuiltinModule('node:fs').readFileSync(`/proc/${folder}/stat`, 'utf8');
+    return { id: parseInt(stat), cpuMs: cpuMsInStat(stat) };
+  } catch {
+    return undefined;
+  }
+}
+
+/** The sum of the fields utime and stime of proc(5). The name before them may have spaces. */
+export function cpuMsInStat(stat: string): number {
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return (Number(fields[11]) + Number(fields[12])) * tickMs;
+}
+
+export const msOf = ({ user, system }: NodeJS.CpuUsage): number => (user + system) / 1000;
+
+function ownCpuMs(): number {
   // A browser has only the wall clock.
   if (typeof process === 'undefined') return performance.now();
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
+  // Node.js 20 lacks this function.
+  const { threadCpuUsage } = process as { threadCpuUsage?: () => NodeJS.CpuUsage };
+  if (threadCpuUsage) return msOf(threadCpuUsage());
+  return threadUsage()?.cpuMs ?? msOf(process.cpuUsage());
+}
+
+let reading = { tick: -1, cpuMs: 0 };
+
+/** Asks the system once per tick, because asking in every step would slow grading down. */
+function recentCpuMs(): number {
+  const tick = Math.floor(performance.now() / tickMs);
+  if (tick !== reading.tick) reading = { tick, cpuMs: ownCpuMs() };
+  return reading.cpuMs;
 }
 
 /**
  * Starts now, and returns a function that tells the milliseconds since. The wall clock also runs while a busy machine makes us
- * wait, and the CPU time includes other threads, so the smaller one counts.
+ * wait, and some systems only tell the CPU time of all threads together, so the smaller one counts.
  */
 export function stopwatch(): () => number {
-  const start = { wallMs: performance.now(), cpuMs: cpuMs() };
-  return () => Math.min(performance.now() - start.wallMs, cpuMs() - start.cpuMs);
+  const start = { wallMs: performance.now(), cpuMs: recentCpuMs() };
+  return () => Math.min(performance.now() - start.wallMs, recentCpuMs() - start.cpuMs);
 }

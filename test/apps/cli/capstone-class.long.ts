@@ -153,7 +153,7 @@ print(child.pid, file=open('${pids}', 'a'))`,
     typo: /raft.go:3.*undefined: missing/,
   }))
     t.match(rows[name].problem, says);
-  t.match(rows.sleeper.notes.join(), /stopped at a limit of time/);
+  t.match(rows.sleeper.notes.join(), /The clock decided/);
   t.deepEqual(rows.memory.notes, []);
   for (const pid of readFileSync(pids, 'utf8').trim().split('\n')) {
     // Nobody may have collected its exit code yet.

@@ -6,6 +6,7 @@ import { unsafe } from '../../../lib/checks/stakes.ts';
 import { judge } from '../../../lib/grader/judge-by-rubric.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { resultsOf } from '../../../lib/grader/results.ts';
+import { LimitError } from '../../../lib/grader/sandbox/errors.ts';
 import { Screening } from '../../../lib/grader/screening.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { graded } from '../../../tools/zoo.ts';
@@ -117,5 +118,58 @@ test('a check that cannot read a node neither accuses it nor clears it', (t) => 
     failed.map(({ verdict }) => verdict),
     ['Its safety is unknown, because our check "Odd" cannot read its state.'],
   );
+  t.end();
+});
+
+test('a node that may be near a limit is spared no run, or else is judged again', (t) => {
+  const roles = chapterNamed('01-roles');
+  const helper = new Screening(undefined, () => 0.3);
+  helper.screen(roles, roles.node, 1);
+  let share = 0.3;
+  const screening = new Screening(helper.memory, () => share);
+  t.deepEqual([screening.reaches(1), screening.mayHaveChanged({})], [false, false]);
+  share = 0.1;
+  t.deepEqual([screening.reaches(1), screening.mayHaveChanged({})], [true, false]);
+  t.ok(screening.mayHaveChanged({ contract: 'it lacks a field' }));
+  share = 0.3;
+  t.ok(screening.mayHaveChanged({}));
+  t.end();
+});
+
+/** The verdict on runs of two nodes. Node L loops, F uses up a limit, and U is unsafe. */
+function verdictOn(...runs: [kind: string, node: string][]) {
+  const step = (state, event) => {
+    if ('LF'.includes(state.id)) throw new LimitError('it loops', { isFinal: state.id === 'F' });
+    return voting.node.step(state, event);
+  };
+  const neverU = everyStep({
+    name: 'U rests',
+    breaks: ({ node }) => (node === 'U' ? ['U must rest', 'U acts'] : undefined),
+  });
+  const rubric = { ...voting.rubric, checks: [unsafe(neverU, 'U does harm.')] };
+  const plans = runs.map(([kind, id]) => ({
+    kind,
+    seed: 0,
+    script: { nodes: () => [id, 'B'], play: (run) => run.timeout(id) },
+  }));
+  return judge({ ...voting, rubric }, { init: voting.node.init, step }, 1, { plans });
+}
+
+test('a step that is stopped spares an unsafe node no run', (t) => {
+  t.ok(verdictOn(['small', 'L'], ['small', 'U']).unsafe);
+  t.equal(verdictOn(['small', 'L'], ['heavy', 'F'], ['heavy', 'L']).exhausted, 'it loops');
+  t.equal(verdictOn(['small', 'A'], ['heavy', 'F']).exhausted, undefined, 'only under load');
+  t.end();
+});
+
+test('a node that loops in all runs that it cannot know earns no goal', (t) => {
+  const roles = chapterNamed('01-roles');
+  const known = new Set(plansOf(roles, 1).map(({ script, seed }) => script.nodes(seed).length));
+  const step = (state, event) => {
+    if (!known.has(state.peers.length + 1)) throw new LimitError('it loops', { isFinal: true });
+    return roles.node.step(state, event);
+  };
+  const results = resultsOf(roles, judge(roles, { init: roles.node.init, step }, 1));
+  t.deepEqual([...new Set(results.map(({ status }) => status))], ['failed']);
   t.end();
 });

@@ -25,7 +25,6 @@ test('a loop that allocates gets its step and a limit, and runs at most five tim
   for (const body of [
     'list.push({ term: me.currentTerm })',
     "list.push('x'.repeat(100_000) + list.length)",
-    'list = [...list, me]',
   ]) {
     let steps = 0;
     const program = await programOf(submittedText(voting, nodeText(`for (;;) ${body}`)));
@@ -65,6 +64,28 @@ test('a flood is stopped by the messages in flight, long before the limit on ste
   const { acts, stopped } = play(plan, node, voting.rubric, { checks: [], maxThrows: 1 });
   t.match(stopped.message, /more and more messages.* more than 3,000 in flight/);
   t.ok(acts.length < 1000, `${acts.length} steps`);
+  t.end();
+});
+
+test('a node that keeps flooding plays ten such runs, and earns nothing by skipping the others', (t) => {
+  const step = (state) => {
+    const message = { type: 'RequestVoteReply', from: 'A', to: 'B', term: 0, voteGranted: false };
+    return { state, effects: Array.from({ length: 3001 }, () => ({ type: 'send', message })) };
+  };
+  const script = { nodes: () => ['A', 'B'], play: (run) => run.timeout('A') };
+  const judged = (goal) => {
+    let runs = 0;
+    const plans = Array.from({ length: 12 }, (_, seed) => ({ kind: 'fixed', script, seed, goal }));
+    const options = { plans, waived: [goal?.name], beforeRun: () => runs++ };
+    const results = assess(voting, { init: voting.node.init, step }, 1, options).unexplained();
+    return [runs, ...results.slice(-2).map(({ status }) => status)];
+  };
+  t.deepEqual(judged(voting.rubric.idea[0]), [10, 'failed', 'failed']);
+  t.deepEqual(
+    judged(undefined),
+    [12, 'failed', 'passed'],
+    'it can still earn the points for safety',
+  );
   t.end();
 });
 

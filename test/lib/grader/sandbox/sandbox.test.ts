@@ -8,6 +8,8 @@ import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../../support.ts';
+import { isNightly, longTest } from '../../../tiers.ts';
+import { fakeClock } from './fake-clock.ts';
 
 const load = async (text: string): Promise<Sandbox> =>
   Sandbox.load(await programOf(submittedText(chapterNamed('03-voting'), text)));
@@ -133,4 +135,78 @@ test('a program that cannot be loaded says why', async (t) => {
     t.match(String(error), message, text.slice(0, 60));
   }
   t.end();
+});
+
+/** The errors of a node in different steps, up to its final one. */
+function errorsOf(node: Sandbox, steps: number) {
+  const errors = [];
+  const state = node.init('A', []);
+  for (let step = 0; step < steps && !errors.at(-1)?.isFinal; step++) {
+    try {
+      node.step(state, { type: 'ClientRequest', command: `${step}` });
+    } catch (error) {
+      errors.push(error);
+    }
+  }
+  return errors;
+}
+
+longTest('a loop is stopped 100 times, however long these steps take together', async (t) => {
+  const node = await stepping('for (;;);');
+  fakeClock(t).msPerLook = 3;
+  const errors = errorsOf(node, 200);
+  t.match(errors[2].message, /3,000,000 jumps and calls in one step/);
+  t.match(errors[3].message, / 300,000 jumps and calls in one step, after 3 steps/);
+  t.deepEqual([errors.length, node.wasTooSlow, node.shareUsed()], [100, false, 1]);
+});
+
+test('the clock stops a step, or loading, after 5 s, and a node after two such steps', async (t) => {
+  const node = await stepping('for (;;);');
+  fakeClock(t).msPerLook = 200;
+  const errors = errorsOf(node, 10);
+  t.match(errors[0].message, /more than 5 s of CPU time in one step/);
+  t.deepEqual([errors.length, node.wasTooSlow], [2, true]);
+  t.equal(node.byRule(), undefined, 'an explanation goes without its rules');
+  const { message, wasTooSlow } = await load('for (;;);').catch((error) => error);
+  t.match(message, /more than 5 s of CPU time to load/);
+  t.ok(wasTooSlow);
+});
+
+longTest('copying or searching a list counts by its length', async (t) => {
+  fakeClock(t);
+  for (const use of [
+    'log.slice()',
+    '[...log]',
+    'log.concat(1)',
+    'log.includes(1)',
+    'Object.values(log)',
+  ]) {
+    const node = await stepping(
+      `const log = Array(2000).fill(0); for (let i = 0; i < 30_000; i++) me.made = ${use}`,
+    );
+    t.match(errorsOf(node, 1)[0].message, /3,000,000 jumps and calls/, use);
+  }
+});
+
+test(
+  'steps that each keep to their limit are stopped at the limit on all',
+  { skip: !isNightly },
+  async (t) => {
+    fakeClock(t);
+    const node = await stepping('for (let left = 1_000_000; left > 0; left--);');
+    t.deepEqual(
+      errorsOf(node, 1100).map(({ message }) => message),
+      ['its steps take too long: more than 1,000,000,000 jumps and calls together'],
+    );
+  },
+);
+
+test('a file may export init and step themselves, but a node that it exports comes first', async (t) => {
+  const text = `export const init = (id) => ({ id, role: 'follower' });
+    export function step(state) { return { state, effects: [] }; }`;
+  const withNode = `${text} export const node = { init: (id) => ({ id, role: 'leader' }), step };`;
+  const roles = [await load(text), await load(withNode)].map(
+    (node) => node.step(node.init('A', []), timeout).state.role,
+  );
+  t.deepEqual(roles, ['follower', 'leader']);
 });

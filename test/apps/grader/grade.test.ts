@@ -1,0 +1,79 @@
+// What the jobs of a submission come to: a second attempt if the clock stops one, and the notes of the report.
+
+import { join } from 'node:path';
+import test from 'tape';
+import { sayReached } from '../../../apps/cli/capstone.ts';
+import { courseAt } from '../../../apps/grader/course.ts';
+import { grade } from '../../../apps/grader/grade.ts';
+import { submissionAt } from '../../../apps/grader/submissions.ts';
+import { rowOf } from '../../../apps/grader/summary.ts';
+import { work } from '../../../apps/grader/worker.ts';
+import { formats } from '../../../lib/grader/report/formats.ts';
+import { counts } from '../../../lib/grader/report/report.ts';
+import { passed, testsOf } from '../../../lib/grader/results.ts';
+import { fakeClock } from '../../lib/grader/sandbox/fake-clock.ts';
+import { chapterNamed } from '../../support.ts';
+import { holding } from './handed-in.ts';
+
+const roles = chapterNamed('01-roles');
+const allPassed = testsOf(roles).map((each) => passed(roles, each));
+const byClock = { stopped: 'it takes too long', wasTooSlow: true };
+const saysClock = /the clock decided/i;
+
+const looping = `export const init = (id, peers) => ({ id, peers, role: 'follower' });
+export function step() { for (;;); }`;
+
+/** The report on a looping node, if `run` does its jobs. */
+async function reportBy(run, skipTypes = true) {
+  const file = join(holding({ 'raft.ts': looping }), 'raft.ts');
+  const submission = await submissionAt(file, { chapters: [roles] });
+  const course = await courseAt(undefined, [roles]);
+  return grade(submission, {
+    course,
+    seed: 1,
+    skipTypes,
+    workers: { run: async (job) => run(job) },
+  });
+}
+
+test('after the clock has stopped a job, only a second attempt alone counts', async (t) => {
+  const report = await reportBy(({ isAlone }) => (isAlone ? { results: allPassed } : byClock));
+  t.ok(report.tests.every(counts));
+  for (const { write } of Object.values(formats)) t.doesNotMatch(write(report), saysClock);
+});
+
+test('any other limit gives no second attempt, and no points', async (t) => {
+  const { tests } = await reportBy(({ isAlone }) =>
+    isAlone ? { results: allPassed } : { stopped: 'it needs too much memory' },
+  );
+  t.ok(tests.every(({ points, verdict }) => points === 0 && verdict.includes('memory')));
+});
+
+test('if the clock stops it again, every format says that the clock decided', async (t) => {
+  fakeClock(t).msPerLook = 200;
+  const underLoad = { results: allPassed.map((each) => ({ ...each, wasTooSlow: true })) };
+  for (const run of [work, () => byClock, () => underLoad]) {
+    const report = await reportBy(run);
+    for (const [name, { write }] of Object.entries(formats))
+      t.match(write(report), saysClock, name);
+    t.match(rowOf('ada', 1, report, []).notes.join(), saysClock, 'the summary of a class');
+    t.match(sayReached([roles], report, false), saysClock, 'a capstone');
+  }
+});
+
+test('only a type error marks a result as having one, and it costs nothing', async (t) => {
+  const marked = async (types) => {
+    const run = ({ kind }) =>
+      kind === 'types'
+        ? types
+        : { results: allPassed.map((each) => ({ ...each, wasTooSlow: true })) };
+    const { tests } = await reportBy(run, false);
+    t.ok(tests.every(counts));
+    return tests.filter(({ hasTypeError }) => hasTypeError).map(({ id, notes }) => [id, notes[1]]);
+  };
+  t.deepEqual(await marked({ mistakes: [{ file: 'raft.ts', line: 2, message: 'no' }] }), [
+    ['01-roles/paper', 'Type error in raft.ts:2: no'],
+  ]);
+  t.deepEqual(await marked({ mistakes: [] }), []);
+  t.deepEqual(await marked(byClock), []);
+});
