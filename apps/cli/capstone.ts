@@ -78,9 +78,10 @@ function sayVerdict(stages: readonly Assignment[], report: Report, color: boolea
     return ['', ...notes.flatMap((note) => wrap(`Note: ${note}`, 80)), done, lesson, ''].join('\n');
   }
   const own = tests.filter(({ chapter }) => chapter === next.name);
+  const noted = own.find(({ status }) => status === 'failed') ?? own[0];
   const shown = tests.map((test) => ({
     ...test,
-    notes: test === own[0] ? notes : [],
+    notes: test === noted ? notes : [],
   }));
   const place = milestones.includes(next) ? `Milestone ${milestones.indexOf(next) + 1}, ` : '';
   const about = isReached(next, report.tests) ? 'the first test that fails, in' : 'the next step,';

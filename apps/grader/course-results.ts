@@ -3,6 +3,7 @@
 import { runSuite } from '../../lib/grader/suite.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
 import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
+import type { Source } from '../../lib/grader/words.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { Job } from './job.ts';
 import { suiteFileAt } from './suite-file.ts';
@@ -13,6 +14,7 @@ export async function courseResults(
   suite: string,
   node: JsonNode,
   { seed, runs, hidden }: Job,
+  source: Source | undefined,
 ): Promise<readonly Unscored[]> {
   // A file that has changed since it was tried is no mistake of the student.
   const file = await suiteFileAt(suite).catch((cause: unknown) => {
@@ -20,6 +22,7 @@ export async function courseResults(
   });
   return runSuite(assignment, file, node, seed, {
     hidden,
+    source,
     write: runs && ((run) => writeRun(run, runs, run.header.steps, subfolderOf(assignment))),
   });
 }
