@@ -20,6 +20,7 @@ import * as servers from '../lib/checks/explaining/servers.ts';
 import * as snapshot from '../lib/checks/snapshot-properties.ts';
 import * as transfer from '../lib/checks/transfer-properties.ts';
 import * as vote from '../lib/checks/vote-properties.ts';
+import { leadersHearQuorum } from '../lib/checks/check-quorum.ts';
 import type { Breach, Line } from '../lib/checks/explaining/line.ts';
 import type { Property } from '../lib/checks/property.ts';
 import * as culprit from './culprits.ts';
@@ -75,7 +76,7 @@ export const lines: readonly Line[] = [
   line(servers.majoritiesElect, 'become-leader'),
   line(servers.leadersDoNotStand, 'start-election'),
   line(leaders.heartbeatsReachAll, 'send-heartbeats'),
-  line(leaders.lonelyLeadersLeave, 'step-down'),
+  graded(leadersHearQuorum, 'step-down'),
   graded(preVote.preVotesChangeNothing, 'grant-pre-vote'),
   graded(preVote.preVotesAreHonest, 'grant-pre-vote'),
   graded(preVote.electionsNeedPreVotes, 'start-election'),

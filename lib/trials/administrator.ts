@@ -5,7 +5,7 @@ import type { NodeId } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { list } from '../trace/words.ts';
 import { currentLeader, leaderOf, replicate, stillLeads, waitFor } from './expectations.ts';
-import { expect, miss, others } from './trial.ts';
+import { expect, leads, miss, others } from './trial.ts';
 
 /** An administrator waits this long before asking again, and gives up after this many times. */
 const patience = { waitMs: 1000, times: 12 };
@@ -44,6 +44,18 @@ function allKnow(run: Run, voters: readonly NodeId[]): boolean {
 /** Stops the machines that are not members. Without PreVote, their terms would grow without end (thesis §4.2.3). */
 export function stopOthers(run: Run, voters: readonly NodeId[]): void {
   for (const node of others(run, ...voters)) run.attempt({ type: 'crash', node });
+}
+
+/** Asks every leader to replace a voter, or else to remove one. */
+export function askForOthers(run: Run): void {
+  const { cluster, random } = run;
+  for (const id of cluster.nodes) {
+    if (!cluster.isUp(id) || !leads(run, id)) continue;
+    const voters = new Set(votersOf(run, id));
+    for (const node of [random.pick(cluster.nodes), random.pick(cluster.nodes)])
+      if (!voters.delete(node)) voters.add(node);
+    if (voters.size > 0) run.change(id, ...voters);
+  }
 }
 
 /** Keeps asking the leader until these nodes are the voters, or a change has come far enough. The removed ones go on running. */

@@ -13,7 +13,7 @@ export const leaderWithinMs = 3000;
 export const appliedWithinMs = 1000;
 
 /** Figure 2 lets a leader go back one entry at a time, and wait for a slow reply and its next heartbeat after each. */
-const repairPerEntryMs = 150;
+export const repairPerEntryMs = 150;
 
 /** After an election, a cluster gets this much time to settle. */
 const settlesWithinMs = 100;

@@ -43,7 +43,7 @@ export function withFewest(
   bringBack(run);
 }
 
-function bringBack(run: Run): void {
+export function bringBack(run: Run): void {
   run.heal();
   restartAll(run);
 }
@@ -51,7 +51,18 @@ function bringBack(run: Run): void {
 const groupsOf = (run: Run, id: NodeId): Configuration =>
   run.stateOf(id).configuration ?? [run.cluster.nodes];
 
-const leadersAmong = (run: Run, nodes: readonly NodeId[]) => nodes.filter((id) => leads(run, id));
+export const leadersAmong = (run: Run, nodes = run.cluster.nodes): NodeId[] =>
+  nodes.filter((id) => run.cluster.isUp(id) && leads(run, id));
+
+/** Whether these nodes are a majority of each group in one node's configuration. */
+export const hasMajority = (run: Run, id: NodeId, nodes: readonly NodeId[]): boolean =>
+  isMajority(groupsOf(run, id), new Set(nodes));
+
+/** Whether a node is a voter that can win an election with the votes of these nodes. */
+export function canWin(run: Run, id: NodeId, nodes: readonly NodeId[]): boolean {
+  const voters = nodes.filter((voter) => isUpToDate(run.stateOf(id), run.stateOf(voter)));
+  return groupsOf(run, id).flat().includes(id) && hasMajority(run, id, voters);
+}
 
 /**
  * The node by whose configuration these nodes are enough; undefined if a correct Raft may stop with only them.
@@ -61,13 +72,9 @@ const leadersAmong = (run: Run, nodes: readonly NodeId[]) => nodes.filter((id) =
  * voter must be able to win. Nothing is expected of a node without a vote, which may be a learner or know that it was removed.
  */
 export function decidingNode(run: Run, nodes: readonly NodeId[]): NodeId | undefined {
-  const hasMajority = (id: NodeId, of = nodes) => isMajority(groupsOf(run, id), new Set(of));
   const leaders = leadersAmong(run, nodes);
-  if (leaders.length > 0) return leaders.every((id) => hasMajority(id)) ? leaders[0] : undefined;
-  return nodes.find((id) => {
-    const voters = nodes.filter((voter) => isUpToDate(run.stateOf(id), run.stateOf(voter)));
-    return groupsOf(run, id).flat().includes(id) && hasMajority(id, voters);
-  });
+  if (leaders.length === 0) return nodes.find((id) => canWin(run, id, nodes));
+  return leaders.every((id) => hasMajority(run, id, nodes)) ? leaders[0] : undefined;
 }
 
 /** The fewest of these nodes that are enough, or else all of them. Among equals, those with the shortest logs have the most to do. */
@@ -96,7 +103,7 @@ export function fewestOf(
 class TooFew extends Error {}
 
 /** Makes a demand, but only as long as these nodes are enough: a leader may finish a change that it was asked for earlier. */
-function whileEnough(run: Run, kept: readonly NodeId[], demand: () => void): void {
+export function whileEnough(run: Run, kept: readonly NodeId[], demand: () => void): void {
   if (others(run, ...kept).length === 0) return demand();
   let deciding = decidingNode(run, kept);
   if (deciding === undefined) return;
@@ -118,14 +125,23 @@ function whileEnough(run: Run, kept: readonly NodeId[], demand: () => void): voi
   }
 }
 
-/** `Only B and C are up. That is enough for a majority of the voters in B's latest configuration: A B C (§6)`. */
-function sayEnough(run: Run, kept: readonly NodeId[], deciding: NodeId): string {
+function sayKept(run: Run, kept: readonly NodeId[]): string {
+  const { cluster } = run;
   const rest = others(run, ...kept);
   const are = `${list(kept)} ${kept.length > 1 ? 'are' : 'is'}`;
-  const who = rest.some((id) => run.cluster.isUp(id))
-    ? `${are} up, and cut off only from ${list(rest)}`
-    : `Only ${are} up`;
-  const enough = `${who}. That is enough for a majority of`;
+  if (!rest.some((id) => cluster.isUp(id))) return `Only ${are} up`;
+  if (
+    !rest.some((from) =>
+      kept.some((to) => cluster.connected(from, to) || cluster.connected(to, from)),
+    )
+  )
+    return `${are} up, and cut off only from ${list(rest)}`;
+  return `${are} up${kept.length > 1 ? ', and can reach each other' : ''}`;
+}
+
+/** `Only B and C are up. That is enough for a majority of the voters in B's latest configuration: A B C (§6)`. */
+function sayEnough(run: Run, kept: readonly NodeId[], deciding: NodeId): string {
+  const enough = `${sayKept(run, kept)}. That is enough for a majority of`;
   const { configuration } = run.stateOf(deciding);
   if (!configuration) return `${enough} ${run.cluster.nodes.length} nodes`;
   const voters =

@@ -7,7 +7,7 @@ import { heartbeatInterval, randomFrom } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { Faults, Load } from '../cluster/schedule.ts';
 import type { ClientCommand } from '../node/contract.ts';
-import { changeTo, isChanging, stopOthers, votersOf } from './administrator.ts';
+import { askForOthers, changeTo, isChanging, stopOthers } from './administrator.ts';
 import {
   asWhole,
   currentLeader,
@@ -142,18 +142,6 @@ const faultsOf = ({ isLossy, crashes, partitions }: Mix): Faults => ({
   ...(crashes === 'between steps' && { crashEveryMs: 300, restartEveryMs: 200 }),
   ...(crashes === 'within steps' && { crashWithin: 0.03, restartEveryMs: 200 }),
 });
-
-/** Asks every leader to replace a voter, or else to remove one. */
-function askForOthers(run: Run): void {
-  const { cluster, random } = run;
-  for (const id of cluster.nodes) {
-    if (!cluster.isUp(id) || !leads(run, id)) continue;
-    const voters = new Set(votersOf(run, id));
-    for (const node of [random.pick(cluster.nodes), random.pick(cluster.nodes)])
-      if (!voters.delete(node)) voters.add(node);
-    if (voters.size > 0) run.change(id, ...voters);
-  }
-}
 
 const answerAll = (run: Run, clients: Clients) =>
   expect(run, neverAnswered, (run) => {

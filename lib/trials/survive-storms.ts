@@ -1,8 +1,10 @@
-// The goal of surviving storms (storm.ts). It has a name for each set of abilities that a chapter adds, because lists of points use them.
+// The goal of surviving storms (storm.ts) and big moves (big-moves.ts). It has a name for each set of abilities that a chapter adds,
+// because lists of points use them.
 
 import { seededTiming } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import { crashBetweenWrites } from './between-writes.ts';
+import { BigMoves } from './big-moves.ts';
 import { replicate, serve } from './expectations.ts';
 import type { Workload } from './mixes.ts';
 import { gradedWorkloads, mixesOf } from './mixes.ts';
@@ -46,30 +48,51 @@ function beAlone(run: Run, { clients }: Abilities): void {
 
 const storms = stormsOf(gradedWorkloads);
 
+/**
+ * The storms, and then as many runs of big moves as make grading take about a tenth longer. The storms use only the abilities that are
+ * `asked`, or else all. If a rubric has several of these goals, only the one that asks the most plays its big moves.
+ */
+function withBigMoves(count: number, asked?: Abilities): Omit<ShortRun, 'name'> {
+  const runs = storms.runs + count;
+  const isStorm = (seed: number) => seed < storms.runs || seed >= runs;
+  const asksMost = ({ clients, changes }: Abilities) =>
+    !asked || (asked.clients === clients && !changes);
+  return {
+    runs,
+    nodes: (seed) =>
+      isStorm(seed) ? storms.nodes(seed) : nodesNamed(3 + ((seed - storms.runs) % 3)),
+    timing: (random, seed) =>
+      (isStorm(seed) && storms.timing?.(random, seed)) || seededTiming(random),
+    play(run, seed, abilities) {
+      if (isStorm(seed)) storms.play(run, seed, asked ?? abilities);
+      else if (asksMost(abilities)) new BigMoves(run, abilities).play();
+    },
+  };
+}
+
 const says = (then: string) =>
   'Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. ' +
-  `Then the load goes on, a bare majority serves its clients, ${then}.`;
+  `Then the load goes on, a bare majority serves its clients, ${then}. ` +
+  'A working majority also serves them if the faults of the other nodes last.';
 
 export const stormsWithRestarts: Trial = {
-  ...storms,
+  ...withBigMoves(8, {}),
   name: 'storms-with-restarts',
   title: 'Survives storms and restarts',
   paper: '§5.2, §5.4.3, §5.6, thesis §3.8',
   says: says('and every node catches up'),
-  play: (run, seed) => storms.play(run, seed, {}),
 };
 
 export const stormsWithClients: Trial = {
-  ...storms,
+  ...withBigMoves(8, { clients: true }),
   name: 'storms-with-clients',
   title: 'Serves its clients through storms and restarts',
   paper: '§5.6, §8, thesis §6.3, §6.4',
   says: says('every node catches up, and every kind of request gets its answer'),
-  play: (run, seed) => storms.play(run, seed, { clients: true }),
 };
 
 export const stormsWithChanges: Trial = {
-  ...storms,
+  ...withBigMoves(13),
   name: 'storms-with-changes',
   title: 'Changes its members through storms and restarts',
   paper: '§6, §8, thesis §3.10, §4.1, §4.2, §4.3',

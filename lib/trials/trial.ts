@@ -16,6 +16,10 @@ export interface Abilities {
   readonly commands?: true;
   /** After any fault, every node catches up. */
   readonly repairs?: true;
+  /** A leader that hears from no quorum steps down. */
+  readonly checkQuorum?: true;
+  /** They ask for pre-votes before they start an election. */
+  readonly preVote?: true;
   /** They restart after a crash. */
   readonly restarts?: true;
   /** They serve named clients, who ask until they are answered. */

@@ -5,11 +5,12 @@ import * as chapter9 from '../../chapters/09-clients/clients.ts';
 import type { Clients } from '../../chapters/09-clients/state.ts';
 import * as elections from '../../chapters/11-membership/elections.ts';
 import * as majorities from '../../chapters/11-membership/majorities.ts';
+import { isMajority } from '../../chapters/11-membership/state.ts';
 import * as transfer from '../../chapters/11-membership/transfer.ts';
 import { inserting } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import type { Bug } from './bug.ts';
-import { inChapter4, inChapter11 } from './in-chapter.ts';
+import { inChapter4, inChapter9, inChapter11 } from './in-chapter.ts';
 
 export const stalls: readonly Bug[] = [
   {
@@ -64,6 +65,23 @@ export const stalls: readonly Bug[] = [
     ),
   },
   {
+    name: 'retry-waits-for-an-overwritten-entry',
+    wrong:
+      'A leader never appends a command twice, even if it lost the entry between two of its terms.',
+    origin: 'thesis §6.3',
+    ...inChapter9(chapter9.appendCommand, {
+      then(me, request, act) {
+        const { client, sequence } = request;
+        const appended = Reflect.get(me, 'appended') ?? {};
+        if (client !== undefined) {
+          if (appended[client] === sequence) return;
+          Object.assign(me, { appended: { ...appended, [client]: sequence } });
+        }
+        chapter9.appendCommand.then(me, request, act);
+      },
+    }),
+  },
+  {
     name: 'no-vote-for-strangers',
     wrong: 'A node refuses a candidate that is not in its own configuration.',
     origin: 'thesis §4.1',
@@ -79,6 +97,18 @@ export const stalls: readonly Bug[] = [
       when: {
         'has not heard from a majority': (me) =>
           me.configuration.some((group) => me.heardFrom.length + 1 <= group.length / 2),
+      },
+    }),
+  },
+  {
+    name: 'quorum-check-accepts-either-group',
+    wrong:
+      'In a joint configuration, a leader stays if it hears from a majority of just one group.',
+    origin: '§6, thesis §6.2',
+    ...inChapter11(majorities.stepDown, {
+      when: {
+        'has not heard from a majority': (me) =>
+          !me.configuration.some((group) => isMajority([group], [me.id, ...me.heardFrom])),
       },
     }),
   },

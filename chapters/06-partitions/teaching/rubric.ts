@@ -1,8 +1,9 @@
 // How chapter 6 is graded. Figure 2 has no no-op, so only this chapter, which teaches it, has a goal for it.
 
+import { leadersHearQuorum } from '../../../lib/checks/check-quorum.ts';
 import { lostEntry } from '../../../lib/checks/harms.ts';
 import { commitNeedsOwnTerm } from '../../../lib/checks/leader-properties.ts';
-import { unsafe } from '../../../lib/checks/stakes.ts';
+import { departure, unsafe } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { deafLeader } from '../../../lib/trials/cut-off.ts';
@@ -15,7 +16,11 @@ export const commitRule: Feature = {
   heavyRuns: [batchOfOldEntries],
 };
 
-export const checkQuorum: Feature = { goals: [deafLeader] };
+export const checkQuorum: Feature = {
+  abilities: { checkQuorum: true },
+  checks: [departure(leadersHearQuorum, 'A leader that cannot commit keeps its clients waiting.')],
+  goals: [deafLeader],
+};
 
 export const rubric = rubricOf([...before.features, commitRule, checkQuorum], {
   idea: [deafLeader],

@@ -16,6 +16,7 @@ import { quietReturn } from '../../../lib/trials/cut-off.ts';
 import { rubric as before } from '../../06-partitions/teaching/rubric.ts';
 
 export const preVote: Feature = {
+  abilities: { preVote: true },
   checks: [
     departure(preVotesChangeNothing, 'A node disturbs the others just by asking for a pre-vote.'),
     departure(preVotesAreHonest, 'A pre-vote does not tell a node whether it could win.'),

@@ -29,6 +29,10 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Subjec
       "out.push({ type: 'restartTimer', timer: 'heartbeat' }); }",
     ),
   ],
+  'A leader without a majority steps down': [
+    'deaf-leader 0',
+    without('06-partitions', 'step-down'),
+  ],
   'A leader survives a late rejection': [
     'late-heartbeats 0',
     edited('const known =', "if (!success) node.role = 'follower'; $&"),
