@@ -54,9 +54,9 @@ export const leadersHearQuorum = everyStep({
       );
       const silent = groups.find((group) => !isMajority([group], heard));
       if (!silent) return undefined;
-      const joint = groups.length > 1 ? ', one group of its joint configuration' : '';
+      const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
       return [
-        `for ${patience.election} election timeouts, ${node} has heard from no majority of the voters ${sayVoters([silent])}${joint}`,
+        `${node} has heard from no majority of the voters ${sayVoters([silent])}${joint} for ${patience.election} election timeouts`,
         `${node} goes on leading`,
       ];
     };
