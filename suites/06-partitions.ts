@@ -360,3 +360,9 @@ test("Paper: Clients are sent to a leader", async (t) => {
 test("Safety: A leader commits by an entry of its own term", async (t) => {
   keeps(t, 'A leader commits by an entry of its own term');
 });
+
+// A leader steps down if it has not heard from a majority for an election timeout. We allow four. (thesis §6.2)
+// Its code is in lib/checks/check-quorum.ts.
+test("Paper: A leader without a majority steps down", async (t) => {
+  keeps(t, 'A leader without a majority steps down');
+});

@@ -361,6 +361,12 @@ test("Safety: A leader commits by an entry of its own term", async (t) => {
   keeps(t, 'A leader commits by an entry of its own term');
 });
 
+// A leader steps down if it has not heard from a majority for an election timeout. We allow four. (thesis §6.2)
+// Its code is in lib/checks/check-quorum.ts.
+test("Paper: A leader without a majority steps down", async (t) => {
+  keeps(t, 'A leader without a majority steps down');
+});
+
 // A node that is asked for a pre-vote keeps its term, its vote, its role and its timers, unless the candidate is in a newer term. (thesis §9.6)
 // Its code is in lib/checks/pre-vote-properties.ts.
 test("Paper: A pre-vote changes nothing", async (t) => {

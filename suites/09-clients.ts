@@ -67,7 +67,7 @@ test("Goal: A new leader answers a client that asks again", async (t) => {
   reaches(t, 'retries');
 });
 
-// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a bare majority serves its clients, every node catches up, and every kind of request gets its answer. (§5.6, §8, thesis §6.3, §6.4)
+// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a bare majority serves its clients, every node catches up, and every kind of request gets its answer. A working majority also serves them if the faults of the other nodes last. (§5.6, §8, thesis §6.3, §6.4)
 // Its code is in lib/trials/survive-storms.ts.
 test("Goal: Serves its clients through storms and restarts", async (t) => {
   reaches(t, 'storms-with-clients');
@@ -383,6 +383,12 @@ test("Paper: Clients are sent to a leader", async (t) => {
 // Its code is in lib/checks/leader-properties.ts.
 test("Safety: A leader commits by an entry of its own term", async (t) => {
   keeps(t, 'A leader commits by an entry of its own term');
+});
+
+// A leader steps down if it has not heard from a majority for an election timeout. We allow four. (thesis §6.2)
+// Its code is in lib/checks/check-quorum.ts.
+test("Paper: A leader without a majority steps down", async (t) => {
+  keeps(t, 'A leader without a majority steps down');
 });
 
 // A node that is asked for a pre-vote keeps its term, its vote, its role and its timers, unless the candidate is in a newer term. (thesis §9.6)

@@ -109,7 +109,7 @@ test("Goal: Two nodes, and a change that only one of them stores", async (t) => 
   reaches(t, 'last-of-two');
 });
 
-// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a bare majority serves its clients, and members leave and join, even after a request to add a node that is down. (§6, §8, thesis §3.10, §4.1, §4.2, §4.3)
+// Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. Then the load goes on, a bare majority serves its clients, and members leave and join, even after a request to add a node that is down. A working majority also serves them if the faults of the other nodes last. (§6, §8, thesis §3.10, §4.1, §4.2, §4.3)
 // Its code is in lib/trials/survive-storms.ts.
 test("Goal: Changes its members through storms and restarts", async (t) => {
   reaches(t, 'storms-with-changes');
@@ -451,6 +451,12 @@ test("Safety: A leader commits by an entry of its own term", async (t) => {
   keeps(t, 'A leader commits by an entry of its own term');
 });
 
+// A leader steps down if it has not heard from a majority for an election timeout. We allow four. (thesis §6.2)
+// Its code is in lib/checks/check-quorum.ts.
+test("Paper: A leader without a majority steps down", async (t) => {
+  keeps(t, 'A leader without a majority steps down');
+});
+
 // A node that is asked for a pre-vote keeps its term, its vote, its role and its timers, unless the candidate is in a newer term. (thesis §9.6)
 // Its code is in lib/checks/pre-vote-properties.ts.
 test("Paper: A pre-vote changes nothing", async (t) => {
@@ -589,7 +595,7 @@ test("Safety: An old snapshot changes nothing", async (t) => {
   keeps(t, 'An old snapshot changes nothing');
 });
 
-// A node that has a snapshot has applied everything in it. (§7, Fig. 13 InstallSnapshot 8)
+// A node that has a snapshot goes on to apply everything in it. (§7, Fig. 13 InstallSnapshot 8)
 // Its code is in lib/checks/snapshot-properties.ts.
 test("Paper: A snapshot is applied", async (t) => {
   keeps(t, 'A snapshot is applied');

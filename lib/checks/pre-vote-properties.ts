@@ -58,7 +58,9 @@ export const preVotesAreHonest = everyStep({
       // Granting a stale pre-vote deposes nobody, since that election is in no newer term. `stalePreVotesAreRefused` reports it.
       if (termOf(sender) < termOf(before)) return undefined;
       const says = `${before.id} says ${granted ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
-      const isOver = termOf(state) > termOf(before) || successors.has(sender.id, termOf(sender));
+      const isOver =
+        termOf(state) > termOf(before) ||
+        [sender, before].some((each) => successors.has(each.id, termOf(each)));
       if (granted && !isOver && (contact?.follows || before.role === 'leader')) {
         const leader = before.role === 'leader' ? 'leads' : 'hears from the leader of';
         return [`${before.id} ${leader} term ${termOf(before)}`, says];

@@ -1,7 +1,6 @@
 // What a leader must do. Figure 2 sets no deadlines, and a leader may batch or pipeline, so most of these wait for several steps.
 
 import type { NodeEvent, NodeId } from '../../node/contract.ts';
-import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { list } from '../../trace/words.ts';
 import { messagesIn } from '../effects.ts';
@@ -225,35 +224,6 @@ export const missingEntriesAreSent = everyStep({
         idle.set(to, { ...since, heartbeats: heartbeats + 1 });
       }
       return undefined;
-    };
-  }),
-});
-
-/** A leader may measure an election timeout by counting about this many heartbeats. */
-const heartbeatsPerTimeout = 6;
-
-export const lonelyLeadersLeave = everyStep({
-  name: 'A leader without a majority steps down',
-  paper: 'thesis §6.2',
-  says: 'A leader steps down if it has not heard from a majority for an election timeout.',
-  watch: whileLeading(() => {
-    const heard = new Set<NodeId>();
-    let timeouts = 0;
-    let heartbeats = 0;
-    return (now) => {
-      const { node, state, event, effects } = now;
-      heard.add(node);
-      if (event && isMessage(event)) heard.add(event.from);
-      if (isHeartbeat(now) && messagesIn(effects).length > 0) heartbeats++;
-      if (event?.type !== 'ElectionTimeout') return undefined;
-      timeouts++;
-      if (isMajority(groupsOf(state), heard)) timeouts = heartbeats = 0;
-      heard.clear();
-      if (timeouts < chances || heartbeats < chances * heartbeatsPerTimeout) return undefined;
-      return [
-        `${node} has heard from no majority for ${timeouts} election timeouts`,
-        `${node} goes on leading`,
-      ];
     };
   }),
 });

@@ -13,7 +13,10 @@ import {
   staleLeadersChangeNothing,
 } from '../../../lib/checks/message-properties.ts';
 import { writtenBeforeSaid } from '../../../lib/checks/persistence-properties.ts';
-import { preVotesChangeNothing } from '../../../lib/checks/pre-vote-properties.ts';
+import {
+  preVotesAreHonest,
+  preVotesChangeNothing,
+} from '../../../lib/checks/pre-vote-properties.ts';
 import { readsAreConfirmed } from '../../../lib/checks/read-properties.ts';
 import { oldRepliesDoNoHarm } from '../../../lib/checks/reply-properties.ts';
 import { snapshotIsApplied } from '../../../lib/checks/snapshot-properties.ts';
@@ -166,5 +169,22 @@ test('a new voter has caught up, even if a later leader has since replaced its e
       ),
     );
   t.deepEqual([breaks(entries(2)), breaks([])], [false, true]);
+  t.end();
+});
+
+test('a successor that has not begun its term yet may grant a pre-vote', (t) => {
+  const preVote = { type: 'PreVote', from: 'C', to: 'B' };
+  const takeOver = { type: 'TimeoutNow', from: 'A', to: 'B', term: 2 };
+  const breaks = (event) =>
+    isBroken(
+      preVotesAreHonest,
+      step('B'),
+      step('A', { role: 'leader' }, tick, send(append)),
+      step('B', {}, append),
+      step('B', {}, event),
+      step('C', {}, tick, send(preVote)),
+      step('B', {}, preVote, send({ type: 'PreVoteReply', to: 'C', voteGranted: true })),
+    );
+  t.deepEqual([breaks(takeOver), breaks(tick)], [false, true]);
   t.end();
 });
