@@ -14,8 +14,8 @@ import {
   pointLines,
   story,
   surroundings,
-  whyLines,
 } from './moment.ts';
+import { whyLines } from './why.ts';
 import { startOf } from './scene.ts';
 import { stateTable } from './table.ts';
 import { beside, fitted, padded, plainText, styled, widthOf, wrap } from '../terminal/text.ts';
