@@ -69,6 +69,8 @@ export interface Chapter {
   /** The name of its folder: `03-voting`. */
   readonly name: string;
   readonly title: string;
+  /** The problem that it solves, in at most 140 characters, and in words that a student knows by then. */
+  readonly problem?: string;
   /** What this chapter adds to the one before, in words that a newcomer knows. The first page has its first sentence as a heading. */
   readonly adds: string;
   /** What its protocol still gets wrong, in one line. */

@@ -11,6 +11,8 @@ import { scenarios } from '../scenarios/index.ts';
 export const chapter: Chapter = {
   name: '01-roles',
   title: 'Roles',
+  problem:
+    'Several servers must act as one, so one of them has to lead. Who takes over when the leader crashes?',
   adds: 'Pick a leader. When the leader goes silent, the first server to notice takes over.',
   stillBroken: 'Split brain: two nodes can lead at once.',
   node: roles,

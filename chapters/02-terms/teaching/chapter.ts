@@ -12,6 +12,8 @@ import { terms } from '../terms.ts';
 export const chapter: Chapter = {
   name: '02-terms',
   title: 'Terms',
+  problem:
+    'A leader that was cut off comes back, and now two nodes lead. Nobody can tell which of them is out of date.',
   adds: 'Tell a new leader from an old one. Every election gets a number, and the higher number wins.',
   stillBroken: 'Two nodes can lead the same term.',
   node: terms,

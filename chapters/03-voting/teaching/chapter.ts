@@ -13,6 +13,8 @@ import { voting } from '../voting.ts';
 export const chapter: Chapter = {
   name: '03-voting',
   title: 'Voting',
+  problem:
+    'Two nodes that time out together pick the same term, and both lead it. A term must have at most one leader.',
   adds: 'Hold a vote. Each server votes once in an election, and the winner needs more than half of them.',
   stillBroken: 'The leader stores nothing.',
   node: voting,

@@ -21,6 +21,8 @@ import { steps } from './steps.ts';
 export const chapter: Chapter = {
   name: '04-replication',
   title: 'Replication',
+  problem:
+    'The cluster has a leader, but stores nothing. Every node must carry out the clients’ commands, in the same order.',
   adds: 'Copy the data. The leader sends every write to the others, and all carry them out in the same order.',
   stillBroken: 'A server that has missed a write may never catch up.',
   node: replication,

@@ -14,6 +14,8 @@ import { scenarios, testScenarios } from '../scenarios/index.ts';
 export const chapter: Chapter = {
   name: '06-partitions',
   title: 'Partitions',
+  problem:
+    'An entry from an older term can be overwritten even after a majority has stored it. And a leader doesn’t notice that it is cut off.',
   adds: 'Survive a broken network. A leader that is cut off gives up. A new leader must copy one new write to most servers before it declares older writes final.',
   stillBroken:
     'A node that was cut off comes back with a newer term, and a healthy leader has to step down.',

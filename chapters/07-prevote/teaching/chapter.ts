@@ -13,6 +13,8 @@ import { scenarios, testScenarios } from '../scenarios/index.ts';
 export const chapter: Chapter = {
   name: '07-prevote',
   title: 'PreVote',
+  problem:
+    'A node that is cut off keeps starting elections. When it comes back, its newer term forces a healthy leader to step down.',
   adds: 'Avoid needless elections. Before a server starts one, it asks the others whether it could win.',
   stillBroken: 'A node that restarts has forgotten its vote.',
   node: preVote,

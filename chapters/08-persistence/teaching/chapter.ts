@@ -13,6 +13,8 @@ import { scenarios, testScenarios } from '../scenarios/index.ts';
 export const chapter: Chapter = {
   name: '08-persistence',
   title: 'Persistence',
+  problem:
+    'A node that restarts has forgotten its term, its vote, and its log. It can vote twice in one term, and committed entries can be lost.',
   adds: 'Survive a restart. A server saves its vote and its writes to disk before it tells anybody about them.',
   stillBroken: 'A client that gets no reply asks again, and its command is executed twice.',
   node: persistence,

@@ -16,6 +16,8 @@ import { steps } from './steps.ts';
 export const chapter: Chapter = {
   name: '09-clients',
   title: 'Clients',
+  problem:
+    'A client that gets no reply asks again, and its command may run twice. And a replaced leader must not answer reads with old data.',
   adds: 'Give the right answer. A request that is sent twice counts once, and a read never returns old data.',
   stillBroken: 'The log grows forever, and a node that restarts executes all of it again.',
   node: clients,

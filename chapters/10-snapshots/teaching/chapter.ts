@@ -15,6 +15,7 @@ import { steps } from './steps.ts';
 export const chapter: Chapter = {
   name: '10-snapshots',
   title: 'Snapshots',
+  problem: 'The log grows forever, and a node that restarts has to apply all of it again.',
   adds: 'Keep the disk from filling up. A server saves its data as it is now, and throws away the old writes.',
   stillBroken: 'The members of the cluster are fixed, so a broken machine cannot be replaced.',
   node: snapshots,

@@ -15,6 +15,8 @@ import { steps } from './steps.ts';
 export const chapter: Chapter = {
   name: '11-membership',
   title: 'Membership',
+  problem:
+    'Machines have to be replaced. But nodes learn of a new list of members at different times, so two majorities could each elect a leader.',
   adds: 'Add and remove servers. The group can change, and the leader can hand over, while it keeps working.',
   stillBroken: 'Nothing: all of Raft’s guarantees hold. What is missing is mostly optimizations.',
   node: membership,

@@ -14,6 +14,8 @@ import { steps } from './steps.ts';
 export const chapter: Chapter = {
   name: '12-paxos',
   title: 'Paxos beside Raft',
+  problem:
+    'Nodes must agree even if some crash and messages get lost. Paxos solved that before Raft. What does it do differently?',
   adds: 'Compare Raft with its predecessor. An older method solves the same problem, and lets any server lead.',
   stillBroken: 'Nothing. Both protocols are safe.',
   beside: true,
