@@ -5,6 +5,8 @@ import { timerNames } from '../node/contract.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import { list } from '../trace/words.ts';
 import { leadUpTo } from './expire.ts';
+import type { FreeVerb } from './free-moves.ts';
+import { freeMove } from './free-moves.ts';
 import { link } from './network.ts';
 import type { Run } from './run.ts';
 import type { Act } from './step.ts';
@@ -28,6 +30,8 @@ export interface Powers {
   /** The lists of voters that an administrator can ask a leader for, or any with one node more or less. */
   readonly voters?: readonly (readonly NodeId[])[] | 'one more or less';
   readonly transfer?: boolean;
+  /** The moves that `makeMove` accepts with any nodes or any command, although `movesIn` doesn't list them. */
+  readonly free?: readonly FreeVerb[];
 }
 
 export interface Move {
@@ -52,6 +56,7 @@ export function allPowers(rules: readonly RuleInfo[], count = 1): Powers {
     requests: listens('ClientRequest') ? [{ command: `x=${count}` }] : [],
     voters: listens('ChangeConfiguration') ? 'one more or less' : [],
     transfer: listens('TransferLeadership'),
+    free: listens('ClientRequest') ? ['split', 'cut', 'ask'] : ['split', 'cut'],
   };
 }
 
@@ -178,9 +183,11 @@ export function makeMove(run: Run, powers: Powers, name: string): boolean {
   const [verb, ...among] = name.split(' ');
   const before = run.steps;
   if (verb !== 'talk') {
-    const move = movesIn(worldOf(run.cluster), powers).find((each) => each.name === name);
+    const world = worldOf(run.cluster);
+    const move = movesIn(world, powers).find((each) => each.name === name);
     if (move) leadUpTo(run, move.act);
-    return move !== undefined && run.attempt(move.act) !== undefined;
+    const acts = move ? [move.act] : freeMove(world, powers.free ?? [], name)?.acts;
+    return acts?.every((act) => run.attempt(act) !== undefined) ?? false;
   }
   while (run.steps < before + maxTalkSteps) {
     const world = worldOf(run.cluster);

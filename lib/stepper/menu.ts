@@ -1,17 +1,15 @@
-// The list of what can happen next: its moves, which of them the typed words mean, and its lines.
+// The list of what can happen next: its moves, its keys, and its lines.
 
 import type { Move } from '../cluster/moves.ts';
 import { movesIn, nextAmong, talkOf } from '../cluster/moves.ts';
 import type { World } from '../cluster/world.ts';
-import type { NodeId } from '../node/contract.ts';
 import { padded, styled } from '../terminal/text.ts';
 import { contentOf, list, sayFields, sayId } from '../trace/words.ts';
+import type { Choice } from './move-search.ts';
+import { groupsOf, search, wordsForCommand, wordsForCut, wordsOf } from './move-search.ts';
 import type { Turn } from './stage.ts';
 
-export interface Choice {
-  readonly name: string;
-  readonly says: string;
-}
+export type { Choice };
 
 export interface Menu {
   readonly turn: Turn;
@@ -26,8 +24,8 @@ export function choicesOf({ world, powers }: Turn): Choice[] {
   const those = (...types: Move['act']['type'][]) =>
     moves
       .filter(({ act }) => types.includes(act.type))
-      .map((move) => ({ name: move.name, says: sayMove(world, move) }));
-  const talks = groupsOf(world.nodes)
+      .map((move) => ({ name: move.name, says: sayMove(world, move), also: wordsFor(move) }));
+  const talks = [world.nodes, ...groupsOf(world.nodes).filter(({ length }) => length > 1)]
     .filter((group) => nextAmong(world, group))
     .map((group) => ({ name: talkOf(group), says: `${list(group)} talk until they are quiet` }));
   return [
@@ -50,52 +48,19 @@ function sayMove({ inFlight }: World, { on, label, act }: Move): string {
   return flying ? `${sayId(flying.id)} ${sayFields(contentOf(flying.message), true)}` : label;
 }
 
-/** Each further node doubles the number of groups. */
-const mostForGroups = 9;
-
-/** Every group of two or more nodes: all of them first, and then the smallest. */
-function groupsOf(nodes: readonly NodeId[]): (readonly NodeId[])[] {
-  if (nodes.length > mostForGroups) return [nodes];
-  const groups = nodes.reduce<NodeId[][]>(
-    (some, node) => [...some, ...some.map((group) => [...group, node])],
-    [[]],
-  );
-  const smaller = groups.filter(({ length }) => length > 1 && length < nodes.length);
-  return [nodes, ...smaller.sort((a, b) => a.length - b.length)];
-}
-
-/** The words of a move, without regard to case or to the order of those who talk. */
-function wordsOf(name: string): string[] {
-  const [verb = '', ...rest] = name.trim().toLowerCase().split(/\s+/);
-  return [verb, ...(verb.length > 1 && 'talk'.startsWith(verb) ? rest.sort() : rest)];
+function wordsFor({ on, act }: Move): string[] {
+  if (act.type === 'request') return wordsForCommand(act.command);
+  if (act.type === 'heal') return ['reconnect', 'connect'];
+  if (act.type === 'partition')
+    return wordsForCut(act.groups.some((side) => side.length === 1 && side[0] === on));
+  return [];
 }
 
 export const isNamed = (typed: string, { name }: Choice): boolean =>
   wordsOf(typed).join(' ') === wordsOf(name).join(' ');
 
-/** A reader who types `timeout` finds the move that is labeled "Time out", whichever it is. */
-const spellingsOf = (word: string) => (word === 'expire' ? [word, 'timeout'] : [word]);
-
-/** The choices that have words with these beginnings, in this order: `del a b` finds `deliver RequestVote A B`. */
-export function matching({ turn, typed }: Pick<Menu, 'turn' | 'typed'>): Choice[] {
-  const nodes = turn.world.nodes.map((node) => node.toLowerCase());
-  const parts = wordsOf(typed);
-  const found = choicesOf(turn).filter(({ name }) => {
-    const words = wordsOf(name);
-    let next = 0;
-    return parts.every((part, place) => {
-      // After the verb, `a` is the node A and not AppendEntries.
-      const isNode = place > 0 && nodes.includes(part);
-      const fits = (word: string) =>
-        isNode ? word === part : spellingsOf(word).some((each) => each.startsWith(part));
-      next = words.findIndex((word, at) => at >= next && fits(word)) + 1;
-      return next > 0;
-    });
-  });
-  // Enter after `ta a b` must not let the others talk, too.
-  const isWhole = ({ name }: Choice) => Number(wordsOf(name).length === parts.length);
-  return parts.length > 1 ? found.sort((a, b) => isWhole(b) - isWhole(a)) : found;
-}
+export const matching = ({ turn, typed }: Pick<Menu, 'turn' | 'typed'>): Choice[] =>
+  search(turn, choicesOf(turn), typed);
 
 /** The menu after a key that types or chooses. */
 export function pressInMenu(menu: Menu, key: string): Menu {
@@ -113,16 +78,30 @@ export function choiceLines(choices: readonly Choice[]): string[] {
   return choices.map(({ name, says }) => `${padded(name, width)}  ${styled('quiet', says)}`);
 }
 
+/** The list shows these moves only once they are typed, so its last line has to mention them. */
+function examplesFor({ world, powers: { free = [] } }: Turn): string[] {
+  const pair = world.nodes.slice(0, 2).join(' ');
+  const examples = free.map((verb) => (verb === 'ask' ? 'x=5, read' : `${verb} ${pair}`));
+  return examples.length > 0 && world.nodes.length > 2
+    ? [styled('quiet', `  Type for more: ${examples.join(', ')}`)]
+    : [];
+}
+
 /** A heading, and as many choices around the chosen one as fit into these rows. */
 export function menuLines(menu: Menu, rows: number): string[] {
   const choices = matching(menu);
   if (choices.length === 0)
     return ['No move that is possible now matches that. Backspace deletes a letter.'];
-  const room = rows - 1;
+  const examples = menu.typed === '' && rows > 3 ? examplesFor(menu.turn) : [];
+  const room = rows - 1 - examples.length;
   const top = Math.max(0, Math.min(menu.chosen - Math.floor(room / 2), choices.length - room));
   const lines = choiceLines(choices).map((line, index) =>
     index === menu.chosen ? styled('accent', `> ${line}`) : `  ${line}`,
   );
   const place = styled('quiet', `${menu.chosen + 1} of ${choices.length}`);
-  return [`${styled('strong', 'What happens next?')}  ${place}`, ...lines.slice(top, top + room)];
+  return [
+    `${styled('strong', 'What happens next?')}  ${place}`,
+    ...lines.slice(top, top + room),
+    ...examples,
+  ];
 }

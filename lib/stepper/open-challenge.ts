@@ -15,7 +15,7 @@ import {
   sayScore,
 } from './game.ts';
 import { viewOf } from './keys.ts';
-import { choiceLines, choicesOf, isNamed } from './menu.ts';
+import { choiceLines, choicesOf, isNamed, matching } from './menu.ts';
 import { chapterHeading } from './moment.ts';
 import type { Scene } from './scene.ts';
 import { printMoment, textOf, textWidth } from './screen.ts';
@@ -53,7 +53,9 @@ function afterTyped(session: Session, typed: string, index: number): Session {
   const choice = choices.find((each) => isNamed(typed, each));
   if (choice) return afterMove(session, turn, choice.name);
   const names = choices.map(({ name }) => name);
-  const hint = names.length > 0 ? `Did you mean '${nearestTo(typed, names)}'?` : 'No move is.';
+  const meant = matching({ turn, typed })[0]?.name;
+  const hint =
+    names.length > 0 ? `Did you mean '${meant ?? nearestTo(typed, names)}'?` : 'No move is.';
   throw new UsageError(`${which} is not possible at that point. ${hint}`);
 }
 
