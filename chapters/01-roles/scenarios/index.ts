@@ -19,7 +19,7 @@ const firstToTimeOut: Scenario = {
   script(run) {
     run.turningPoint(
       'Three nodes wait for a leader',
-      'All three start as followers. Each has an election timer, the ring around it, which shows how much longer it will wait to hear from a leader.',
+      'All three start as followers. Each has an election timer, which counts down how much longer it will wait to hear from a leader.',
     );
     run.note('All three nodes start as followers and wait for a leader. A times out first.');
     run.timeout('A');

@@ -4,7 +4,7 @@ import { fieldOf, leaderOfTerm } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { duplicateVote, lateVote, staleCandidate } from './stray-votes.ts';
 
-const cleanElection: Scenario = {
+export const cleanElection: Scenario = {
   name: 'clean-election',
   title: 'A clean election',
   about: 'A asks for votes, a majority says yes, and A leads.',
@@ -73,7 +73,7 @@ const cleanElection: Scenario = {
   },
 };
 
-const oneVoteATerm: Scenario = {
+export const oneVoteATerm: Scenario = {
   name: 'one-vote-a-term',
   title: 'Two candidates in one term',
   about: 'Two nodes time out together. But to lead, a node now needs votes from a majority.',
@@ -142,7 +142,7 @@ const oneVoteATerm: Scenario = {
   },
 };
 
-const oldLeader: Scenario = {
+export const oldLeader: Scenario = {
   name: 'old-leader',
   title: 'An old leader comes back',
   about: 'A leader is cut off, and the others elect a new one. Then the old leader returns.',

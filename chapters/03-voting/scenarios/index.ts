@@ -2,7 +2,8 @@
 
 import { leaderOfTerm, noNode } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
-import { elections } from './elections.ts';
+import { cleanElection, oldLeader, oneVoteATerm } from './elections.ts';
+import { duplicateVote, lateVote } from './stray-votes.ts';
 
 const splitVote: Scenario = {
   name: 'split-vote',
@@ -192,10 +193,14 @@ const nothingIsStored: Scenario = {
 };
 
 export const scenarios: readonly Scenario[] = [
-  ...elections.filter(({ name }) => name !== 'stale-candidate'),
+  oneVoteATerm,
+  lateVote,
   splitVote,
+  duplicateVote,
   evenCluster,
   nothingIsStored,
+  cleanElection,
+  oldLeader,
 ];
 
 export { testScenarios } from './for-tests.ts';

@@ -12,12 +12,12 @@ export const scenarios: readonly Scenario[] = [
   entryBefore,
   overtaken,
   countingCopies,
-  lostBeforeCommit,
   lostAfterCommit,
   olderLog,
-  pastNine,
+  lostBeforeCommit,
   neverCatchesUp,
   conflict,
+  pastNine,
 ];
 
 export { testScenarios } from './for-tests.ts';

@@ -7,14 +7,14 @@ import { figure8 } from './figure-8.ts';
 import { conflictRepaired, lateRefusal, missingRepaired, onlyConflicts } from './repairs.ts';
 
 export const scenarios: readonly Scenario[] = [
-  missingRepaired,
   conflictRepaired,
   onlyConflicts,
-  lateRefusal,
   figure7,
   figure7OneByOne,
-  cutOffLeader,
+  lateRefusal,
   figure8,
+  cutOffLeader,
+  missingRepaired,
 ];
 
 export { replications, testScenarios } from './for-tests.ts';

@@ -31,10 +31,10 @@ export const figure8NotCommitted: Scenario = {
   name: 'figure-8-d',
   title: 'Figure 8 (d): an old entry on a majority',
   about:
-    'A knows that three of five nodes store its entry from term 2. Then it is cut off, and E leads.',
+    'Figure 8 again, with a new commit rule. A led term 2, and copied x=2 only to B. E led term 3, and copied x=3 to nobody. Now A leads term 4, and has copied x=2 to C, too.',
   story: {
     stake:
-      "Three of five nodes have an entry, and their leader knows it. The entry is from an earlier term, so the leader still doesn't commit it, which would declare it final. This run, case (d) of Figure 8 in the Raft paper, shows why that caution is needed: the next leader overwrites it.",
+      'A led term 2, and copied x=2 only to B. E led term 3, and stored x=3 at the same index. Now A leads term 4, and has copied x=2 to C, so three of five nodes have it. In chapter 5, that was enough for A to commit it, or declare it final. This run, case (d) of Figure 8 in the Raft paper, shows why A must wait: the next leader overwrites it.',
     teaches:
       "Being on a majority doesn't make an entry from an earlier term safe, because a node without it may have a newer last entry, and win an election. Raft doesn't prevent that overwrite. It makes sure that nobody has relied on the entry: a leader counts copies only for entries of its own term (§5.4.2).",
   },

@@ -9,11 +9,11 @@ export const scenarios: readonly Scenario[] = [
   figure8NotCommitted,
   figure8Committed,
   leaderStepsDown,
-  oneWay,
-  exactMajority,
   twoSides,
   healed,
+  oneWay,
   returns,
+  exactMajority,
 ];
 
 export { testScenarios } from './for-tests.ts';

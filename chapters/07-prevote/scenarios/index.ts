@@ -6,13 +6,13 @@ import { cleanPreVote, outvoted, wonAndLost } from './pre-votes.ts';
 import { forgottenVote, returnsInPeace, stalled, unstalled } from './stickiness.ts';
 
 export const scenarios: readonly Scenario[] = [
-  cleanPreVote,
   returnsInPeace,
-  outvoted,
-  wonAndLost,
-  behind,
+  cleanPreVote,
   stalled,
   unstalled,
+  wonAndLost,
+  behind,
+  outvoted,
   forgottenVote,
 ];
 

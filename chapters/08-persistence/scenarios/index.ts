@@ -7,14 +7,14 @@ import { leaderRestarts, ownVote, termWithoutVote, voteRemembered } from './vote
 
 export const scenarios: readonly Scenario[] = [
   voteRemembered,
-  termWithoutVote,
-  ownVote,
   replyTooEarly,
-  replyAfterWrite,
+  termWithoutVote,
   betweenTwoWrites,
-  leaderRestarts,
   wholeCluster,
+  leaderRestarts,
   executedTwice,
+  ownVote,
+  replyAfterWrite,
 ];
 
 export { testScenarios } from './for-tests.ts';

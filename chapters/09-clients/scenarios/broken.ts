@@ -1,4 +1,4 @@
-// The last run of chapter 9. It shows what is still broken: the log grows forever.
+// What is still broken after chapter 9: the log grows forever.
 
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';

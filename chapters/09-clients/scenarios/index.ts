@@ -11,17 +11,17 @@ import { executedOnce, sameAnswer, twiceInTheLog } from './sessions.ts';
 export const scenarios: readonly Scenario[] = [
   executedOnce,
   twiceInTheLog,
-  sameAnswer,
   staleRead,
   readWaits,
-  readByIndex,
   readTooEarly,
+  slowClock,
+  sameAnswer,
+  noLeaseYet,
+  fullReplay,
+  restartedVoter,
+  readByIndex,
   firstCommit,
   readByLease,
-  noLeaseYet,
-  restartedVoter,
-  slowClock,
-  fullReplay,
 ];
 
 export { testScenarios } from './for-tests.ts';

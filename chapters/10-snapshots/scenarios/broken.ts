@@ -1,4 +1,4 @@
-// The last run of chapter 10. It shows what is still broken: the members of the cluster can't change.
+// What is still broken after chapter 10: the members of the cluster can't change.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';

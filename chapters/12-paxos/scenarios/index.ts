@@ -218,11 +218,11 @@ const highestTerm: Scenario = {
 };
 
 export const scenarios: readonly Scenario[] = [
-  cleanRound,
   noPromises,
+  promiseForgotten,
+  duel,
   valueAdopted,
   highestTerm,
-  duel,
-  promiseForgotten,
+  cleanRound,
   lateReplies,
 ];

@@ -40,7 +40,7 @@ test('a trace replays through a submission, and a difference has its step and bo
   write('good.ts', solved);
   write('bad.ts', solved.replace('me.votedFor = request.from;', ''));
   write('throws.ts', solved.replace('me.votedFor = request.from;', "throw new Error('oops');"));
-  type('run 3 --out ours.trace.jsonl');
+  type('run 3 --scenario clean-election --out ours.trace.jsonl');
   t.match(type('test ours.trace.jsonl good.ts'), /^ok 1 - ours.trace.jsonl repeats with good.ts$/m);
   t.match(
     type('test ours.trace.jsonl bad.ts', 1),

@@ -1,0 +1,40 @@
+// In the terminal, a chapter says what it is for, follows its lesson, and speaks of nothing that only the browser has.
+
+import test from 'tape';
+import { chapters } from '../../chapters/chapters.ts';
+import { lessonFile } from '../../lib/chapter/files.ts';
+import { textOf } from '../../lib/root.ts';
+
+test('each chapter states its problem in at most 140 characters', (t) => {
+  for (const { name, problem = '' } of chapters) t.match(problem, /^.{1,139}[.?]$/, name);
+  t.end();
+});
+
+test('a chapter begins with the runs that its lesson shows or links to, in that order', (t) => {
+  for (const { name, scenarios } of chapters) {
+    const runs = scenarios.map((scenario) => scenario.name);
+    const links = textOf(lessonFile(name)).matchAll(
+      new RegExp(`traces/${name}/([\\w-]+)\\.md`, 'g'),
+    );
+    const shown = new Set([...links].map(([, run]) => run).filter((run) => runs.includes(run)));
+    t.deepEqual(runs.slice(0, Math.max(1, shown.size)), [...shown], name);
+  }
+  t.end();
+});
+
+test('no run or challenge speaks of what only the browser shows', (t) => {
+  const drawn =
+    /\b(rings?|crowns?|colou?r(s|ed)?|cells?|dashed|hollow|click\w*|drag|hover|buttons?|slider|pictures?|on the (left|right))\b/gi;
+  t.ok(textOf(lessonFile('01-roles')).match(drawn), 'a lesson does');
+  for (const { name, scenarios, challenges = [] } of chapters) {
+    const runs = scenarios.map((run) => textOf(`traces/${name}/${run.name}.trace.jsonl`));
+    const games = challenges.map(({ about, goals, hints, lesson }) => [
+      about,
+      goals,
+      hints,
+      lesson,
+    ]);
+    t.equal([...runs, JSON.stringify(games)].join('\n').match(drawn), null, name);
+  }
+  t.end();
+});
