@@ -15,6 +15,7 @@ import type { PartName } from './bench/commands.ts';
 import { benchCapstones, benchCommands, partNames } from './bench/commands.ts';
 import { benchLogs } from './bench/logs.ts';
 import { benchNotebook } from './bench/notebook.ts';
+import { benchStepper } from './bench/stepper.ts';
 import { benchStress } from './bench/stress.ts';
 import { benchVirtualTime } from './bench/virtual-time.ts';
 import { benchWatch } from './bench/watch.ts';
@@ -81,7 +82,7 @@ async function benchSimulation(rounds: number, share: number): Promise<void> {
 }
 
 interface Flags extends Partial<
-  Record<'notebook' | 'cluster' | 'stress' | 'watch' | 'logs' | 'quick', true>
+  Record<'notebook' | 'cluster' | 'stress' | 'watch' | 'logs' | 'stepper' | 'quick', true>
 > {
   readonly grading?: true | readonly PartName[];
   readonly virtualTime?: true;
@@ -108,12 +109,14 @@ export const bench = command(
   .option('--stress', 'measure only how fast the messages of a stress run are judged')
   .option('--virtual-time', 'measure only how fast a lab runs in virtual time, and its memory')
   .option('--watch', 'measure only how soon watch answers after a save')
+  .option('--stepper', 'measure only how fast the stepper answers a key')
   .option('--logs', 'measure only how fast questions about logs are answered')
   .option('--rounds <number>', 'how often grading and the simulation are measured', wholeNumber(99))
   .option('--quick', 'only show, in seconds, that measuring works; the figures mean little')
   .action(async (flags: Flags) => {
     const { grading, rounds, quick } = flags;
     if (flags.capstones) return benchCapstones(flags.capstones);
+    if (flags.stepper) return benchStepper(quick && 1);
     if (flags.logs) return benchLogs(quick && 10);
     if (flags.stress) return benchStress();
     if (flags.virtualTime) return benchVirtualTime();
@@ -128,6 +131,7 @@ export const bench = command(
     }
     await benchSimulation(rounds ?? usualRounds, 1);
     benchLogs();
+    benchStepper();
     await benchCommands(partNames, rounds);
     await benchWatch();
     await benchStress();

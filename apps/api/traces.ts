@@ -18,7 +18,7 @@ import { chapterOf } from '../../lib/chapter/assignment.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { nodeOf, recordActs, recordFresh } from '../../lib/chapter/scenario.ts';
 import { sceneOf } from '../../lib/stepper/scene.ts';
-import { printRun } from '../../lib/stepper/screen.ts';
+import { printRun } from '../../lib/stepper/print.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
 import { writePage } from '../../lib/story/walkthrough/write.ts';

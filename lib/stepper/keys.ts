@@ -8,7 +8,7 @@ export interface View {
   readonly scene: number;
   /** An index among the scene's moments; undefined where the run opens. */
   readonly moment: number | undefined;
-  readonly panel: 'step' | 'why' | 'help';
+  readonly panel: 'step' | 'why' | 'fields' | 'help' | 'end';
   /** How many lines of the panel are scrolled away. */
   readonly scroll: number;
   /** The digits of a step to go to, while they are typed. */
@@ -22,6 +22,8 @@ export interface Reach {
   readonly scenes: number;
   /** Of the scene in view. */
   readonly moments: readonly Moment[];
+  /** Whether a page after the last step says what the run showed. A run that the reader plays has none. */
+  readonly hasEnd?: boolean;
   /** How far the screen in view scrolls. */
   readonly maxScroll: number;
 }
@@ -57,14 +59,15 @@ export const bindings: readonly Binding[] = [
   {
     keys: ['right', 'n', ' ', 'return'],
     help: ['→ n Enter', 'forward, as does space; a question comes before its answer'],
-    hint: ['→', 'forward'],
+    hint: ['→', 'step'],
     press: (view, reach) => goTo(view, reach, placeOf(view, reach.moments) + 1),
   },
   {
     keys: ['left', 'p'],
     help: ['← p', 'back'],
     hint: ['←', 'back'],
-    press: (view, reach) => goTo(view, reach, placeOf(view, reach.moments) - 1),
+    press: (view, reach) =>
+      goTo(view, reach, placeOf(view, reach.moments) - (view.panel === 'end' ? 0 : 1)),
   },
   {
     keys: ['N'],
@@ -81,9 +84,18 @@ export const bindings: readonly Binding[] = [
   { keys: ['end'], press: (view, reach) => goTo(view, reach, reach.moments.length - 1) },
   {
     keys: ['w'],
-    help: ['w', 'why, and why not? Every rule with its conditions and the values they read'],
-    hint: ['w', 'why not?'],
+    help: [
+      'w',
+      'why? The code of the rules that handled this step, with the result of each condition',
+    ],
+    hint: ['w', 'why?'],
     press: (view) => toggle(view, 'why'),
+  },
+  {
+    keys: ['f'],
+    help: ['f', 'every field of every node and message, and all that the step did'],
+    hint: ['f', 'fields'],
+    press: (view) => toggle(view, 'fields'),
   },
   {
     keys: ['g'],
@@ -126,18 +138,22 @@ export function press(view: View, key: string, reach: Reach): View {
   return binding ? binding.press(clear, reach) : clear;
 }
 
-function goTo(view: View, { moments, scenes }: Reach, moment: number): View {
+function goTo(view: View, reach: Reach, moment: number): View {
+  const { moments, scenes, hasEnd } = reach;
   if (moment < 0) return { ...view, notice: 'This is the start of the run.' };
   if (moment >= moments.length) {
+    if (view.panel === 'end') return goToScene(view, reach, view.scene + 1);
+    if (hasEnd) return { ...view, moment: moments.length - 1, panel: 'end', scroll: 0 };
     const next = view.scene + 1 < scenes ? 's shows the next run.' : 'q quits.';
     return { ...view, notice: `This is the end of the run. m makes a move, and ${next}` };
   }
-  return { ...view, moment, panel: view.panel === 'help' ? 'step' : view.panel, scroll: 0 };
+  const stays = view.panel === 'why' || view.panel === 'fields';
+  return { ...view, moment, panel: stays ? view.panel : 'step', scroll: 0 };
 }
 
 function goToPoint(view: View, reach: Reach, direction: 1 | -1): View {
   const { moments } = reach;
-  const here = placeOf(view, moments);
+  const here = view.panel === 'end' ? moments.length : placeOf(view, moments);
   // A second start has the turning point of the step before it.
   const stops = moments.flatMap(({ kind, point }, index) =>
     kind === 'question' || (point && point !== moments[index + 1]?.point) ? [index] : [],
@@ -145,6 +161,7 @@ function goToPoint(view: View, reach: Reach, direction: 1 | -1): View {
   const next =
     direction === 1 ? stops.find((index) => index > here) : stops.findLast((index) => index < here);
   if (next !== undefined) return goTo(view, reach, next);
+  if (direction === 1 && reach.hasEnd) return goTo(view, reach, moments.length);
   return { ...view, notice: `There is no ${direction === 1 ? 'later' : 'earlier'} turning point.` };
 }
 
@@ -167,7 +184,7 @@ const scrollBy = (view: View, { maxScroll }: Reach, lines: number): View => ({
   scroll: Math.max(0, Math.min(Math.min(view.scroll, maxScroll) + lines, maxScroll)),
 });
 
-const toggle = (view: View, panel: 'why' | 'help'): View => ({
+const toggle = (view: View, panel: View['panel']): View => ({
   ...view,
   panel: view.panel === panel ? 'step' : panel,
   scroll: 0,

@@ -1,15 +1,23 @@
-// What there is to read at each moment of a run, as groups of lines. Screens and printed runs arrange the same groups.
+// All there is to read at a moment of a run, as groups of lines, for the page with every field and for printed runs.
 
 import { tell } from '../story/narrator/narrator.ts';
 import { sameContent } from '../node/canonical.ts';
-import { contentOf, list, sayAct, sayFields, sayId, sayMessage } from '../trace/words.ts';
+import {
+  blocks,
+  contentOf,
+  list,
+  sayAct,
+  sayFields,
+  sayId,
+  sayMessage,
+  sayValue,
+} from '../trace/words.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleDescription, StepDescription } from '../trace/describe.ts';
 import { describeStep, sayChange, sayReason } from '../trace/describe.ts';
-import type { InFlight, TraceHeader } from '../trace/trace.ts';
+import type { InFlight, TraceHeader, TurningPoint } from '../trace/trace.ts';
 import { cutsAfter } from '../trace/trace.ts';
 import type { Moment, Scene } from './scene.ts';
-import { otherFields } from './table.ts';
 import { beside, hardSpace, padded, styled, wrap } from '../terminal/text.ts';
 
 /** The chapter as a heading: `Chapter 3: Voting`. What is no chapter of the book has the number 0. */
@@ -17,9 +25,6 @@ export function chapterHeading({ name, title }: Chapter): string {
   const number = Number.parseInt(name, 10);
   return number === 0 ? title : `Chapter ${number}: ${title}`;
 }
-
-/** Whether to give every sentence and every field of a message, or only names. */
-export type Detail = 'full' | 'brief';
 
 export const labelWidth = 11;
 
@@ -31,15 +36,10 @@ export const labeled = (label: string, lines: readonly string[]): string[] =>
 export const block = (label: string, text: string | undefined, width: number): string[] =>
   text ? labeled(label, wrap(text, width - labelWidth)) : [];
 
-/** The title of a turning point, and its words. Those that no author has written would repeat the headline. */
-export function pointLines(scene: Scene, moment: Moment, width: number): string[] {
-  const { point } = moment;
-  if (!point) return [];
-  const isRepeated = headline(scene, moment).includes(point.says);
-  const title = styled('accent', point.title);
-  if (isRepeated) return moment.kind === 'start' ? [] : beside('★ ', title, width);
-  return [...beside('★ ', title, width), ...beside('  ', point.says, width)];
-}
+export const pointLines = ({ title, says }: TurningPoint, width: number): string[] => [
+  ...beside('★ ', styled('accent', title), width),
+  ...beside('  ', says, width),
+];
 
 /** What happens at a moment, and what comes of it. */
 export function headline({ trace, known }: Scene, moment: Moment): string {
@@ -56,7 +56,7 @@ export function story({ trace }: Scene, moment: Moment, width: number): string[]
   const { outcome } = trace.header;
   switch (moment.kind) {
     case 'start':
-      return [];
+      return block('Before', moment.step > 0 ? sayBefore(moment.step) : undefined, width);
     case 'question':
       return block('Question', styled('accent', moment.question.asks), width);
     case 'step': {
@@ -74,11 +74,10 @@ export function story({ trace }: Scene, moment: Moment, width: number): string[]
   }
 }
 
-/** What a reader must know who opens a run at this moment. */
-export function opening({ trace }: Scene, { kind, step }: Moment, width: number): string[] {
+/** Which rules ran, if not the chapter's own. */
+export function otherRules({ trace }: Scene, width: number): string[] {
   const { variant, without } = trace.header;
   return [
-    ...block('Before', kind === 'start' && step > 0 ? sayBefore(step) : undefined, width),
     ...block('Rules', variant && `The variant "${variant}" of this chapter's rules.`, width),
     ...block('Rules', without && sayWithout(without), width),
   ];
@@ -101,22 +100,22 @@ function describe({ node, states }: Scene, moment: Moment): StepDescription | un
 }
 
 /** What the node did at a step, each part with the rule that made it do so. */
-export function actions(scene: Scene, moment: Moment, width: number, detail: Detail): string[] {
+export function actions(scene: Scene, moment: Moment, width: number): string[] {
   const step = describe(scene, moment);
   if (!step || moment.kind !== 'step') return [];
   const { event, message: id } = moment.record;
   const content = event && id !== undefined && sayFields(contentOf(event));
   return [
     ...block('Message', content ? `${sayId(id)}: ${content}` : undefined, width),
-    ...labeled('Rules', ruleLines(step.rules, width - labelWidth, detail)),
+    ...labeled('Rules', ruleLines(step.rules, width - labelWidth)),
     ...block('Changes', step.other.changes.map(sayChange).join(', '), width),
     ...block('Effects', step.other.effects.join('; '), width),
     ...block('Prevented', step.prevented.join('; '), width),
   ];
 }
 
-/** The rules that fired or could have; with all details also their sentences, and the other rules about this event. */
-function ruleLines(rules: readonly RuleDescription[], width: number, detail: Detail): string[] {
+/** The rules that fired or could have, with their sentences, and the other rules about this event. */
+function ruleLines(rules: readonly RuleDescription[], width: number): string[] {
   const idle = rules.filter(
     ({ outcome, rule }) => outcome === 'did not apply' && !rule?.on.startsWith('any '),
   );
@@ -128,14 +127,14 @@ function ruleLines(rules: readonly RuleDescription[], width: number, detail: Det
         return beside('– ', `${name} did not fire: ${sayReason(each)}${instead}`, width);
       }
       if (outcome !== 'fired') return [];
-      const says = detail === 'full' ? [rule?.says ?? '', workOf(each)] : [workOf(each)];
+      const says = [rule?.says ?? '', workOf(each)];
       const [first = '', ...more] = says.filter((text) => text !== '');
       return [
         ...beside(styled('good', '✓ '), `${styled('good', name)}${first && `: ${first}`}`, width),
         ...more.flatMap((text) => beside('  → ', text, width)),
       ];
     }),
-    ...(idle.length > 0 && detail === 'full'
+    ...(idle.length > 0
       ? beside('  ', styled('quiet', `${namesOf(idle)} did not apply`), width)
       : []),
   ];
@@ -146,15 +145,33 @@ const workOf = ({ changes, effects }: RuleDescription): string =>
 
 const namesOf = (rules: readonly RuleDescription[]) => rules.map(({ name }) => name).join(', ');
 
-/** What else there is: the rest of the acting node's state, disks, messages in flight, and cut links. */
-export function surroundings(
-  scene: Scene,
-  moment: Moment,
-  width: number,
-  detail: Detail,
-): string[] {
+export const everything = (scene: Scene, moment: Moment, width: number): string[] =>
+  blocks(
+    stateLines(scene, moment, width),
+    [...otherRules(scene, width), ...story(scene, moment, width)],
+    actions(scene, moment, width),
+    surroundings(scene, moment, width),
+  );
+
+/** Every field of every node. A star marks what the step has changed. */
+export function stateLines({ states, known }: Scene, moment: Moment, width: number): string[] {
+  const { node, changed = {} } = moment.kind === 'step' ? moment.record : {};
+  return Object.entries(states[moment.step] ?? {}).flatMap(([id, state]) => {
+    const fields = Object.entries(state)
+      .filter(([field]) => field !== 'id' && field !== 'peers')
+      .map(([field, value]) => {
+        const says = `${field}${hardSpace}${sayValue(value)}`;
+        return id === node && Object.hasOwn(changed, field) ? styled('changed', `*${says}`) : says;
+      });
+    const isDown = known[moment.step]?.world.down.has(id);
+    return block(isDown ? `${id} (down) ` : `${id} `, fields.join(', '), width);
+  });
+}
+
+/** What else there is: disks, messages in flight, and cut links. */
+function surroundings(scene: Scene, moment: Moment, width: number): string[] {
   const { step } = moment;
-  const down = scene.down[step];
+  const down = scene.known[step]?.world.down;
   const states = scene.states[step];
   const faults = scene.known[step]?.diskFaults ?? {};
   const troubles = Object.entries(faults).flatMap(([node, fault]) => {
@@ -166,7 +183,7 @@ export function surroundings(
   const disks = Object.entries(scene.disks[step] ?? {}).flatMap(([node, { synced }]) => {
     if (faults[node]?.type === 'destroyed') return [];
     const isDown = down?.has(node);
-    // What is also in the memory of a running node is in the table.
+    // What is also in the memory of a running node is among its fields.
     const fields = Object.entries(synced).filter(
       ([field, value]) => isDown || !sameContent(value, states?.[node]?.[field]),
     );
@@ -174,14 +191,12 @@ export function surroundings(
     return `${node}${isDown ? '' : ', unlike its memory'}: ${sayFields(Object.fromEntries(fields))}`;
   });
   const cuts = cutsAfter(scene.trace, step).map((cut) => `${sayAct(cut)} (step ${cut.step})`);
-  const acting = moment.kind === 'step' ? moment.record.node : undefined;
   return [
-    ...block(`${acting} has`, otherFields(scene, moment, width), width),
     ...labeled(
       'On disk',
       [...troubles, ...disks].flatMap((each) => wrap(each, width - labelWidth)),
     ),
-    ...labeled('In flight', messageLines(scene, moment, width - labelWidth, detail)),
+    ...labeled('In flight', messageLines(scene, moment, width - labelWidth)),
     ...labeled(
       'Network',
       cuts.flatMap((each) => wrap(each, width - labelWidth)),
@@ -190,14 +205,14 @@ export function surroundings(
 }
 
 /** The messages in flight, those of the same content together; a star marks those sent at this step. */
-function messageLines(scene: Scene, moment: Moment, width: number, detail: Detail): string[] {
+function messageLines(scene: Scene, moment: Moment, width: number): string[] {
   const groups = new Map<string, string[]>();
   const say = ({ id, message: { from, to }, sentAt }: InFlight) => {
     const text = `${sayId(id)}${hardSpace}${from}→${to}`;
     return moment.kind === 'step' && sentAt === moment.step ? styled('changed', `*${text}`) : text;
   };
   for (const each of scene.inFlight[moment.step] ?? []) {
-    const content = detail === 'full' ? sayMessage(each.message) : each.message.type;
+    const content = sayMessage(each.message);
     groups.set(content, [...(groups.get(content) ?? []), say(each)]);
   }
   if (groups.size === 0) return [styled('quiet', 'nothing')];

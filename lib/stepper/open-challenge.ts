@@ -18,7 +18,7 @@ import { viewOf } from './keys.ts';
 import { choiceLines, choicesOf, isNamed, matching } from './menu.ts';
 import { chapterHeading } from './moment.ts';
 import type { Scene } from './scene.ts';
-import { printMoment, textOf, textWidth } from './screen.ts';
+import { printMoment, textOf, textWidth } from './print.ts';
 import type { Session } from './session.ts';
 import { afterMove, sessionOf } from './session.ts';
 import type { Game, Stage, Stages } from './stage.ts';

@@ -8,7 +8,7 @@ import type { Chapter, Scenario } from '../chapter/scenario.ts';
 import type { Trace } from '../trace/trace.ts';
 import { command, main, named, UsageError } from '../terminal/flags.ts';
 import { viewOf } from './keys.ts';
-import { printMoment, printRun } from './screen.ts';
+import { printMoment, printRun } from './print.ts';
 import type { Scene } from './scene.ts';
 import { momentOfStep, sceneOf } from './scene.ts';
 import type { Session } from './session.ts';

@@ -1,15 +1,24 @@
 // A recorded run, ready to be shown moment by moment.
 
 import type { Moment as Known } from '../story/moment/moment.ts';
-import { momentsOf } from '../story/moment/moment.ts';
+import { momentsOf, withViolation } from '../story/moment/moment.ts';
 import { turningPointsOf } from '../story/narrator/turning-points.ts';
+import { settingOf } from '../story/picture/recorded.ts';
+import type { Scene as Picture, Setting } from '../story/picture/scene.ts';
+import type { RuleNode } from '../rules/node.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { nodeOf } from '../chapter/scenario.ts';
 import { readable } from '../trace/readable.ts';
-import type { Disks, InFlight, Question, Trace, TraceStep, TurningPoint } from '../trace/trace.ts';
-import { disksOf, downOf, hasDisks, inFlightOf, prologueOf, statesOf } from '../trace/trace.ts';
-import type { Table } from './table.ts';
-import { columnsOf, longestLog } from './table.ts';
+import type {
+  Disks,
+  InFlight,
+  Question,
+  States,
+  Trace,
+  TraceStep,
+  TurningPoint,
+} from '../trace/trace.ts';
+import { disksOf, hasDisks, inFlightOf, prologueOf, statesOf } from '../trace/trace.ts';
 
 /**
  * What the stepper can stop at: the start, a question before the step that answers it, and each step. A run that takes some
@@ -21,13 +30,19 @@ export type Moment = { readonly step: number; readonly point?: TurningPoint | un
   | { readonly kind: 'step'; readonly record: TraceStep }
 );
 
-export interface Scene extends Table {
+export interface Scene {
   readonly chapter: Chapter;
+  readonly trace: Trace;
+  /** The rules that ran it: those of the chapter or of a variant. */
+  readonly node: RuleNode;
+  /** What its drawings show. */
+  readonly setting: Setting;
   /** The trace as the nodes made it, which `trace` has tidied up for reading. Only this one replays. */
   readonly recorded: Trace;
   readonly moments: readonly Moment[];
-  /** What the narrator knows, by the number of steps that have happened, as are `disks` and `inFlight`. */
+  /** What the narrator knows, by the number of steps that have happened, as are the lists below. */
   readonly known: readonly Known[];
+  readonly states: readonly States[];
   /** None in a run in which no node writes. */
   readonly disks: readonly Disks[];
   readonly inFlight: readonly (readonly InFlight[])[];
@@ -36,24 +51,23 @@ export interface Scene extends Table {
 export function sceneOf(chapter: Chapter, recorded: Trace, named?: readonly TurningPoint[]): Scene {
   const trace = readable(recorded);
   const points = named ?? turningPointsOf(trace, momentsOf(trace));
-  const states = statesOf(trace);
-  const scene = {
+  const node = nodeOf(chapter, trace.header);
+  const known = withViolation(momentsOf(trace), trace.header.violation);
+  return {
     chapter,
     recorded,
     trace,
-    node: nodeOf(chapter, trace.header),
+    node,
+    setting: settingOf(trace, known, node),
     moments: stopsOf(trace).map((moment) => ({
       ...moment,
       point: points.find(({ step }) => step === moment.step && moment.kind !== 'question'),
     })),
-    known: momentsOf(trace),
-    states,
+    known,
+    states: statesOf(trace),
     disks: hasDisks(trace) ? disksOf(trace) : [],
-    down: downOf(trace),
     inFlight: inFlightOf(trace),
-    logWidth: longestLog(states),
   };
-  return { ...scene, columns: columnsOf(scene) };
 }
 
 function stopsOf(trace: Trace): Moment[] {
@@ -81,3 +95,27 @@ export function startOf(moments: readonly Moment[]): number {
 /** Where a step is among the moments; step 0 is the start. */
 export const momentOfStep = (moments: readonly Moment[], step: number): number =>
   moments.findIndex((moment) => moment.step === step);
+
+export const opensAt = ({ moments }: Scene, moment: Moment): boolean =>
+  moment.kind === 'start' || moment === moments[startOf(moments)];
+
+/** What to draw. The text of a turning point tells what has changed since the one before, so its drawing marks all of that. */
+export function pictureAt(
+  { setting, known, moments }: Scene,
+  { kind, step, point }: Moment,
+): Picture {
+  const now = known[step];
+  if (!now) throw new Error(`the run has no step ${step}`);
+  if (kind !== 'step') {
+    const moment = { ...now, happened: undefined, before: now.world, lost: [] };
+    return { ...setting, moment, isAsking: kind === 'question' };
+  }
+  const earlier = point && moments.findLast((each) => each.point && each.step < step);
+  const since = known[earlier?.step ?? -1]?.world ?? now.before;
+  // Compared with an earlier moment, what this very step undoes would not show.
+  const acting = now.before.states[now.happened?.node ?? ''];
+  const after = acting && now.world.states[acting.id];
+  const hasChanged = after && (after.role !== acting.role || after.log !== acting.log);
+  const states = { ...since.states, ...(hasChanged && { [acting.id]: acting }) };
+  return { ...setting, moment: now, since: { ...since, states } };
+}

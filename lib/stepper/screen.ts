@@ -1,24 +1,15 @@
-// Arranges what there is to read of a run: as a screen of the stepper, or as plain text for a pipe, for a file, and for a
-// terminal that cannot draw screens.
+// Arranges a screen of the stepper: a header, one page that may scroll, and a line of keys.
 
 import { blocks, sayTime } from '../trace/words.ts';
+import { endLines, problemLines } from './guide.ts';
 import type { View } from './keys.ts';
 import { bindings, placeOf } from './keys.ts';
-import type { Detail } from './moment.ts';
+import { chapterHeading, everything, headline } from './moment.ts';
 import type { Moment, Scene } from './scene.ts';
-import {
-  actions,
-  chapterHeading,
-  headline,
-  opening,
-  pointLines,
-  story,
-  surroundings,
-} from './moment.ts';
-import { whyLines } from './why.ts';
 import { startOf } from './scene.ts';
-import { stateTable } from './table.ts';
-import { beside, fitted, padded, plainText, styled, widthOf, wrap } from '../terminal/text.ts';
+import { stepPage } from './step-page.ts';
+import { whyLines } from './why.ts';
+import { beside, fitted, padded, styled, widthOf, wrap } from '../terminal/text.ts';
 
 export interface Size {
   readonly columns: number;
@@ -71,7 +62,7 @@ export function screenOf(
     additions.played ?? `${scene.trace.header.scenario} · run ${view.scene + 1} of ${scenes}`;
   const header = headerOf(scene, moment, name, columns);
   const room = rows - header.length - 2;
-  const panel = panelOf(scene, moment, view, columns, room, additions);
+  const panel = panelOf(scene, moment, view, scenes, columns, room, additions);
   const maxScroll = Math.max(0, panel.length - room);
   const top = Math.min(view.scroll, maxScroll);
   const visible = panel.slice(top, top + room);
@@ -99,11 +90,10 @@ function headerOf(scene: Scene, moment: Moment, right: string, width: number) {
   const ahead = moment.step < count ? ` of ${count} steps` : '';
   const place = moment.kind === 'start' ? start + ahead : `Step ${moment.step} of ${count}`;
   const left = `${place} · ${sayTime(header, time)}`;
-  const space = ' '.repeat(Math.max(2, width - widthOf(left) - widthOf(right)));
+  const space = '─'.repeat(Math.max(1, width - widthOf(left) - widthOf(right) - 2));
   return [
     styled('strong', `${chapterHeading(scene.chapter)} · ${header.title}`),
-    left + space + styled('quiet', right),
-    ruler(width),
+    left + styled('quiet', ` ${space} ${right}`),
   ];
 }
 
@@ -116,6 +106,7 @@ function panelOf(
   scene: Scene,
   moment: Moment,
   view: View,
+  scenes: number,
   width: number,
   room: number,
   { played, above = [], panel, help = [] }: Additions,
@@ -130,26 +121,12 @@ function panelOf(
   if (view.panel === 'why' && moment.kind !== 'question') {
     return blocks(head, whyLines(scene, moment, width));
   }
-  const top = [above, pointLines(scene, moment, width), head, stateTable(scene, moment, width)];
-  // The first form that fits; the last one scrolls.
-  const full = detailsOf(scene, moment, width, 'full');
-  const forms = [blocks(...top, ...full), blocks(...top, full.flat())];
-  const fitting = forms.find((lines) => lines.length <= room);
-  return fitting ?? blocks(...top, detailsOf(scene, moment, width, 'brief').flat());
+  if (view.panel === 'fields') return blocks(head, everything(scene, moment, width));
+  if (view.panel === 'end') return endLines(scene, view.scene, scenes, width);
+  const isFirst = !played && moment === scene.moments[startOf(scene.moments)];
+  const problem = isFirst ? problemLines(scene, view.scene, scenes, width) : [];
+  return stepPage(scene, moment, [...problem, ...above], width, room);
 }
-
-const opensAt = ({ moments }: Scene, moment: Moment): boolean =>
-  moment.kind === 'start' || moment === moments[startOf(moments)];
-
-/** Everything to read at a moment but its headline and the states. */
-const detailsOf = (scene: Scene, moment: Moment, width: number, detail: Detail): string[][] => [
-  [
-    ...(opensAt(scene, moment) ? opening(scene, moment, width) : []),
-    ...story(scene, moment, width),
-  ],
-  actions(scene, moment, width, detail),
-  surroundings(scene, moment, width, detail),
-];
 
 /** What is typed, or why a key did nothing, or as many keys as fit. */
 function footer({ typed, notice }: View, width: number, { hints }: Additions): string {
@@ -168,13 +145,16 @@ function footer({ typed, notice }: View, width: number, { hints }: Additions): s
 }
 
 const marks: readonly Named[] = [
-  ['★', 'a turning point of the run'],
-  ['>', 'the node to which this step happens'],
-  ['*1', 'a value that this step changed'],
-  ['*m3 A→B', 'message m3 from A to B, sent at this step'],
-  ['[2 x=1]', 'an entry of term 2 that the node knows is committed; without [], one that is not'],
-  ['+2 -2', 'an entry that this step appended, and one that it deleted'],
-  ['…4', 'a snapshot has replaced the entries up to index 4'],
+  ['★', 'a turning point; its drawing marks what has changed since the one before'],
+  ['└─▶', 'the node that acts, and where its message comes from'],
+  ['◁╌ ok ╌ B', 'a message from B that is on its way to this node'],
+  ['2:x=1', 'an entry of term 2, under its index; in a long log, only the term'],
+  ['[ ]', 'the entries that the node knows are committed'],
+  ['+2 -2', 'an entry that was added, and one that was deleted'],
+  ['░ …', 'entries that a snapshot has replaced, and entries that are left out'],
+  ['●A ○B', 'in a tally, A is counted and B is not'],
+  ['* 1→2', 'something that has changed'],
+  ['!', 'what breaks a guarantee'],
   ['✓', 'a rule that fired, a condition that held'],
   ['✗', 'the condition that kept a rule from firing'],
 ];
@@ -203,52 +183,3 @@ function browserLines({ chapter, trace }: Scene, { step }: Moment, width: number
     styled('accent', address),
   ];
 }
-
-/** The width of plain text. */
-export const textWidth = 80;
-
-/** A whole run: the states at the start, every step, and the states at the end. */
-export function printRun(scene: Scene): string {
-  // Each step repeats the question that it answers.
-  const moments = scene.moments.filter(
-    ({ kind, step }) => kind === 'step' || (kind === 'start' && step === 0),
-  );
-  const [start, ...steps] = moments.map((moment) => [
-    ...head(scene, moment),
-    ...(moment.kind === 'start' ? opening : story)(scene, moment, textWidth),
-    ...actions(scene, moment, textWidth, 'full'),
-  ]);
-  const [first, last] = [moments[0], moments.at(-1)].map((moment) =>
-    moment ? stateTable(scene, moment, textWidth) : [],
-  );
-  return textOf([title(scene), start ?? [], first ?? [], ...steps, last ?? []]);
-}
-
-/** One moment of a run, with the states and the messages in flight. */
-export const printMoment = (scene: Scene, moment: Moment): string =>
-  textOf([
-    title(scene),
-    head(scene, moment),
-    stateTable(scene, moment, textWidth),
-    ...detailsOf(scene, moment, textWidth, 'full'),
-  ]);
-
-const title = ({ chapter, trace: { header } }: Scene): string[] => [
-  chapterHeading(chapter),
-  ...wrap(`${header.title} (${header.scenario})`, textWidth),
-  '─'.repeat(textWidth),
-];
-
-function head(scene: Scene, moment: Moment): string[] {
-  const when =
-    moment.kind === 'step'
-      ? `Step ${moment.step}, ${sayTime(scene.trace.header, moment.record.time)}: `
-      : '';
-  const says = wrap(when + headline(scene, moment), textWidth);
-  return [...says, ...pointLines(scene, moment, textWidth)];
-}
-
-export const textOf = (groups: readonly (readonly string[])[]): string =>
-  blocks(...groups)
-    .map((line) => `${plainText(line)}\n`)
-    .join('');

@@ -1,17 +1,18 @@
 // Draws a session: the stepper's screen, with the goals of a challenge, the menu of moves, the hints, or the lesson.
 
 import { styled } from '../terminal/text.ts';
+import { drawCluster } from './drawing/cluster.ts';
 import { goalLines, hintLines, isWon, lessonLines, sayScore } from './game.ts';
 import type { KeyWords } from './keys.ts';
 import { bindings, placeOf } from './keys.ts';
 import type { Menu } from './menu.ts';
 import { menuLines } from './menu.ts';
 import type { Moment, Scene } from './scene.ts';
+import { pictureAt } from './scene.ts';
 import type { Additions, Screen, Size } from './screen.ts';
 import { screenOf } from './screen.ts';
 import type { Session } from './session.ts';
 import { playKeysOf } from './session.ts';
-import { stateTable } from './table.ts';
 
 /** `scenes` is how many runs or challenges there are. */
 export function sessionScreen(session: Session, scenes: number, size: Size): Screen {
@@ -45,13 +46,13 @@ function keysOf(session: Session, scenes: number): Pick<Additions, 'hints' | 'he
     help: own.flatMap(({ help }) => (help ? [help] : [])),
     hints:
       game?.shows === 'own run'
-        ? [...useful, ...next, ...usual('w', 'left', 'right')]
+        ? [...useful, ...next, ...usual('w', 'left', 'right', 'f')]
         : [
             ...(game?.shows === 'solution' ? [['N', 'next move'] as const] : []),
             ...usual('right', 'left'),
             ...(game ? [] : usual('N')),
             ...useful,
-            ...usual('w'),
+            ...usual('w', 'f'),
             ...(game ? next : usual('s', 'g')),
           ],
   };
@@ -67,12 +68,12 @@ function pageOf({ stage, page, hints }: Session, moment: Moment, width: number) 
       : lessonLines(scene.chapter, game, width, () => 'Press s.');
 }
 
-/** The table gives way if the menu would get fewer rows than this. */
+/** The drawing gives way if the menu would get fewer rows than this. */
 const leastForMenu = 4;
 
 function menuPage(scene: Scene, moment: Moment, menu: Menu, width: number, room: number) {
-  const table = [...stateTable(scene, moment, width), ''];
-  const above = room - table.length < leastForMenu ? [] : table;
+  const drawing = [...drawCluster(pictureAt(scene, moment), width).nodes, ''];
+  const above = room - drawing.length < leastForMenu ? [] : drawing;
   return [...above, ...menuLines(menu, room - above.length)];
 }
 

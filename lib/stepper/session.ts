@@ -168,7 +168,9 @@ export function pressIn(now: Session, key: string, stages: Stages, maxScroll: nu
   if (typeof page === 'object') return choose(session, page, key);
   const binding = playKeysOf(session).find(({ keys }) => keys.includes(key));
   if (binding && view.typed === undefined) return binding.press(session, stages);
-  const next = press(view, key, { scenes: stages.count, moments: stage.scene.moments, maxScroll });
+  const { moments } = stage.scene;
+  const hasEnd = !stage.game && !session.before;
+  const next = press(view, key, { scenes: stages.count, moments, hasEnd, maxScroll });
   if (next.scene !== view.scene) return sessionOf(stages, next);
   const staysOnPage = key !== 'escape' && next.moment === view.moment && next.panel === view.panel;
   return { ...session, view: next, page: staysOnPage ? page : undefined };

@@ -19,8 +19,16 @@ export type Style = keyof typeof styles;
 export const styled = (style: Style, text: string): string =>
   styleText(styles[style], text, { validateStream: false });
 
+/** None is red, which is kept for what is wrong. */
+const termColors = ['blueBright', 'yellow', 'green', 'magenta', 'cyan'] as const;
+
+export function inTermColor(term: number | undefined, text: string): string {
+  const color = termColors[((term ?? 0) - 1) % termColors.length];
+  return color ? styleText(color, text, { validateStream: false }) : text;
+}
+
 /** What the stepper itself writes takes one column each. Measuring other characters is slow. */
-const narrow = /^[ -~\u00a0·–…─←→↑↓✓✗]*$/;
+const narrow = /^[ -~\u00a0·–…─-╿←→↑↓✓✗★▶◀◁●○░⟨⟩“”’§]*$/;
 
 export function widthOf(text: string): number {
   const plain = stripVTControlCharacters(text);
@@ -44,6 +52,17 @@ export function beside(label: string, text: string, width: number): string[] {
   return wrap(text, width - left).map(
     (line, index) => (index === 0 ? label : ' '.repeat(left)) + line,
   );
+}
+
+/** Items side by side, with `gap` spaces between them. A line breaks within an item only if that is too wide by itself. */
+export function packed(items: readonly string[], width: number, gap = 2): string[] {
+  const lines: string[] = [];
+  for (const item of items.filter(Boolean)) {
+    const joined = `${lines.at(-1)}${' '.repeat(gap)}${item}`;
+    if (lines.length > 0 && widthOf(joined) <= width) lines.splice(-1, 1, joined);
+    else lines.push(...(widthOf(item) <= width ? [item] : wrap(item, width)));
+  }
+  return lines;
 }
 
 /** A space at which a line does not break; it is shown as a space. */

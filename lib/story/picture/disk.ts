@@ -20,7 +20,7 @@ export function safeOn(id: NodeId, { world, diskFaults }: Moment): Saved | undef
   return fault?.type === 'stalls' ? fault.safe : world.disks?.[id];
 }
 
-function linesOf(saved: Saved, showsLog: boolean): string[] {
+export function savedWords(saved: Saved, showsLog: boolean): string[] {
   const { currentTerm = 0, votedFor } = saved;
   const { lastIndex, lastIncludedIndex } = logOf(saved);
   const accepted = fieldOf(saved, 'accepted');
@@ -48,7 +48,7 @@ export function drawDisk(id: NodeId, { moment, topics }: Scene): Shapes {
   const isGone = type === 'destroyed';
   const outline = stroke(paint, type ? 2 : 1.3, isGone ? '4 4' : undefined);
   const body = 'M-27 -23a27 6 0 0 1 54 0v46a27 6 0 0 1 -54 0Z';
-  const saved = linesOf(safeOn(id, moment) ?? {}, topics.logs === true);
+  const saved = savedWords(safeOn(id, moment) ?? {}, topics.logs === true);
   const lines = saved.length > 0 ? saved.slice(0, 3) : ['empty'];
   const font = { size: 11, fill: color(saved.length === 0 && type ? 'bad' : 'text') };
   return [

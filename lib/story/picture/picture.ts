@@ -1,8 +1,5 @@
 // The picture of a moment: the cluster, and beside or below it the logs. It is a pure function, for the browser and for files alike.
 
-import { talliesOf } from '../moment/tallies.ts';
-import { noOp } from '../../node/key-value.ts';
-import { logOf } from '../../node/log.ts';
 import type { DrawnCluster } from './cluster.ts';
 import { clusterHeight, drawCluster } from './cluster.ts';
 import { color } from './colors.ts';
@@ -26,6 +23,7 @@ import {
   tint,
   widthOf,
 } from './shapes.ts';
+import { talliesShown } from './tallies.ts';
 
 export interface Picture extends Size, Omit<DrawnCluster, 'shapes'> {
   readonly shape: Shape;
@@ -74,16 +72,12 @@ export const heightOf = (scene: Scene, width: number): number => partsOf(scene, 
 
 /** It is as wide as `width`, and at least `leastHeight` high. */
 export function pictureOf(scene: Scene, width: number, leastHeight = 0): Picture {
-  const { moment, since = moment.before, topics } = scene;
+  const { topics } = scene;
   const parts = partsOf(scene, width);
   const { rows, overlap, isBeside, logs, cluster, left, top } = parts;
   const height = Math.max(parts.height, leastHeight);
   const inner = height - top - marginPx;
-  const tallies = talliesOf(moment, since).filter(
-    // Without the logs, a no-op would need explaining.
-    ({ state, index }) =>
-      topics.logs || index === undefined || logOf(state).entryAt(index)?.command !== noOp,
-  );
+  const tallies = talliesShown(scene);
   const above = isBeside ? inner : inner - logs.height;
   const { shapes, ...drawn }: DrawnCluster = scene.onlyLogs
     ? { shapes: [], nodes: [], parcels: [], damage: undefined }

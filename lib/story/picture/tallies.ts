@@ -1,8 +1,10 @@
 // Draws the counts below the cluster: a place for each voter, filled if it is counted, and whether that is a majority.
 
 import type { Tally } from '../moment/tallies.ts';
+import { talliesOf } from '../moment/tallies.ts';
 import { shortCommand } from '../narrator/messages.ts';
 import type { NodeId } from '../../node/contract.ts';
+import { noOp } from '../../node/key-value.ts';
 import { logOf } from '../../node/log.ts';
 import { color, termColor } from './colors.ts';
 import type { Box, Point } from './geometry.ts';
@@ -49,7 +51,14 @@ function sayWhat({ state, of, index = 0, round }: Tally, { topics }: Scene): str
   }[of];
 }
 
-function countsOf(tally: Tally, scene: Scene): Count[] {
+/** Without the logs, a no-op would need explaining. */
+export const talliesShown = ({ moment, since = moment.before, topics }: Scene): Tally[] =>
+  talliesOf(moment, since).filter(
+    ({ state, index }) =>
+      topics.logs || index === undefined || logOf(state).entryAt(index)?.command !== noOp,
+  );
+
+export function countsOf(tally: Tally, scene: Scene): Count[] {
   const { isAsking } = scene;
   const { state, groups, counted, of, index = 0 } = tally;
   const isCommitted = (state.commitIndex ?? 0) >= index;

@@ -5,12 +5,15 @@ import { chapters } from '../../../chapters/chapters.ts';
 import type { Act } from '../../../lib/cluster/step.ts';
 import { recordActs } from '../../../lib/chapter/scenario.ts';
 import { viewOf } from '../../../lib/stepper/keys.ts';
-import { printRun, screenOf } from '../../../lib/stepper/screen.ts';
+import { printRun } from '../../../lib/stepper/print.ts';
+import { screenOf } from '../../../lib/stepper/screen.ts';
 import { sceneOf } from '../../../lib/stepper/scene.ts';
 import { plainText, widthOf } from '../../../lib/terminal/text.ts';
 import type { TraceStep } from '../../../lib/trace/trace.ts';
 import { shownRuns } from '../../support.ts';
 import { sceneNamed, screenAt } from './scenes.ts';
+
+const fields = { panel: 'fields' } as const;
 
 const sizes = [
   { columns: 80, rows: 24 },
@@ -26,7 +29,7 @@ test('every screen fits its terminal, and scrolling reaches its end', (t) => {
     const scene = sceneOf(chapter, trace);
     const moment = index % scene.moments.length;
     const size = sizes[index % sizes.length];
-    for (const panel of ['step', 'why'] as const) {
+    for (const panel of ['step', 'why', 'fields', 'end'] as const) {
       const view = { ...viewOf(0, moment), panel, scroll: Infinity };
       const { lines } = screenOf(scene, view, 2, size);
       const isWide = lines.some((line) => widthOf(line) > size.columns);
@@ -40,14 +43,14 @@ test('every screen fits its terminal, and scrolling reaches its end', (t) => {
   t.end();
 });
 
-test('a step shows the states, the changes, the rules, and the messages', (t) => {
+test('the page of fields shows the states, the changes, the rules, and the messages', (t) => {
   const scene = sceneNamed('03-voting', 'one-vote-a-term');
-  const text = screenAt(scene, 3);
+  const text = screenAt(scene, 3, fields, 40);
   for (const part of [
     `Chapter 3: Voting · ${scene.trace.header.title} Step 3 of 12 · 160 ms`,
-    'C receives RequestVote from A. C moves to term 1 and votes for A. node role currentTerm',
+    'C receives RequestVote from A. C moves to term 1 and votes for A.',
     'Message m2: term 1',
-    '> C follower *1 *A []',
+    'C role follower, *currentTerm 1, *votedFor A, votesGranted []',
     '✓ adopt-newer-term: A node that sees a newer term adopts it',
     '→ votedFor none → A; resets its election timer; sends RequestVoteReply',
     '*m5 C→A',
@@ -57,26 +60,8 @@ test('a step shows the states, the changes, the rules, and the messages', (t) =>
   t.end();
 });
 
-test('the logs are boxes, with marks for what is committed, new, and deleted', (t) => {
-  const { chapter, trace } = sceneNamed('05-conflict-backoff', 'figure-7');
-  const log = (...terms: readonly number[]) => terms.map((term) => ({ term, command: 'x=1' }));
-  const nodes = ['A', 'B'];
-  const initial = { id: 'A', peers: ['B'], role: 'follower' as const, commitIndex: 1 };
-  const scene = sceneOf(chapter, {
-    header: {
-      ...trace.header,
-      nodes,
-      initial: { A: { ...initial, log: log(1, 2) }, B: { ...initial, id: 'B', log: log(1) } },
-    },
-    steps: [{ step: 1, time: 0, act: { type: 'heal' }, node: 'A', changed: { log: log(1, 3, 3) } }],
-  });
-  const text = screenAt(scene, 1);
-  t.match(text, /> A follower 1 \[1 x=1\] \+3 x=1 \+3 x=1 -2 x=1 B follower 1 \[1 x=1\]/);
-  t.end();
-});
-
 test('a rule that could have fired says why it did not, and others only that they did not apply', (t) => {
-  const text = screenAt(sceneNamed('03-voting', 'one-vote-a-term'), 5, {}, 40);
+  const text = screenAt(sceneNamed('03-voting', 'one-vote-a-term'), 5, fields, 40);
   t.ok(
     text.includes(
       '– grant-vote did not fire: it requires “has not voted for another candidate this term”, ' +
@@ -115,20 +100,20 @@ test('only the latest split of the network is in effect, until it heals', (t) =>
     [['A'], ['B', 'C']],
   ].map((groups): Act => ({ type: 'partition', groups }));
   const twice = recordActs(trace.header, chapter.node, { nodes: ['A', 'B', 'C'] }, splits);
-  const screen = screenAt(sceneOf(chapter, twice.trace), 2, {}, 60);
+  const screen = screenAt(sceneOf(chapter, twice.trace), 2, fields, 60);
   t.match(screen, /Network The network splits: A \| B C \(step 2\) ─/);
-  t.ok(screenAt(healing, 9).includes('Network The network splits: A | B C (step 4)'));
-  t.notOk(screenAt(healing, 10).includes('Network The'));
+  t.ok(screenAt(healing, 9, fields, 60).includes('Network The network splits: A | B C (step 4)'));
+  t.notOk(screenAt(healing, 10, fields, 60).includes('Network The'));
   t.end();
 });
 
 test('a crashed node is marked, and what its disk holds is shown', (t) => {
   const scene = sceneNamed('08-persistence', 'vote-remembered');
   const stepOf = (type: string) => scene.trace.steps.find(({ act }) => act.type === type)?.step;
-  const crashed = screenAt(scene, stepOf('crash'));
-  t.ok(crashed.includes('> B (down) '));
+  const crashed = screenAt(scene, stepOf('crash'), fields, 60);
+  t.ok(crashed.includes('B (down) '));
   t.ok(crashed.includes('On disk B: currentTerm 1, votedFor A, log []'));
-  t.notOk(screenAt(scene, stepOf('restart')).includes('On disk'));
+  t.notOk(screenAt(scene, stepOf('restart'), fields, 60).includes('On disk'));
   t.end();
 });
 
@@ -137,7 +122,7 @@ test('a stalled disk and a destroyed one are told in words', (t) => {
   const marked = (disk: 'stalls' | 'destroyed', isIt: (step: TraceStep) => boolean) => {
     const found = trace.steps.find(isIt);
     const steps = trace.steps.map((step) => (step === found ? { ...step, disk } : step));
-    return screenAt(sceneOf(chapter, { ...trace, steps }), found.step, {}, 50);
+    return screenAt(sceneOf(chapter, { ...trace, steps }), found.step, fields, 50);
   };
   t.match(
     marked('stalls', ({ changed }) => changed?.votedFor === 'A'),
@@ -166,7 +151,7 @@ test('a node that crashes in the middle of a step says what it did not do', (t) 
   const scene = sceneNamed('08-persistence', 'between-two-writes');
   const { step } = scene.trace.steps.find(({ act }) => 'crashAfter' in act);
   t.match(
-    screenAt(scene, step, {}, 40),
+    screenAt(scene, step, fields, 40),
     /Effects .*writes to disk: log cut after 0 Prevented writes to disk: log from 1 \[t2 no-op\]; sends AppendEntriesReply/,
   );
   t.end();
@@ -183,8 +168,8 @@ test('a trace of another program can have any fields, rules and characters', (t)
       fired: [{ rule: 'my-rule', refused: 'of mine' }],
     })),
   });
-  const text = screenAt(scene, 2, {}, 40);
-  t.ok(text.includes('node role constructor A follower 1 > B follower *2 C'), text);
+  const text = screenAt(scene, 2, fields, 40);
+  t.ok(text.includes('A role follower, constructor 1 B role follower, *constructor 2 C'), text);
   t.ok(text.includes('clears\ufffd[2Jthe screen\ufffd 世界'));
   t.ok(text.includes('my-rule did not fire: it requires “of mine”'));
   t.end();

@@ -6,7 +6,7 @@ import { diagramOf } from '../../../lib/story/diagram/diagram.ts';
 import { ContractKeeper } from '../../../lib/grader/contract.ts';
 import { aboutOf, record, recordRun } from '../../../lib/chapter/scenario.ts';
 import { sceneOf } from '../../../lib/stepper/scene.ts';
-import { printRun } from '../../../lib/stepper/screen.ts';
+import { printRun } from '../../../lib/stepper/print.ts';
 import { formatTrace, parseTrace } from '../../../lib/trace/format.ts';
 import { walkthroughOf } from '../../../lib/story/walkthrough/walkthrough.ts';
 import { pathsIn, plain, wrongValues } from '../grader/malformed.ts';

@@ -1,0 +1,76 @@
+// Chooses the few words that stand to the right of a node: what it has just done, what the run is about, and the messages on their way to it.
+
+import { electionTimeout } from '../../cluster/random.ts';
+import type { NodeState } from '../../node/contract.ts';
+import type { Tally } from '../../story/moment/tallies.ts';
+import { gistOf } from '../../story/narrator/messages.ts';
+import { safeOn, savedWords } from '../../story/picture/disk.ts';
+import type { Row } from '../../story/picture/log-contents.ts';
+import { notesOf, sayStore } from '../../story/picture/notes.ts';
+import type { Parcel } from '../../story/picture/parcels.ts';
+import type { Scene } from '../../story/picture/scene.ts';
+import { plainText, styled } from '../../terminal/text.ts';
+
+const timerCells = 6;
+
+/** How much of the longest election timeout is left. */
+export function timerOf({ id, role }: NodeState, { topics, moment: { world } }: Scene): string {
+  const due = world.due[id]?.election;
+  if (!topics.timers || due === undefined || role === 'leader' || world.down.has(id)) return '';
+  const leftMs = Math.max(0, Math.round(due - world.time));
+  const full = Math.min(timerCells, Math.ceil((timerCells * leftMs) / electionTimeout.high));
+  return `${'━'.repeat(full)}${styled('quiet', '┈'.repeat(timerCells - full))} ${leftMs} ms`;
+}
+
+export function notesBeside(
+  state: NodeState,
+  row: Row | undefined,
+  scene: Scene,
+  tallies: readonly Tally[],
+): string[] {
+  const { topics, moment, since = moment.before } = scene;
+  const { id, commitIndex = 0 } = state;
+  const isUp = !moment.world.down.has(id);
+  const { nextIndex, lastNextIndex = nextIndex, arriving } = row ?? {};
+  const commits = row && isUp && commitIndex > (moment.before.states[id]?.commitIndex ?? 0);
+  const snapshot = state.snapshot?.lastIncludedIndex ?? 0;
+  const hasDisk = topics.disks && moment.diskFaults[id]?.type !== 'destroyed';
+  const saved = hasDisk && savedWords(safeOn(id, moment) ?? {}, row !== undefined);
+  return [
+    commits && styled('good', `commits up to ${commitIndex}`),
+    isUp && snapshot > (since.states[id]?.snapshot?.lastIncludedIndex ?? 0) && 'new snapshot',
+    arriving && 'has part of a snapshot',
+    topics.nextIndex && nextIndex && `nextIndex ${sayChange(lastNextIndex, nextIndex)}`,
+    notesOf(state, scene, tallies)
+      .map(({ says }) => says)
+      .join(', ')
+      .replace(':,', ':'),
+    row && topics.stores && isUp && sayStore(state),
+    saved && `disk⟨${saved.join(', ') || 'empty'}⟩`,
+  ].filter((each) => typeof each === 'string');
+}
+
+/** `1→2`, or only `2`. */
+export const sayChange = (was: number | undefined, is: number | undefined): string =>
+  was === undefined || was === is ? String(is ?? '') : `${was}→${is}`;
+
+/** The messages to a node that are in flight or were just lost. Those that say the same share an arrow. */
+export function messagesTo(id: string, parcels: readonly Parcel[], { moment }: Scene): string[] {
+  const arrows = new Map<string, { readonly drawn: string; readonly senders: Set<string> }>();
+  const add = (drawn: string, from: string) => {
+    const arrow = arrows.get(plainText(drawn)) ?? { drawn, senders: new Set() };
+    arrow.senders.add(from);
+    arrows.set(plainText(drawn), arrow);
+  };
+  for (const { shown, fate, label, longLabel } of parcels) {
+    if (shown.to !== id || fate === 'lost' || fate === 'ignored') continue;
+    const drawn = `◁╌ ${longLabel || label || gistOf(shown)} ╌`;
+    // A message without a label is routine.
+    add(label ? drawn : styled('quiet', drawn), shown.from);
+  }
+  for (const each of moment.lost)
+    if (each.to === id) add(styled('bad', `✗╌ lost: ${gistOf(each)} ╌`), each.from);
+  return [...arrows.values()].map(
+    ({ drawn, senders }) => `${drawn} ${[...senders].sort().join(' ')}`,
+  );
+}
