@@ -103,7 +103,7 @@ export const opensAt = ({ moments }: Scene, moment: Moment): boolean =>
 export function pictureAt(
   { setting, known, moments }: Scene,
   { kind, step, point }: Moment,
-): Picture {
+): Picture & { readonly sinceStep?: number } {
   const now = known[step];
   if (!now) throw new Error(`the run has no step ${step}`);
   if (kind !== 'step') {
@@ -117,5 +117,6 @@ export function pictureAt(
   const after = acting && now.world.states[acting.id];
   const hasChanged = after && (after.role !== acting.role || after.log !== acting.log);
   const states = { ...since.states, ...(hasChanged && { [acting.id]: acting }) };
-  return { ...setting, moment: now, since: { ...since, states } };
+  const span = earlier && earlier.step < step - 1 && { sinceStep: earlier.step };
+  return { ...setting, moment: now, since: { ...since, states }, ...span };
 }

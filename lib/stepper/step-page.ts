@@ -13,7 +13,7 @@ import type { Moment, Scene } from './scene.ts';
 import { opensAt, pictureAt } from './scene.ts';
 
 /** What is shown only if there is room, the most telling first. */
-const extras = ['gap', 'rules', 'fields', 'legend', 'about', 'more gaps', 'padding'] as const;
+const extras = ['gap', 'legend', 'rules', 'fields', 'about', 'more gaps', 'padding'] as const;
 
 type Part = readonly [lines: readonly string[], extra?: (typeof extras)[number]];
 
@@ -82,12 +82,13 @@ function eventLines(scene: Scene, moment: Moment, width: number): string[][] {
   if (moment.kind !== 'step') return [];
   const picture = pictureAt(scene, moment);
   const { event, act, question, note } = moment.record;
-  const isNarrated = !moment.point && !question && !note;
+  const { what } = tell(picture.moment);
+  const isNarrated = moment.point
+    ? `${moment.point.title} ${moment.point.says}`.includes(what)
+    : !question && !note;
   const arrow = styled('accent', '▶ ');
   if (!event || !isMessage(event))
-    return isNarrated || act.type === 'partition'
-      ? []
-      : [beside(arrow, tell(picture.moment).what, width)];
+    return isNarrated || act.type === 'partition' ? [] : [beside(arrow, what, width)];
   const { length } = entriesIn(event);
   const content = { ...contentOf(event), ...(length > 1 && { entries: `[${gistOf(event)}]` }) };
   const isIgnored = restingParcels(picture).some(({ fate }) => fate === 'ignored');

@@ -9,7 +9,8 @@ import type { Row } from '../../story/picture/log-contents.ts';
 import { notesOf, sayStore } from '../../story/picture/notes.ts';
 import type { Parcel } from '../../story/picture/parcels.ts';
 import type { Scene } from '../../story/picture/scene.ts';
-import { plainText, styled } from '../../terminal/text.ts';
+import { hardSpace, plainText, styled } from '../../terminal/text.ts';
+import { leaderIn } from '../../trace/trace.ts';
 
 const timerCells = 6;
 
@@ -32,6 +33,7 @@ export function notesBeside(
   const { id, commitIndex = 0 } = state;
   const isUp = !moment.world.down.has(id);
   const { nextIndex, lastNextIndex = nextIndex, arriving } = row ?? {};
+  const leader = leaderIn(moment.world.states, moment.world.down);
   const commits = row && isUp && commitIndex > (moment.before.states[id]?.commitIndex ?? 0);
   const snapshot = state.snapshot?.lastIncludedIndex ?? 0;
   const hasDisk = topics.disks && moment.diskFaults[id]?.type !== 'destroyed';
@@ -40,11 +42,10 @@ export function notesBeside(
     commits && styled('good', `commits up to ${commitIndex}`),
     isUp && snapshot > (since.states[id]?.snapshot?.lastIncludedIndex ?? 0) && 'new snapshot',
     arriving && 'has part of a snapshot',
-    topics.nextIndex && nextIndex && `nextIndex ${sayChange(lastNextIndex, nextIndex)}`,
-    notesOf(state, scene, tallies)
-      .map(({ says }) => says)
-      .join(', ')
-      .replace(':,', ':'),
+    topics.nextIndex &&
+      nextIndex &&
+      `${leader?.id}’s nextIndex ${sayChange(lastNextIndex, nextIndex)}`,
+    ...notesOf(state, scene, tallies).map(({ says }) => says),
     row && topics.stores && isUp && sayStore(state),
     saved && `disk⟨${saved.join(', ') || 'empty'}⟩`,
   ].filter((each) => typeof each === 'string');
@@ -64,13 +65,14 @@ export function messagesTo(id: string, parcels: readonly Parcel[], { moment }: S
   };
   for (const { shown, fate, label, longLabel } of parcels) {
     if (shown.to !== id || fate === 'lost' || fate === 'ignored') continue;
-    const drawn = `◁╌ ${longLabel || label || gistOf(shown)} ╌`;
+    const drawn = `◁╌ ${longLabel || label || gistOf(shown)}`;
     // A message without a label is routine.
     add(label ? drawn : styled('quiet', drawn), shown.from);
   }
   for (const each of moment.lost)
-    if (each.to === id) add(styled('bad', `✗╌ lost: ${gistOf(each)} ╌`), each.from);
+    if (each.to === id) add(styled('bad', `✗╌ lost: ${gistOf(each)}`), each.from);
   return [...arrows.values()].map(
-    ({ drawn, senders }) => `${drawn} ${[...senders].sort().join(' ')}`,
+    ({ drawn, senders }) =>
+      `${drawn} ${styled('quiet', `(from${hardSpace}${[...senders].sort().join(hardSpace)})`)}`,
   );
 }

@@ -49,15 +49,18 @@ function groupsIn(scene: Scene): string[] {
   if (groupingOf(scene).outlines.some(({ voters }) => voters)) return [];
   return groupingOf({ ...scene, moment: { ...moment, world } })
     .outlines.filter(({ nodes }) => nodes.length > 0)
-    .map(({ label, nodes }) => `${label}: ${nodes.join(' ')}`);
+    .map(
+      ({ label, nodes, look }) =>
+        `${look === 'outside' ? 'non-voters' : label}: ${[...new Set(nodes)].join(' ')}`,
+    );
 }
 
 const drawTally = (tally: Tally, scene: Scene): string[] =>
-  countsOf(tally, scene).map(({ title, voters, verdict, isEnough }) => {
+  countsOf(tally, scene).map(({ title, age, voters, verdict, isEnough }) => {
     const places = voters
       .toSorted()
       .map((id) => (tally.counted.has(id) ? `●${id}` : styled('quiet', `○${id}`)));
-    return `${title} ${places.join(' ')}  ${isEnough ? styled('good', verdict) : verdict}`;
+    return `${age ? `${tally.state.id} counts ` : ''}${title} ${places.join(' ')}  ${isEnough ? styled('good', verdict) : verdict}`;
   });
 
 const clientsIn = (scene: Scene, width: number): string[] =>

@@ -35,7 +35,11 @@ const asideShare = 0.25;
 /** Words that get less room than this go below their node. */
 const leastAsideWidth = 16;
 
-export function drawCluster(scene: Scene, fullWidth: number): Drawing {
+/** `sinceStep` is the step with which the scene is compared, if not the last. */
+export function drawCluster(
+  scene: Scene & { readonly sinceStep?: number },
+  fullWidth: number,
+): Drawing {
   const { moment, topics, since = moment.before } = scene;
   const { world } = moment;
   const width = fullWidth - arrowWidth;
@@ -83,10 +87,15 @@ export function drawCluster(scene: Scene, fullWidth: number): Drawing {
       ...states.filter(({ id }) => zone.includes(id)).flatMap(linesOf),
     ];
   });
+  const changes = [
+    rows.some(({ entries }) => entries.some(({ appended }) => appended)) && '+added',
+    states.some((state) => hasNewRole(state, scene)) && '*new role',
+  ].filter(Boolean);
+  const when = scene.sinceStep === undefined ? '' : `changes since step ${scene.sinceStep}`;
   const legend = [
     ...(logs?.legend ?? []),
-    ...(states.some((state) => hasNewRole(state, scene)) ? ['*new role'] : []),
-    ...(world.inFlight.length > 0 ? ['◁╌ in flight'] : []),
+    world.inFlight.length > 0 ? '◁╌ in flight' : '',
+    [when, changes.join(' ')].filter(Boolean).join(': '),
   ];
   return {
     nodes: withArrow([...(head.trim() ? [{ text: styled('quiet', head) }] : []), ...lines], scene),

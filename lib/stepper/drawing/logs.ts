@@ -89,14 +89,13 @@ export function drawLogs(
   };
   const entries = rows.flatMap((row) => row.entries);
   return {
-    indexes: line(({ index, isGap, width }) => (isGap ? ' …' : ` ${index}`.slice(-1 - width))),
+    indexes: line(({ index, isGap, width }) => (isGap ? ' …' : `#${index}`.slice(-1 - width))),
     byNode: new Map(rows.map(drawRow)),
     legend: [
-      entries.length > 0 && `logs by index: ${hasCommands ? 'term:command' : 'term'}`,
-      entries.some(({ committed }) => committed) && '[committed]',
-      entries.some(({ appended }) => appended) && '+added',
+      entries.length > 0 && `entry = ${hasCommands ? 'term:command' : 'its term'}`,
+      entries.some(({ committed }) => committed) && '[known committed]',
       rows.some(({ lastIncludedIndex }) => lastIncludedIndex > 0) && '░ snapshot',
-      marks.some(({ index }) => index) && '!at fault',
+      marks.some(({ index }) => index) && '!contradiction',
     ].filter((each) => each !== false),
   };
 }

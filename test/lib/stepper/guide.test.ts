@@ -7,6 +7,7 @@ import { root } from '../../../lib/root.ts';
 import { viewOf } from '../../../lib/stepper/keys.ts';
 import { sessionOf } from '../../../lib/stepper/session.ts';
 import { stageOf } from '../../../lib/stepper/stage.ts';
+import { typed } from '../../../lib/terminal/typed.ts';
 import { chapterNamed } from '../../support.ts';
 import { playerOf } from './players.ts';
 import { sceneNamed } from './scenes.ts';
@@ -30,10 +31,10 @@ for (const key of ['right', 'N']) {
     const ends = screens.filter((each) => each.includes('What this run showed'));
     for (const [place, { story }] of chapter.scenarios.entries()) {
       t.ok(ends[place].includes(story.teaches));
-      t.ok(ends[place].includes(chapter.scenarios[place + 1]?.title ?? 'raft-notebook watch 1'));
+      t.ok(ends[place].includes(chapter.scenarios[place + 1]?.title ?? `${typed('watch')} 1`));
     }
     t.ok(existsSync(join(root, /chapters\S+exercise\.ts/.exec(screens.at(-1))[0])));
-    t.match(press('left'), /Step (\d+) of \1 .* LEADER/);
+    t.match(press('left'), /Step (\d+) of \1 .* ★ Now nobody leads/);
     t.end();
   });
 }

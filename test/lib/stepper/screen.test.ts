@@ -77,7 +77,6 @@ test('a rule that could have fired says why it did not, and others only that the
 test('at the last step of lesson 1, "why not?" names the condition that failed', (t) => {
   const scene = sceneNamed('01-roles', 'first-to-time-out');
   const end = { moment: scene.moments.length - 1 };
-  t.ok(screenAt(scene, 0, end).includes(`Outcome ${scene.trace.header.outcome.says}`));
   t.match(
     screenAt(scene, 0, { ...end, panel: 'why' }),
     /– start-election did not fire .* ✗ is not the leader: role is leader/,

@@ -37,7 +37,7 @@ test('a run that is taken over keeps its earlier turning points and disks, and n
   const trace = { header: { ...header, turningPoints }, steps: marked };
   const { press, move } = readerOf(sceneOf(election.chapter, trace));
   const moved = move('crash C');
-  t.match(moved, /Step 2 of 2 .* A: its disk has been stalled/);
+  t.match(moved, /Step 2 of 2 .* A LEADER slow write/);
   t.doesNotMatch(moved, /Point 2/);
   t.match(press('P'), /Step 1 of 2 .* ★ Point 1/);
   t.end();
@@ -48,7 +48,7 @@ test('a move takes over the run at the moment in view, and u gives it back', (t)
   const before = press('right');
   t.match(press('m'), /What happens next\? 1 of \d+ > deliver AppendEntries/);
   t.equal(press('escape'), before);
-  t.match(move('cr a'), /Step 2 of 2 .* with your moves .* A \(down\)/);
+  t.match(move('cr a'), /Step 2 of 2 .* with your moves .* A ✗ crashed/);
   t.match(move('time c'), /Step 3 of 3 .* C's election timer runs out/);
   t.match(press('w'), /✓ start-election fired/);
   t.equal(press('u', 'u'), before);
@@ -58,7 +58,10 @@ test('a move takes over the run at the moment in view, and u gives it back', (t)
 
 test('the nodes that talk can be typed in any order, and the others hear nothing', (t) => {
   const { move } = readerOf(election);
-  t.match(move('timeout B', 'ta c b'), /Step 2 of 2 .* In flight AppendEntries m1 B→A ─/);
+  t.match(
+    move('timeout B', 'ta c b'),
+    /Step 2 of 2 .* A follower [^◁]*◁╌ heartbeat \(from B\) ┌── B/,
+  );
   t.match(move('crash Z'), /No move that is possible now matches that/);
   t.end();
 });
@@ -117,7 +120,7 @@ test('a win shows the lesson and the rule, then the real rules, then the next ch
 test('v shows a solution move by move, which is no win and keeps the moves of the reader', (t) => {
   const { press, move } = playerOf(openChallenge(chapter, true));
   const own = move('timeout B');
-  t.match(press('v', 'N'), /a solution in 3 moves .* type timeout C C's election timer runs out/);
+  t.match(press('v', 'N'), /a solution in 3 moves .* C's election timer runs out.* type timeout C/);
   t.match(press('N'), /A and B talk/);
   t.doesNotMatch(press('end'), /You won/);
   t.match(press('m'), /a solution to watch/);

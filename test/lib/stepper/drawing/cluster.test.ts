@@ -33,7 +33,7 @@ function lacking(scene, { point, step, record }, text) {
     }
   }
   if (world.cut.size > 0) wanted.push('the network is split|─✗─▶');
-  for (const { message } of world.inFlight) wanted.push(`╌[\\s│A-Z]*\\b${message.from}\\b`);
+  for (const { message } of world.inFlight) wanted.push(`\\(from[ A-Z]* ${message.from}\\b`);
   return [
     ...[point.title, point.says].filter((each) => !squeezed(text).includes(squeezed(each))),
     ...wanted.filter((pattern) => !new RegExp(pattern, 'im').test(text)),
@@ -73,7 +73,7 @@ test('tallies, timers, disks, clients, and voters appear where a run is about th
     ['01-roles', 'first-to-time-out', 0, /A follower ━━━┈┈┈ 150 ms/],
     ['08-persistence', 'leader-restarts', 18, /disk⟨term 1, voted A, log 1⟩/],
     ['09-clients', 'read-waits', 44, /Ann ─ read x ─▶ A: waits for round 7/],
-    ['11-membership', 'too-slow', 24, /voters: A B no vote: C/],
+    ['11-membership', 'too-slow', 24, /voters: A B non-voters: C/],
   ];
   for (const [chapter, run, step, part] of drawn)
     t.match(screenAt(sceneNamed(chapter, run), step), part);
@@ -95,7 +95,7 @@ test('a long log shows where each node has got to, and a cut link shows its dire
     }
   });
   const text = screenAt(sceneOf(chapter, trace, []), trace.steps.length);
-  t.match(text, /term … 7 … 39 40 ▶ A LEADER 1 \[ … 1:x=7 … 1:x=39\]\+1:x=40/);
+  t.match(text, /term … #7 … #38 #39 #40 ▶ A LEADER 1 \[ … 1:x=7 … 1:x=38 1:x=39\]\+1:x=40/);
   t.match(text, /cut: A ─✗─▶ C/);
   t.end();
 });
