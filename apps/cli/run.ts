@@ -42,9 +42,9 @@ export const command = withLogsFlag(stepper)
     const chapter = await chapterNamed(chapterNameFrom(what));
     if (!exercise) return openWithLogs(chapter, flags);
     withExercise(chapter);
-    const { recorderFor } = await import('../grader/own-runs.ts');
+    const { openingFor } = await import('../grader/own-runs.ts');
     const file = exercise === true ? ownWork(exerciseFile(chapter)) : exercise;
-    return open(chapter, flags, { record: await recorderFor(chapter, file) });
+    return open(chapter, flags, await openingFor(chapter, file));
   });
 
 /** The file that is meant, if it is not a chapter. */

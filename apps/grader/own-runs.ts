@@ -1,13 +1,18 @@
 // Plays runs with a student's own node: the scenarios of a chapter for the stepper, and the steps of an exercise.
 
 import { readdirSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { explainedOnlyIfSame } from '../../lib/grader/trace.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
 import { triedSteps, writtenSteps } from '../../lib/exercise/steps.ts';
-import type { RaftNode } from '../../lib/node/contract.ts';
-import { withText } from '../../lib/grader/sandbox/submitted.ts';
+import type { Module } from '../../lib/exercise/rule-source.ts';
+import { ProgramError } from '../../lib/grader/sandbox/errors.ts';
+import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
+import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
+import { fileAt, resolveImport, withText } from '../../lib/grader/sandbox/submitted.ts';
+import type { Opening } from '../../lib/stepper/open.ts';
+import { ourModule } from '../../lib/stepper/sources.ts';
 import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';
 import { aboutOf, mustHold, record, recordRun } from '../../lib/chapter/scenario.ts';
 import { describeViolation } from '../../lib/checks/property.ts';
@@ -20,17 +25,18 @@ import type { Submission } from './submissions.ts';
 import { submissionAt, textIn } from './submissions.ts';
 
 /** The node gets the same timeouts, requests, and faults as ours. A message that it does not send is not delivered. */
-export async function recorderFor(
+export async function openingFor(
   chapter: Chapter,
   file: string,
-): Promise<(scenario: Scenario) => Trace> {
+): Promise<Required<Omit<Opening, 'write'>>> {
   const submission = await submissionAt(file, { chapters: [chapter] }).catch(
     async (error: unknown) => {
       throw (error instanceof Refused && (await adviceOnProgram(file, chapter))) || error;
     },
   );
-  const node = explainedOnlyIfSame(await sandboxOf(chapter, submission, file), chapter.node);
-  return (scenario) => {
+  const { sandbox, unwritten } = await sandboxOf(chapter, submission, file);
+  const node = explainedOnlyIfSame(sandbox, chapter.node);
+  const recordOwn = (scenario: Scenario): Trace => {
     const { acts } = record(chapter, scenario).run;
     // Our story tells what our node does.
     const { variant: _, story: __, ...about } = aboutOf(chapter, scenario);
@@ -54,6 +60,27 @@ export async function recorderFor(
     };
     return { ...trace, header };
   };
+  const submitted = submission.exercises.get(chapter)?.submitted;
+  const module =
+    submitted && 'files' in submitted ? moduleAt(submitted.place, submitted) : undefined;
+  const own = { node, byRule: sandbox.byRule() };
+  return { record: recordOwn, exercise: { module, hidden: unwritten, own } };
+}
+
+/** A file of a submission, whose imports mean what they do in the sandbox. */
+function moduleAt(place: string, submitted: Submitted): Module {
+  const { name, text } = fileAt(submitted, place);
+  const imported = (path: string) => {
+    try {
+      const meant = resolveImport(submitted, path, place);
+      if ('own' in meant) return moduleAt(meant.own, submitted);
+      return ourModule(relative(submitted.root, meant.ours).replaceAll('\\', '/'));
+    } catch (error) {
+      if (error instanceof ProgramError) return undefined;
+      throw error;
+    }
+  };
+  return { file: name, text, imported };
 }
 
 /** What to do instead, if the path is a program in Python or Go, or a folder with one. */
@@ -74,23 +101,24 @@ async function adviceOnProgram(path: string, { name }: Chapter): Promise<UsageEr
 export async function stepsIn(submission: Submission, chapter: Chapter): Promise<TriedStep[]> {
   const text = textIn(submission, chapter);
   if (writtenSteps(chapter, text).length === 0) return triedSteps(chapter, text);
-  const node = await sandboxOf(chapter, submission, submission.title).catch((error: unknown) => {
+  const loaded = await sandboxOf(chapter, submission, submission.title).catch((error: unknown) => {
     // The grade says why it cannot be loaded.
     if (!(error instanceof UsageError)) throw error;
     return undefined;
   });
-  return triedSteps(chapter, text, node);
+  return triedSteps(chapter, text, loaded?.sandbox);
 }
 
 async function sandboxOf(
   chapter: Chapter,
   submission: Submission,
   file: string,
-): Promise<RaftNode> {
+): Promise<{ sandbox: JsonNode; unwritten: readonly string[] }> {
   const submitted = submission.exercises.get(chapter)?.submitted;
   const written = textIn(submission, chapter);
   if (!submitted || 'command' in submitted || todosIn(written).size === 0)
-    return namedNode(submitted, file);
+    return { sandbox: await namedNode(submitted, file), unwritten: [] };
   const { filledInExercise } = await import('./exercises.ts');
-  return namedNode(withText(submitted, filledInExercise(chapter, written).text), file);
+  const { text, unwritten } = filledInExercise(chapter, written);
+  return { sandbox: await namedNode(withText(submitted, text), file), unwritten };
 }

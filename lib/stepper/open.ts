@@ -7,6 +7,8 @@ import { record, allScenarios, nodeOf } from '../chapter/scenario.ts';
 import type { Chapter, Scenario } from '../chapter/scenario.ts';
 import type { Trace } from '../trace/trace.ts';
 import { command, main, named, UsageError } from '../terminal/flags.ts';
+import type { Exercise } from './exercise.ts';
+import { forExercise, unsolved } from './exercise.ts';
 import { viewOf } from './keys.ts';
 import { printMoment, printRun } from './print.ts';
 import type { Scene } from './scene.ts';
@@ -59,10 +61,12 @@ export const stepper = (chapter: Chapter, write = writeOut) =>
 export const openChapter = (chapter: Chapter, args: readonly string[]): Promise<void> =>
   main(stepper(chapter), args);
 
-interface Opening {
+export interface Opening {
   readonly write?: (text: string) => void;
   /** Records a scenario, if not with the chapter's own node. */
   readonly record?: (scenario: Scenario) => Trace;
+  /** The exercise whose node records them. */
+  readonly exercise?: Exercise;
 }
 
 export async function open(
@@ -78,13 +82,11 @@ export async function open(
   if (flags.moves !== undefined) throw new UsageError('--moves needs --challenge.');
   const { first, scenes } =
     flags.trace === undefined
-      ? recorded(chapter, flags.scenario, traceOf)
+      ? recorded(chapter, flags.scenario, (each) =>
+          forExercise(sceneOf(chapter, traceOf(each)), opening.exercise),
+        )
       : { first: 0, scenes: only(await read(chapter, flags.trace, flags.scenario)) };
-  // Our rules would make the further steps, although the title says that the reader's node does.
-  const refusal =
-    opening.record &&
-    'You cannot continue a run of your own node. Leave out --exercise to make moves.';
-  return show({ first, scenes }, flags, write, refusal);
+  return show({ first, scenes }, flags, write);
 }
 
 async function play(
@@ -151,13 +153,12 @@ async function show(
   { first, scenes }: { readonly first: number; readonly scenes: Scenes },
   flags: StepperFlags,
   write: typeof writeOut,
-  refusal?: string,
 ): Promise<void> {
   if (flags.out !== undefined) return writeOutTo(flags.out, scenes.at(first), write);
   const moment = flags.step === undefined ? undefined : momentAt(scenes.at(first), flags.step);
   if (canDraw(flags)) {
     const { stageOf } = await import('./stage.ts');
-    const at = (index: number) => stageOf(scenes.at(index), refusal);
+    const at = (index: number) => stageOf(scenes.at(index));
     return draw({ ...scenes, at }, { stage: at(first), view: viewOf(first, moment), hints: 0 });
   }
   const asked = scenes.at(first).moments[moment ?? -1];
@@ -170,7 +171,7 @@ async function show(
 function recorded(
   chapter: Chapter,
   name: string | undefined,
-  traceOf: (scenario: Scenario) => Trace,
+  sceneFor: (scenario: Scenario) => Scene,
 ): { first: number; scenes: Scenes } {
   const chosen = name === undefined ? undefined : named(name, allScenarios(chapter), 'scenario');
   // The runs that only tests need are shown only by name.
@@ -181,7 +182,7 @@ function recorded(
   const at = (index: number) => {
     const scenario = scenarios[index];
     if (!scenario) throw new Error(`chapter ${chapter.name} has no scenario ${index}`);
-    const scene = made.get(scenario) ?? sceneOf(chapter, traceOf(scenario));
+    const scene = made.get(scenario) ?? sceneFor(scenario);
     made.set(scenario, scene);
     return scene;
   };
@@ -214,7 +215,10 @@ async function read(chapter: Chapter, file: string, scenario: string | undefined
   } catch (error) {
     throw new UsageError(`${file}: ${error instanceof Error ? error.message : String(error)}.`);
   }
-  return sceneOf(chapter, trace);
+  // A file does not say whose node has made it. Any but the book's own runs may come from the grader.
+  const isOurs =
+    myth !== undefined || chapter.scenarios.some(({ title }) => title === trace.header.title);
+  return forExercise(sceneOf(chapter, trace), isOurs ? undefined : unsolved(chapter));
 }
 
 function momentAt({ moments, trace }: Scene, step: string): number {

@@ -12,6 +12,7 @@ export function saveRun(stage: Stage): string {
   for (let count = 2; existsSync(file); count++) file = `my-run-${count}.trace.jsonl`;
   try {
     writeTrace(toldScene(stage).recorded, file);
+    if (stage.scene.exercise?.own) return `Saved. Open it: ${typed('run')} ${file}`;
     return `Saved. Replay it: ${typed('test')} ${file}`;
   } catch (error) {
     return `Cannot save this run: ${error instanceof Error ? error.message : String(error)}`;

@@ -10,7 +10,11 @@ import { clusterOf, differsAt } from '../chapter/replay.ts';
 import type { Prevention } from '../chapter/game/prevention.ts';
 import { recordRun } from '../chapter/scenario.ts';
 import type { Violation } from '../checks/property.ts';
-import type { TraceHeader } from '../trace/trace.ts';
+import { endTitle, foundPointsOf } from '../story/narrator/turning-points.ts';
+import { topicsOf } from '../story/picture/topics.ts';
+import type { Shows, TraceHeader, TurningPoint } from '../trace/trace.ts';
+import { hasDisks, prologueOf } from '../trace/trace.ts';
+import { forExercise } from './exercise.ts';
 import type { Scene } from './scene.ts';
 import { sceneOf } from './scene.ts';
 
@@ -49,23 +53,26 @@ export interface Stages {
 }
 
 /** A run that the reader can take over at any step, if the rules of its scene have made it. */
-export function stageOf(scene: Scene, refusal?: string): Stage {
-  return { scene, turnAt: (step) => refusal ?? refusalOf(scene) ?? turnIn(scene, step) };
+export function stageOf(scene: Scene): Stage {
+  return { scene, turnAt: (step) => refusalOf(scene) ?? turnIn(scene, step) };
 }
 
-function refusalOf({ trace, node }: Scene): string | undefined {
+function refusalOf({ trace, node, exercise }: Scene): string | undefined {
   if (trace.header.log) return 'This is the log of a real system, so you cannot continue it.';
-  if (differsAt(trace, node) === undefined) return undefined;
+  if (exercise?.own || differsAt(trace, node) === undefined) return undefined;
   return "You cannot continue this run, because the chapter's rules do not reproduce it.";
 }
 
-function turnIn({ chapter, trace: { header, steps }, node, moments }: Scene, step: number): Turn {
+/** `takenAt` counts the steps before the reader's first move. */
+function turnIn(from: Scene, step: number, takenAt = step): Turn {
+  const { chapter, node, moments, exercise } = from;
+  const { header, steps } = from.recorded;
   const past = steps.slice(0, step);
   const requests = past.filter(({ act }) => act.type === 'request').length;
   const powers = { ...allPowers(node.rules, requests + 1), ...diskPowers(chapter.node) };
   const options = { ...clusterOf(header), properties: chapter.properties };
   const replay = (move?: string) =>
-    recordRun(header, node, options, (run) => {
+    recordRun(header, exercise?.own?.node ?? node, options, (run) => {
       for (const { act, time } of past) {
         // A seeded run has other delays than this one, and the clock must not go back.
         run.cluster.advanceTo(time);
@@ -79,17 +86,54 @@ function turnIn({ chapter, trace: { header, steps }, node, moments }: Scene, ste
     const outcome = { says: '', nodes: {}, ...(violates !== undefined && { violates }) };
     // The recorded steps have the notes, the questions, and what becomes of the disks.
     const all = [...past, ...trace.steps.slice(step)];
-    const points = moments.flatMap(({ point }) => (point && point.step <= step ? point : []));
-    const taken = { header: { ...header, outcome, steps: all.length }, steps: all };
-    const scene = sceneOf(chapter, taken, points);
-    const recorded = { header: takenOver(taken.header, run.violation), steps: all };
-    return { scene: { ...scene, recorded }, turnAt: (later) => turnIn(scene, later) };
+    const points = [...new Set(moments.flatMap(({ point }) => point ?? []))].filter(
+      (point) => point.step <= step && point.title !== endTitle,
+    );
+    const taken = { ...header, outcome, shows: shownIn(from), steps: all.length };
+    const scene = forExercise(sceneOf(chapter, { header: taken, steps: all }, points), exercise);
+    const kept = takenOver(scene, run.violation);
+    const turningPoints = keptPoints(scene, kept, points, takenAt);
+    return {
+      scene: { ...scene, recorded: { header: { ...kept, turningPoints }, steps: all } },
+      turnAt: (later) => turnIn(scene, later, Math.min(later, takenAt)),
+    };
   };
   return { step, world: worldOf(replay().run.cluster), powers, make };
 }
 
+/** What a run is about stays in sight after a move. Nothing stays switched off, because the move may be about that. */
+function shownIn({ trace, known }: Scene): Shows {
+  // A header cannot hold these topics.
+  const {
+    lastIndex: _index,
+    conflicts: _conflicts,
+    sessions: _sessions,
+    rounds: _rounds,
+    overlap: _overlap,
+    ...shows
+  } = topicsOf(known.slice(prologueOf(trace)), hasDisks(trace), trace.header.shows);
+  return Object.fromEntries(Object.entries(shows).filter(([, isShown]) => isShown));
+}
+
+/** The turning points before the reader's first move, and then those that the moves have brought about. */
+function keptPoints(
+  { trace, known }: Scene,
+  header: TraceHeader,
+  earlier: readonly TurningPoint[],
+  takenAt: number,
+): TurningPoint[] {
+  // A note is written for its own step, and makes no sense in a summary of several.
+  const steps = trace.steps.map(({ note: _note, question: _question, ...step }) => step);
+  const found = foundPointsOf({ header, steps }, known, takenAt);
+  if (earlier.length === 0) return found;
+  return [...earlier.map(({ main: _main, ...point }) => point), ...found.slice(1)];
+}
+
 /** The header of a run with a reader's moves. Its author's story no longer holds. */
-function takenOver(header: TraceHeader, violation: Violation | undefined): TraceHeader {
+function takenOver(
+  { recorded: { header }, known }: Scene,
+  violation: Violation | undefined,
+): TraceHeader {
   const {
     story: _story,
     turningPoints: _points,
@@ -97,9 +141,12 @@ function takenOver(header: TraceHeader, violation: Violation | undefined): Trace
     violation: _old,
     ...kept
   } = header;
-  const says = violation
-    ? `This violates ${violation.property}.`
+  // An early chapter has no property yet for what it still gets wrong.
+  const wrong = known.find(({ contradiction }) => contradiction);
+  const otherwise = wrong?.contradiction
+    ? `Step ${wrong.step} shows what goes wrong. ${wrong.contradiction.says}`
     : "None of the chapter's safety properties is broken.";
+  const says = violation ? `This violates ${violation.property}.` : otherwise;
   return {
     ...kept,
     scenario: 'my-run',

@@ -1,65 +1,167 @@
-// Why each rule fired at a step, or did not.
+// Shows the source of the rules that handled a step, with the result of each condition.
 
-import { beside, styled, wrap } from '../terminal/text.ts';
-import type { RuleDescription, RuleOutcome, StepDescription } from '../trace/describe.ts';
+import { gapsOf, listsRules } from '../exercise/gaps.ts';
+import type { Excerpt, RuleSource } from '../exercise/rule-source.ts';
+import { ruleNamed } from '../exercise/rule-source.ts';
+import { beside, styled, widthOf, wrap } from '../terminal/text.ts';
+import type { RuleDescription, RuleOutcome } from '../trace/describe.ts';
 import { describeStep, sayChange, sayReason } from '../trace/describe.ts';
+import { statesOf } from '../trace/trace.ts';
 import { blocks } from '../trace/words.ts';
+import { RuleError } from './exercise.ts';
 import type { Moment, Scene } from './scene.ts';
+import { ourSource } from './sources.ts';
 
-function describe({ node, states }: Scene, moment: Moment): StepDescription | undefined {
-  if (moment.kind !== 'step') return undefined;
-  const { record } = moment;
-  const before = states[record.step - 1]?.[record.node ?? ''];
-  return describeStep(record, before, node);
-}
-
-const workOf = ({ changes, effects }: RuleDescription): string =>
-  [...(changes.length > 0 ? [changes.map(sayChange).join(', ')] : []), ...effects].join('; ');
-
-const namesOf = (rules: readonly RuleDescription[]) => rules.map(({ name }) => name).join(', ');
-
-/** Why each rule fired or did not: its conditions with the values they read, and what it did. */
+/** Why each rule fired or did not: its code, the values that its conditions read, and what it did. */
 export function whyLines(scene: Scene, moment: Moment, width: number): string[] {
-  const step = describe(scene, moment);
-  if (moment.kind !== 'step' || !step) {
-    return ['No rule was checked yet. Press → to see the first step.'];
+  if (moment.kind !== 'step')
+    return wrap('No rule was checked yet. Press → to see the first step.', width);
+  const isOwn = scene.exercise?.own?.byRule !== undefined;
+  const trace = isOwn ? scene.recorded : scene.trace;
+  const record = trace.steps[moment.step - 1];
+  if (!record?.event)
+    return wrap('No node handled an event at this step, so no rule was checked.', width);
+  const before = statesOf(trace)[record.step - 1]?.[record.node ?? ''];
+  try {
+    if (isOwn && before) scene.node.explain(before, record.event);
+  } catch (error) {
+    if (error instanceof RuleError) return errorLines(scene, error, width);
+    throw error;
   }
-  const { rules, prevented } = step;
-  if (rules.length === 0) {
-    const says = moment.record.event
-      ? 'No rule listens to this event, or the run was not recorded from rules.'
-      : 'No node handled an event at this step, so no rule was checked.';
-    return wrap(says, width);
-  }
-  const those = (outcome: RuleOutcome) => rules.filter((each) => each.outcome === outcome);
-  const notChecked = namesOf(those('not checked'));
+  // A trace names no rules where a student's node differs from ours, but that node can be asked.
+  const { rules, prevented } = describeStep(
+    isOwn ? { ...record, fired: [] } : record,
+    before,
+    scene.node,
+  );
+  if (rules.length === 0)
+    return wrap(
+      "No rule listens to this event, or the chapter's rules did not take this step.",
+      width,
+    );
+  const those = (...outcomes: RuleOutcome[]) =>
+    rules.filter(({ outcome }) => outcomes.includes(outcome));
+  const notChecked = those('not checked')
+    .map(({ name }) => name)
+    .join(', ');
+  const fired = those('fired').map(({ name }) => name);
   return blocks(
-    ...rules
-      .filter(({ outcome }) => outcome === 'fired' || outcome === 'refused')
-      .map((each) => reasonLines(each, width)),
-    those('did not apply').flatMap((each) =>
-      beside('  ', styled('quiet', `${each.name} did not apply: ${sayReason(each)}`), width),
-    ),
-    notChecked ? wrap(`An earlier rule ended the event before these: ${notChecked}.`, width) : [],
+    fired.length > 1 ? wrap(`These rules fired, in this order: ${fired.join(', ')}.`, width) : [],
+    ...those('fired', 'refused').map((each) => ruleLines(scene, each, width)),
     prevented.length > 0
       ? wrap(`The node crashed before this: ${prevented.join('; ')}.`, width)
       : [],
+    ...those('did not apply').map((each) => idleLines(scene, each, width)),
+    notChecked ? wrap(`An earlier rule ended the event before these: ${notChecked}.`, width) : [],
   );
 }
 
-function reasonLines(described: RuleDescription, width: number): string[] {
-  const { name, rule, outcome, conditions } = described;
-  const verdict =
-    outcome === 'fired' ? styled('good', `✓ ${name} fired`) : `– ${name} did not fire`;
-  const work = workOf(described);
+function sourceOf({ chapter, node, exercise }: Scene, name: string): RuleSource | undefined {
+  if (exercise?.hidden.includes(name)) return undefined;
+  if (exercise?.own) {
+    const { module } = exercise;
+    const written = module && ruleNamed(name, module);
+    // An exercise without a list of its own takes the other rules from an earlier node.
+    const isAsked = gapsOf(chapter).some(({ rule }) => rule.name === name);
+    if (written || isAsked || !module || listsRules(module.text)) return written;
+  }
+  const rule = (exercise?.own ? chapter.node : node).rules.find((each) => each.name === name);
+  return rule && ourSource(rule);
+}
+
+function ruleLines(scene: Scene, described: RuleDescription, width: number): string[] {
+  const { name, rule, outcome, conditions, changes, effects } = described;
+  const source = sourceOf(scene, name);
+  const fired = outcome === 'fired';
+  const verdict = fired ? styled('good', `✓ ${name} fired`) : `– ${name} did not fire`;
+  const work = [changes.map(sayChange).join(', '), ...effects].filter(Boolean).join('; ');
+  const actions = [(fired ? source?.actions : source?.otherwise) ?? []].flat();
+  const list = listing(width);
   return [
     ...wrap(rule ? `${verdict} ${styled('quiet', `(${rule.paper})`)}` : verdict, width),
-    ...(rule ? beside('  ', rule.says, width) : []),
-    ...conditions.flatMap(({ name: condition, held, values }) => {
-      const mark = held ? styled('good', '✓') : styled('quiet', '✗');
-      const says = values.length > 0 ? `${condition}: ${values.join(', ')}` : condition;
-      return beside(`  ${mark} `, says, width);
-    }),
-    ...(work === '' ? [] : beside('  → ', work, width)),
+    ...(rule?.says ? beside('  ', rule.says, width) : []),
+    ...(source ? [] : beside('  ', styled('quiet', whyNoCode(scene, name)), width)),
+    ...conditions.flatMap((each) => conditionLines(each, source, list, width)),
+    ...actions.flatMap((each) => list(each)),
+    ...(work === '' ? [] : beside('  → ', styled('changed', work), width)),
+  ];
+}
+
+function whyNoCode({ exercise }: Scene, rule: string): string {
+  if (!exercise?.hidden.includes(rule)) return 'Its source was not found.';
+  return exercise.own
+    ? 'You have not finished this rule, so ours stands in. Its code is hidden.'
+    : 'The exercise asks for this rule, so a trace file does not show our code.';
+}
+
+/** Only the condition that failed. A student gets its code, because a rule that never fires is a common mistake. */
+function idleLines(scene: Scene, described: RuleDescription, width: number): string[] {
+  const { name, conditions } = described;
+  const source = scene.exercise?.own && sourceOf(scene, name);
+  const failed = conditions.at(-1);
+  if (!source || !failed || source.file !== scene.exercise?.module?.file)
+    return beside('– ', styled('quiet', `${name} did not apply: ${sayReason(described)}`), width);
+  return [
+    ...wrap(`– ${name} did not apply`, width),
+    ...conditionLines(failed, source, listing(width), width),
+  ];
+}
+
+function errorLines(scene: Scene, { rule, message }: RuleError, width: number): string[] {
+  const source = sourceOf(scene, rule);
+  const parts = source
+    ? [...source.conditions.values(), source.actions, source.otherwise ?? []]
+    : [];
+  const list = listing(width);
+  return [
+    ...beside(styled('bad', '✗ '), `${rule} stopped with an error: ${message}`, width),
+    ...parts.flat().flatMap((each) => list(each)),
+  ];
+}
+
+function conditionLines(
+  { name, held, values }: RuleDescription['conditions'][number],
+  source: RuleSource | undefined,
+  list: ReturnType<typeof listing>,
+  width: number,
+): string[] {
+  const mark = held ? styled('good', '✓') : styled('bad', '✗');
+  const read = values.join(', ');
+  const code = source?.conditions.get(name);
+  if (!code) return beside(`  ${mark} `, read ? `${name}: ${read}` : name, width);
+  const result = `${held}${read && `: ${read}`}`;
+  return [...list(code, mark), ...beside('        └ ', styled('accent', result), width)];
+}
+
+/** Returns a function that numbers the lines of one excerpt after another, and names the file whenever it changes. */
+function listing(width: number) {
+  let lastFile: string | undefined;
+  return ({ file, line, lines }: Excerpt, mark = ' '): string[] => {
+    const place = file === lastFile ? [] : beside('  ', styled('quiet', `${file}:${line}`), width);
+    lastFile = file;
+    const numbered = lines.flatMap((text, index) => {
+      const number = styled('quiet', String(line + index).padStart(3));
+      return codeLines(
+        `  ${index === 0 ? mark : ' '} ${number} `,
+        text.replaceAll('\t', '  '),
+        width,
+      );
+    });
+    return [...place, ...numbered];
+  };
+}
+
+/** A line that is too long goes on further to the right, if possible after its arrow or its first brace. */
+function codeLines(margin: string, line: string, width: number): string[] {
+  const left = margin + ' '.repeat(line.search(/\S|$/));
+  const code = line.trim();
+  // Comments would push the code off a small screen.
+  if (code.startsWith('//')) return [];
+  const room = width - widthOf(left);
+  if (widthOf(code) <= room) return [left + code];
+  const [first = ''] = wrap(/^.*?(?:=>|\(\{)/.exec(code)?.[0] ?? code, room);
+  return [
+    left + first,
+    ...beside(' '.repeat(widthOf(left) + 2), code.slice(first.length).trim(), width),
   ];
 }

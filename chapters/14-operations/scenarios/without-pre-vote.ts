@@ -9,7 +9,7 @@ import { becomeCandidate } from '../../11-membership/state.ts';
 
 const { refine } = rulesFor<Membership>();
 
-const startAtOnce = refine(startPreVote, {
+export const startAtOnce = refine(startPreVote, {
   paper: '§5.2, Fig. 2 Candidates 1',
   says: 'A node whose election timer runs out starts a new term at once, without asking for pre-votes.',
   then(me, timeout, act) {

@@ -36,13 +36,19 @@ const notesOn = ({ note, question }: TraceStep) => [note ?? [], question?.answer
 
 /**
  * The turning points of a run whose author has named none: what a test has found, and the most important events. Each also tells
- * what has led up to it: the notes on the steps, and the events that have no turning point of their own.
+ * what has led up to it: the notes on the steps, and the events that have no turning point of their own. With `from`, the story
+ * opens at that step.
  */
-export function foundPointsOf(trace: Trace, plain: readonly Moment[]): TurningPoint[] {
+export function foundPointsOf(
+  trace: Trace,
+  plain: readonly Moment[],
+  from?: number,
+): TurningPoint[] {
   const { steps, header } = trace;
   const moments = withViolation(plain, header.violation);
-  const findings = findingsIn(trace, moments);
-  const start = openingOf(steps, Math.min(steps.length, ...findings.map(({ step }) => step)) - 1);
+  const findings = findingsIn(trace, moments).filter(({ step }) => step > (from ?? -1));
+  const start =
+    from ?? openingOf(steps, Math.min(steps.length, ...findings.map(({ step }) => step)) - 1);
   const atFirst = findings.find(({ step }) => step === 0)?.says;
   const turns = turnsAfter(
     start,

@@ -1,0 +1,135 @@
+// Explains a run to someone who works on the chapter's exercise: by their own rules, and without giving ours away.
+
+import { exerciseFile } from '../chapter/files.ts';
+import type { Chapter } from '../chapter/scenario.ts';
+import { gapsOf } from '../exercise/gaps.ts';
+import type { Module, RuleSource } from '../exercise/rule-source.ts';
+import { ruleNamed } from '../exercise/rule-source.ts';
+import type { NodeEvent, NodeState, RaftNode } from '../node/contract.ts';
+import type { ByRule } from '../rules/by-rule.ts';
+import type { RuleNode } from '../rules/node.ts';
+import type { RuleInfo } from '../rules/rule.ts';
+import type { RuleExplanation } from '../rules/step.ts';
+import { changedFields, listenersTo } from '../rules/step.ts';
+import type { Moment } from '../story/moment/moment.ts';
+import { momentsOf } from '../story/moment/moment.ts';
+import type { Trace } from '../trace/trace.ts';
+import { ourModule } from './sources.ts';
+
+export interface Exercise {
+  /** Its text, as far as it is written. */
+  readonly module: Module | undefined;
+  /** The rules for which we have only the solution to show. */
+  readonly hidden: readonly string[];
+  /** The student's node, if it is at hand. */
+  readonly own?: { readonly node: RaftNode; readonly byRule: ByRule | undefined };
+}
+
+/** For a run that a student's node may have recorded. */
+export const unsolved = (chapter: Chapter): Exercise => ({
+  module: ourModule(exerciseFile(chapter)),
+  hidden: gapsOf(chapter).map(({ rule }) => rule.name),
+});
+
+/** What the explanation of a step throws if a student's rule does. */
+export class RuleError extends Error {
+  readonly rule: string;
+
+  constructor(rule: string, cause: unknown) {
+    super(cause instanceof Error ? cause.message : String(cause));
+    this.rule = rule;
+  }
+}
+
+/** The parts of a scene that say why a node has done something. */
+interface Explained {
+  readonly trace: Trace;
+  readonly node: RuleNode;
+  readonly known: readonly Moment[];
+}
+
+/** The scene, with only the explanations that the student may see. */
+export function forExercise<Scene extends Explained>(
+  scene: Scene,
+  exercise: Exercise | undefined,
+): Scene {
+  if (!exercise) return scene;
+  const byRule = exercise.own?.byRule;
+  const node = byRule ? explainedBy(byRule, scene.node) : scene.node;
+  const isSecret = secretsOf(exercise);
+  const explain: RuleNode['explain'] = (state, event) =>
+    node.explain(state, event).map((each) => withoutSpoiler(each, isSecret));
+  // The narrator would put the failed condition into words.
+  const steps = scene.trace.steps.map((step) => {
+    const fired = step.fired?.map((each) =>
+      each.refused && isSecret(each.rule, each.refused) ? { ...each, refused: unnamed.name } : each,
+    );
+    return fired ? { ...step, fired } : step;
+  });
+  const known = momentsOf({ ...scene.trace, steps });
+  return { ...scene, exercise, known, node: { ...node, explain } };
+}
+
+function explainedBy(byRule: ByRule, ours: RuleNode): RuleNode {
+  const rules = byRule.rules.map((rule): RuleInfo => {
+    const says = ours.rules.find(({ name }) => name === rule.name)?.says ?? '';
+    return { ...rule, says, conditions: [], earlier: undefined };
+  });
+  // Every key draws the step again, and a rule that loops takes long to be stopped.
+  const known = new Map<string, RuleExplanation[] | RuleError>();
+  const explain: RuleNode['explain'] = (state, event) => {
+    const key = JSON.stringify([state, event]);
+    const found = known.get(key) ?? askEach(byRule, rules, state, event);
+    known.set(key, found);
+    if (found instanceof RuleError) throw found;
+    return found;
+  };
+  return { ...ours, rules, explain };
+}
+
+function askEach(byRule: ByRule, rules: readonly RuleInfo[], first: NodeState, event: NodeEvent) {
+  const all: RuleExplanation[] = [];
+  let before = first;
+  for (const rule of listenersTo(event, rules)) {
+    try {
+      const { state, effects } = byRule.stepBy(rule.name, before, event);
+      const conditions = byRule.conditionsOf(rule.name, before, event);
+      const refused = conditions.find(({ held }) => !held)?.name;
+      const fired = refused === undefined;
+      const changed = changedFields(before, state);
+      all.push({ rule, fired, ...(!fired && { refused }), conditions, effects, changed });
+      if (fired && rule.last) break;
+      before = state;
+    } catch (error) {
+      return new RuleError(rule.name, error);
+    }
+  }
+  return all;
+}
+
+type IsSecret = (rule: string, condition: string) => boolean;
+
+/** A condition of ours is secret if the exercise does not name it. */
+function secretsOf({ module, hidden }: Exercise): IsSecret {
+  const given = new Map<string, RuleSource | undefined>();
+  return (rule, condition) => {
+    if (!hidden.includes(rule)) return false;
+    if (!given.has(rule)) given.set(rule, module && ruleNamed(rule, module));
+    return !given.get(rule)?.conditions.has(condition);
+  };
+}
+
+const unnamed = { name: 'a condition that is yours to find', held: false, values: [] };
+
+function withoutSpoiler(explained: RuleExplanation, isSecret: IsSecret): RuleExplanation {
+  const { rule, refused } = explained;
+  const conditions = explained.conditions.flatMap((each) => {
+    if (!isSecret(rule.name, each.name)) return [each];
+    return each.name === refused ? [unnamed] : [];
+  });
+  return {
+    ...explained,
+    conditions,
+    ...(conditions.includes(unnamed) && { refused: unnamed.name }),
+  };
+}

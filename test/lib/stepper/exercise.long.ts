@@ -1,0 +1,62 @@
+// With --exercise, the stepper explains and continues a run by the student's own rules.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { solutionText, unformattedExercise } from '../../../apps/grader/exercises.ts';
+import { openingFor } from '../../../apps/grader/own-runs.ts';
+import { forExercise } from '../../../lib/stepper/exercise.ts';
+import { open } from '../../../lib/stepper/open.ts';
+import { sceneOf } from '../../../lib/stepper/scene.ts';
+import type { Turn } from '../../../lib/stepper/stage.ts';
+import { stageOf } from '../../../lib/stepper/stage.ts';
+import { writeTrace } from '../../../lib/trace/files.ts';
+import { emptyFolder } from '../../apps/database/folders.ts';
+import { chapterNamed } from '../../support.ts';
+import { whyThroughout } from './why.ts';
+
+async function scenesOf(t, chapter, text: string) {
+  const file = join(emptyFolder(t), 'mine.ts');
+  writeFileSync(file, text);
+  const { record, exercise } = await openingFor(chapter, file);
+  return chapter.scenarios.map((each) => forExercise(sceneOf(chapter, record(each)), exercise));
+}
+
+const voting = chapterNamed('03-voting');
+const votingWith = (t, ours: string, own: string) =>
+  scenesOf(t, voting, solutionText(voting).replace(ours, own));
+
+test("moves run the student's node, and w shows its code and results", async (t) => {
+  const [scene] = await votingWith(t, 'me.votedFor === null || ', '');
+  let stage = (stageOf(scene).turnAt(0) as Turn).make('expire B');
+  stage = (stage.turnAt(1) as Turn).make('talk B C');
+  t.equal(stage.scene.known.at(-1).world.states.B.role, 'candidate');
+  const text = whyThroughout(stage.scene);
+  t.match(text, /mine.ts:\d+ ✗ .*=> \d+ me.votedFor === request.from └ false: votedFor is none/);
+  t.match(text, /chapters\/02-terms\/terms.ts:\d+/);
+  t.doesNotMatch(text, /voting\.ts|not found/);
+});
+
+test('a rule that throws is shown with its error', async (t) => {
+  const [scene] = await votingWith(t, 'me.votedFor = request.from', 'me.votes.push(1)');
+  t.match(whyThroughout(scene), /grant-vote stopped with an error: .*me.votes.push\(1\)/);
+});
+
+test('rules that stand in for todos give nothing away, not even from a file', async (t) => {
+  const chapter = chapterNamed('07-prevote');
+  const scenes = await scenesOf(t, chapter, unformattedExercise(chapter));
+  const texts = scenes.map(whyThroughout);
+  const secret =
+    /does not hear from a leader|it has recently heard|me\.hearsLeader|request\.nextTerm|not found/;
+  t.notOk(secret.test(texts.join()));
+  const refused = texts.findIndex((text) => /ours stands in.*yours to find/.test(text));
+  const trace = join(emptyFolder(t), 'mine.trace.jsonl');
+  writeTrace(scenes[refused].recorded, trace);
+  let printed = '';
+  await open(
+    chapter,
+    { trace, print: true },
+    { write: (text) => (printed += text.replace(/\s+/g, ' ')) },
+  );
+  t.same([printed.includes('yours to find'), secret.test(printed)], [true, false]);
+});

@@ -1,0 +1,81 @@
+// `w` shows the code that ran, and what its conditions found.
+
+import test from 'tape';
+import { chapters } from '../../../chapters/chapters.ts';
+import { exercisePlans } from '../../../chapters/exercise-plans.ts';
+import { ruleNamed } from '../../../lib/exercise/rule-source.ts';
+import { textOf } from '../../../lib/root.ts';
+import { forExercise, unsolved } from '../../../lib/stepper/exercise.ts';
+import { ourSource } from '../../../lib/stepper/sources.ts';
+import { sceneNamed } from './scenes.ts';
+import { whyAt, whyThroughout } from './why.ts';
+
+test('every rule of every chapter and variant is found, with each part on its line', (t) => {
+  const nodes = chapters.flatMap(({ node, variants = {} }) => [node, ...Object.values(variants)]);
+  const wrong = [...new Set(nodes.flatMap(({ rules }) => rules))].filter((rule) => {
+    const source = ourSource(rule);
+    if (source?.name !== rule.name || source.actions.length === 0) return true;
+    const parts = [
+      ...rule.conditions.map(({ name }) => source.conditions.get(name)),
+      ...source.actions,
+    ];
+    return parts.some(
+      (part) => !part || !textOf(part.file).split('\n')[part.line - 1].includes(part.lines[0]),
+    );
+  });
+  t.same(
+    wrong.map(({ name, says }) => `${name}: ${says}`),
+    [],
+  );
+  t.end();
+});
+
+test('a refined rule shows the inherited code before its own, and the values beside a condition', (t) => {
+  const text = whyAt(sceneNamed('03-voting', 'one-vote-a-term'), 3);
+  t.match(
+    text,
+    /02-terms\/terms.ts:\d+ .* me.currentTerm = .*03-voting\/voting.ts:\d+ \d+ also\(me\)/,
+  );
+  t.match(text, /✓ \d+ 'has not voted .* request.from └ true: votedFor is none/);
+  t.doesNotMatch(text, /otherwise\(/);
+  t.end();
+});
+
+test('a rule that did not fire shows the condition that failed', (t) => {
+  const scene = sceneNamed('01-roles', 'first-to-time-out');
+  t.match(
+    whyAt(scene, scene.trace.steps.length),
+    /– start-election did not fire .* ✗ \d+ 'is not the leader'.* └ false: role is leader/,
+  );
+  t.end();
+});
+
+test('where no rule was checked, w says so', (t) => {
+  const scene = sceneNamed('01-roles', 'two-leaders');
+  t.match(whyAt(scene, 0), /No rule was checked yet\. Press →/);
+  t.match(whyAt(scene, 4), /No node handled an event at this step/);
+  t.end();
+});
+
+test("a student's trace shows neither the solution nor the withheld guard", (t) => {
+  const scene = sceneNamed('07-prevote', 'outvoted');
+  const hidden = whyThroughout(forExercise(scene, unsolved(scene.chapter)));
+  const whole = whyThroughout(scene);
+  for (const secret of [
+    exercisePlans['07-prevote'].withheld['grant-pre-vote'],
+    'request.nextTerm >',
+  ])
+    t.same([whole.includes(secret), hidden.includes(secret)], [true, false], secret);
+  t.end();
+});
+
+test('a rule is found in any layout, and a half-typed one is no error', (t) => {
+  const find = (text: string) => ruleNamed('a', { file: 'a.ts', text, imported: () => undefined });
+  const { conditions, actions } = find(
+    `// rule({\r\nconst x = rule({ name: "a", when: { 'it\\'s }': () => "//)" },\r\n\tthen: () => {\r\n\t\tgo();\r\n\t} })`,
+  );
+  t.same([...conditions.keys()], ["it's }"]);
+  t.same(actions, [{ file: 'a.ts', line: 3, lines: ['then: () => {', '\tgo();', '}'] }]);
+  t.equal(find('const a = refine(a, {}); const b = rule({ name'), undefined);
+  t.end();
+});
