@@ -9,6 +9,7 @@ import { isRecord } from '../node/canonical.ts';
 import { root, textOf } from '../root.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 
+const { cache } = createRequire(__filename);
 const modules = new Map<string, Module>();
 
 /** A source file of the package, by its path from the root. */
@@ -20,13 +21,30 @@ export function ourModule(file: string): Module | undefined {
   return modules.get(file);
 }
 
-/** Variants and myths have other rules of the same name, so this looks for the loaded module that exports this very rule. */
+const sources = new WeakMap<RuleInfo, RuleSource | undefined>();
+
+/** A rule whose action a variant has wrapped or replaced comes without actions. */
 export function ourSource(rule: RuleInfo): RuleSource | undefined {
-  for (const [path, loaded] of Object.entries(createRequire(__filename).cache)) {
+  if (!sources.has(rule)) sources.set(rule, searchFor(rule));
+  return sources.get(rule);
+}
+
+function searchFor(rule: RuleInfo): RuleSource | undefined {
+  const exact = exportedSource((value) => isMadeFrom(value, rule));
+  if (exact) return exact;
+  const original = exportedSource(
+    (value) => isRecord(value) && value.conditions === rule.conditions,
+  );
+  return original && { ...original, actions: [], otherwise: undefined };
+}
+
+/** Variants and myths have several rules of one name, so this looks for the loaded module that exports the very rule. */
+function exportedSource(isWanted: (value: unknown) => boolean): RuleSource | undefined {
+  for (const path of Object.keys(cache)) {
     if (!/[\\/](chapters|myths)[\\/]/.test(path)) continue;
-    const exported: unknown = loaded?.exports;
+    const exported: unknown = cache[path]?.exports;
     if (!isRecord(exported)) continue;
-    const name = Object.keys(exported).find((key) => isMadeFrom(exported[key], rule));
+    const name = Object.keys(exported).find((key) => isWanted(exported[key]));
     if (name === undefined) continue;
     const file = relative(root, path).replaceAll('\\', '/');
     const module = ourModule(file.replace(/^dist\/(.*)\.js$/, '$1.ts'));

@@ -82,6 +82,9 @@ function ruleLines(scene: Scene, described: RuleDescription, width: number): str
     ...(rule?.says ? beside('  ', rule.says, width) : []),
     ...(source ? [] : beside('  ', styled('quiet', whyNoCode(scene, name)), width)),
     ...conditions.flatMap((each) => conditionLines(each, source, list, width)),
+    ...(fired && source && actions.length === 0
+      ? beside('  ', `This run changes the action of ${source.file}:${source.line}.`, width)
+      : []),
     ...actions.flatMap((each) => list(each)),
     ...(work === '' ? [] : beside('  → ', styled('changed', work), width)),
   ];

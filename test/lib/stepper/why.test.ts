@@ -1,6 +1,7 @@
 // `w` shows the code that ran, and what its conditions found.
 
 import test from 'tape';
+import { withoutNoOp } from '../../../chapters/06-partitions/teaching/without-no-op.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { exercisePlans } from '../../../chapters/exercise-plans.ts';
 import { ruleNamed } from '../../../lib/exercise/rule-source.ts';
@@ -14,7 +15,8 @@ test('every rule of every chapter and variant is found, with each part on its li
   const nodes = chapters.flatMap(({ node, variants = {} }) => [node, ...Object.values(variants)]);
   const wrong = [...new Set(nodes.flatMap(({ rules }) => rules))].filter((rule) => {
     const source = ourSource(rule);
-    if (source?.name !== rule.name || source.actions.length === 0) return true;
+    if (source?.name !== rule.name) return true;
+    if (source.actions.length === 0 && !withoutNoOp.rules.includes(rule)) return true;
     const parts = [
       ...rule.conditions.map(({ name }) => source.conditions.get(name)),
       ...source.actions,
