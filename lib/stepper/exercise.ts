@@ -12,7 +12,7 @@ import type { RuleInfo } from '../rules/rule.ts';
 import type { RuleExplanation } from '../rules/step.ts';
 import { changedFields, listenersTo } from '../rules/step.ts';
 import type { Moment } from '../story/moment/moment.ts';
-import { momentsOf } from '../story/moment/moment.ts';
+import { momentsOf, withViolation } from '../story/moment/moment.ts';
 import type { Trace } from '../trace/trace.ts';
 import { ourModule } from './sources.ts';
 
@@ -66,7 +66,7 @@ export function forExercise<Scene extends Explained>(
     );
     return fired ? { ...step, fired } : step;
   });
-  const known = momentsOf({ ...scene.trace, steps });
+  const known = withViolation(momentsOf({ ...scene.trace, steps }), scene.trace.header.violation);
   return { ...scene, exercise, known, node: { ...node, explain } };
 }
 

@@ -9,7 +9,6 @@ import type { Challenge } from '../chapter/challenge.ts';
 import { clusterOf, differsAt } from '../chapter/replay.ts';
 import type { Prevention } from '../chapter/game/prevention.ts';
 import { recordRun } from '../chapter/scenario.ts';
-import type { Violation } from '../checks/property.ts';
 import { endTitle, foundPointsOf } from '../story/narrator/turning-points.ts';
 import { topicsOf } from '../story/picture/topics.ts';
 import type { Shows, TraceHeader, TurningPoint } from '../trace/trace.ts';
@@ -89,9 +88,16 @@ function turnIn(from: Scene, step: number, takenAt = step): Turn {
     const points = [...new Set(moments.flatMap(({ point }) => point ?? []))].filter(
       (point) => point.step <= step && point.title !== endTitle,
     );
-    const taken = { ...header, outcome, shows: shownIn(from), steps: all.length };
+    const { violation: _old, ...rest } = header;
+    const taken = {
+      ...rest,
+      ...(run.violation && { violation: run.violation }),
+      outcome,
+      shows: shownIn(from),
+      steps: all.length,
+    };
     const scene = forExercise(sceneOf(chapter, { header: taken, steps: all }, points), exercise);
-    const kept = takenOver(scene, run.violation);
+    const kept = takenOver(scene);
     const turningPoints = keptPoints(scene, kept, points, takenAt);
     return {
       scene: { ...scene, recorded: { header: { ...kept, turningPoints }, steps: all } },
@@ -130,17 +136,9 @@ function keptPoints(
 }
 
 /** The header of a run with a reader's moves. Its author's story no longer holds. */
-function takenOver(
-  { recorded: { header }, known }: Scene,
-  violation: Violation | undefined,
-): TraceHeader {
-  const {
-    story: _story,
-    turningPoints: _points,
-    findings: _findings,
-    violation: _old,
-    ...kept
-  } = header;
+function takenOver({ recorded: { header }, known }: Scene): TraceHeader {
+  const { story: _story, findings: _findings, ...kept } = header;
+  const { violation } = header;
   // An early chapter has no property yet for what it still gets wrong.
   const wrong = known.find(({ contradiction }) => contradiction);
   const otherwise = wrong?.contradiction
@@ -156,6 +154,5 @@ function takenOver(
         ? header.about
         : `It begins like “${header.title}”, and goes on with moves that were made in the stepper.`,
     outcome: { ...header.outcome, says },
-    ...(violation && { violation }),
   };
 }
