@@ -79,7 +79,7 @@ test('at the last step of lesson 1, "why not?" names the condition that failed',
   const end = { moment: scene.moments.length - 1 };
   t.match(
     screenAt(scene, 0, { ...end, panel: 'why' }),
-    /– start-election did not fire .* ✗ is not the leader: role is leader/,
+    /– start-election did not fire .* └ false: role is leader/,
   );
   t.end();
 });
