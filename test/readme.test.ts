@@ -8,6 +8,7 @@ import { chapter as voting } from '../chapters/03-voting/teaching/chapter.ts';
 import { root, textOf } from '../lib/root.ts';
 import { solutionText } from './apps/cli/solutions.ts';
 import { emptyFolder } from './apps/database/folders.ts';
+import { sceneNamed, screenAt } from './lib/stepper/scenes.ts';
 import { longTest } from './tiers.ts';
 
 const text = [
@@ -112,6 +113,13 @@ test('the README quotes the walkthrough as it is, with the right pictures', (t) 
   t.end();
 });
 
+test('the README shows a real screen of the stepper', (t) => {
+  const [, chapter, run, step, shown] =
+    /chapters\/(\S+)\/run\.ts --scenario (\S+) --step (\d+)\n([^`]*)/.exec(text);
+  t.ok(screenAt(sceneNamed(chapter, run), Number(step)).includes(shown.replace(/\s+/g, ' ')));
+  t.end();
+});
+
 longTest(
   'each command in the README prints what it shows, and ts-node does what tsx does',
   async (t) => {
@@ -132,9 +140,9 @@ longTest(
     type('npx tsx chapters/03-voting/run.ts --out my-run.trace.jsonl');
     const examples = [...textOf('README.md').matchAll(/^\$ (.*)\n([^]*?)(?=^\$ |^```)/gm)];
     t.equal(examples.length, 5);
-    for (const [, command, shown] of examples) {
-      // Without a terminal, a flag stands in for the keys.
-      const line = command.replace(/run\.ts$/, '$& --step 2');
+    for (const [, line, whole] of examples) {
+      // Without a terminal, the stepper prints more around its drawing.
+      const shown = line.includes('run.ts') ? /^┌[^]* deleted/m.exec(whole)[0] : whole;
       const printed = type(line);
       t.deepEqual(
         shown.split('…').filter((part) => !printed.includes(part.trim())),

@@ -13,7 +13,7 @@ import type { Moment, Scene } from './scene.ts';
 import { opensAt, pictureAt } from './scene.ts';
 
 /** What is shown only if there is room, the most telling first. */
-const extras = ['gap', 'legend', 'rules', 'fields', 'about', 'more gaps', 'padding'] as const;
+const extras = ['gap', 'about', 'legend', 'rules', 'fields', 'more gaps', 'padding'] as const;
 
 type Part = readonly [lines: readonly string[], extra?: (typeof extras)[number]];
 
@@ -35,7 +35,7 @@ export function stepPage(
   const text = textLines(scene, moment, width);
   const isOpening = opensAt(scene, moment);
   const { about } = scene.trace.header;
-  const isAboutNew = isOpening && above.length === 0 && moment.point && moment.point.says !== about;
+  const isAboutNew = isOpening && moment.point && moment.point.says !== about;
   const [event = [], fields = []] = eventLines(scene, moment, width);
   const parts: Part[] = [
     [above],
