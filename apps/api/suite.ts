@@ -2,7 +2,8 @@
 
 import { relative, resolve } from 'node:path';
 import type tape from 'tape';
-import type { Subject, UnderTest } from '../../lib/grader/under-test.ts';
+import type { Subject } from '../../lib/grader/test-run.ts';
+import type { UnderTest } from '../../lib/grader/under-test.ts';
 import {
   closingComments,
   gradedSubject,

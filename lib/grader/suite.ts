@@ -15,7 +15,8 @@ import { asTape, runTests } from './harness.ts';
 import { passed } from './results.ts';
 import { Violated } from './test-run.ts';
 import { explainedOnlyIfSame } from './trace.ts';
-import type { Subject, UnderTest } from './under-test.ts';
+import type { Subject } from './test-run.ts';
+import type { UnderTest } from './under-test.ts';
 import { closingComments, sayWhose, underTestOf, Unmet, whileGrading } from './under-test.ts';
 import type { Source } from './words.ts';
 

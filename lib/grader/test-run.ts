@@ -4,17 +4,31 @@ import { join, sep } from 'node:path';
 import type { Violation } from '../checks/property.ts';
 import { describeViolation } from '../checks/property.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
-import type { NodeId } from '../node/contract.ts';
+import type { NodeId, RaftNode } from '../node/contract.ts';
 import type { Assignment } from '../chapter/assignment.ts';
 import { safetyOf } from '../chapter/rubric.ts';
 import { root } from '../root.ts';
+import type { Schedule } from '../search/shorten.ts';
 import { endless } from '../trials/trial.ts';
 import type { Diagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
 import { replaying } from './plans.ts';
 import { severalLines } from './report/clean.ts';
-import type { Subject } from './under-test.ts';
 import { WaitingRun } from './waiting-run.ts';
+import type { Source } from './words.ts';
+
+/** The node that is tested. */
+export interface Subject {
+  readonly node: RaftNode;
+  readonly seed: number;
+  readonly source?: Source | undefined;
+  /** Whether to look for the cause as soon as a test fails. That can use up a node's limits, so not where tests are worth points. */
+  readonly explains?: boolean;
+  /** Gets each run that may explain a failure. Its acts may still grow. */
+  readonly show?: (run: Schedule & { readonly seed: number }) => void;
+  /** Hears of each check that is skipped, in a sentence. */
+  readonly onSkip?: (note: string) => void;
+}
 
 /** Five of our nodes take about 200 steps in a second. */
 const maxSteps = 200_000;

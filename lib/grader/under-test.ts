@@ -5,9 +5,8 @@ import type { Test } from 'tape';
 import type { Check } from '../checks/stakes.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
 import { describeViolation } from '../checks/property.ts';
-import type { NodeId, RaftNode } from '../node/contract.ts';
+import type { NodeId } from '../node/contract.ts';
 import type { Assignment } from '../chapter/assignment.ts';
-import type { Schedule } from '../search/shorten.ts';
 import { named } from '../terminal/flags.ts';
 import type { Trial } from '../trials/trial.ts';
 import { Missed } from '../trials/trial.ts';
@@ -19,21 +18,8 @@ import type { Played } from './play.ts';
 import { checksFor, play } from './play.ts';
 import { oneLine } from './report/clean.ts';
 import { causeInYaml } from './report/tap.ts';
+import type { Subject } from './test-run.ts';
 import { TestRun, withStackLimit } from './test-run.ts';
-import type { Source } from './words.ts';
-
-/** The node that is tested. */
-export interface Subject {
-  readonly node: RaftNode;
-  readonly seed: number;
-  readonly source?: Source | undefined;
-  /** Whether to look for the cause as soon as a test fails. That can use up a node's limits, so not where tests are worth points. */
-  readonly explains?: boolean;
-  /** Gets each run that may explain a failure. Its acts may still grow. */
-  readonly show?: (run: Schedule & { readonly seed: number }) => void;
-  /** Hears of each check that is skipped, in a sentence. */
-  readonly onSkip?: (note: string) => void;
-}
 
 export interface UnderTest {
   /** Starts a cluster of these nodes, by default A, B, and C. */
