@@ -56,6 +56,7 @@ export interface CauseByLine extends BlamedStep {
   readonly line: BrokenLine;
   readonly says?: never;
   readonly condition?: never;
+  readonly alternative?: never;
 }
 
 /** A step of a rule whose replacement by ours cures the run. */
@@ -81,6 +82,8 @@ export interface CauseBySwapping extends BlamedStep {
   /** What only our node does, and what only this one does. */
   readonly missing: readonly Effect[];
   readonly extra: readonly Effect[];
+  /** Another rule that may be at fault instead: replacing it by ours cures the same run. */
+  readonly alternative?: CauseBySwapping;
 }
 
 export const valuesIn = (
