@@ -13,7 +13,7 @@ const maxSteps = 3000;
 
 export interface FirstLook {
   /** Nothing if all went well so far. */
-  readonly failure: Pick<Unscored, 'verdict' | 'details' | 'finding'> | undefined;
+  readonly failure: Pick<Unscored, 'verdict' | 'details' | 'finding' | 'problem'> | undefined;
 }
 
 /** The options with which `assess` takes a first look. */
@@ -30,8 +30,10 @@ export const isTelling = ({ contract, gap, exhausted }: Verdict): boolean =>
 export function firstLookIn(results: readonly Unscored[]): FirstLook {
   const main = results.find(({ isMain }) => isMain);
   if (!main) return { failure: undefined };
-  const { verdict, details, finding } = main;
-  return { failure: { verdict, details, ...(finding && { finding }) } };
+  const { verdict, details, finding, problem } = main;
+  return {
+    failure: { verdict, details, ...(finding && { finding }), ...(problem && { problem }) },
+  };
 }
 
 /** By the name of the assignment. Each save asks for them again. */

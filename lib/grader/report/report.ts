@@ -1,5 +1,7 @@
 // What a grader finds: one model, from which every format is written.
 
+import type { Problem } from '../problem.ts';
+
 /** The rule that governs what a node did wrong. */
 export interface BlamedRule {
   readonly rule: string;
@@ -34,6 +36,8 @@ export interface TestResult {
   /** Whether this is the failure to look at first in its chapter. */
   readonly isMain?: true;
   readonly finding?: BlamedRule;
+  /** The short form of the verdict, for the failure to look at first. */
+  readonly problem?: Problem;
   /** Whether a program was stopped by the clock, so that a faster machine might give another result. */
   readonly wasTooSlow?: true;
   /** Why the computer that graded it may be to blame for a failure. */

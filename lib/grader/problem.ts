@@ -1,0 +1,24 @@
+// The short form of a verdict: one problem, in the student's own code. `watch` and the workshop render it, and no result format has it.
+
+import type { Excerpt } from '../exercise/rule-source.ts';
+
+/** A condition, an action, a helper, or the lines around an error. */
+export interface ShownCode extends Excerpt {
+  /** What it is to the problem: `in grant-vote`. */
+  readonly label?: string;
+  /** The line of the file that is known to be at fault. */
+  readonly markedLine?: number;
+}
+
+export interface Problem {
+  /** What is wrong, in a sentence or two. */
+  readonly says: string;
+  /** The event, the values that decide, and what should have happened. */
+  readonly facts: readonly string[];
+  /** The likeliest place first. */
+  readonly code: readonly ShownCode[];
+  /** What the paper asks for, and what is at stake. It is the first to go if there is no room. */
+  readonly background?: readonly string[];
+  /** The lines that the student's code printed in the failing step. */
+  readonly printed?: readonly string[];
+}
