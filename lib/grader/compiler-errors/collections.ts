@@ -11,14 +11,26 @@ export const isList = (node: ts.Node, code: Code): boolean =>
 export const isRecord = (node: ts.Node, code: Code): boolean =>
   ts.isPropertyAccessExpression(node) && code.typeOf(node).getStringIndexType() !== undefined;
 
-function isReadOnly(node: ts.Node, { checker, typeOf }: Code): boolean {
+const isReadOnlyField = (node: ts.Node, { checker }: Code): boolean =>
+  (checker.getSymbolAtLocation(node)?.declarations ?? []).some(
+    (each) => ts.getCombinedModifierFlags(each) & ts.ModifierFlags.Readonly,
+  );
+
+/** Whether it is a field that nothing can be assigned to: one of a message, of the state in a condition, or `me.peers`. */
+function isFixed(node: ts.Node, code: Code): boolean {
+  if (!ts.isPropertyAccessExpression(node) || !ts.isIdentifier(node.expression)) return false;
+  const owner = code.typeOf(node.expression);
+  const isMessage = owner.getProperty('from') && owner.getProperty('type');
+  return Boolean(isMessage) || owner.aliasSymbol?.name === 'Readonly' || isReadOnlyField(node, code);
+}
+
+function isReadOnly(node: ts.Node, code: Code): boolean {
+  const { checker, typeOf } = code;
   if (ts.isElementAccessExpression(node))
     return checker.getIndexInfosOfType(typeOf(node.expression)).some((each) => each.isReadonly);
   // `me.id` is read-only, too, but no copy helps there.
   if (!ts.isPropertyAccessExpression(node) || ts.isIdentifier(node.expression)) return false;
-  return (checker.getSymbolAtLocation(node)?.declarations ?? []).some(
-    (each) => ts.getCombinedModifierFlags(each) & ts.ModifierFlags.Readonly,
-  );
+  return isReadOnlyField(node, code);
 }
 
 /** An assignment that copies whatever is read-only around its target. */
@@ -61,7 +73,7 @@ const listMethods: Fixer = (node, code) => {
     ['delete', (show) => `${show(list)}.filter((each) => each !== ${items(show)})`],
     ['clear', () => '[]'],
   ]).get(name);
-  if (!value || !isStatement(node)) return undefined;
+  if (!value || !isStatement(node) || isFixed(list, code)) return undefined;
   return replaced(list, name in Set.prototype ? noSet : readOnly(list), code, value);
 };
 

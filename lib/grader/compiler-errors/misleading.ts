@@ -2,6 +2,7 @@
 
 import ts from 'typescript';
 import { byName, isList, isRecord } from './collections.ts';
+import { assignedInTest } from './conditions.ts';
 import type { Fixer } from './fix.ts';
 import { isEquality, isNumber, isStatement, methodCall, partsOf } from './fix.ts';
 import { entryAt, isLog } from './log.ts';
@@ -23,6 +24,8 @@ export const misleading: Readonly<Record<keyof typeof suspects, Fixer>> = {
       write: (show) => `${show(target)} = ${show(expression)}(${given.map(show).join(', ')})`,
     };
   },
+
+  assignedInTest,
 
   notCalled(node, { typeOf }) {
     if (!ts.isPropertyAccessExpression(node) || !isStatement(node)) return undefined;

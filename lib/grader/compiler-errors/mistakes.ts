@@ -4,11 +4,13 @@
 import ts from 'typescript';
 import { callFixers } from './calls.ts';
 import { collectionFixers } from './collections.ts';
+import { conditionFixers } from './conditions.ts';
 import type { Code, Fix, Fixer } from './fix.ts';
 import { logFixers } from './log.ts';
 import { messageFixer } from './messages.ts';
 import { misleading } from './misleading.ts';
 import { fieldMeant, nameFixers } from './names.ts';
+import { openBraceIn } from './open-brace.ts';
 import { inPlainWords } from './plain-words.ts';
 import { suspects } from './suspects.ts';
 
@@ -25,10 +27,12 @@ export interface Mistake {
 }
 
 /** The first that knows a node fixes it. */
-const fixers = [...logFixers, ...collectionFixers, messageFixer, ...nameFixers, ...callFixers];
+const fixers = [...conditionFixers, ...logFixers, ...collectionFixers, messageFixer, ...nameFixers, ...callFixers];
 
 export function mistakesIn(program: ts.Program, file: ts.SourceFile): Mistake[] {
   const [unreadable] = program.getSyntacticDiagnostics(file);
+  const brace = unreadable && openBraceIn(file.text, lineAt(unreadable.start, file));
+  if (brace) return [{ from: brace.at, to: brace.at + 1, line: brace.line, message: brace.message }];
   // After the first syntax error, the compiler only guesses what was meant.
   const errors = unreadable ? [unreadable] : program.getSemanticDiagnostics(file);
   const code = codeOf(program, file, errors);

@@ -49,6 +49,8 @@ export function inPlainWords(diagnostic: ts.Diagnostic, code: Code): string {
     case errorCode.misspelledProperty:
       if (owner === 'act' && name === 'reply')
         return 'This rule does not always have a message to reply to. Use `act.send` or `act.broadcast`.';
+      if (access && name in Array.prototype && code.checker.isArrayType(code.typeOf(access.expression)))
+        return `\`${owner}\` is read-only. Make a copy first, \`const copy = [...${owner}];\`, and use that.`;
       return `\`${owner}\` has no \`${name}\`.${guess || itHas(access && code.typeOf(access.expression))}`;
     case errorCode.readOnlyProperty:
       return isCondition
@@ -66,6 +68,8 @@ export function inPlainWords(diagnostic: ts.Diagnostic, code: Code): string {
     case errorCode.notAssignable:
     case errorCode.argumentNotAssignable:
     case errorCode.misspelledValue:
+      if (/Type '(void|undefined)' is not assignable to type 'boolean'/.test(raw) && isCondition)
+        return 'A condition must return `true` or `false`. A function with braces needs `return` for that.';
       if (isCondition && /type 'boolean'/.test(raw))
         return 'A condition must return `true` or `false`.';
       if (kindOf(first) === kindOf(second))

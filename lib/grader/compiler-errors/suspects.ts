@@ -3,6 +3,7 @@
 export const suspects = {
   unused:
     /(?:^|[;{)]|\belse)[ \t]*(?:\w+\.\w+\.(?:append|upTo|compactedTo|concat)|applyCommand)\(/m,
+  assignedInTest: /\bif ?\(+\w+\.\w+ ?=[^=]/,
   notCalled: /\.\w+Timer[ \t]*(?:[;}]|$)/m,
   inList: /\bin \w+\.\w+[ \t]*(?:[),;&|?]|$)/m,
   byPosition: /Index(?:\[(?:[ijkn]|\d+|idx|index)\]|\.(?:length|size)\b)/,

@@ -21,6 +21,7 @@ const membership = ['11-membership/state.ts', 'Membership'] as const;
 export const places: readonly Place[] = [
   { protocol: terms, on: ['AppendEntries', 'append'], lines: [
     ['me.currentTerm++;'],
+    ["if (me.role = 'leader') return;", "if (me.role === 'leader') return;"],
     ['me.currentTerm = Math.max(me.currentTerm, append.term);'],
     ["me.state = 'leader';", "me.role = 'leader';"],
     ["me.role = 'Follower';", "me.role = 'follower';"],

@@ -167,3 +167,41 @@ test('the messages are the same if the exercise declares the state itself, as in
   );
   t.end();
 });
+
+const backoff = chapterNamed('05-conflict-backoff');
+const inBackoff = (text) => typeMistakes(submittedText(backoff, text));
+
+test('a condition that assigns, or returns nothing, gets a line that works', (t) => {
+  const withLine = (line) => solutionText(backoff).replace('  when: {\n', `$&${line}\n`);
+  for (const [written, instead] of [
+    ["'leads': (me) => me.role = 'leader',", "'leads': (me) => me.role === 'leader',"],
+    ["'leads': (me) => (me.role = 'leader'),", "'leads': (me) => (me.role === 'leader'),"],
+    ["'is on': (me) => { me.currentTerm > 1 },", "'is on': (me) => { return me.currentTerm > 1; },"],
+  ]) {
+    t.deepEqual(inBackoff(withLine(written)).map(({ message }) => /Write: `(.*)`/.exec(message)?.[1]), [instead]);
+    t.deepEqual(inBackoff(withLine(instead)), []);
+  }
+  const longer = "'is on': (me) => { const term = me.currentTerm; term > 1; },";
+  t.match(inBackoff(withLine(longer))[0].message, /needs `return`/);
+  t.end();
+});
+
+test('whoever changes the list in a message is told to copy it, and that works', (t) => {
+  const place = { ...inChapter4, on: ['AppendEntries', 'append'] };
+  const lines = ['append.entries.shift();', 'console.log(append.entries.pop());'];
+  const followed = messagesFor(place, lines).map(
+    ([message], at) => /`(const .*?)`/.exec(message)[1] + lines[at].replace('append.entries', 'copy'),
+  );
+  t.deepEqual(messagesFor(place, followed), [[], []]);
+  t.end();
+});
+
+test('a missing brace is reported where its block opens, with the place to close it', (t) => {
+  const lines = solutionText(backoff).split('\n');
+  const opens = lines.findIndex((line) => line.startsWith('  then('));
+  const closes = lines.indexOf('  },', opens);
+  const [{ line, message }] = inBackoff(lines.toSpliced(closes, 1).join('\n'));
+  t.equal(line, opens + 1);
+  t.match(message, new RegExp(`^A \`}\` is missing.* before line ${closes + 1}\\.$`));
+  t.end();
+});
