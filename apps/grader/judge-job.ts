@@ -2,9 +2,12 @@
 
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
+import { problemAt } from '../../lib/grader/compiler-errors/in-source.ts';
+import type { Problem } from '../../lib/grader/problem.ts';
 import { asUnfinished, failAll } from '../../lib/grader/results.ts';
 import { Screening } from '../../lib/grader/screening.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
+import type { Place } from '../../lib/grader/sandbox/errors.ts';
 import { LimitError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
 import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
@@ -36,9 +39,22 @@ export async function judgeJob(job: Job, tell: Tell = () => {}): Promise<JobResu
       return { stopped: error.message, wasTooSlow: true };
     const place =
       error instanceof ProgramError ? (error.place ?? placeOfUse(error.refused, job)) : undefined;
-    const results = failAll(assignment, `it cannot be loaded: ${error.message}`, place);
+    const problem = loadingProblem(error, place, job);
+    const results = failAll(assignment, `it cannot be loaded: ${error.message}`, {
+      ...place,
+      problem,
+      failsToLoad: true,
+    });
     return { results: withDoubt(results, error instanceof BuildError ? error.doubt : undefined) };
   }
+}
+
+function loadingProblem({ message }: Error, place: Place | undefined, { submitted }: Job): Problem {
+  const says = `Your code cannot be loaded: ${message}`;
+  const files = 'files' in submitted ? [...submitted.files.values()] : [];
+  const text = files.find(({ name }) => name === place?.file)?.text;
+  if (!place || text === undefined) return { says, facts: [], code: [] };
+  return problemAt(says, { file: place.file, text }, place.line);
 }
 
 /** The student reads it in the details, and the instructor of a class under "Please check". */

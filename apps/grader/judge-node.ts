@@ -1,5 +1,6 @@
 // The two stages in which a job judges a node, wherever that runs: a first look, and then all runs and the course's own tests.
 
+import type { Explained } from '../../lib/grader/assess.ts';
 import { assess } from '../../lib/grader/assess.ts';
 import type { Explanation } from '../../lib/grader/explain.ts';
 import { worstOf } from '../../lib/grader/explain.ts';
@@ -32,6 +33,15 @@ interface Outcome {
   readonly hasGap: boolean;
 }
 
+async function withPrints(runner: Runner, { explanation, results }: Explained) {
+  const printed = await runner.printed(explanation);
+  if (printed.length === 0) return results;
+  return results.map((result) => {
+    if (result.problem) return { ...result, problem: { ...result.problem, printed } };
+    return explanation ? result : { ...result, printed };
+  });
+}
+
 /** Undefined if it has nothing to tell. It writes no run, because the second stage would replace that. */
 export const lookFirst = ({ assignment, job, pulse, runner, source }: Judging) =>
   runner.use(async (node): Promise<FirstLook | undefined> => {
@@ -39,7 +49,7 @@ export const lookFirst = ({ assignment, job, pulse, runner, source }: Judging) =
     const { verdict, explained } = assess(assignment, node, job.seed, options);
     if (!isTelling(verdict)) return undefined;
     const traced = hasThrown(verdict) ? await runner.traced() : undefined;
-    return firstLookIn(explained({ traced }).results);
+    return firstLookIn(await withPrints(runner, explained({ traced })));
   });
 
 /** If there is a failure to explain, `onPoints` hears the results before that. */
@@ -85,7 +95,11 @@ export const judgeInFull = (
         ...(wasTooSlow && { wasTooSlow }),
       }));
     const points = complete(unexplained());
-    if (!worstOf(verdict) || hasGap || isRefused) return { hasGap, results: points };
+    if (!worstOf(verdict) || hasGap || isRefused)
+      return {
+        hasGap,
+        results: await withPrints(runner, { results: points, explanation: undefined }),
+      };
     onPoints(points);
     pulse.throwIfCancelled();
     const traced = hasThrown(verdict) ? await runner.traced() : undefined;
@@ -103,5 +117,5 @@ export const judgeInFull = (
         ...(requests && writeSteps(requests.byStep, runs, subfolder, step, placeOfFile)),
       };
     };
-    return { hasGap, results: complete(explained({ traced, show }).results) };
+    return { hasGap, results: complete(await withPrints(runner, explained({ traced, show }))) };
   });

@@ -2,13 +2,14 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { printerFor } from '../../lib/grader/prints.ts';
+import { programOf } from '../../lib/grader/sandbox/program.ts';
 import { explainedOnlyIfSame } from '../../lib/grader/trace.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
 import { triedSteps, writtenSteps } from '../../lib/exercise/steps.ts';
 import type { Module } from '../../lib/exercise/rule-source.ts';
 import { ProgramError } from '../../lib/grader/sandbox/errors.ts';
-import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import { fileAt, resolveImport, withText } from '../../lib/grader/sandbox/submitted.ts';
 import type { Opening } from '../../lib/stepper/open.ts';
@@ -34,7 +35,7 @@ export async function openingFor(
       throw (error instanceof Refused && (await adviceOnProgram(file, chapter))) || error;
     },
   );
-  const { sandbox, unwritten } = await sandboxOf(chapter, submission, file);
+  const { sandbox, unwritten, loaded } = await sandboxOf(chapter, submission, file);
   const node = explainedOnlyIfSame(sandbox, chapter.node);
   const recordOwn = (scenario: Scenario): Trace => {
     const { acts } = record(chapter, scenario).run;
@@ -63,7 +64,9 @@ export async function openingFor(
   const submitted = submission.exercises.get(chapter)?.submitted;
   const module =
     submitted && 'files' in submitted ? moduleAt(submitted.place, submitted) : undefined;
-  const own = { node, byRule: sandbox.byRule() };
+  const printer =
+    loaded && 'files' in loaded ? await printerFor(await programOf(loaded)) : undefined;
+  const own = { node, byRule: sandbox.byRule(), printsIn: printer?.inStep };
   return { record: recordOwn, exercise: { module, hidden: unwritten, own } };
 }
 
@@ -109,16 +112,13 @@ export async function stepsIn(submission: Submission, chapter: Chapter): Promise
   return triedSteps(chapter, text, loaded?.sandbox);
 }
 
-async function sandboxOf(
-  chapter: Chapter,
-  submission: Submission,
-  file: string,
-): Promise<{ sandbox: JsonNode; unwritten: readonly string[] }> {
+async function sandboxOf(chapter: Chapter, submission: Submission, file: string) {
   const submitted = submission.exercises.get(chapter)?.submitted;
   const written = textIn(submission, chapter);
   if (!submitted || 'command' in submitted || todosIn(written).size === 0)
-    return { sandbox: await namedNode(submitted, file), unwritten: [] };
+    return { sandbox: await namedNode(submitted, file), unwritten: [], loaded: submitted };
   const { filledInExercise } = await import('./exercises.ts');
   const { text, unwritten } = filledInExercise(chapter, written);
-  return { sandbox: await namedNode(withText(submitted, text), file), unwritten };
+  const loaded = withText(submitted, text);
+  return { sandbox: await namedNode(loaded, file), unwritten, loaded };
 }

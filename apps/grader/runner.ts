@@ -1,6 +1,8 @@
 // Chooses where the node of a submission runs: as a process, in the sandbox, or, for its author, without the sandbox.
 
 import type { RaftNode } from '../../lib/node/contract.ts';
+import type { Explanation } from '../../lib/grader/explain.ts';
+import { Printout, printsOf } from '../../lib/grader/prints.ts';
 import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
 import { LimitError } from '../../lib/grader/sandbox/errors.ts';
 import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
@@ -16,6 +18,8 @@ export interface Runner {
   fresh(): Promise<JsonNode>;
   /** The node with errors that say where they were thrown. */
   traced(): Promise<RaftNode | undefined>;
+  /** What the node prints in the failing step, or else a sample from the latest work without the sandbox. */
+  printed(explanation?: Explanation): Promise<readonly string[]>;
 }
 
 /** Starting a program takes long, so all work shares one node, and what that has answered. */
@@ -23,6 +27,7 @@ export const processRunner = (node: JsonNode): Runner => ({
   use: (work) => work(node),
   fresh: () => Promise.resolve(node),
   traced: () => Promise.resolve(node),
+  printed: () => Promise.resolve([]),
 });
 
 interface ScriptOptions {
@@ -48,9 +53,11 @@ export async function scriptRunner(
       if (error instanceof LimitError) throw error;
       return loadTraced();
     });
+  let sample = new Printout();
   return {
     async use(work) {
-      const direct = pulse && DirectNode.load(program, pulse.during);
+      sample = new Printout();
+      const direct = pulse && DirectNode.load(program, pulse.during, sample.print);
       if (direct) {
         try {
           const outcome = await work(direct);
@@ -63,6 +70,7 @@ export async function scriptRunner(
       return work(await fresh());
     },
     fresh,
+    printed: (explanation) => printsOf(program, explanation, sample.lines),
     traced: () => loadTraced().catch(() => undefined),
   };
 }

@@ -22,7 +22,12 @@ export interface Exercise {
   /** The rules for which we have only the solution to show. */
   readonly hidden: readonly string[];
   /** The student's node, if it is at hand. */
-  readonly own?: { readonly node: RaftNode; readonly byRule: ByRule | undefined };
+  readonly own?: {
+    readonly node: RaftNode;
+    readonly byRule: ByRule | undefined;
+    /** The lines that it prints in a step. */
+    readonly printsIn?: ((state: NodeState, event: NodeEvent) => readonly string[]) | undefined;
+  };
 }
 
 /** For a run that a student's node may have recorded. */

@@ -16,7 +16,7 @@ import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleDescription, StepDescription } from '../trace/describe.ts';
 import { describeStep, sayChange, sayReason } from '../trace/describe.ts';
 import type { InFlight, TraceHeader, TurningPoint } from '../trace/trace.ts';
-import { cutsAfter } from '../trace/trace.ts';
+import { cutsAfter, statesOf } from '../trace/trace.ts';
 import type { Moment, Scene } from './scene.ts';
 import { beside, hardSpace, padded, styled, wrap } from '../terminal/text.ts';
 
@@ -111,7 +111,22 @@ export function actions(scene: Scene, moment: Moment, width: number): string[] {
     ...block('Changes', step.other.changes.map(sayChange).join(', '), width),
     ...block('Effects', step.other.effects.join('; '), width),
     ...block('Prevented', step.prevented.join('; '), width),
+    ...block('Printed', printsAt(scene, moment).join('\n'), width),
   ];
+}
+
+/** Every key draws the step again, and a step that loops takes long to be stopped. */
+const prints = new WeakMap<Moment, readonly string[]>();
+
+/** What a student's node prints in a step. A trace doesn't have that, so the node takes the step again. */
+export function printsAt({ exercise, recorded }: Scene, moment: Moment): readonly string[] {
+  const printsIn = exercise?.own?.printsIn;
+  if (!printsIn || moment.kind !== 'step') return [];
+  const { node = '', event } = recorded.steps[moment.step - 1] ?? {};
+  const before = statesOf(recorded)[moment.step - 1]?.[node];
+  const lines = prints.get(moment) ?? (before && event ? printsIn(before, event) : []);
+  prints.set(moment, lines);
+  return lines;
 }
 
 /** The rules that fired or could have, with their sentences, and the other rules about this event. */

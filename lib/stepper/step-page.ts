@@ -8,7 +8,7 @@ import { beside, fitted, packed, styled, wrap } from '../terminal/text.ts';
 import { contentOf, sayFields } from '../trace/words.ts';
 import { drawCluster } from './drawing/cluster.ts';
 import { latestMessages } from './drawing/latest-messages.ts';
-import { headline, otherRules, pointLines } from './moment.ts';
+import { headline, otherRules, pointLines, printsAt } from './moment.ts';
 import type { Moment, Scene } from './scene.ts';
 import { opensAt, pictureAt } from './scene.ts';
 
@@ -51,6 +51,11 @@ export function stepPage(
     [fields, 'fields'],
     [ruleLines(moment, width), 'rules'],
     [captions],
+    [
+      printsAt(scene, moment).flatMap((line) =>
+        beside(styled('quiet', '  printed by '), line, width),
+      ),
+    ],
     [[''], 'padding'],
     [legend, 'legend'],
   ];

@@ -21,7 +21,9 @@ function isFixed(node: ts.Node, code: Code): boolean {
   if (!ts.isPropertyAccessExpression(node) || !ts.isIdentifier(node.expression)) return false;
   const owner = code.typeOf(node.expression);
   const isMessage = owner.getProperty('from') && owner.getProperty('type');
-  return Boolean(isMessage) || owner.aliasSymbol?.name === 'Readonly' || isReadOnlyField(node, code);
+  return (
+    Boolean(isMessage) || owner.aliasSymbol?.name === 'Readonly' || isReadOnlyField(node, code)
+  );
 }
 
 function isReadOnly(node: ts.Node, code: Code): boolean {

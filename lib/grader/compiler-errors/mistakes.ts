@@ -27,12 +27,20 @@ export interface Mistake {
 }
 
 /** The first that knows a node fixes it. */
-const fixers = [...conditionFixers, ...logFixers, ...collectionFixers, messageFixer, ...nameFixers, ...callFixers];
+const fixers = [
+  ...conditionFixers,
+  ...logFixers,
+  ...collectionFixers,
+  messageFixer,
+  ...nameFixers,
+  ...callFixers,
+];
 
 export function mistakesIn(program: ts.Program, file: ts.SourceFile): Mistake[] {
   const [unreadable] = program.getSyntacticDiagnostics(file);
   const brace = unreadable && openBraceIn(file.text, lineAt(unreadable.start, file));
-  if (brace) return [{ from: brace.at, to: brace.at + 1, line: brace.line, message: brace.message }];
+  if (brace)
+    return [{ from: brace.at, to: brace.at + 1, line: brace.line, message: brace.message }];
   // After the first syntax error, the compiler only guesses what was meant.
   const errors = unreadable ? [unreadable] : program.getSemanticDiagnostics(file);
   const code = codeOf(program, file, errors);

@@ -36,7 +36,8 @@ export function openBraceIn(text: string, errorLine: number) {
         continue;
       }
       const closed = open.pop();
-      if (closed?.mark === '{' && mark === ')') return found(closed, `before the \`)\` in line ${line}`);
+      if (closed?.mark === '{' && mark === ')')
+        return found(closed, `before the \`)\` in line ${line}`);
       // A block is indented like the first line of its `if` or its parameters.
       indent = Math.min(indent, closed?.indent ?? indent);
     }

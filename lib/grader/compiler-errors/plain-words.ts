@@ -49,7 +49,11 @@ export function inPlainWords(diagnostic: ts.Diagnostic, code: Code): string {
     case errorCode.misspelledProperty:
       if (owner === 'act' && name === 'reply')
         return 'This rule does not always have a message to reply to. Use `act.send` or `act.broadcast`.';
-      if (access && name in Array.prototype && code.checker.isArrayType(code.typeOf(access.expression)))
+      if (
+        access &&
+        name in Array.prototype &&
+        code.checker.isArrayType(code.typeOf(access.expression))
+      )
         return `\`${owner}\` is read-only. Make a copy first, \`const copy = [...${owner}];\`, and use that.`;
       return `\`${owner}\` has no \`${name}\`.${guess || itHas(access && code.typeOf(access.expression))}`;
     case errorCode.readOnlyProperty:

@@ -38,6 +38,10 @@ export interface TestResult {
   readonly finding?: BlamedRule;
   /** The short form of the verdict, for the failure to look at first. */
   readonly problem?: Problem;
+  /** Whether nothing could run, as after a syntax error. */
+  readonly failsToLoad?: true;
+  /** A sample of what the node printed, if no run fails. Otherwise, `problem` has the prints. No result format has them. */
+  readonly printed?: readonly string[];
   /** Whether a program was stopped by the clock, so that a faster machine might give another result. */
   readonly wasTooSlow?: true;
   /** Why the computer that graded it may be to blame for a failure. */

@@ -3,13 +3,14 @@
 import { constants, createContext, runInContext } from 'node:vm';
 import type { Context } from 'node:vm';
 import { GapError } from '../../exercise/todo.ts';
-import type { NodeEvent, NodeState, StepResult } from '../../node/contract.ts';
+import type { NodeEvent, NodeId, NodeState, StepResult } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { LimitError } from './errors.ts';
 import type { Ask } from './inside.ts';
 import type { NodeOutput, Question } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
-import { scriptOf } from './script.ts';
+import type { Print } from './sandbox.ts';
+import { printing, scriptOf } from './script.ts';
 
 /** Makes each call of the program. Nothing here can end an endless loop, so another thread has to notice one. */
 type During = <T>(call: () => T) => T;
@@ -31,23 +32,24 @@ export class DirectNode extends JsonNode {
   private readonly own = new WeakMap<NodeState, NodeState>();
   private readonly answers = new Map<string, string>();
   private steps = 0;
+  private asking: NodeId | undefined;
   /** Set once the program has reached a limit of V8. That takes long each time, and the sandbox has other limits. */
   private fatal: LimitError | undefined;
 
-  /** Loads a program (program.ts). Undefined if that fails. */
-  static load(program: string, during: During): DirectNode | undefined {
+  /** Loads a program (program.ts). Undefined if that fails. `print` gets only the first lines that it prints. */
+  static load(program: string, during: During, print?: Print): DirectNode | undefined {
     try {
-      return new DirectNode(scriptOf(program), during);
+      return new DirectNode(scriptOf(printing + program), during, print);
     } catch {
       return undefined;
     }
   }
 
-  private constructor(script: string, during: During) {
+  private constructor(script: string, during: During, print?: Print) {
     super();
     this.script = script;
     this.during = during;
-    this.program = this.load(globals);
+    this.program = this.load(globals, print);
   }
 
   /**
@@ -69,6 +71,7 @@ export class DirectNode extends JsonNode {
   /** Passes objects, because writing and reading JSON would take longer than the step itself. */
   override step(state: NodeState, event: NodeEvent): StepResult<NodeState> {
     if (this.fatal) throw this.fatal;
+    this.asking = state.id;
     const known = this.own.get(state);
     const before = known ?? this.program.stateIn(this.textOf(state));
     if (!known) this.own.set(state, before);
@@ -92,6 +95,7 @@ export class DirectNode extends JsonNode {
   }
 
   protected ask(question: Question): NodeOutput {
+    this.asking = question.id;
     const asked = this.linesFor(question);
     const text = this.during(() => this.program(asked));
     this.answers.set(asked, text);
@@ -103,7 +107,8 @@ export class DirectNode extends JsonNode {
     return known ? JSON.stringify(known) : super.textOf(state);
   }
 
-  private load(context: Context): Ask {
+  private load(context: Context, print?: Print): Ask {
+    context.print = (line: string) => print?.(line, this.asking);
     const program: unknown = this.during((): unknown => runInContext(this.script, context));
     if (typeof program === 'function') return program as Ask;
     throw new Error(String(program));

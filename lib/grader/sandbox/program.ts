@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import type { BuildFailure, Plugin } from 'esbuild';
 import { build, stop } from 'esbuild';
+import { openBraceIn } from '../compiler-errors/open-brace.ts';
 import { LimitError, ProgramError } from './errors.ts';
 import type { MappedFile } from './places.ts';
 import type { Submitted } from './submitted.ts';
@@ -67,10 +68,21 @@ async function bundled(submitted: Submitted, withMap: boolean) {
       outputFiles.find(({ path }) => path.endsWith('.map') === isMap)?.text ?? '';
     return { program: textOf(false), map: textOf(true) };
   } catch (error) {
-    throw asProgramError(error, (place) => ownFileAt(submitted, place)?.name);
+    throw (
+      atOpenBrace(error, submitted) ??
+      asProgramError(error, (place) => ownFileAt(submitted, place)?.name)
+    );
   } finally {
     clearTimeout(timer);
   }
+}
+
+function atOpenBrace(error: unknown, submitted: Submitted): ProgramError | undefined {
+  const { location, pluginName } = (error as Partial<BuildFailure>).errors?.[0] ?? {};
+  if (!location || pluginName) return undefined;
+  const file = ownFileAt(submitted, location.file);
+  const brace = file && openBraceIn(file.text, location.line);
+  return brace && new ProgramError(brace.message, { file: file.name, line: brace.line });
 }
 
 function borders(submitted: Submitted): Plugin {

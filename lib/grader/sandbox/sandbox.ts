@@ -63,7 +63,7 @@ function withNumber(thrown: string, bytes: number): string {
 type CallResult = ReturnType<QuickJSContext['callFunction']>;
 
 /** Gets a line that a node writes to the console. While the program loads, there is no node yet. */
-type Print = (line: string, node: NodeId | undefined) => void;
+export type Print = (line: string, node: NodeId | undefined) => void;
 
 /**
  * An engine that runs nothing. V8 shares optimized code between modules with the same bytes, but only while one of them is alive.

@@ -71,16 +71,20 @@ globalThis.structuredClone = (value) =>
 `;
 
 /**
- * Goes before a program, and hands what it writes to the console to the global function `print`. The count starts again in each step,
- * like all memory, so that a loop cannot keep the host busy.
+ * Goes before a program, and hands what it writes to the console to the global function `print`. In the sandbox, the count starts again
+ * in each step, like all memory, so that a loop cannot keep the host busy.
  */
 export const printing = `{
+  const { print } = globalThis;
+  delete globalThis.print;
   let left = 50;
+  const listed = (_, value) => (value instanceof Set || value instanceof Map ? [...value] : value);
   const show = (value) => {
-    try { return typeof value === 'object' ? JSON.stringify(value) : String(value) } catch { return '(cannot be shown)' }
+    try { return typeof value === 'object' ? JSON.stringify(value, listed) : String(value) } catch { return '(cannot be shown)' }
   };
   const log = (...values) => { if (left-- > 0) print(values.map(show).join(' ').slice(0, 500)) };
   globalThis.console = new Proxy({}, { get: () => log });
+  process.stdout.write = process.stderr.write = log;
 }
 `;
 

@@ -3,7 +3,9 @@
 
 import { dirname, join, posix } from 'node:path';
 import ts from 'typescript';
+import { problemAt } from '../compiler-errors/in-source.ts';
 import { mistakesIn } from '../compiler-errors/mistakes.ts';
+import type { Problem } from '../problem.ts';
 import type { Submitted } from './submitted.ts';
 import { isJavaScript } from './submitted.ts';
 import { compilerOptions, fileImported, globalsFile, mayRead, slashed } from './type-scope.ts';
@@ -15,6 +17,8 @@ export interface TypeMistake {
   /** From 1. */
   readonly line: number;
   readonly message: string;
+  /** The same with the code around it. */
+  readonly problem: Problem;
 }
 
 const { options } = ts.convertCompilerOptionsFromJson(compilerOptions, '');
@@ -65,10 +69,12 @@ export function typeMistakes(submitted: Submitted): TypeMistake[] {
     .flatMap((source) => {
       const file = files.get(places.get(source.fileName) ?? '');
       if (!file || isJavaScript(file)) return [];
+      const kind = program.getSyntacticDiagnostics(source).length > 0 ? 'Syntax' : 'Type';
       return mistakesIn(program, source).map(({ line, message }) => ({
         file: file.name,
         line,
         message,
+        problem: problemAt(`${kind} error: ${message}`, { file: file.name, text: file.text }, line),
       }));
     });
 }

@@ -3,6 +3,8 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { solutionText } from '../../../apps/grader/exercises.ts';
+import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { judgeJob } from '../../../apps/grader/judge-job.ts';
 import { submissionAt } from '../../../apps/grader/submissions.ts';
 import { root } from '../../../lib/root.ts';
@@ -19,5 +21,19 @@ test('a job tells the results before it explains them, and explaining changes no
   t.deepEqual(
     [told[0], results].map((each) => each.some(({ isMain }) => isMain)),
     [false, true],
+  );
+});
+
+test('a missing brace comes with the code of the block that lacks it', async (t) => {
+  const chapter = assignmentNamed('03-voting');
+  const opening = '    if (me.votedFor === null) {';
+  const text = solutionText(chapter).replace('    me.votedFor = request.from', `${opening}\n  $&`);
+  const submitted = submittedText(chapter, text);
+  const { results } = await judgeJob({ kind: 'runs', chapter: chapter.name, submitted, seed: 1 });
+  const { says, code } = results[0].problem;
+  t.match(says, /A `}` is missing/);
+  t.deepEqual(
+    code.map(({ line, lines, markedLine }) => lines[markedLine - line]),
+    [opening],
   );
 });

@@ -10,6 +10,9 @@ import { open } from '../../../lib/stepper/open.ts';
 import { sceneOf } from '../../../lib/stepper/scene.ts';
 import type { Turn } from '../../../lib/stepper/stage.ts';
 import { stageOf } from '../../../lib/stepper/stage.ts';
+import { printRun } from '../../../lib/stepper/print.ts';
+import { stepPage } from '../../../lib/stepper/step-page.ts';
+import { plainText } from '../../../lib/terminal/text.ts';
 import { writeTrace } from '../../../lib/trace/files.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
 import { chapterNamed } from '../../support.ts';
@@ -35,6 +38,22 @@ test("moves run the student's node, and w shows its code and results", async (t)
   t.match(text, /mine.ts:\d+ ✗ .*=> \d+ me.votedFor === request.from └ false: votedFor is none/);
   t.match(text, /chapters\/02-terms\/terms.ts:\d+/);
   t.doesNotMatch(text, /voting\.ts|not found/);
+});
+
+test('each step shows what it printed, also after moves, and before an error', async (t) => {
+  const vote = 'me.votedFor = request.from';
+  const log = "console.log('votes for', request.from, 'in', me.currentTerm)";
+  const printsOn = (scene) =>
+    scene.moments
+      .flatMap((moment) => stepPage(scene, moment, [], 80, 20).map(plainText))
+      .filter((line) => line.includes('printed'));
+  for (const next of [vote, 'me.votes.push(1)']) {
+    const [scene] = await votingWith(t, vote, `${log}; ${next}`);
+    t.match(printRun(scene), /Printed +\w: votes for \w in 1/);
+    const stage = (stageOf(scene).turnAt(0) as Turn).make('expire B');
+    const moved = (stage.turnAt(1) as Turn).make('talk B C').scene;
+    t.deepEqual(printsOn(moved), ['  printed by C: votes for B in 1']);
+  }
 });
 
 test('a rule that throws is shown with its error', async (t) => {

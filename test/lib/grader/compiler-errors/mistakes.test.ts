@@ -176,9 +176,15 @@ test('a condition that assigns, or returns nothing, gets a line that works', (t)
   for (const [written, instead] of [
     ["'leads': (me) => me.role = 'leader',", "'leads': (me) => me.role === 'leader',"],
     ["'leads': (me) => (me.role = 'leader'),", "'leads': (me) => (me.role === 'leader'),"],
-    ["'is on': (me) => { me.currentTerm > 1 },", "'is on': (me) => { return me.currentTerm > 1; },"],
+    [
+      "'is on': (me) => { me.currentTerm > 1 },",
+      "'is on': (me) => { return me.currentTerm > 1; },",
+    ],
   ]) {
-    t.deepEqual(inBackoff(withLine(written)).map(({ message }) => /Write: `(.*)`/.exec(message)?.[1]), [instead]);
+    t.deepEqual(
+      inBackoff(withLine(written)).map(({ message }) => /Write: `(.*)`/.exec(message)?.[1]),
+      [instead],
+    );
     t.deepEqual(inBackoff(withLine(instead)), []);
   }
   const longer = "'is on': (me) => { const term = me.currentTerm; term > 1; },";
@@ -190,7 +196,8 @@ test('whoever changes the list in a message is told to copy it, and that works',
   const place = { ...inChapter4, on: ['AppendEntries', 'append'] };
   const lines = ['append.entries.shift();', 'console.log(append.entries.pop());'];
   const followed = messagesFor(place, lines).map(
-    ([message], at) => /`(const .*?)`/.exec(message)[1] + lines[at].replace('append.entries', 'copy'),
+    ([message], at) =>
+      /`(const .*?)`/.exec(message)[1] + lines[at].replace('append.entries', 'copy'),
   );
   t.deepEqual(messagesFor(place, followed), [[], []]);
   t.end();
