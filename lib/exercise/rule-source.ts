@@ -37,6 +37,46 @@ export function ruleNamed(name: string, module: Module): RuleSource | undefined 
   return rules.find((each) => each.name === name);
 }
 
+/** The same, also if the rule refines one whose text is not at hand. Then it has only what this module adds. */
+export function ownPartOf(name: string, module: Module): RuleSource | undefined {
+  const constant = name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+  const start = valueOfConstant(constant, codeOf(module));
+  return (
+    ruleNamed(name, module) ?? (start === undefined ? undefined : ruleFrom(start, module, 0, name))
+  );
+}
+
+/** A function or a variable at the top level of a module. */
+export interface Declaration extends Excerpt {
+  readonly name: string;
+  readonly isRule: boolean;
+}
+
+export function declarationsIn(module: Module): Declaration[] {
+  const code = codeOf(module);
+  const starts: number[] = [];
+  let depth = 0;
+  const tokens =
+    /[()[\]{}]|(?<=^[ \t]*)(?:export|import|const|let|var|function|class|type|interface)\s/gm;
+  for (const { 0: token, index } of code.matchAll(tokens)) {
+    if (token.length === 1) depth += '([{'.includes(token) ? 1 : -1;
+    else if (depth === 0) starts.push(index);
+  }
+  return starts.flatMap((start, at) => {
+    const statement = code.slice(start, starts[at + 1]).trimEnd();
+    const name = /^(?:export )?(?:const|let|var|function) ([\w$]+)/.exec(statement)?.[1];
+    if (name === undefined) return [];
+    const isRule = /\b(?:rule|refine)\(/.test(statement);
+    return { ...excerptOf({ start, end: start + statement.length }, module), name, isRule };
+  });
+}
+
+/** The identifiers that a piece of code uses, without those of properties. */
+export const namesIn = ({ file, lines }: Excerpt): string[] =>
+  codeOf({ file, text: lines.join('\n'), imported: () => undefined }).match(
+    /(?<![\w$]|[^.]\.)[\w$]+(?![\w$:])/g,
+  ) ?? [];
+
 function rulesIn(module: Module): RuleSource[] {
   const code = codeOf(module);
   const list = /\brules:\s*\[/.exec(code);
@@ -69,7 +109,12 @@ export function ruleMeant(reference: string, module: Module, depth = 0): RuleSou
 }
 
 /** The rule of the expression that starts here: a call of `rule` or `refine`, or a reference. */
-function ruleFrom(start: number, module: Module, depth: number): RuleSource | undefined {
+function ruleFrom(
+  start: number,
+  module: Module,
+  depth: number,
+  knownName?: string,
+): RuleSource | undefined {
   const code = codeOf(module);
   const call = /^(?:[\w<>().]+\.)?(rule|refine)\(/.exec(code.slice(start));
   if (!call) {
@@ -89,7 +134,7 @@ function ruleFrom(start: number, module: Module, depth: number): RuleSource | un
     return item && excerptOf(item, module);
   };
   const nameStart = valueOf('name');
-  const name = nameStart === undefined ? base?.name : nameAt(nameStart, module);
+  const name = nameStart === undefined ? (base?.name ?? knownName) : nameAt(nameStart, module);
   if (!fields || name === undefined) return undefined;
   const when = fields.has('when') ? fieldsAt(valueOf('when'), module) : new Map<string, Span>();
   // Conditions that are written elsewhere may replace any of the inherited ones.

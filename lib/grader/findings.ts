@@ -6,7 +6,16 @@ import type { Assignment } from '../chapter/assignment.ts';
 import type { TraceHeader } from '../trace/trace.ts';
 import { hasHarmRun } from './harm-runs.ts';
 import type { Failure } from './verdict.ts';
-import { asSentence, eitherStep, sayDeed, sayFacts, sayHarm, sayRule, sayStep } from './words.ts';
+import {
+  asSentence,
+  eitherStep,
+  sayAlternative,
+  sayDeed,
+  sayFacts,
+  sayHarm,
+  sayRule,
+  sayStep,
+} from './words.ts';
 
 /** `end` is the last step of the trace. */
 export function findingsOf(
@@ -58,5 +67,11 @@ function sayCause(cause: Cause, { violation }: Failure): string {
       : [];
   const other =
     line?.otherStep && !cause.isInSubmission ? [eitherStep, sayDeed([line.otherStep])] : [];
-  return [...broken, ...other, sayRule(cause, undefined), ...details].join(' ');
+  return [
+    ...broken,
+    ...other,
+    sayRule(cause, undefined),
+    ...details,
+    ...sayAlternative(cause, undefined),
+  ].join(' ');
 }

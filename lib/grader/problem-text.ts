@@ -11,7 +11,7 @@ interface Room {
 }
 
 /** The rows that each part gets before any part gets more. Those of code include its heading. */
-const firstRows = { says: 4, code: 4, facts: 4, printed: 3 };
+const firstRows = { says: 4, code: 4, facts: 5, printed: 3 };
 
 /** A part of the screen, in at most so many rows. */
 type Part = (rows: number) => string[];

@@ -8,6 +8,7 @@ import { codeOfCheck, codeOfGoal } from './checks-code.ts';
 import type { Explanation } from './explain.ts';
 import type { Failure, Verdict } from './verdict.ts';
 import { againstGoal, againstPaper, againstSafety } from './policy.ts';
+import { problemOf } from './problem-of.ts';
 import { placesOfThrow } from './thrown.ts';
 import { sayExplained, sayUnexplained } from './say-verdict.ts';
 import type { Source } from './words.ts';
@@ -144,6 +145,7 @@ function said(
   return {
     ...sayExplained(assignment, explanation, source, thrownAt, linksToHarm),
     isMain: true,
+    problem: problemOf(explanation, source, thrownAt),
     ...shown,
     ...(cause && {
       finding: {

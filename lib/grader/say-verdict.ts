@@ -2,7 +2,6 @@
 
 import type { Assignment } from '../chapter/assignment.ts';
 import type { Fact } from '../checks/property.ts';
-import { factsOf } from '../checks/property.ts';
 import { harmRunOf } from '../checks/stakes.ts';
 import { sameContent } from '../node/canonical.ts';
 import type { BrokenLine, Cause } from './blame/evidence.ts';
@@ -14,11 +13,15 @@ import type { Place } from './sandbox/errors.ts';
 import type { Source } from './words.ts';
 import {
   asSentence,
+  brokenLineOf,
   eitherStep,
+  sayAlternative,
   sayDeed,
   sayDifferences,
+  sayFact,
   sayFacts,
   sayHandled,
+  sayOutcome,
   sayRule,
   sayStep,
   sayThrown,
@@ -43,11 +46,11 @@ const ifRoom = (extra: (typeof extras)[number], ...texts: string[]): Part[] =>
   texts.map((text) => ({ text, extra }));
 
 const indented = (line: string) => `  ${line}`;
-const listed = ({ step, says }: Fact) => shortened(`  step ${step}: ${says}`);
+const listed = (fact: Fact) => indented(sayFact(fact));
 
 /** A failure whose run nobody gets to see, because a worse one is explained. */
 export function sayUnexplained(failure: Failure, thrownAt: readonly Place[]): Said {
-  const line = lineOf(failure);
+  const line = brokenLineOf(failure);
   return fitted(
     line
       ? [...sayLine(line), '', sayOutcome(failure)]
@@ -85,7 +88,7 @@ export function sayExplained(
       ...end,
     ]);
   }
-  const failed = lineOf(shortest);
+  const failed = brokenLineOf(shortest);
   const line = cause?.line ?? failed;
   const outcome = ['', sayOutcome(shortest)];
   if (line) {
@@ -109,10 +112,6 @@ export function sayExplained(
   ]);
 }
 
-/** A run ends at the first check that fails. Unless that is a guarantee, no harm need have been done yet. */
-const sayOutcome = ({ harm, check }: Failure) =>
-  `The ${check && check.stake !== 'guarantee' ? 'risk' : 'harm'}: ${harm}`;
-
 function sayBlame(cause: Cause, source: Source | undefined): Part[] {
   if (cause.line && !cause.isInSubmission && cause.says === undefined) {
     const { otherStep } = cause.line;
@@ -127,18 +126,9 @@ function sayBlame(cause: Cause, source: Source | undefined): Part[] {
     ...sayStep(cause).flatMap((line) =>
       ifRoom(minor.includes(line) ? 'background' : 'values', indented(line)),
     ),
+    ...sayAlternative(cause, source),
   ];
 }
-
-/** The check that has failed the run. */
-const lineOf = ({ check, violation }: Failure): BrokenLine | undefined =>
-  check &&
-  violation && {
-    name: violation.property,
-    paper: violation.paper,
-    says: check.property.says,
-    facts: factsOf(violation),
-  };
 
 const sayBroken = ({ name, paper }: BrokenLine) => `That breaks "${name}" (${paper}).`;
 
@@ -168,6 +158,7 @@ function sayCause(cause: Cause, source: Source | undefined): Part[] {
     difference === undefined ? deed : `${deed} ${asSentence(difference)}`,
     sayRule(cause, source),
     ...ifRoom('values', ...rest.map(indented)),
+    ...sayAlternative(cause, source),
   ];
 }
 

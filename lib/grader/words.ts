@@ -1,6 +1,6 @@
 // Puts the parts of a failure into words: what a node did, the cause, and the harm. say-verdict.ts lays them out.
 
-import type { Cause } from './blame/evidence.ts';
+import type { BrokenLine, Cause } from './blame/evidence.ts';
 import { messagesIn } from '../checks/effects.ts';
 import { factsOf } from '../checks/property.ts';
 import type { Fact } from '../checks/property.ts';
@@ -47,13 +47,29 @@ export const eitherStep = "Either the leader's step or the follower's may be at 
 export const sayHarm = ({ harm, check }: Failure): string =>
   check?.stake === 'unsafe' ? `${harm} A safeguard against that fails.` : harm;
 
+/** A run ends at the first check that fails. Unless that is a guarantee, no harm need have been done yet. */
+export const sayOutcome = ({ harm, check }: Failure) =>
+  `The ${check && check.stake !== 'guarantee' ? 'risk' : 'harm'}: ${harm}`;
+
+/** The check that has failed the run. */
+export const brokenLineOf = ({ check, violation }: Failure): BrokenLine | undefined =>
+  check &&
+  violation && {
+    name: violation.property,
+    paper: violation.paper,
+    says: check.property.says,
+    facts: factsOf(violation),
+  };
+
+export const sayFact = ({ step, says }: Fact): string => shortened(`step ${step}: ${says}`);
+
 export function sayFacts(failure: Failure): string[] {
   if (failure.kind === 'miss') return [shortened(asSentence(failure.problem))];
   const { violation, check } = failure;
   if (!check) return [`In step ${violation.earlier.step}, ${violation.earlier.says}.`];
   return [
     `It breaks "${violation.property}" (${violation.paper}):`,
-    ...factsOf(violation).map(({ step, says }) => shortened(`  step ${step}: ${says}`)),
+    ...factsOf(violation).map((fact) => `  ${sayFact(fact)}`),
   ];
 }
 
@@ -93,6 +109,16 @@ export function sayRule(cause: Cause, source: Source | undefined): string {
   return `The cause ${where} (${paper})${line}.${says === undefined ? '' : ` ${says}`}`;
 }
 
+/** The other rule that may be at fault, if there is one. */
+export function sayAlternative({ alternative }: Cause, source: Source | undefined): string[] {
+  if (!alternative) return [];
+  const place = placeOf(alternative, source);
+  const line = place ? `, line ${place.line}` : '';
+  return [
+    `Or it is in ${alternative.rule}${line}, in step ${alternative.step}: the run passes with our version of either rule.`,
+  ];
+}
+
 /** The lines after a message need room, too. */
 const maxCharactersOfEvent = 144;
 
@@ -109,13 +135,16 @@ export function sayHandled({ node, event }: Cause): string {
 /** What the node handles in the step of the cause, what its conditions say, and what it does differently. */
 export const sayStep = (cause: Cause, when = `step ${cause.step}:`): string[] => [
   `${when} ${sayHandled(cause)}`,
-  ...(cause.foundBy === 'swapping' ? (cause.conditions ?? []) : []).map((each) => {
+  ...sayConditions(cause),
+  ...sayDifferences(cause),
+];
+
+export const sayConditions = (cause: Cause): string[] =>
+  (cause.foundBy === 'swapping' ? (cause.conditions ?? []) : []).map((each) => {
     const held = each.held === undefined ? 'throws' : `is ${each.held}`;
     const values = sayValues(each);
     return `your '${each.name}' ${held}${values === '' ? '' : `: ${values}`}`;
-  }),
-  ...sayDifferences(cause),
-];
+  });
 
 /** What the node does differently from ours, the most telling first. */
 export function sayDifferences(cause: Cause): string[] {

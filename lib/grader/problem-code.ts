@@ -1,0 +1,128 @@
+// Chooses the code that a problem shows. It reads only the file as the student wrote it, so it can't show a rule of ours.
+
+import { declarationOf, todosIn } from '../exercise/gaps.ts';
+import type { Declaration, Excerpt, Module, RuleSource } from '../exercise/rule-source.ts';
+import { declarationsIn, namesIn, ownPartOf } from '../exercise/rule-source.ts';
+import type { Cause } from './blame/evidence.ts';
+import type { ShownCode } from './problem.ts';
+import type { Place } from './sandbox/errors.ts';
+import type { Source } from './words.ts';
+
+const alone = (source: Source): Module => ({ ...source, imported: () => undefined });
+
+const holds = ({ line, lines }: Excerpt, at = 0) => at >= line && at < line + lines.length;
+
+const isWritten = ({ lines }: Excerpt) => todosIn(lines.join('\n')).size === 0;
+
+const labeled = ({ file, line, lines }: Excerpt, label: string | undefined): ShownCode => ({
+  file,
+  line,
+  lines,
+  ...(label !== undefined && { label }),
+});
+
+/** Of pieces that begin on the same line, the first. */
+export const withoutRepeats = (code: readonly ShownCode[]): ShownCode[] =>
+  code.filter(
+    (each, at) =>
+      code.findIndex(({ file, line }) => file === each.file && line === each.line) === at,
+  );
+
+/** Whether the rule still has a todo, so that ours has run in its place. */
+export function isStoodInFor(rule: string, source: Source): boolean {
+  const line = declarationOf(rule, source.text);
+  return declarationsIn(alone(source)).some((each) => holds(each, line) && !isWritten(each));
+}
+
+/** The condition or the action at fault, and then its helpers. */
+export function codeOfCause(cause: Cause, source: Source): ShownCode[] {
+  const module = alone(source);
+  const all = declarationsIn(module);
+  const rule = ownPartOf(cause.rule, module);
+  const line = rule?.line ?? declarationOf(cause.rule, source.text);
+  const whole = all.find((each) => holds(each, line));
+  if (!all.some(({ isRule }) => isRule)) {
+    const handler = whole ? [labeled(whole, undefined)] : handlerOf(cause, source);
+    return withHelpers(handler, all);
+  }
+  if (!whole) return [];
+  if (!isWritten(whole)) {
+    // Our rule calls the student's helpers, which an exercise declares right above it.
+    const above = all.slice(0, all.indexOf(whole));
+    const helpers = above.slice(above.findLastIndex(({ isRule }) => isRule) + 1).filter(isWritten);
+    return withHelpers(helpers.map(asHelper), all);
+  }
+  const parts = rule ? partsAtFault(cause, rule) : [];
+  return withHelpers([labeled(spanning(parts, source) ?? whole, `in ${cause.rule}`)], all);
+}
+
+const actionsOf = ({ actions, otherwise }: RuleSource) => [...actions, otherwise ?? []].flat();
+
+const partsOf = (rule: RuleSource) => [...rule.conditions.values(), ...actionsOf(rule)];
+
+/** None if the fault is in what surrounds them, such as the event that the rule listens to. */
+function partsAtFault(cause: Cause, rule: RuleSource): Excerpt[] {
+  if (cause.foundBy === 'line') return partsOf(rule);
+  const named = rule.conditions.get(cause.condition ?? '');
+  if (named) return [named];
+  if (cause.conditions) return [...rule.conditions.values()];
+  return cause.says === undefined ? actionsOf(rule) : [];
+}
+
+/** The whole lines from the first of these parts to the last. */
+function spanning(parts: readonly Excerpt[], source: Source): Excerpt | undefined {
+  if (parts.length === 0) return undefined;
+  const first = Math.min(...parts.map(({ line }) => line));
+  return linesOf(
+    source,
+    first,
+    Math.max(...parts.map(({ line, lines }) => line + lines.length - 1)),
+  );
+}
+
+function linesOf({ file, text }: Source, first: number, last: number): Excerpt {
+  const lines = text.split(/\r?\n/).slice(first - 1, last);
+  const indent = Math.min(...lines.map((line) => line.search(/\S/)).filter((at) => at >= 0));
+  return { file, line: first, lines: lines.map((line) => line.slice(indent)) };
+}
+
+/** In a node without rules: the `case` for the event, if there is exactly one. */
+function handlerOf({ event }: Cause, source: Source): ShownCode[] {
+  const cases = source.text.matchAll(/^([ \t]*)case ['"](\w+)['"]:.*(?:[\r\n]+\1[ \t].*)*/gm);
+  const [found, other] = [...cases].filter(({ 2: type }) => type === event?.type);
+  if (!found || other) return [];
+  const first = source.text.slice(0, found.index).split('\n').length;
+  const last = first + found[0].split('\n').length - 1;
+  return [labeled(linesOf(source, first, last), `handles ${found[2]}`)];
+}
+
+const asHelper = (helper: Declaration) => labeled(helper, `in ${helper.name}`);
+
+/** Those that the code uses itself come before those that they use. */
+function withHelpers(code: readonly ShownCode[], all: readonly Declaration[]): ShownCode[] {
+  const shown = [...code];
+  for (const user of shown) {
+    for (const name of namesIn(user)) {
+      const helper = all.find((each) => each.name === name && !each.isRule && isWritten(each));
+      if (helper && !shown.some(({ line }) => holds(helper, line))) shown.push(asHelper(helper));
+    }
+  }
+  return shown;
+}
+
+/** The function around each frame of a stack, with its line marked, and then their helpers. Of another file, only the place. */
+export function codeAt(places: readonly Place[], source: Source | undefined): ShownCode[] {
+  const module = source && alone(source);
+  const all = module ? declarationsIn(module) : [];
+  const frames = places.map(({ file, line }): ShownCode => {
+    if (file !== module?.file) return { file, line, lines: [] };
+    const whole = all.find((each) => holds(each, line));
+    const name = whole?.isRule ? whole.name.replace(/[A-Z]/g, '-$&').toLowerCase() : whole?.name;
+    const rule = whole?.isRule && name ? ownPartOf(name, module) : undefined;
+    const parts = rule ? partsOf(rule).filter((each) => holds(each, line)) : [];
+    const around = spanning(parts, module) ?? whole ?? linesOf(module, line, line);
+    return { ...labeled(around, name && `in ${rule?.name ?? name}`), markedLine: line };
+  });
+  // The outer frames of a node without rules call nearly all of its functions.
+  return withoutRepeats([...frames, ...withHelpers(frames.slice(0, 1), all)]);
+}

@@ -1,0 +1,79 @@
+// Makes the short form of a verdict, from the same sentences as the full form in say-verdict.ts.
+
+import type { Cause } from './blame/evidence.ts';
+import type { Explanation } from './explain.ts';
+import { codeAt, codeOfCause, isStoodInFor, withoutRepeats } from './problem-code.ts';
+import type { Problem } from './problem.ts';
+import type { Place } from './sandbox/errors.ts';
+import type { Source } from './words.ts';
+import {
+  brokenLineOf,
+  eitherStep,
+  sayConditions,
+  sayDeed,
+  sayDifferences,
+  sayFact,
+  sayFacts,
+  sayHandled,
+  sayOutcome,
+  sayRule,
+} from './words.ts';
+
+export function problemOf(
+  { shortest, cause }: Explanation,
+  source: Source | undefined,
+  thrownAt: readonly Place[],
+): Problem {
+  const { check, violation, acts, harm } = shortest;
+  const causes = [cause ?? [], cause?.alternative ?? []].flat();
+  const ofCauses = source ? causes.map((each) => codeOfCause(each, source)) : [];
+  const code = withoutRepeats([
+    ...codeAt(thrownAt, source),
+    ...ofCauses.flatMap((each) => each.slice(0, 1)),
+    ...ofCauses.flat(),
+  ]);
+  const facts = cause ? sayBlame(cause, source) : [];
+  // If a node throws or can't start, the error says more than any line of the paper.
+  if (!check && (violation || acts.length === 0))
+    return { says: sayFacts(shortest).join(' '), facts, code, background: [harm] };
+  const line = cause?.line ?? brokenLineOf(shortest);
+  if (line) {
+    const background = [`What must hold (${line.paper}): ${line.says}`, sayOutcome(shortest)];
+    return { says: sayDeed(line.facts), facts, code, background };
+  }
+  const says = [harm, ...sayFacts(shortest)].join(' ');
+  const standstill = shortest.kind === 'miss' && shortest.standstill;
+  if (!standstill) return { says, facts, code };
+  if (cause) return { says, facts, code, background: [standstill.says] };
+  const stuck = [standstill.says, ...standstill.facts.map(sayFact), ...standstill.stuck.slice(1)];
+  return { says, facts: stuck, code };
+}
+
+function sayBlame(cause: Cause, source: Source | undefined): string[] {
+  const { rule, alternative, isInSubmission, line, says } = cause;
+  const sayEvent = (each: Cause) => sayFact({ step: each.step, says: sayHandled(each) });
+  if (alternative) {
+    const both = [cause, alternative];
+    return [
+      `The cause is in ${rule} or in ${alternative.rule}.`,
+      ...both.map(
+        (each) =>
+          `${each.rule}, step ${each.step}: ${[each.says ?? [], sayDecisive(each, source).slice(0, 1)].flat().join(' ')}`,
+      ),
+      ...new Set(both.map(sayEvent)),
+    ];
+  }
+  const values = [sayEvent(cause), ...sayDecisive(cause, source)];
+  if (isInSubmission) return [`The cause is in ${rule}.${says ? ` ${says}` : ''}`, ...values];
+  const other = line?.otherStep ? [eitherStep, sayFact(line.otherStep)] : [];
+  return [...other, ...values, sayRule(cause, source)];
+}
+
+/** If a rule fires at the wrong time, every difference in what it does only follows from that. */
+function sayDecisive(cause: Cause, source: Source | undefined): string[] {
+  const differences = sayDifferences(cause).slice(0, 2);
+  if (source && isStoodInFor(cause.rule, source))
+    return [`ours stands in for ${cause.rule}, but it calls your helpers`, ...differences];
+  const conditions = sayConditions(cause);
+  return conditions.length > 0 ? conditions : differences;
+}
