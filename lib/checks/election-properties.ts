@@ -181,7 +181,7 @@ export const voterResetsTimer = everyStep({
 export const refusalKeepsTimer = everyStep({
   name: 'A refusal does not reset the election timer',
   paper: '§5.2, Fig. 2 Followers 2',
-  says: 'A node that refuses a vote or a pre-vote keeps waiting as before.',
+  says: 'A node that says no to a candidate keeps waiting as before.',
   breaks({ node, state, event, effects }, before) {
     const { votedFor, currentTerm } = state;
     const isAsked = event !== undefined && (event.type === 'RequestVote' || isPreVote(event));

@@ -96,7 +96,7 @@ export const entriesComeFromLeaders = everyStep({
 export const onlyLeadersReplicate = everyStep({
   name: 'Only a leader sends entries',
   paper: '§5.1, §5.2',
-  says: 'Followers are passive. A node sends entries, heartbeats, and snapshots only while it leads.',
+  says: 'Followers are passive. A node replicates its log and sends heartbeats only while it leads.',
   breaks({ node, state, event, effects = [] }, before) {
     const { role, currentTerm } = state;
     if (role === 'leader' || before?.state.role === 'leader' || !event) return undefined;

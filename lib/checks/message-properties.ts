@@ -132,7 +132,7 @@ export const staleEntriesAreRejected = everyStep({
 export const staleLeadersChangeNothing = everyStep({
   name: 'A leader of an older term changes nothing',
   paper: '§5.1, Fig. 2 AppendEntries 1',
-  says: 'A node rejects entries and heartbeats if their term is older than its own.',
+  says: 'A node rejects what a leader sends if the term of that message is older than its own.',
   needsHistory: true,
   watch() {
     /** The highest commitIndex that each node has heard of from a current leader. It may act on that in any later step. */
@@ -189,7 +189,7 @@ export const leadersAreFollowed = everyStep({
 export const timeoutsStartElections = everyStep({
   name: 'An election timeout starts an election',
   paper: '§5.2, Fig. 2 Followers 2, Candidates 1 and 4',
-  says: 'A node whose election timer runs out asks all others for votes, in a new term, or for pre-votes.',
+  says: 'A node whose election timer runs out restarts it, and asks all others for their support. If it stands for election, it does so in the next term.',
   breaks: ifCompleted(({ event, effects = [], state }, before) => {
     // With a configuration (chapter 11), a node may not be a voter, or may ask only the voters.
     if (event?.type !== 'ElectionTimeout' || before.role === 'leader' || before.configuration)

@@ -12,7 +12,7 @@ import { isPreVote, isVote, ledBefore, termIn, termOf } from './steps.ts';
 export const leadersAreElected = everyStep({
   name: 'A leader has a majority',
   paper: '§5.2, §6, Fig. 2 Candidates 2',
-  says: 'A candidate leads only when a quorum has sent it a vote in its term. During joint consensus, that is a majority of each group.',
+  says: 'A candidate leads only when a quorum has sent it a vote in its term.',
   needsHistory: true,
   watch() {
     const votes = new Map<string, Set<NodeId>>();

@@ -14,7 +14,7 @@ import type { Context } from './results.ts';
 import { resultsOf } from './results.ts';
 import type { Verdict } from './verdict.ts';
 
-export type Options = Judging & Pick<Context, 'source' | 'waived' | 'linksToHarm'>;
+export type Options = Judging & Pick<Context, 'source' | 'waived'>;
 
 interface Means extends Pick<Context, 'traced'> {
   /** Makes the failing run available to the student. */

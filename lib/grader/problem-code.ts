@@ -3,6 +3,8 @@
 import { declarationOf, todosIn } from '../exercise/gaps.ts';
 import type { Declaration, Excerpt, Module, RuleSource } from '../exercise/rule-source.ts';
 import { declarationsIn, namesIn, ownPartOf } from '../exercise/rule-source.ts';
+import type { RuleInfo } from '../rules/rule.ts';
+import { listenersTo } from '../rules/step.ts';
 import type { Cause } from './blame/evidence.ts';
 import type { ShownCode } from './problem.ts';
 import type { Place } from './sandbox/errors.ts';
@@ -34,8 +36,23 @@ export function isStoodInFor(rule: string, source: Source): boolean {
   return declarationsIn(alone(source)).some((each) => holds(each, line) && !isWritten(each));
 }
 
+/** The code of each rule that is blamed. If the student wrote none of that, those of the student's rules that see the event. */
+export function blamedCode(cause: Cause, source: Source, rules: readonly RuleInfo[]): ShownCode[] {
+  const { event, alternative } = cause;
+  const blamed = [cause, alternative ?? []].flat().map((each) => codeOfCause(each, source));
+  const code = withoutRepeats([...blamed.flatMap((each) => each.slice(0, 1)), ...blamed.flat()]);
+  if (code.length > 0 || !event) return code;
+  const module = alone(source);
+  const listeners = listenersTo(event, rules).flatMap(({ name }) => {
+    const rule = ownPartOf(name, module);
+    const own = rule && spanning(partsOf(rule), source);
+    return own && isWritten(own) ? labeled(own, `in ${name}, which listens to that`) : [];
+  });
+  return withHelpers(listeners, declarationsIn(module));
+}
+
 /** The condition or the action at fault, and then its helpers. */
-export function codeOfCause(cause: Cause, source: Source): ShownCode[] {
+function codeOfCause(cause: Cause, source: Source): ShownCode[] {
   const module = alone(source);
   const all = declarationsIn(module);
   const rule = ownPartOf(cause.rule, module);

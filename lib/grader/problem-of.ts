@@ -1,8 +1,9 @@
 // Makes the short form of a verdict, from the same sentences as the full form in say-verdict.ts.
 
+import type { Assignment } from '../chapter/assignment.ts';
 import type { Cause } from './blame/evidence.ts';
 import type { Explanation } from './explain.ts';
-import { codeAt, codeOfCause, isStoodInFor, withoutRepeats } from './problem-code.ts';
+import { blamedCode, codeAt, isStoodInFor, withoutRepeats } from './problem-code.ts';
 import type { Problem } from './problem.ts';
 import type { Place } from './sandbox/errors.ts';
 import type { Source } from './words.ts';
@@ -20,22 +21,21 @@ import {
 } from './words.ts';
 
 export function problemOf(
+  assignment: Assignment,
   { shortest, cause }: Explanation,
   source: Source | undefined,
   thrownAt: readonly Place[],
 ): Problem {
   const { check, violation, acts, harm } = shortest;
-  const causes = [cause ?? [], cause?.alternative ?? []].flat();
-  const ofCauses = source ? causes.map((each) => codeOfCause(each, source)) : [];
-  const code = withoutRepeats([
-    ...codeAt(thrownAt, source),
-    ...ofCauses.flatMap((each) => each.slice(0, 1)),
-    ...ofCauses.flat(),
-  ]);
+  // The stack says where a node throws. But a wrong condition may have let it get there.
+  const isStackEnough = thrownAt.length > 0 && cause?.condition === undefined;
+  const blamed =
+    cause && source && !isStackEnough ? blamedCode(cause, source, assignment.node.rules) : [];
+  const code = withoutRepeats([...codeAt(thrownAt, source), ...blamed]);
   const facts = cause ? sayBlame(cause, source) : [];
   // If a node throws or can't start, the error says more than any line of the paper.
   if (!check && (violation || acts.length === 0))
-    return { says: sayFacts(shortest).join(' '), facts, code, background: [harm] };
+    return { says: harm, facts: cause ? facts : sayFacts(shortest), code };
   const line = cause?.line ?? brokenLineOf(shortest);
   if (line) {
     const background = [`What must hold (${line.paper}): ${line.says}`, sayOutcome(shortest)];

@@ -60,8 +60,6 @@ export interface Context {
   /** The goals for which a course gives no points. A node can earn the points for safety without them. */
   readonly waived?: readonly string[] | undefined;
   readonly notes?: readonly string[];
-  /** Whether the reader gets a link to the run that shows the harm, and so needs no command for it. */
-  readonly linksToHarm?: boolean;
 }
 
 export function resultsOf(
@@ -135,7 +133,7 @@ const notChargedTwice =
 function said(
   assignment: Assignment,
   failure: Failure | string,
-  { explanation, shown, source, traced, linksToHarm }: Context,
+  { explanation, shown, source, traced }: Context,
 ): Partial<Unscored> {
   if (typeof failure === 'string') return { verdict: failure };
   const told = explanation?.of === failure ? explanation.shortest : failure;
@@ -143,9 +141,9 @@ function said(
   if (explanation?.of !== failure) return { ...sayUnexplained(failure, thrownAt), ...thrownAt[0] };
   const { cause } = explanation;
   return {
-    ...sayExplained(assignment, explanation, source, thrownAt, linksToHarm),
+    ...sayExplained(assignment, explanation, source, thrownAt),
     isMain: true,
-    problem: problemOf(explanation, source, thrownAt),
+    problem: problemOf(assignment, explanation, source, thrownAt),
     ...shown,
     ...(cause && {
       finding: {

@@ -63,13 +63,12 @@ export function sayExplained(
   { shortest, cause, error }: Explanation,
   source: Source | undefined,
   thrownAt: readonly Place[],
-  linksToHarm = false,
 ): Said {
   const { check, violation, harm, acts } = shortest;
   const blame = cause ? sayBlame(cause, source) : [];
   const end = [
     ...(error === undefined ? [] : [shortened(`The search for the cause failed: ${error}`)]),
-    ...(check && !linksToHarm && hasHarmRun(assignment, check)
+    ...(check && hasHarmRun(assignment, check)
       ? ifRoom(
           'harm run',
           `See the harm in another faulty node:\n  npx raft-notebook run ${harmRunOf(check.property)}`,

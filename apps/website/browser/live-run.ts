@@ -46,7 +46,11 @@ export interface LiveRun {
   /** A reader's own node, which runs instead of the chapter's. */
   readonly own?: RaftNode;
   /** What the grader says about this run. Until the reader moves, no lesser violation is shown: it would tell another story. */
-  readonly verdict?: { readonly violation: Violation | undefined };
+  readonly verdict?: {
+    readonly violation: Violation | undefined;
+    /** Whether the page already has its facts, beside the figure. */
+    readonly isTold?: boolean;
+  };
 }
 
 /** A live run, played from its start to its end. Index 0 is the start, and n is after step n. */

@@ -34,6 +34,7 @@ export function Caption({ player, correction, answer }: Props) {
   // A run that the reader has taken over doesn't end.
   const goesOn = live.moves.length > 0 && !player.isAtEnd && point?.title === endTitle;
   const givesWay = isFound && (live.verdict || goesOn || (outcome && violations.length === 0));
+  const told = live.verdict?.isTold && live.verdict.violation;
   if (!moment) return null;
   return (
     <div class="caption" data-longest={longest}>
@@ -45,7 +46,8 @@ export function Caption({ player, correction, answer }: Props) {
           )
         ) : (
           <Story
-            {...{ moment, outcome, violations, go }}
+            {...{ moment, outcome, go }}
+            violations={violations.filter((each) => each !== told)}
             point={givesWay ? undefined : point}
             record={steps[step - 1]}
             answered={asking}

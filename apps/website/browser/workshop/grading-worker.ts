@@ -9,6 +9,7 @@ import { assess } from '../../../../lib/grader/assess.ts';
 import type { Explanation } from '../../../../lib/grader/explain.ts';
 import { firstLookAt, isTelling } from '../../../../lib/grader/first-look.ts';
 import { hasHarmRun } from '../../../../lib/grader/harm-runs.ts';
+import type { Problem } from '../../../../lib/grader/problem.ts';
 import { hasThrown } from '../../../../lib/grader/thrown.ts';
 import { sayFacts } from '../../../../lib/grader/words.ts';
 import type { SourceMap } from '../../../../lib/grader/sandbox/places.ts';
@@ -32,8 +33,9 @@ export interface FailingRun extends Schedule {
   readonly title: string;
   /** What has failed to happen by its end. Empty if it ends with a violation, which speaks for itself. */
   readonly outcome: string;
-  /** What the verdict says is broken. */
   readonly violation: Violation | undefined;
+  /** Whether the verdict opens with that violation, and not with an earlier mistake. */
+  readonly isTold: boolean;
   /** The step to show first. */
   readonly step: number;
   /** The step in which a rule makes the mistake. */
@@ -42,8 +44,9 @@ export interface FailingRun extends Schedule {
 
 /** The worst that has gone wrong. */
 export interface Failed {
-  readonly verdict: string;
-  readonly details: string;
+  readonly problem: Problem;
+  /** The rules that may be at fault. */
+  readonly blamed: readonly string[];
   /** The page of a stored run in which this mistake does harm. */
   readonly harm: string | undefined;
   readonly run: FailingRun | undefined;
@@ -72,7 +75,6 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const { verdict, explained } = assess(chapter, node, seed, {
     ...(isFirstLook && firstLookAt(chapter)),
     source: { file: 'exercise.ts', text },
-    linksToHarm: true,
   });
   if (isFirstLook && !isTelling(verdict)) return undefined;
   const inAnyRun = [...lines];
@@ -81,6 +83,7 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const failures = results.filter(({ status }) => status !== 'passed');
   const main = failures.find(({ isMain }) => isMain) ?? failures[0];
   const run = explanation && runOf(explanation);
+  const cause = explanation?.cause;
   const check = main?.isMain ? explanation?.shortest.check : undefined;
 
   lines.length = 0;
@@ -94,8 +97,12 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   }
   return {
     failed: main && {
-      verdict: main.verdict,
-      details: main.details,
+      problem: main.problem ?? {
+        says: main.verdict,
+        facts: main.details ? [main.details] : [],
+        code: [],
+      },
+      blamed: [cause?.rule ?? [], cause?.alternative?.rule ?? []].flat(),
       harm:
         check && hasHarmRun(chapter, check)
           ? harmPageOf(check.property).replace(/md$/, 'html')
@@ -118,6 +125,7 @@ function runOf({ shortest, cause }: Explanation): FailingRun | undefined {
     ...(cause && { cause: { step: cause.step, rule: cause.rule } }),
     title: shortest.harm,
     violation,
+    isTold: !cause?.line || cause.line.name === violation?.property,
     outcome: violation
       ? ''
       : shortest.isCut

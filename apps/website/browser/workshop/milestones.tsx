@@ -23,7 +23,7 @@ export function Milestones({ stages, show }: Props) {
       <span>
         {stage.isReached && 'But a test fails: '}
         <button type="button" class="link" onClick={() => show(stage)}>
-          {stage.failed?.run?.title ?? stage.failed?.verdict}
+          {stage.failed?.run?.title ?? stage.failed?.problem.says}
         </button>
       </span>
     );

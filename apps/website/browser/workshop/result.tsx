@@ -38,7 +38,7 @@ export function Result({ chapter, tried, passed, step, isOld, asked }: Props) {
     : isOld
       ? 'Your rules, before your last change'
       : run
-        ? 'Your rules, in the run that went wrong'
+        ? 'Your rules, step by step'
         : original
           ? `Your rules, in the run of step ${step?.number}`
           : 'Your rules, running';
@@ -71,7 +71,7 @@ function scenarioOf({
   acts,
   outcome,
   cause,
-}: Omit<FailingRun, 'violation' | 'step'>): Scenario {
+}: Omit<FailingRun, 'violation' | 'isTold' | 'step'>): Scenario {
   return {
     ...freshCluster(nodes.length),
     title,
@@ -88,9 +88,9 @@ function scenarioOf({
 }
 
 const liveRunOf = (run: FailingRun, chapter: Chapter, node: RaftNode): LiveRun => ({
-  ...asRecorded(chapter, scenarioOf(run)),
+  ...asRecorded(chapter, scenarioOf({ ...run, title: 'The run that went wrong' })),
   own: startingFrom(run.start, node),
-  verdict: { violation: run.violation },
+  verdict: { violation: run.violation, isTold: run.isTold },
 });
 
 function runOfStep({ step, acts, works }: TriedStep, chapter: Chapter, node: RaftNode): LiveRun {

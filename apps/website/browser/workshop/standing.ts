@@ -19,7 +19,7 @@ type Facts = Pick<Tried, 'text' | 'steps' | 'failed' | 'isFirstLook'>;
 /** `rule` is the one that is being edited. The capstone has none. */
 export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefined): Standing {
   const { text, steps, failed, isFirstLook } = tried;
-  if (failed) return { mood: 'fails', says: failed.verdict };
+  if (failed) return { mood: 'fails', says: failed.problem.says };
   const broken = brokenIn(steps);
   if (broken) {
     const points = isFirstLook ? '' : ' No graded run does, so it costs no points.';
@@ -37,4 +37,16 @@ export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefi
     says: 'The rules that you have finished pass every check so far.',
     next,
   };
+}
+
+/** What the dot of a finished rule may claim. While a run fails, only a step that works vouches for a rule that isn't blamed. */
+export function moodOfRule(tried: Facts, rule: string): Standing['mood'] {
+  const { text, steps, failed, isFirstLook } = tried;
+  if (todosIn(text).has(rule)) return 'open';
+  const blamed = failed?.blamed ?? brokenIn(steps)?.step.rules;
+  if (blamed?.includes(rule)) return 'fails';
+  if (isFirstLook) return 'open';
+  return !failed || steps.some(({ step, works }) => works && step.rules.includes(rule))
+    ? 'passes'
+    : 'open';
 }

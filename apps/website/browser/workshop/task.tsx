@@ -6,6 +6,9 @@ import type { TriedStep } from '../../../../lib/exercise/steps.ts';
 import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Lesson } from './exercise-data.ts';
+import type { Standing } from './standing.ts';
+
+const labels = { open: 'written', passes: 'written, passes', fails: 'written, fails' };
 
 interface Props {
   readonly chapter: Chapter;
@@ -14,6 +17,7 @@ interface Props {
   readonly lesson: Lesson | undefined;
   /** The rules that are still to be written. */
   readonly todos: ReadonlyMap<string, number>;
+  readonly moodOf: (rule: string) => Standing['mood'];
   readonly steps: readonly TriedStep[];
   /** Why it has more rules than the lesson says, if it does. */
   readonly whyMore: string | undefined;
@@ -21,7 +25,7 @@ interface Props {
 }
 
 export function Task(props: Props) {
-  const { chapter, gaps, gap, lesson, todos, steps, whyMore, choose } = props;
+  const { chapter, gaps, gap, lesson, todos, moodOf, steps, whyMore, choose } = props;
   const { rule, hint } = gap;
   const [opened, setOpened] = useState<Readonly<Record<string, number>>>({});
   const names = gaps.map((each) => each.rule.name);
@@ -33,9 +37,9 @@ export function Task(props: Props) {
         <button
           key={name}
           type="button"
-          class={todos.has(name) ? '' : 'written'}
+          class={todos.has(name) ? '' : `written ${moodOf(name)}`}
           title={name}
-          aria-label={todos.has(name) ? name : `${name}, written`}
+          aria-label={todos.has(name) ? name : `${name}, ${labels[moodOf(name)]}`}
           aria-current={name === rule.name}
           onClick={() => choose(name)}
         />

@@ -9,6 +9,7 @@ import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { inSite } from '../in-site.ts';
 import type { Verdict } from './checker.ts';
+import { ProblemView } from './problem.tsx';
 import { standingOf } from './standing.ts';
 
 interface Props {
@@ -87,7 +88,7 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
   /** The steps and the lines that a text names are links. */
   const linked = (words: string, places: RegExp) =>
     words.split(places).map((part, place) => {
-      const [kind, number] = part.split(/[ :]/);
+      const [kind, number] = part.split(' ');
       if (place % 2 === 0 || (kind === 'step' && !failed?.run)) return part;
       const go = kind === 'step' ? toCluster : toLine;
       return (
@@ -96,6 +97,7 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
         </button>
       );
     });
+  const withSteps = (words: string) => linked(words, /\b(step \d+)/);
   return (
     <>
       {failed && !chapters.includes(chapter) && (
@@ -109,11 +111,7 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
           )}
         </p>
       )}
-      <h2>
-        {offered && !failed
-          ? `✓ Your node passes ${assignment.title}.`
-          : linked(says, /\b(step \d+)/)}
-      </h2>
+      <h2>{offered && !failed ? `✓ Your node passes ${assignment.title}.` : withSteps(says)}</h2>
       {todoLine !== undefined && (
         <p class="quiet">
           It has a <code>todo</code> on {linked(`line ${todoLine}`, /(line \d+)/)}, so ours still
@@ -125,13 +123,13 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
           {each}
         </p>
       ))}
+      {failed && <ProblemView problem={failed.problem} {...{ withSteps, toLine }} />}
       {isFirstLook && <p class="quiet">That is from the shortest runs. Checking the rest…</p>}
       {printed.length > 0 && (
         <pre class="printed" tabindex={0} role="group" aria-label="Console">
           {linked(printed.join('\n'), /^(step \d+)/m)}
         </pre>
       )}
-      {failed && <p class="details">{linked(failed.details, /\b((?:step |line |\w+\.ts:)\d+)/)}</p>}
       {/* A capstone has no rules of its own. */}
       {blamed && !chapters.includes(chapter) && (
         <p class="quiet">

@@ -15,7 +15,7 @@ import type { ExerciseData } from './exercise-data.ts';
 import type { FailingRun } from './grading-worker.ts';
 import { Milestones } from './milestones.tsx';
 import { Result } from './result.tsx';
-import { standingOf } from './standing.ts';
+import { moodOfRule, standingOf } from './standing.ts';
 import { Task } from './task.tsx';
 import { Toolbar } from './toolbar.tsx';
 import { Says } from './verdict.tsx';
@@ -196,6 +196,9 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
             gap={gap}
             lesson={lessons[gap.rule.name]}
             todos={todos}
+            moodOf={(name) =>
+              tried && verdict.mistakes.length === 0 ? moodOfRule(tried, name) : 'open'
+            }
             steps={steps}
             whyMore={whyMoreGaps(chapter, written)}
             choose={(name) => {
@@ -221,7 +224,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
           {isOld && verdict.kind !== 'loading' && verdict.kind !== 'checking' && (
             <p class="old">Checking… This is from before your last change.</p>
           )}
-          {news && verdict.kind === 'judged' && (
+          {news && verdict.kind === 'judged' && !tried.failed && (
             <p class={news.works ? 'step-news works' : 'step-news'}>
               <b>
                 {news.works && '✓ '}
@@ -229,7 +232,6 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
               </b>{' '}
               {!news.works && 'The run to get working: '}
               {news.step.about}
-              {news.works && tried?.failed && ' But another run goes wrong:'}
             </p>
           )}
           <Says

@@ -15,7 +15,7 @@ import { textOf as textOfFile } from '../../../../lib/root.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { solutionText, withRules } from '../../cli/solutions.ts';
-import { barriersIn, sliderOf, visit } from './in-browser.ts';
+import { barriersIn, outOfSight, sliderOf, visit } from './in-browser.ts';
 
 const first = 'chapters/01-roles/exercise.ts.html';
 const third = 'chapters/03-voting/exercise.ts.html';
@@ -137,20 +137,31 @@ visit(
   },
 );
 
-visit('the picture shows the violation that the verdict names', third, async (t, live, page) => {
-  await write(page, solutionText(voting).replace('me.votedFor = me.id;', ''));
-  await says(page, 'The cause is in start-election');
-  const details = await textOf(verdictOf(page).locator('.details'));
-  const facts = [...details.matchAll(/step (\d+): (.*)/g)].slice(-2);
-  await verdictOf(page)
-    .getByRole('button', { name: `step ${facts[1]?.[1]}`, exact: true })
-    .first()
-    .click();
-  const shown = live.locator('.note.wrong');
-  await shown.first().waitFor();
-  t.equal(await shown.count(), 1);
-  for (const [, , fact = ''] of facts) t.ok((await textOf(shown)).includes(fact), fact);
-});
+visit(
+  'a mistake is told once, with its code in view and its dot marked',
+  third,
+  async (t, live, page) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await write(
+      page,
+      solutionText(voting).replace('me.votedFor = me.id;', '$& me.currentTerm += 1;'),
+    );
+    await says(page, 'The cause is in start-election');
+    await live.getByText('Broken: An election timeout starts an election').first().waitFor();
+    const shown = await page.locator('.workshop').innerText();
+    t.equal(shown.match(/stands for election in term 2/g)?.length, 1);
+    const code = verdictOf(page).locator('pre', { hasText: 'me.currentTerm += 1;' });
+    t.deepEqual(await outOfSight(code), []);
+    t.equal(await page.locator('.dots .fails').getAttribute('title'), 'start-election');
+    await verdictOf(page).getByRole('button', { name: 'exercise.ts:' }).click();
+    t.match(await textOf(page.locator('.cm-activeLine')), /also\(/);
+    await page.screenshot({ path: '/tmp/sf-a.png' });
+    await write(page, solutionText(voting));
+    await says(page, 'Solved');
+    t.equal(await page.locator('.dots .passes').count(), 7);
+    await page.screenshot({ path: '/tmp/sf-b.png' });
+  },
+);
 
 visit('an exception has its line, also while our rules stand in', third, async (t, _, page) => {
   const solution = solutionText(voting);
@@ -163,7 +174,7 @@ visit('an exception has its line, also while our rules stand in', third, async (
     await verdictOf(page)
       .getByRole('button', { name: `exercise.ts:${line}` })
       .waitFor({ timeout: 120_000 });
-    t.match(await textOf(verdictOf(page)), /It throws at/);
+    t.match(await textOf(verdictOf(page).locator('mark')), /throw new Error/);
   }
 });
 

@@ -1,0 +1,33 @@
+// Shows the short form of a verdict below its first sentence: the facts, and the student's code with links into the editor.
+
+import type { ComponentChildren } from 'preact';
+import type { Problem } from '../../../../lib/grader/problem.ts';
+
+interface Props {
+  readonly problem: Problem;
+  /** Makes links of the steps that a text names. */
+  readonly withSteps: (text: string) => ComponentChildren;
+  readonly toLine: (line: number) => void;
+}
+
+export function ProblemView({ problem: { facts, code, background }, withSteps, toLine }: Props) {
+  return (
+    <div class="details">
+      {facts.length > 0 && <p>{withSteps(facts.join('\n'))}</p>}
+      {code.map(({ file, line, lines, label, markedLine }) => (
+        <div key={line} class="excerpt">
+          <button type="button" class="link" onClick={() => toLine(markedLine ?? line)}>
+            {file}:{markedLine ?? line}
+          </button>{' '}
+          {label}
+          <pre>
+            {lines.map((text, at) =>
+              line + at === markedLine ? <mark>{`${text}\n`}</mark> : `${text}\n`,
+            )}
+          </pre>
+        </div>
+      ))}
+      {background && <p class="quiet">{withSteps(background.join('\n'))}</p>}
+    </div>
+  );
+}

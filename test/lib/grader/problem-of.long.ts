@@ -1,0 +1,122 @@
+// The short form of a verdict shows the student's own code, with the line numbers of the student's file.
+
+import test from 'tape';
+import { submittedText } from '../../../apps/grader/intake/imports.ts';
+import { judgeJob } from '../../../apps/grader/judge-job.ts';
+import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
+import { assess } from '../../../lib/grader/assess.ts';
+import { problemOf } from '../../../lib/grader/problem-of.ts';
+import { layOutProblem } from '../../../lib/grader/problem-text.ts';
+import { solutionText } from '../../apps/cli/solutions.ts';
+import { loaded, nodeAfter } from '../../chapters/capstone/partial.ts';
+
+const voting = assignmentNamed('03-voting');
+const solution = solutionText(voting);
+const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
+
+function screenOf(t, problem, text: string): string {
+  const written = text.split('\n');
+  for (const { line, lines } of problem.code)
+    t.ok(
+      lines.every((each, at) => written[line - 1 + at].includes(each)),
+      `line ${line} is the student's`,
+    );
+  const screen = layOutProblem(problem, { columns: 80, rows: 19 }).join('\n');
+  console.error(screen);
+  return screen;
+}
+
+async function judged(t, text: string, chapter = voting): Promise<string> {
+  const submitted = submittedText(chapter, text);
+  const { results } = await judgeJob({
+    kind: 'runs',
+    chapter: chapter.name,
+    seed: 1,
+    skipsSandbox: true,
+    submitted,
+  });
+  return screenOf(t, results.find(({ problem }) => problem).problem, text);
+}
+
+test('a wrong condition comes with its values and its helpers, also while our rules stand in', async (t) => {
+  const text = solution
+    .replace(/me.votedFor === null \|\| .*from/, 'isFree(me)')
+    .replace('me.votedFor = me.id;', "todo('start-election');");
+  const helpers =
+    'function isFree(me) {\n  return isAny(me.votedFor);\n}\nconst isAny = (vote) => vote !== 0;\n';
+  const screen = await judged(t, todo + text + helpers);
+  t.match(screen, /grant-vote\. It fires.*votedFor\s+is.*\.ts:\d+ in isFree.*vote !== 0/s);
+  t.doesNotMatch(screen, /request\.from;|afterward/, 'the action is not at fault');
+});
+
+test('a throw has its error, its line, and its caller', async (t) => {
+  const text = `${solution.replace('me.votedFor = me.id;', 'vote();')}function vote() {\n  throw new Error('oops');\n}\n`;
+  t.match(
+    await judged(t, text),
+    /^✗ [^\n]*oops.*> ?\d+ │ +throw.*in start-election.*> ?\d+ │ +vote\(\)/s,
+  );
+});
+
+test('of a rule that is still to be written, only the helpers are shown', async (t) => {
+  const chapter = assignmentNamed('04-replication');
+  const text = solutionText(chapter)
+    .replace('me.commitIndex = majorityIndex(me);', "todo('advance-commit-index');")
+    .replace(/function majorityIndex.*/, '$&\n  if (me.id) return 0;');
+  const screen = await judged(t, todo + text, chapter);
+  t.match(screen, /ours stands in.*if \(me\.id\) return 0/s);
+  t.doesNotMatch(screen, /commitIndex = |your '/);
+});
+
+test('a node without rules is shown where it handles the event', (t) => {
+  const text = nodeAfter(1).replace(/votedFor = \w+\.from/, 'votedFor = null');
+  const { results } = assess(milestones[0], loaded(text), 1, {
+    source: { file: 'node.ts', text },
+  }).explained();
+  t.match(
+    screenOf(t, results.find(({ isMain }) => isMain).problem, text),
+    /node\.ts:\d+ handles RequestVote/,
+  );
+  t.end();
+});
+
+const miss = { kind: 'miss', harm: 'Nobody leads.', problem: 'A is candidate', acts: [{}] };
+
+test('both of two blamed rules are shown', (t) => {
+  const blamed = (rule) => ({
+    foundBy: 'swapping',
+    rule,
+    isInSubmission: true,
+    step: 1,
+    node: 'A',
+    fields: [{ name: 'votedFor', theirs: null, ours: 'A' }],
+    missing: [],
+    extra: [],
+  });
+  const cause = { ...blamed('grant-vote'), alternative: blamed('start-election') };
+  const problem = problemOf(
+    voting,
+    { shortest: miss, cause },
+    { file: 'a.ts', text: solution },
+    [],
+  );
+  t.match(
+    screenOf(t, problem, solution),
+    /in grant-vote or in start-election.*= request\.from.*= me\.id/s,
+  );
+  t.end();
+});
+
+test('a missed goal without a cause tells what stands still', (t) => {
+  const standstill = {
+    says: 'A asks 9 times.',
+    facts: [{ step: 2, says: 'B refuses' }],
+    stuck: [],
+  };
+  t.deepEqual(problemOf(voting, { shortest: { ...miss, standstill } }, undefined, []), {
+    says: 'Nobody leads. A is candidate.',
+    facts: ['A asks 9 times.', 'step 2: B refuses'],
+    code: [],
+  });
+  t.end();
+});
