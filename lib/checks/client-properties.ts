@@ -52,6 +52,7 @@ function latest(operations: readonly Operation[]): Fact {
 class Model {
   index = 0;
   store: KeyValues = {};
+  hasSkipped = false;
   private readonly latest = new Map<string, number>();
 
   private readonly committed: Committed;
@@ -78,7 +79,10 @@ class Model {
   next({ command, client, sequence = 0 }: Entry): string | null | undefined {
     this.index += 1;
     if (client !== undefined) {
-      if ((this.latest.get(client) ?? 0) >= sequence) return undefined;
+      if ((this.latest.get(client) ?? 0) >= sequence) {
+        this.hasSkipped = true;
+        return undefined;
+      }
       this.latest.set(client, sequence);
     }
     const { store, result } = execute(this.store, command ?? '');
@@ -99,7 +103,7 @@ function machineOf(state: NodeState): Readonly<Record<string, unknown>> | undefi
 export const machineFollowsLog = everyStep({
   name: 'The state machine follows the log',
   paper: '§2, §5.3, §8, thesis §6.3',
-  says: "The state machine holds the result of the applied entries. A client's numbered command counts once, no matter how often it is in the log.",
+  says: 'The state machine holds the result of the applied entries.',
   watch() {
     const nodes = new Map<NodeId, Model>();
     const committed = new Committed();
@@ -122,8 +126,9 @@ export const machineFollowsLog = everyStep({
       );
       if (isRight || executed.index !== lastApplied) return undefined;
       const entries = sayValue(logOf(state).upTo(lastApplied));
+      const once = executed.hasSkipped ? ' if each numbered command counts once' : '';
       return [
-        `${node} has applied ${entries}, which gives ${sayValue(executed.store)}`,
+        `${node} has applied ${entries}, which gives ${sayValue(executed.store)}${once}`,
         `the machine of ${node} holds ${sayValue(state.machine)}`,
       ];
     };

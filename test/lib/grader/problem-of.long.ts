@@ -22,9 +22,7 @@ function screenOf(t, problem, text: string): string {
       lines.every((each, at) => written[line - 1 + at].includes(each)),
       `line ${line} is the student's`,
     );
-  const screen = layOutProblem(problem, { columns: 80, rows: 19 }).join('\n');
-  console.error(screen);
-  return screen;
+  return layOutProblem(problem, { columns: 80, rows: 19 }).join('\n');
 }
 
 async function judged(t, text: string, chapter = voting): Promise<string> {
@@ -69,13 +67,13 @@ test('of a rule that is still to be written, only the helpers are shown', async 
 });
 
 test('a node without rules is shown where it handles the event', (t) => {
-  const text = nodeAfter(1).replace(/votedFor = \w+\.from/, 'votedFor = null');
+  const text = nodeAfter(1).replace(/const isFree = .*/, 'const isFree = true;');
   const { results } = assess(milestones[0], loaded(text), 1, {
     source: { file: 'node.ts', text },
   }).explained();
   t.match(
     screenOf(t, results.find(({ isMain }) => isMain).problem, text),
-    /node\.ts:\d+ handles RequestVote/,
+    /node\.ts:\d+ handles RequestVote.*isFree = true/s,
   );
   t.end();
 });
