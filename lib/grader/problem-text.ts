@@ -34,9 +34,14 @@ export function layOutProblem(problem: Problem, { columns, rows, color = false }
   grow(code.slice(0, 1), firstRows.code);
   grow([facts], firstRows.facts);
   grow([printed], firstRows.printed);
-  // All pieces of code grow in turn, so that a long action leaves room for its helpers.
-  const longest = Math.min(rows, Math.max(0, ...code.map((part) => part(Infinity).length)));
-  for (let upTo = firstRows.code; upTo < longest + firstRows.code; upTo++) grow(code, upTo);
+  // A whole function tells more than the starts of several. But a long first piece shares the room with the second.
+  const needed = problem.code.map((each) => rowsOfStatements(each, columns));
+  const forSecond = Math.min(needed[1] ?? 0, Math.ceil(free() / 2));
+  for (const [at, part] of code.entries()) {
+    const room = rowsOf(part).length + free() - (at === 0 ? forSecond : 0);
+    grow([part], Math.min(needed[at] ?? 0, room));
+  }
+  grow(code);
   grow([says, facts, printed, background]);
   const blocks = [[says, facts], code, [printed], [background]]
     .map((parts) => parts.flatMap(rowsOf))
@@ -73,8 +78,10 @@ function prints(lines: readonly string[], columns: number): Part {
     all.length > 0 && rows > 1 ? ['Your code printed:', ...cut(all, rows - 1)] : [];
 }
 
-/** Lines without a statement are folded first, and then those farthest from the marked line, or from the start. */
-function listing({ file, line, lines, label, markedLine }: ShownCode, columns: number): Part {
+/** A comment, closing brackets, or the signature of a function, which its heading names. */
+const filler = /^\s*(\/\/.*|\/?\*.*|[\])};,]*)$|^(export )?function .*\{$/;
+
+function rowsOfCode({ file, line, lines, label, markedLine }: ShownCode, columns: number) {
   const focus = markedLine ?? line;
   const heading = hanging('', `${file}:${focus}${label ? ` ${label}` : ''}`, columns, '');
   const digits = Math.max(3, String(line + lines.length - 1).length);
@@ -89,9 +96,20 @@ function listing({ file, line, lines, label, markedLine }: ShownCode, columns: n
         ? `${mark}${gutter(String(number))}${indent}${row}`
         : ` ${gutter('')}${indent}  ${row}`,
     );
-    const isFiller = number !== focus && /^\s*(\/\/.*|\/?\*.*|[\])};,]*)$/.test(text);
+    const isFiller = number !== markedLine && filler.test(text);
     return { rows, isFiller, distance: Math.abs(number - focus) };
   });
+  return { heading, all, gutter };
+}
+
+function rowsOfStatements(code: ShownCode, columns: number): number {
+  const { heading, all } = rowsOfCode(code, columns);
+  return heading.length + all.flatMap(({ rows, isFiller }) => (isFiller ? [] : rows)).length;
+}
+
+/** Lines without a statement are folded first, and then those farthest from the marked line, or from the start. */
+function listing(code: ShownCode, columns: number): Part {
+  const { heading, all, gutter } = rowsOfCode(code, columns);
   const byWorth = all.toSorted(
     (a, b) => Number(a.isFiller) - Number(b.isFiller) || a.distance - b.distance,
   );

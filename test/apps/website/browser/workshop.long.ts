@@ -85,7 +85,7 @@ visit(
     await says(page, 'The cause is in grant-vote');
     t.match(
       await said(),
-      /^Checking… This is from before[^]*Checking the rest…[^]*The cause is in[^]*\nIn step \d+, . grants . its vote/,
+      /^Checking… This is from before[^]*The cause is in[^]*Checking the rest…[^]*\nIn step \d+, . grants . its vote/,
     );
 
     await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
@@ -155,11 +155,9 @@ visit(
     t.equal(await page.locator('.dots .fails').getAttribute('title'), 'start-election');
     await verdictOf(page).getByRole('button', { name: 'exercise.ts:' }).click();
     t.match(await textOf(page.locator('.cm-activeLine')), /also\(/);
-    await page.screenshot({ path: '/tmp/sf-a.png' });
     await write(page, solutionText(voting));
     await says(page, 'Solved');
     t.equal(await page.locator('.dots .passes').count(), 7);
-    await page.screenshot({ path: '/tmp/sf-b.png' });
   },
 );
 
