@@ -2,20 +2,29 @@
 // finished are in a chapter's finished.ts, and the steps of a long exercise in its teaching/steps.ts.
 
 export interface ExercisePlan {
-  /** By rule, the condition that a student has to discover. Without it, the grade must fail. */
+  /** By rule, the condition that a student has to discover. Without it, our solution must fail. A student's may not need it. */
   readonly withheld?: Readonly<Record<string, string>>;
   /**
    * By rule, what its sentence does not say: edge cases, and what else the grader requires. A note stands beside its rule in the
    * lesson, and in the exercise unless the rule comes finished. It must not give a withheld condition away.
    */
   readonly notes?: Readonly<Record<string, string>>;
+  /** By rule, what its `also` has to do. Its sentence also tells what the inherited action does. */
+  readonly adds?: Readonly<Record<string, string>>;
 }
 
 export const exercisePlans: Readonly<Record<string, ExercisePlan>> = {
   '02-terms': {
+    adds: { 'start-election': 'the node starts a new term' },
     notes: {
       'adopt-newer-term':
         'A leader that steps down must restart its election timer, which may have run out while it led.',
+    },
+  },
+  '03-voting': {
+    adds: {
+      'adopt-newer-term': 'the node forgets the votes of the old term',
+      'start-election': 'the node votes for itself, and has no other votes yet',
     },
   },
   '04-replication': {
@@ -31,6 +40,10 @@ export const exercisePlans: Readonly<Record<string, ExercisePlan>> = {
   '05-conflict-backoff': { withheld: { 'jump-back': 'the reply is about the latest attempt' } },
   '06-partitions': { withheld: { 'note-contact': 'the follower is not on the list yet' } },
   '07-prevote': {
+    adds: {
+      'follow-leader':
+        'the node drops any pre-votes that it has collected, and remembers for a while that it has heard from a leader',
+    },
     withheld: { 'grant-pre-vote': 'does not hear from a leader' },
     notes: {
       'start-election':
@@ -39,6 +52,11 @@ export const exercisePlans: Readonly<Record<string, ExercisePlan>> = {
   },
   // Chapter 8 adds no condition that could be withheld.
   '08-persistence': {
+    adds: {
+      'adopt-newer-term': 'the node saves its term and vote to disk',
+      'truncate-conflict': 'the node deletes the same entries on disk',
+      'append-entries': 'the node saves the entries to disk',
+    },
     notes: { 'start-election': 'As in chapter 7, it must clear preVotesGranted.' },
   },
   '09-clients': {

@@ -8,6 +8,7 @@ import type { RuleInfo } from '../../lib/rules/rule.ts';
 import { chapterNumber } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { list } from '../../lib/trace/words.ts';
+import type { Inherited } from './inherited.ts';
 
 /** `files` are those of the solution. */
 export function aboutExercise(chapter: Chapter, files: readonly SourceText[]): string {
@@ -38,14 +39,15 @@ export function aboutExercise(chapter: Chapter, files: readonly SourceText[]): s
 
 const aboutMissing = (count: number) =>
   `${count === 1 ? 'One guard is' : `${count} guards are`} missing, and no todo says where. ` +
-  'If you fill in only the todos, a run will fail. Work out why, and add a condition to the `when` of the rule, under any name.';
+  'Your code may happen to cover that case. If a run fails although your todos are right, work out why, and add a condition to the `when` of the rule, under any name.';
 
 /** What stands above a rule: what it has from the rule that it refines, what else the grader requires, what it needs, and how to get a hint. */
 export function aboutRule(
   chapter: Chapter,
-  { name, says, refines }: RuleInfo,
+  { name, says }: RuleInfo,
   code: string,
   needs: readonly Need[],
+  inherited: Inherited | undefined,
 ): string {
   const note = exercisePlans[chapter.name]?.notes?.[name];
   const hints = [
@@ -53,17 +55,16 @@ export function aboutRule(
     ...(needs.length === 0 ? [] : ['// You can use:', ...needs.map(aboutNeed)]),
     `// Hints: npm run hint -- ${chapterNumber(chapter.name)} ${name}`,
   ].join('\n');
-  if (!refines) return hints;
-  const conditions = refines.conditions.map((condition) => condition.name).join('; ');
-  const action = /^ {2}then\(/m.test(code)
-    ? '`then` replaces the earlier action.'
-    : /^ {2}also\(/m.test(code)
-      ? '`also` runs after the earlier action.'
-      : 'The earlier action stays.';
-  const kept = conditions === '' ? '' : `Keeps the earlier conditions: ${conditions}. `;
-  return [...(code.includes(' says: ') ? [] : [comment(says)]), comment(kept + action), hints].join(
-    '\n',
-  );
+  if (!inherited) return hints;
+  const { lines, task } = inherited;
+  return [
+    ...(code.includes(' says: ') ? [] : [comment(says)]),
+    hints,
+    '//',
+    ...(lines.length === 0 ? [] : ['// The rule already has this code:']),
+    ...lines.map((line) => `//   ${line}`),
+    comment(task),
+  ].join('\n');
 }
 
 const aboutNeed = ({ signature, says }: Need) => `//   ${signature}\n${comment(says, '//      ')}`;

@@ -16,11 +16,13 @@ import type { RuleInfo } from '../../lib/rules/rule.ts';
 import { exerciseFile, topicFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { aboutExercise, aboutRule, comment } from './exercise-comments.ts';
+import { inheritedIn } from './inherited.ts';
 
 type Needs = Readonly<Record<string, readonly Need[]>>;
 
-/** The text of a chapter's exercise, before it is formatted. `needs` only go into its comments. */
-export function unformattedExercise(chapter: Chapter, needs: Needs = {}): string {
+/** The text of a chapter's exercise, before it is formatted. Without `needs`, it has the same code, but only short comments. */
+export function unformattedExercise(chapter: Chapter, needs?: Needs): string {
+  const inherited = needs && inheritedIn(chapter);
   const { rules, leftOut } = solutionOf(chapter);
   const { finished = [] } = chapter;
   const given = [...rules].filter(([, rule]) => finished.includes(rule)).map(([name]) => name);
@@ -34,7 +36,8 @@ export function unformattedExercise(chapter: Chapter, needs: Needs = {}): string
     [chapter.steps?.length ? { ...solution, text: inOrder(solution, order) } : solution],
     rules,
     {
-      comment: (rule, code) => aboutRule(chapter, rule, code, needs[rule.name] ?? []),
+      comment: (rule, code) =>
+        aboutRule(chapter, rule, code, needs?.[rule.name] ?? [], inherited?.[rule.name]),
       earlier: ({ refines }, action) => (action === 'also' ? [] : statementsOf(refines, action)),
       withheld: exercisePlans[chapter.name]?.withheld ?? {},
     },

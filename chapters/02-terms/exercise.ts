@@ -86,11 +86,20 @@ export const refuseStaleLeader = rule({
   last: true,
 });
 
-// Keeps the earlier conditions: is not the leader. `also` runs after the earlier action.
 // You can use:
 //   me.currentTerm: number
 //       The latest term that this node has seen.
 // Hints: npm run hint -- 2 start-election
+//
+// The rule already has this code:
+//   when: {
+//     'is not the leader': (me) => me.role !== 'leader',
+//   },
+//   then(me, timeout, act) {
+//     me.role = 'candidate';
+//     act.restartElectionTimer();
+//   },
+// `also` runs after that, so write only what is new: the node starts a new term.
 export const startElection = refine(chapter1.startElection, {
   says: 'A node whose election timer runs out starts a new term as a candidate.',
   also(me) {
@@ -99,7 +108,6 @@ export const startElection = refine(chapter1.startElection, {
 });
 
 // A candidate becomes leader and tells everyone at once.
-// Keeps the earlier conditions: is a candidate. `then` replaces the earlier action.
 // You can use:
 //   act.broadcast({ type: 'AppendEntries', term })
 //       Sends the same message to every peer.
@@ -110,6 +118,12 @@ export const startElection = refine(chapter1.startElection, {
 //   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 //       What this node is right now, such as a follower or the leader.
 // Hints: npm run hint -- 2 become-leader
+//
+// The rule already has this code:
+//   when: {
+//     'is a candidate': (me) => me.role === 'candidate',
+//   },
+// Your `then` replaces the earlier one.
 export const becomeLeader = refine(chapter1.becomeLeader, {
   then(me, event, act) {
     me.role = 'leader';
@@ -122,7 +136,6 @@ export const becomeLeader = refine(chapter1.becomeLeader, {
 });
 
 // The leader keeps sending heartbeats, so that no follower times out.
-// Keeps the earlier conditions: is the leader. `then` replaces the earlier action.
 // You can use:
 //   act.broadcast({ type: 'AppendEntries', term })
 //       Sends the same message to every peer.
@@ -131,6 +144,12 @@ export const becomeLeader = refine(chapter1.becomeLeader, {
 //   me.currentTerm: number
 //       The latest term that this node has seen.
 // Hints: npm run hint -- 2 send-heartbeats
+//
+// The rule already has this code:
+//   when: {
+//     'is the leader': (me) => me.role === 'leader',
+//   },
+// Your `then` replaces the earlier one.
 export const sendHeartbeats = refine(chapter1.sendHeartbeats, {
   then(me, timeout, act) {
     // act.broadcast({ type: 'AppendEntries' });

@@ -4,8 +4,9 @@
 //   npm run hint -- 4              lists the gaps, and how to get a hint
 //   npm run watch -- 4 --bug       afterward: checks bug.ts, which has a mistake to find
 //
-// One guard is missing, and no todo says where. If you fill in only the todos, a run will fail.
-// Work out why, and add a condition to the `when` of the rule, under any name.
+// One guard is missing, and no todo says where. Your code may happen to cover that case. If a run
+// fails although your todos are right, work out why, and add a condition to the `when` of the rule,
+// under any name.
 //
 // Already finished, and shown in the lesson: adopt-newer-term, follow-leader, refuse-conflict,
 // refuse-stale-leader, send-heartbeats, and start-election.
@@ -34,8 +35,6 @@ const { rule, refine } = rulesFor<Replication>();
 // ===== Step 1 of 3: A write reaches the followers =====
 // A is elected and gets x=1. B and C store it, and A knows that they do.
 
-// Keeps the earlier conditions: is a candidate; has votes from a majority. `then` replaces the
-// earlier action.
 // You can use:
 //   act.restartHeartbeatTimer()
 //       Starts the heartbeat timer from the beginning.
@@ -57,6 +56,13 @@ const { rule, refine } = rulesFor<Replication>();
 //   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 //       What this node is right now, such as a follower or the leader.
 // Hints: npm run hint -- 4 become-leader
+//
+// The rule already has this code:
+//   when: {
+//     'is a candidate': (me) => me.role === 'candidate',
+//     'has votes from a majority': (me) => me.votesGranted.length >= majority(me),
+//   },
+// Your `then` replaces the earlier one.
 export const becomeLeader = refine(chapter3.becomeLeader, {
   says: 'A candidate with votes from a majority becomes leader. It assumes that all logs end where its own does.',
   paper: '§5.2, §5.3, Fig. 2 Candidates 2, Leaders 1',
@@ -318,7 +324,6 @@ export const learnCommitIndex = rule({
 // ===== Step 3 of 3: A node that missed a committed write cannot lead =====
 // C misses x=1, and then A is cut off. B refuses to vote for C, and then wins with the vote of C.
 
-// Keeps the earlier conditions: is a candidate. `then` replaces the earlier action.
 // You can use:
 //   act.broadcast({ type: 'RequestVote', term, lastLogIndex, lastLogTerm })
 //       Sends the same message to every peer.
@@ -329,6 +334,12 @@ export const learnCommitIndex = rule({
 //   me.log.lastTerm: number
 //       The term of the last entry, or 0 if there has never been one.
 // Hints: npm run hint -- 4 request-votes
+//
+// The rule already has this code:
+//   when: {
+//     'is a candidate': (me) => me.role === 'candidate',
+//   },
+// Your `then` replaces the earlier one.
 export const requestVotes = refine(chapter3.requestVotes, {
   paper: '§5.2, §5.4.1, Fig. 2 Candidates 1',
   says: 'A candidate asks every other node for its vote and says where its log ends.',
@@ -351,8 +362,6 @@ export const isUpToDate = (
   log: Log,
 ): boolean => todo('grant-vote');
 
-// Keeps the earlier conditions: has not voted for another candidate this term. The earlier action
-// stays.
 // You can use:
 //   isUpToDate(candidate, log: Log): boolean
 //       True if the log of a candidate is at least as up to date as this one (§5.4.1). You write
@@ -368,6 +377,23 @@ export const isUpToDate = (
 //   me.log: Log
 //       The entries that this node has stored.
 // Hints: npm run hint -- 4 grant-vote
+//
+// The rule already has this code:
+//   when: {
+//     'has not voted for another candidate this term': (me, request) =>
+//       me.votedFor === null || me.votedFor === request.from,
+//   },
+//   then(me, request, act) {
+//     // Invariant: a node votes for at most one candidate per term, unless a restart makes it forget (chapter 8).
+//     // Any two quorums share a node, so a term has at most one leader (Election Safety).
+//     me.votedFor = request.from;
+//     act.restartElectionTimer();
+//     act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });
+//   },
+//   otherwise(me, request, act) {
+//     act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: false });
+//   },
+// The earlier action stays.
 export const grantVote = refine(chapter3.grantVote, {
   paper: '§5.2, §5.4.1, Fig. 2 RequestVote 2, Followers 2',
   says: 'Vote for the first candidate in this term whose log is at least as up to date as mine.',

@@ -4,8 +4,9 @@
 //   npm run hint -- 5              lists the gaps, and how to get a hint
 //   npm run watch -- 5 --bug       afterward: checks bug.ts, which has a mistake to find
 //
-// One guard is missing, and no todo says where. If you fill in only the todos, a run will fail.
-// Work out why, and add a condition to the `when` of the rule, under any name.
+// One guard is missing, and no todo says where. Your code may happen to cover that case. If a run
+// fails although your todos are right, work out why, and add a condition to the `when` of the rule,
+// under any name.
 //
 // Already finished, and shown in the lesson: acknowledge, refuse-stale-leader, and
 // skip-old-acknowledgment.
@@ -86,7 +87,6 @@ export function hintFor(
   todo('check-consistency');
 }
 
-// Keeps the earlier conditions: the log has no such entry. `then` replaces the earlier action.
 // You can use:
 //   act.reply(message)
 //       Sends a message back to the sender.
@@ -105,6 +105,13 @@ export function hintFor(
 //   me.log: Log
 //       The entries that this node has stored.
 // Hints: npm run hint -- 5 check-consistency
+//
+// The rule already has this code:
+//   when: {
+//     'the log has no such entry': (me, append) =>
+//       me.log.termAt(append.prevLogIndex) !== append.prevLogTerm,
+//   },
+// Your `then` replaces the earlier one.
 export const checkConsistency = refine(chapter4.checkConsistency, {
   says: 'Reject entries if the log has no entry with prevLogTerm at prevLogIndex, and say what it has there.',
   then(me, append, act) {

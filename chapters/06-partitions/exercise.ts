@@ -4,8 +4,9 @@
 //   npm run hint -- 6              lists the gaps, and how to get a hint
 //   npm run watch -- 6 --bug       afterward: checks bug.ts, which has a mistake to find
 //
-// One guard is missing, and no todo says where. If you fill in only the todos, a run will fail.
-// Work out why, and add a condition to the `when` of the rule, under any name.
+// One guard is missing, and no todo says where. Your code may happen to cover that case. If a run
+// fails although your todos are right, work out why, and add a condition to the `when` of the rule,
+// under any name.
 //
 // Already finished, and shown in the lesson: adopt-newer-term and count-acknowledgment.
 //
@@ -42,8 +43,6 @@ export interface Partitions {
 
 const { rule, refine } = rulesFor<Partitions>();
 
-// Keeps the earlier conditions: is a candidate; has votes from a majority. `then` replaces the
-// earlier action.
 // You can use:
 //   act.restartElectionTimer()
 //       Starts the election timer from the beginning.
@@ -69,6 +68,13 @@ const { rule, refine } = rulesFor<Partitions>();
 //   noOp: string
 //       A command that changes nothing.
 // Hints: npm run hint -- 6 become-leader
+//
+// The rule already has this code:
+//   when: {
+//     'is a candidate': (me) => me.role === 'candidate',
+//     'has votes from a majority': (me) => me.votesGranted.length >= majority(me),
+//   },
+// Your `then` replaces the earlier one.
 export const becomeLeader = refine(chapter4.becomeLeader, {
   says: 'A candidate with votes from a majority becomes leader and starts its term with a no-op.',
   paper: '§5.2, §5.3, §8, Fig. 2 Candidates 2, Leaders 1',

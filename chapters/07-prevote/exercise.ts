@@ -4,8 +4,9 @@
 //   npm run hint -- 7              lists the gaps, and how to get a hint
 //   npm run watch -- 7 --bug       afterward: checks bug.ts, which has a mistake to find
 //
-// One guard is missing, and no todo says where. If you fill in only the todos, a run will fail.
-// Work out why, and add a condition to the `when` of the rule, under any name.
+// One guard is missing, and no todo says where. Your code may happen to cover that case. If a run
+// fails although your todos are right, work out why, and add a condition to the `when` of the rule,
+// under any name.
 //
 // Already finished, and shown in the lesson: adopt-newer-term.
 //
@@ -196,7 +197,6 @@ export const startElection = rule({
   },
 });
 
-// `also` runs after the earlier action.
 // You can use:
 //   act.restartContactTimer()
 //       Starts the contact timer from the beginning.
@@ -207,6 +207,17 @@ export const startElection = rule({
 //       On a pre-candidate: the nodes that would vote for it, itself included, in alphabetical
 //       order.
 // Hints: npm run hint -- 7 follow-leader
+//
+// The rule already has this code:
+//   then(me, heartbeat, act) {
+//     me.role = 'follower';
+//     act.restartElectionTimer();
+//   },
+//   also(me, append) {
+//     me.leaderId = append.from;
+//   },
+// `also` runs after that, so write only what is new: the node drops any pre-votes that it has
+// collected, and remembers for a while that it has heard from a leader.
 export const followLeader = refine(chapter4.followLeader, {
   says: 'A node that hears from the leader of its term follows it, and says no to pre-votes for a while.',
   paper: '§5.2, thesis §9.6',

@@ -28,7 +28,6 @@ const { refine } = rulesFor<Persistence>();
 /** The state and the messages stay the same. Only the writes are new. */
 export type Persistence = PreVote;
 
-// Keeps the earlier conditions: the message has a newer term. `also` runs after the earlier action.
 // You can use:
 //   act.persist(fields)
 //       Writes fields to the disk, such as { votedFor }, and of the log only what changes: { log: {
@@ -38,6 +37,31 @@ export type Persistence = PreVote;
 //   me.votedFor: NodeId | null
 //       The candidate that has this node's vote in currentTerm, or null if none (Fig. 2).
 // Hints: npm run hint -- 8 adopt-newer-term
+//
+// The rule already has this code:
+//   when: {
+//     'the message has a newer term': (me, message) => message.term > me.currentTerm,
+//   },
+//   then(me, message, act) {
+//     // A leader does not use its election timer, so it may have run out. A follower needs it.
+//     if (me.role === 'leader') act.restartElectionTimer();
+//     me.currentTerm = message.term;
+//     me.role = 'follower';
+//   },
+//   also(me) {
+//     me.votedFor = null;
+//     me.votesGranted = [];
+//   },
+//   also(me) {
+//     stopLeading(me);
+//   },
+//   also(me) {
+//     me.heardFrom = [];
+//   },
+//   also(me) {
+//     me.preVotesGranted = [];
+//   },
+// `also` runs after that, so write only what is new: the node saves its term and vote to disk.
 export const adoptNewerTerm = refine(chapter7.adoptNewerTerm, {
   paper: '§5.1, Fig. 2 All Servers 2, Persistent state',
   says: 'A node that sees a newer term adopts it, writes it to disk, becomes a follower, and may vote again.',
@@ -46,7 +70,6 @@ export const adoptNewerTerm = refine(chapter7.adoptNewerTerm, {
   },
 });
 
-// Keeps the earlier conditions: a majority would vote for it. `then` replaces the earlier action.
 // As in chapter 7, it must clear preVotesGranted.
 // You can use:
 //   act.broadcast({ type: 'RequestVote', term, lastLogIndex, lastLogTerm })
@@ -75,6 +98,12 @@ export const adoptNewerTerm = refine(chapter7.adoptNewerTerm, {
 //       On a candidate: the nodes that voted for it in currentTerm, itself included, in
 //       alphabetical order.
 // Hints: npm run hint -- 8 start-election
+//
+// The rule already has this code:
+//   when: {
+//     'a majority would vote for it': (me) => me.preVotesGranted.length >= chapter3.majority(me),
+//   },
+// Your `then` replaces the earlier one.
 export const startElection = refine(chapter7.startElection, {
   paper: 'thesis §9.6, Fig. 2 Candidates 1, Persistent state',
   says: 'A pre-candidate that would win starts a new term and votes for itself. It writes both to disk before it asks for votes.',
@@ -97,8 +126,6 @@ export const startElection = refine(chapter7.startElection, {
   },
 });
 
-// Keeps the earlier conditions: has not voted for another candidate this term; the candidate's log
-// is at least as up to date. `then` replaces the earlier action.
 // You can use:
 //   act.persist(fields)
 //       Writes fields to the disk, such as { votedFor }, and of the log only what changes: { log: {
@@ -114,6 +141,17 @@ export const startElection = refine(chapter7.startElection, {
 //   request.from: NodeId
 //       The node that sent this message.
 // Hints: npm run hint -- 8 grant-vote
+//
+// The rule already has this code:
+//   when: {
+//     'has not voted for another candidate this term': (me, request) =>
+//       me.votedFor === null || me.votedFor === request.from,
+//     "the candidate's log is at least as up to date": (me, request) => isUpToDate(request, me.log),
+//   },
+//   otherwise(me, request, act) {
+//     act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: false });
+//   },
+// Your `then` replaces the earlier one.
 export const grantVote = refine(chapter4.grantVote, {
   paper: '§5.2, §5.4.1, Fig. 2 RequestVote 2, Persistent state',
   says: 'Vote for the first candidate whose log is up to date, and write the vote to disk before you reply.',
@@ -127,8 +165,6 @@ export const grantVote = refine(chapter4.grantVote, {
   },
 });
 
-// Keeps the earlier conditions: is a candidate; has votes from a majority. `then` replaces the
-// earlier action.
 // You can use:
 //   act.persist(fields)
 //       Writes fields to the disk, such as { votedFor }, and of the log only what changes: { log: {
@@ -159,6 +195,13 @@ export const grantVote = refine(chapter4.grantVote, {
 //   noOp: string
 //       A command that changes nothing.
 // Hints: npm run hint -- 8 become-leader
+//
+// The rule already has this code:
+//   when: {
+//     'is a candidate': (me) => me.role === 'candidate',
+//     'has votes from a majority': (me) => me.votesGranted.length >= majority(me),
+//   },
+// Your `then` replaces the earlier one.
 export const becomeLeader = refine(chapter6.becomeLeader, {
   paper: '§5.2, §5.3, §8, Fig. 2 Candidates 2, Leaders 1, Persistent state',
   says: "A candidate with votes from a majority becomes leader, and writes its term's first entry to disk before sending it.",
@@ -175,7 +218,6 @@ export const becomeLeader = refine(chapter6.becomeLeader, {
   },
 });
 
-// Keeps the earlier conditions: is the leader. `then` replaces the earlier action.
 // You can use:
 //   act.persist(fields)
 //       Writes fields to the disk, such as { votedFor }, and of the log only what changes: { log: {
@@ -196,6 +238,15 @@ export const becomeLeader = refine(chapter6.becomeLeader, {
 //   request.command: string
 //       What the state machine is to do, such as `x=1`.
 // Hints: npm run hint -- 8 append-command
+//
+// The rule already has this code:
+//   when: {
+//     'is the leader': (me) => me.role === 'leader',
+//   },
+//   otherwise(me, request, act) {
+//     act.answer(request.command, false, me.leaderId);
+//   },
+// Your `then` replaces the earlier one.
 export const appendCommand = refine(chapter4.appendCommand, {
   paper: '§5.3, §8, Fig. 2 Leaders 2, Persistent state',
   says: 'The leader appends a command to its log, writes it to disk, and sends it. Other nodes tell clients who leads.',
@@ -208,8 +259,6 @@ export const appendCommand = refine(chapter4.appendCommand, {
   },
 });
 
-// Keeps the earlier conditions: an entry conflicts with the log. `also` runs after the earlier
-// action.
 // You can use:
 //   act.persist(fields)
 //       Writes fields to the disk, such as { votedFor }, and of the log only what changes: { log: {
@@ -217,6 +266,19 @@ export const appendCommand = refine(chapter4.appendCommand, {
 //   me.log.lastIndex: number
 //       The index of the last entry, or 0 if there has never been one.
 // Hints: npm run hint -- 8 truncate-conflict
+//
+// The rule already has this code:
+//   when: {
+//     'an entry conflicts with the log': (me, append) =>
+//       me.log.firstConflict(append.prevLogIndex + 1, append.entries) !== undefined,
+//   },
+//   then(me, append) {
+//     // By Log Matching, the leader has none of this log's entries from the first conflict on. So none of them was committed in
+//     // an earlier term (Leader Completeness, which needs the commit rule of chapter 6).
+//     const conflict = me.log.firstConflict(append.prevLogIndex + 1, append.entries);
+//     me.log = me.log.upTo((conflict ?? append.prevLogIndex + 1) - 1);
+//   },
+// `also` runs after that, so write only what is new: the node deletes the same entries on disk.
 export const truncateConflict = refine(chapter5.truncateConflict, {
   paper: '§5.3, Fig. 2 AppendEntries 3, Persistent state',
   says: 'Delete any entry that conflicts with a new one, and everything after it, on disk as well.',
@@ -225,8 +287,6 @@ export const truncateConflict = refine(chapter5.truncateConflict, {
   },
 });
 
-// Keeps the earlier conditions: there are entries beyond the end of the log. `also` runs after the
-// earlier action.
 // You can use:
 //   act.persist(fields)
 //       Writes fields to the disk, such as { votedFor }, and of the log only what changes: { log: {
@@ -236,6 +296,18 @@ export const truncateConflict = refine(chapter5.truncateConflict, {
 //   prevLogIndex: number
 //       The index just before the entries.
 // Hints: npm run hint -- 8 append-entries
+//
+// The rule already has this code:
+//   when: {
+//     'there are entries beyond the end of the log': (me, append) =>
+//       lastIndexOf(append) > me.log.lastIndex,
+//   },
+//   then(me, append) {
+//     // The log has passed the consistency check, and no entry conflicts. By Log Matching, any entry that this overwrites
+//     // stays the same. So the log only grows, and the RPC is idempotent.
+//     me.log = me.log.upTo(append.prevLogIndex).append(append.entries);
+//   },
+// `also` runs after that, so write only what is new: the node saves the entries to disk.
 export const appendEntries = refine(chapter4.appendEntries, {
   paper: '§5.3, Fig. 2 AppendEntries 4, Persistent state',
   says: 'Append the entries that are not in the log yet, and write them to disk. Delete nothing.',

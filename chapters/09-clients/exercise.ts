@@ -4,8 +4,9 @@
 //   npm run hint -- 9              lists the gaps, and how to get a hint
 //   npm run watch -- 9 --bug       afterward: checks bug.ts, which has a mistake to find
 //
-// One guard is missing, and no todo says where. If you fill in only the todos, a run will fail.
-// Work out why, and add a condition to the `when` of the rule, under any name.
+// One guard is missing, and no todo says where. Your code may happen to cover that case. If a run
+// fails although your todos are right, work out why, and add a condition to the `when` of the rule,
+// under any name.
 //
 // Already finished, and shown in the lesson: acknowledge, become-leader, cancel-reads, catch-up,
 // check-consistency, read-alone, refuse-stale-leader, send-heartbeats, and skip-old-acknowledgment.
@@ -38,7 +39,6 @@ const { rule, refine } = rulesFor<Clients>();
 // Ann sends x+=a twice before it is committed, and once more afterward. She always hears that x is
 // "a", the last time at once.
 
-// Keeps the earlier conditions: is the leader. `then` replaces the earlier action.
 // You can use:
 //   act.answer(command: string, applied: boolean, leaderId: NodeId | null, result?)
 //       Tells a client whether its command was applied, or which node to ask.
@@ -66,6 +66,12 @@ const { rule, refine } = rulesFor<Clients>();
 //   request.command: string
 //       What the state machine is to do, such as `x=1`.
 // Hints: npm run hint -- 9 append-command
+//
+// The rule already has this code:
+//   when: {
+//     'is the leader': (me) => me.role === 'leader',
+//   },
+// Your `then` replaces the earlier one.
 export const appendCommand = refine(chapter8.appendCommand, {
   says: "The leader appends a command with the client's name and a sequence number, and sends the entry. Other nodes tell clients who leads.",
   then(me, request, act) {
@@ -93,8 +99,6 @@ export function executeOnce(me: ClientsState, command: ClientCommand): CommandRe
   todo('apply-committed');
 }
 
-// Keeps the earlier conditions: an entry is committed and not applied. `then` replaces the earlier
-// action.
 // Compare the entry's number with the session's. A higher number is a new command: execute it, and
 // save the result. The same number is a retry, which gets the saved result. A lower number is a
 // late copy, which gets no answer. So a client that loses count needs a new name.
@@ -138,6 +142,12 @@ export function executeOnce(me: ClientsState, command: ClientCommand): CommandRe
 //   noOp: string
 //       A command that changes nothing.
 // Hints: npm run hint -- 9 apply-committed
+//
+// The rule already has this code:
+//   when: {
+//     'an entry is committed and not applied': (me) => me.lastApplied < me.commitIndex,
+//   },
+// Your `then` replaces the earlier one.
 export const applyCommitted = refine(chapter4.applyCommitted, {
   paper: '§5.3, §8, Fig. 2 All Servers 1, Leaders 2, thesis §6.3',
   says: 'Apply committed entries in order, but execute each command of a client only once. The leader answers.',
@@ -361,8 +371,6 @@ export const readByLease = rule({
   last: true,
 });
 
-// Keeps the earlier conditions: has not voted for another candidate this term; the candidate's log
-// is at least as up to date. The earlier action stays.
 // Refusing pre-votes isn't enough for a lease, because a candidate may have won its pre-vote
 // earlier. A node also refuses right after a restart, since it may have heard from a leader just
 // before the crash. That part is our addition: the dissertation doesn't say how a restart affects a
@@ -372,6 +380,25 @@ export const readByLease = rule({
 //       True from a leader's message until the contact timer runs out; from chapter 9 on, also
 //       after a restart.
 // Hints: npm run hint -- 9 grant-vote
+//
+// The rule already has this code:
+//   when: {
+//     'has not voted for another candidate this term': (me, request) =>
+//       me.votedFor === null || me.votedFor === request.from,
+//     "the candidate's log is at least as up to date": (me, request) => isUpToDate(request, me.log),
+//   },
+//   then(me, request, act) {
+//     // Invariant: a node votes for at most one candidate per term, even across restarts. Any two quorums share a node, so a
+//     // term has at most one leader (Election Safety).
+//     me.votedFor = request.from;
+//     act.persist({ votedFor: me.votedFor });
+//     act.restartElectionTimer();
+//     act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });
+//   },
+//   otherwise(me, request, act) {
+//     act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: false });
+//   },
+// The earlier action stays.
 export const grantVote = refine(chapter8.grantVote, {
   paper: '§5.2, §5.4.1, Fig. 2 RequestVote 2, Persistent state, thesis §4.2.3, §6.4.1',
   says: 'Vote for the first candidate whose log is up to date, unless you have heard from a leader recently.',

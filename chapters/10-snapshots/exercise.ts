@@ -4,8 +4,9 @@
 //   npm run hint -- 10              lists the gaps, and how to get a hint
 //   npm run watch -- 10 --bug       afterward: checks bug.ts, which has a mistake to find
 //
-// One guard is missing, and no todo says where. If you fill in only the todos, a run will fail.
-// Work out why, and add a condition to the `when` of the rule, under any name.
+// One guard is missing, and no todo says where. Your code may happen to cover that case. If a run
+// fails although your todos are right, work out why, and add a condition to the `when` of the rule,
+// under any name.
 //
 // Already finished, and shown in the lesson: append-command, cancel-reads, catch-up,
 // follow-snapshot-leader, note-snapshot-contact, postpone-compaction, read-by-index,

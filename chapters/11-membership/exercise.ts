@@ -4,8 +4,9 @@
 //   npm run hint -- 11              lists the gaps, and how to get a hint
 //   npm run watch -- 11 --bug       afterward: checks bug.ts, which has a mistake to find
 //
-// One guard is missing, and no todo says where. If you fill in only the todos, a run will fail.
-// Work out why, and add a condition to the `when` of the rule, under any name.
+// One guard is missing, and no todo says where. Your code may happen to cover that case. If a run
+// fails although your todos are right, work out why, and add a condition to the `when` of the rule,
+// under any name.
 //
 // Already finished, and shown in the lesson: abort-transfer, advance-commit-index, answer-reads,
 // append-command, begin-next-round, begin-snapshot, cancel-reads, compact-log, grant-vote,
@@ -244,8 +245,6 @@ export const leaveJoint = rule({
 
 // A candidate with votes from a majority becomes leader, and writes its term's first entry to disk
 // before sending it.
-// Keeps the earlier conditions: is a candidate; has votes from a majority. The earlier action
-// stays.
 // A candidate's own vote counts only if it is a voter. In a joint configuration, it needs a
 // majority of each group.
 // You can use:
@@ -255,6 +254,21 @@ export const leaveJoint = rule({
 //       On a candidate: the nodes that voted for it in currentTerm, itself included, in
 //       alphabetical order.
 // Hints: npm run hint -- 11 become-leader
+//
+// The rule already has this code:
+//   when: {
+//     'is a candidate': (me) => me.role === 'candidate',
+//   },
+//   then(me, event, act) {
+//     const entry = { term: me.currentTerm, command: noOp };
+//     startLeading(me);
+//     me.heardFrom = [];
+//     me.log = me.log.append([entry]);
+//     act.persist({ log: { from: me.log.lastIndex, entries: [entry] } });
+//     startRound(me, act);
+//     act.restartElectionTimer();
+//   },
+// The earlier action stays.
 export const becomeLeader = refine(chapter9.becomeLeader, {
   when: {
     'has votes from a majority': (me) => todo('become-leader'),
@@ -297,7 +311,6 @@ export const resign = rule({
   },
 });
 
-// Keeps the earlier conditions: is not the leader. The earlier action stays.
 // A removed node may be a candidate until it knows that its removal is committed. Say that A
 // removes itself from A and B, and restarts before B has the entry. B still needs A's vote, but A
 // has the newer log and refuses. Only A can win.
@@ -314,6 +327,25 @@ export const resign = rule({
 //   me.id: NodeId
 //       The name of this node.
 // Hints: npm run hint -- 11 start-pre-vote
+//
+// The rule already has this code:
+//   when: {
+//     'is not the leader': (me) => me.role !== 'leader',
+//   },
+//   then(me, timeout, act) {
+//     me.role = 'pre-candidate';
+//     me.leaderId = null;
+//     me.hearsLeader = false;
+//     me.votesGranted = [];
+//     me.preVotesGranted = [me.id];
+//     act.broadcast({
+//       type: 'PreVote',
+//       nextTerm: me.currentTerm + 1,
+//       lastLogIndex: me.log.lastIndex,
+//       lastLogTerm: me.log.lastTerm,
+//     });
+//   },
+// The earlier action stays.
 export const startPreVote = refine(chapter7.startPreVote, {
   paper: 'thesis §9.6, §4.2.2',
   says: 'A node whose election timer runs out asks the others whether they would vote for it, unless it knows that it was removed.',

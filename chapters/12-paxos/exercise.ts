@@ -4,8 +4,9 @@
 //   npm run hint -- 12              lists the gaps, and how to get a hint
 //   npm run watch -- 12 --bug       afterward: checks bug.ts, which has a mistake to find
 //
-// One guard is missing, and no todo says where. If you fill in only the todos, a run will fail.
-// Work out why, and add a condition to the `when` of the rule, under any name.
+// One guard is missing, and no todo says where. Your code may happen to cover that case. If a run
+// fails although your todos are right, work out why, and add a condition to the `when` of the rule,
+// under any name.
 //
 // To start over, delete this file and run: npm run generate -- exercises
 //
@@ -89,7 +90,6 @@ export const prepare = rule({
   },
 });
 
-// Keeps the earlier conditions: the message has a newer term. `then` replaces the earlier action.
 // You can use:
 //   act.persist(fields)
 //       Writes fields to the disk, such as { votedFor }, and of the log only what changes: { log: {
@@ -103,6 +103,12 @@ export const prepare = rule({
 //   message.term: number
 //       The current term of the sender.
 // Hints: npm run hint -- 12 adopt-newer-term
+//
+// The rule already has this code:
+//   when: {
+//     'the message has a newer term': (me, message) => message.term > me.currentTerm,
+//   },
+// Your `then` replaces the earlier one.
 export const adoptNewerTerm = refine(chapter2.adoptNewerTerm, {
   paper: 'Paxos Made Simple §2.2, P1a, §2.5',
   says: 'A node that sees a newer term adopts it and writes it to disk. It promises to accept nothing from an older term.',

@@ -4,8 +4,9 @@
 //   npm run hint -- 13              lists the gaps, and how to get a hint
 //   npm run watch -- 13 --bug       afterward: checks bug.ts, which has a mistake to find
 //
-// One guard is missing, and no todo says where. If you fill in only the todos, a run will fail.
-// Work out why, and add a condition to the `when` of the rule, under any name.
+// One guard is missing, and no todo says where. Your code may happen to cover that case. If a run
+// fails although your todos are right, work out why, and add a condition to the `when` of the rule,
+// under any name.
 //
 // Already finished, and shown in the lesson: compact-log, send-heartbeats, and send-more.
 //
@@ -33,8 +34,6 @@ const { rule, refine } = rulesFor<Membership>();
 /** How much the leader sends in one message. */
 const large: Limits = { entries: 1000, pieces: 1000 };
 
-// Keeps the earlier conditions: is the leader; leadership is not being transferred. `then` replaces
-// the earlier action.
 // You can use:
 //   act.persist(fields)
 //       Writes fields to the disk, such as { votedFor }, and of the log only what changes: { log: {
@@ -59,6 +58,17 @@ const large: Limits = { entries: 1000, pieces: 1000 };
 //   request.command: string
 //       What the state machine is to do, such as `x=1`.
 // Hints: npm run hint -- 13 append-command
+//
+// The rule already has this code:
+//   when: {
+//     'is the leader': (me) => me.role === 'leader',
+//     'leadership is not being transferred': (me) => me.transfer === null,
+//   },
+//   otherwise(me, request, act) {
+//     const leaderId = me.transfer === null ? me.leaderId : null;
+//     act.answer(request.command, false, leaderId, whose(request));
+//   },
+// Your `then` replaces the earlier one.
 export const appendCommand = refine(chapter11.appendCommand, {
   paper: '§5.3, §8, Fig. 2 Leaders 2, thesis §10.2.1, §10.2.2',
   says: 'The leader sends a new entry to each follower that has all earlier entries, and writes it to disk meanwhile.',
@@ -73,8 +83,6 @@ export const appendCommand = refine(chapter11.appendCommand, {
   },
 });
 
-// Keeps the earlier conditions: the follower lacks entries; it would not repeat a rejected attempt.
-// `then` replaces the earlier action.
 // You can use:
 //   sendNext(me, peer: NodeId, act, from?: number, limits?)
 //       Sends a peer what it needs next: entries, or a chunk of a snapshot.
@@ -87,6 +95,15 @@ export const appendCommand = refine(chapter11.appendCommand, {
 //   reply.round: number
 //       The round of the message that this is a reply to.
 // Hints: npm run hint -- 13 catch-up
+//
+// The rule already has this code:
+//   when: {
+//     'the follower lacks entries': (me, reply) =>
+//       (me.nextIndex[reply.from] ?? Infinity) <= me.log.lastIndex,
+//     'it would not repeat a rejected attempt': (me, reply) =>
+//       reply.success || me.nextIndex[reply.from] !== reply.prevLogIndex + 1,
+//   },
+// Your `then` replaces the earlier one.
 export const catchUp = refine(chapter10.catchUp, {
   paper: '§5.3, Fig. 2 Leaders 3, thesis §10.2.2',
   says: 'After a reply to its latest message, the leader sends a follower the entries that have arrived since, up to 1,000.',
@@ -101,8 +118,6 @@ export const catchUp = refine(chapter10.catchUp, {
   },
 });
 
-// Keeps the earlier conditions: the client allows a read without the log; is the leader; an entry
-// of its own term is committed. `then` replaces the earlier action.
 // You can use:
 //   confirmedRound(me): number
 //       The latest round of messages that a quorum has replied to, or 0.
@@ -122,6 +137,14 @@ export const catchUp = refine(chapter10.catchUp, {
 //   request.command: string
 //       What the state machine is to do, such as `x=1`.
 // Hints: npm run hint -- 13 read-by-index
+//
+// The rule already has this code:
+//   when: {
+//     'the client allows a read without the log': (me, request) => request.read !== undefined,
+//     'is the leader': (me) => me.role === 'leader',
+//     'an entry of its own term is committed': (me) => knowsCommitted(me),
+//   },
+// Your `then` replaces the earlier one.
 export const readByIndex = refine(chapter10.readByIndex, {
   says: 'Do not add a read to the log. If a round of messages is under way, wait for the next one, which serves all reads that arrive until then.',
   then(me, request, act) {

@@ -5,6 +5,7 @@ import { posix } from 'node:path';
 import ts from 'typescript';
 import { exercisePlans } from '../../../chapters/exercise-plans.ts';
 import { fillingOf } from '../../grader/exercises.ts';
+import { inheritedIn } from '../../grader/inherited.ts';
 import { needsIn } from '../../grader/rule-needs.ts';
 import { rulesWrittenIn } from '../../../lib/exercise/gaps.ts';
 import type { SourceText, Texts } from '../../../lib/exercise/rule-code.ts';
@@ -22,6 +23,7 @@ export function exerciseData(chapter: Chapter): ExerciseData {
   const filling = fillingOf(chapter);
   const lesson = textOf(lessonFile(chapter.name));
   const needs = needsIn(chapter);
+  const inherited = inheritedIn(chapter);
   const notes = exercisePlans[chapter.name]?.notes ?? {};
   // Work that was saved with an earlier release also has gaps in the rules that now come finished.
   const lessons = rulesWrittenIn(chapter).map(({ rule: { name } }): [string, Lesson] => [
@@ -29,6 +31,7 @@ export function exerciseData(chapter: Chapter): ExerciseData {
     {
       ...wordsFor(name, lesson),
       note: notes[name],
+      inherited: inherited[name],
       needs: needs[name] ?? [],
     },
   ]);

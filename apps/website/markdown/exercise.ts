@@ -15,7 +15,7 @@ export function exerciseLines(chapter: Chapter): readonly string[] {
     ? `You write ${rules.length} rules in ${steps.length} steps. Each step ends with a run that works, and you are told when it does.`
     : `You write ${listed(rules)}.`;
   const guard = exercisePlans[name]?.withheld
-    ? ' One of your rules also lacks a guard (a condition under `when`), and no todo says which: a failing run will lead you to it.'
+    ? ' One of your rules also lacks a guard (a condition under `when`), and no todo says which. Your code may happen to cover that case; otherwise, look for it when a run fails.'
     : '';
   return [
     `Open [exercise.ts](exercise.ts), the exercise of chapter ${chapterNumber(name)}. On the website, it opens in an editor that checks your rules as you type. ${task}${finished ? " The chapter's other rules come finished." : ''}${guard}`,

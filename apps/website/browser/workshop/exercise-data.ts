@@ -2,6 +2,7 @@
 
 import type { Need } from '../../../../lib/exercise/needs.ts';
 import type { ExerciseTexts } from '../../../../lib/exercise/rule-code.ts';
+import type { Inherited } from '../../../grader/inherited.ts';
 
 /** What a lesson says about one rule. */
 export interface Lesson {
@@ -11,6 +12,7 @@ export interface Lesson {
   /** The edge cases of the rule. The exercise has them as a comment, but work that was saved earlier may not. */
   readonly note: string | undefined;
   readonly needs: readonly Need[];
+  readonly inherited: Inherited | undefined;
 }
 
 export interface ExerciseData extends ExerciseTexts {

@@ -24,6 +24,9 @@ interface Props {
   readonly choose: (rule: string) => void;
 }
 
+const withCode = (text: string) =>
+  text.split('`').map((part, place) => (place % 2 ? <code>{part}</code> : part));
+
 export function Task(props: Props) {
   const { chapter, gaps, gap, lesson, todos, moodOf, steps, whyMore, choose } = props;
   const { rule, hint } = gap;
@@ -86,6 +89,15 @@ export function Task(props: Props) {
       <p>
         <b>{rule.says}</b>
       </p>
+      {lesson?.inherited && lesson.inherited.lines.length > 0 && (
+        <>
+          <p>The rule already has this code:</p>
+          <pre tabindex={0} role="group" aria-label="Inherited code">
+            {lesson.inherited.lines.join('\n')}
+          </pre>
+        </>
+      )}
+      {lesson?.inherited && <p>{withCode(lesson.inherited.task)}</p>}
       {lesson?.note !== undefined && <p>{lesson.note}</p>}
       <div aria-live="polite">
         {hint.slice(0, count).map((each) => (
@@ -108,9 +120,7 @@ export function Task(props: Props) {
                   <dt>
                     <code>{signature}</code>
                   </dt>
-                  <dd>
-                    {says.split('`').map((part, place) => (place % 2 ? <code>{part}</code> : part))}
-                  </dd>
+                  <dd>{withCode(says)}</dd>
                 </div>
               ))}
             </dl>

@@ -1,0 +1,44 @@
+// What a rule of an exercise keeps from earlier chapters, and what is left for the student to add.
+
+import { exercisePlans } from '../../chapters/exercise-plans.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
+import { rulesWrittenIn } from '../../lib/exercise/gaps.ts';
+import type { Excerpt } from '../../lib/exercise/rule-source.ts';
+import { ruleNamed } from '../../lib/exercise/rule-source.ts';
+import { topicFile } from '../../lib/chapter/files.ts';
+import { ourModule } from '../../lib/stepper/sources.ts';
+
+export interface Inherited {
+  /** The conditions and actions that still run. */
+  readonly lines: readonly string[];
+  /** What to write beside them. Code in it stands between backticks. */
+  readonly task: string;
+}
+
+/** By name, for each rule that refines an earlier one. */
+export function inheritedIn(chapter: Chapter): Readonly<Record<string, Inherited>> {
+  const module = ourModule(topicFile(chapter.name));
+  const isEarlier = ({ file }: Excerpt) => !file.startsWith(`chapters/${chapter.name}/`);
+  const linesOf = (excerpts: readonly Excerpt[]) =>
+    excerpts.filter(isEarlier).flatMap(({ lines }) => `${lines.join('\n')},`.split('\n'));
+  const refined = rulesWrittenIn(chapter).filter(({ rule }) => rule.refines);
+  return Object.fromEntries(
+    refined.map(({ rule: { name } }) => {
+      const source = module && ruleNamed(name, module);
+      if (!source) throw new Error(`the source of ${name} in ${chapter.name} was not found`);
+      const { conditions, actions, otherwise } = source;
+      const when = linesOf([...conditions.values()]).map((line) => `  ${line}`);
+      const lines = [
+        ...(when.length > 0 ? ['when: {', ...when, '},'] : []),
+        ...linesOf([...actions, ...(otherwise ? [otherwise] : [])]),
+      ];
+      const adds = exercisePlans[chapter.name]?.adds?.[name];
+      const task = actions.every(isEarlier)
+        ? 'The earlier action stays.'
+        : actions.some(isEarlier)
+          ? `\`also\` runs after that, so write only what is new${adds ? `: ${adds}` : ''}.`
+          : 'Your `then` replaces the earlier one.';
+      return [name, { lines, task }];
+    }),
+  );
+}

@@ -1,0 +1,36 @@
+// A task shows the code that it inherits, and asks only for what is new.
+
+import test from 'tape';
+import { inheritedIn } from '../../../apps/grader/inherited.ts';
+import { gradedChapters } from '../../../chapters/chapters.ts';
+import { exercisePlans } from '../../../chapters/exercise-plans.ts';
+import { gapsOf } from '../../../lib/exercise/gaps.ts';
+import { chapterNamed } from '../../support.ts';
+
+test('a task shows what all earlier chapters do, and nothing of its solution', (t) => {
+  const { lines, task } = inheritedIn(chapterNamed('03-voting'))['start-election'];
+  t.match(lines.join('\n'), /role = 'candidate'.*currentTerm/s);
+  t.doesNotMatch(lines.join('\n'), /votedFor/);
+  t.match(task, /only what is new: the node votes for itself/);
+  t.end();
+});
+
+test('each task shows the conditions that it keeps, and each `also` says what it adds', (t) => {
+  for (const chapter of gradedChapters) {
+    const inherited = inheritedIn(chapter);
+    const rules = gapsOf(chapter).flatMap(({ rule }) => (rule.refines ? rule : []));
+    for (const { name, conditions, refines } of rules) {
+      const code = inherited[name].lines.join('\n');
+      t.deepEqual(
+        conditions.filter((each) => code.includes(each.name)),
+        conditions.filter((each) => refines.conditions.includes(each)),
+        `${chapter.name} ${name}`,
+      );
+    }
+    const adding = rules
+      .map(({ name }) => name)
+      .filter((name) => inherited[name].task.includes('`also`'));
+    t.deepEqual(adding.sort(), Object.keys(exercisePlans[chapter.name]?.adds ?? {}).sort());
+  }
+  t.end();
+});
