@@ -70,7 +70,7 @@ export async function scriptRunner(
       return work(await fresh());
     },
     fresh,
-    printed: (explanation) => printsOf(program, explanation, sample.lines),
+    printed: (explanation) => printsOf(program, explanation, sample.lines, 'step'),
     traced: () => loadTraced().catch(() => undefined),
   };
 }

@@ -22,10 +22,12 @@ export class Printout {
   };
 }
 
+/** The whole failing run, or its failing step. If that step is silent, the last one before it that prints, or else the first after it. */
+type Extent = 'run' | 'step';
+
 export interface Printer {
   readonly inStep: (state: NodeState, event: NodeEvent) => string[];
-  /** What the failing step prints, or else the last step before it that prints, or else the first one after it. */
-  readonly inFailure: (explanation: Explanation) => string[];
+  readonly inFailure: (explanation: Explanation, extent: Extent) => string[];
 }
 
 /** Undefined if the program (program.ts) never prints, or cannot be loaded. */
@@ -48,18 +50,19 @@ export async function printerFor(program: string): Promise<Printer | undefined> 
   };
   return {
     inStep: (state, event) => during(() => node.step(state, event)),
-    inFailure({ shortest: { nodes, start, acts, violation }, cause }) {
+    inFailure({ shortest: { nodes, start, acts, violation }, cause }, extent) {
       const failing = cause?.step ?? violation?.later.step ?? acts.length;
       let run: Run | undefined;
       const atStart = during(() => (run = new Run(startingFrom(start, node), { nodes })));
       let found: string[] = [];
       for (const act of acts) {
         const step = (run?.steps ?? 0) + 1;
-        if (step > failing && found.length > 0) break;
+        if (extent === 'run' ? found.length >= maxLines : step > failing && found.length > 0) break;
         const lines = during(() => run?.attempt(act));
-        if (lines.length > 0) found = lines.map((line) => `step ${step}, ${line}`);
+        if (extent === 'step' && lines.length > 0) found = [];
+        found.push(...lines.map((line) => `step ${step}, ${line}`));
       }
-      return found.length > 0 ? found : atStart;
+      return found.length > 0 ? found.slice(0, maxLines) : atStart;
     },
   };
 }
@@ -69,8 +72,9 @@ export async function printsOf(
   program: string,
   explanation: Explanation | undefined,
   sample: readonly string[],
+  extent: Extent,
 ): Promise<readonly string[]> {
   if (!explanation) return sample;
-  const lines = (await printerFor(program))?.inFailure(explanation) ?? [];
+  const lines = (await printerFor(program))?.inFailure(explanation, extent) ?? [];
   return lines.length > 0 ? lines : sample.map((line) => `outside this run, ${line}`);
 }

@@ -4,17 +4,16 @@ import { assignmentNamed } from '../../../../chapters/assignments.ts';
 import { isReached } from '../../../../chapters/capstone/teaching/reached.ts';
 import type { Violation } from '../../../../lib/checks/property.ts';
 import { harmPageOf } from '../../../../lib/checks/stakes.ts';
-import { Run } from '../../../../lib/cluster/run.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import type { Explanation } from '../../../../lib/grader/explain.ts';
 import { firstLookAt, isTelling } from '../../../../lib/grader/first-look.ts';
 import { hasHarmRun } from '../../../../lib/grader/harm-runs.ts';
+import { Printout, printsOf } from '../../../../lib/grader/prints.ts';
 import type { Problem } from '../../../../lib/grader/problem.ts';
 import { hasThrown } from '../../../../lib/grader/thrown.ts';
 import { sayFacts } from '../../../../lib/grader/words.ts';
 import type { SourceMap } from '../../../../lib/grader/sandbox/places.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
-import { startingFrom } from '../../../../lib/chapter/start.ts';
 import type { Schedule } from '../../../../lib/search/shorten.ts';
 
 export interface Exercise {
@@ -61,23 +60,17 @@ export interface Judged {
   readonly printed: readonly string[];
 }
 
-const mostLines = 50;
-
 async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const { chapter: name, program, map, text, seed, isFirstLook } = exercise;
   const chapter = assignmentNamed(name);
   if (!chapter) throw new Error(`there is no chapter ${name}`);
-  const lines: string[] = [];
-  let when = '';
-  const node = await Sandbox.load(program, (line, id) => {
-    if (lines.length < mostLines) lines.push(id ? `${when}${id}: ${line}` : line);
-  });
+  const sample = new Printout();
+  const node = await Sandbox.load(program, sample.print);
   const { verdict, explained } = assess(chapter, node, seed, {
     ...(isFirstLook && firstLookAt(chapter)),
     source: { file: 'exercise.ts', text },
   });
   if (isFirstLook && !isTelling(verdict)) return undefined;
-  const inAnyRun = [...lines];
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
   const { explanation, results } = explained({ traced });
   const failures = results.filter(({ status }) => status !== 'passed');
@@ -85,16 +78,6 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const run = explanation && runOf(explanation);
   const cause = explanation?.cause;
   const check = main?.isMain ? explanation?.shortest.check : undefined;
-
-  lines.length = 0;
-  if (run && inAnyRun.length > 0) {
-    const replay = new Run(startingFrom(run.start, node), { nodes: run.nodes });
-    for (const act of run.acts) {
-      when = `step ${replay.steps + 1}, `;
-      node.forget();
-      replay.attempt(act);
-    }
-  }
   return {
     failed: main && {
       problem: main.problem ?? {
@@ -111,7 +94,7 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
     },
     isReached: !isFirstLook && isReached(chapter, results),
     notes: isFirstLook ? [] : results.flatMap(({ notes = [] }) => notes),
-    printed: lines.length > 0 ? lines : inAnyRun,
+    printed: await printsOf(program, explanation, sample.lines, 'run'),
   };
 }
 

@@ -1,0 +1,42 @@
+// A student's prints come with the verdict.
+
+import test from 'tape';
+import { solutionText } from '../../../apps/grader/exercises.ts';
+import { submittedText } from '../../../apps/grader/intake/imports.ts';
+import { judgeJob } from '../../../apps/grader/judge-job.ts';
+import { chapterNamed } from '../../support.ts';
+
+const voting = chapterNamed('03-voting');
+const vote = 'me.votedFor = request.from;';
+
+async function judged(code: string) {
+  const submitted = submittedText(voting, solutionText(voting).replace(vote, code));
+  const job = { kind: 'runs', chapter: voting.name, submitted, seed: 1, waived: [] };
+  let first;
+  const { results } = await judgeJob({ ...job, skipsSandbox: true, looksFirst: true }, (told) => {
+    first ??= told.firstLook?.failure;
+  });
+  return { results, first, main: results.find(({ isMain }) => isMain) };
+}
+
+test('a failure has the prints of its step, from the first look on', async (t) => {
+  const { first, main } = await judged("console.log('votes', new Set([1]));");
+  for (const { problem, finding } of [first, main])
+    t.match(problem.printed.join('\n'), new RegExp(`^step ${finding.step}, \\w: votes \\[1\\]$`));
+});
+
+test('a correct node that floods the terminal passes, and gets a harmless sample', async (t) => {
+  const log = String.raw`console.log('\x1b[31mred\x1b[2J\r\u202e\n' + 'x'.repeat(900));`;
+  const { results } = await judged(`for (let i = 0; i < 99; i++) ${log} ${vote}`);
+  t.ok(results.every(({ status }) => status === 'passed'));
+  const [{ printed }] = results;
+  t.match(printed[0], /^\w: red\ufffd\[2J\ufffd\ufffd$/);
+  t.equal(printed.length, 50);
+  t.ok(printed.every((line) => line.length <= 500));
+});
+
+test('what is printed before an error is shown, and `print` is as unknown as in `grade`', async (t) => {
+  const { main } = await judged(`console.log('before'); print('x'); ${vote}`);
+  t.match(main.verdict + main.details, /print'? is not defined/);
+  t.match(main.problem.printed.join('\n'), /^step \d+, \w: before$/);
+});
