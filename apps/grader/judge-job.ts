@@ -106,7 +106,6 @@ async function gradeScript(
 }
 
 async function inStages(judging: Judging, tell: Tell) {
-  const firstLook = judging.job.looksFirst ? await lookFirst(judging) : undefined;
-  if (firstLook) tell({ firstLook });
+  if (judging.job.looksFirst) await lookFirst(judging, (firstLook) => tell({ firstLook }));
   return judgeInFull(judging, (interim) => tell({ interim }));
 }

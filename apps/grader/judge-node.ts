@@ -42,15 +42,23 @@ async function withPrints(runner: Runner, { explanation, results }: Explained) {
   });
 }
 
-/** Undefined if it has nothing to tell. It writes no run, because the second stage would replace that. */
-export const lookFirst = ({ assignment, job, pulse, runner, source }: Judging) =>
-  runner.use(async (node): Promise<FirstLook | undefined> => {
+/** `tell` hears what it finds, if anything, and then again with the prints, which take longer. It writes no run, because the second stage would replace that. */
+export async function lookFirst(
+  { assignment, job, pulse, runner, source }: Judging,
+  tell: (look: FirstLook) => void,
+): Promise<void> {
+  const found = await runner.use(async (node) => {
     const options = { ...firstLookAt(assignment), source, beforeRun: pulse.throwIfCancelled };
     const { verdict, explained } = assess(assignment, node, job.seed, options);
     if (!isTelling(verdict)) return undefined;
     const traced = hasThrown(verdict) ? await runner.traced() : undefined;
-    return firstLookIn(await withPrints(runner, explained({ traced })));
+    return explained({ traced });
   });
+  if (!found) return;
+  tell(firstLookIn(found.results));
+  const look = firstLookIn(await withPrints(runner, found));
+  if (look.failure?.problem?.printed) tell(look);
+}
 
 /** If there is a failure to explain, `onPoints` hears the results before that. */
 export const judgeInFull = (

@@ -12,16 +12,17 @@ const vote = 'me.votedFor = request.from;';
 async function judged(code: string) {
   const submitted = submittedText(voting, solutionText(voting).replace(vote, code));
   const job = { kind: 'runs', chapter: voting.name, submitted, seed: 1, waived: [] };
-  let first;
+  const looks = [];
   const { results } = await judgeJob({ ...job, skipsSandbox: true, looksFirst: true }, (told) => {
-    first ??= told.firstLook?.failure;
+    if (told.firstLook) looks.push(told.firstLook.failure);
   });
-  return { results, first, main: results.find(({ isMain }) => isMain) };
+  return { results, looks, main: results.find(({ isMain }) => isMain) };
 }
 
-test('a failure has the prints of its step, from the first look on', async (t) => {
-  const { first, main } = await judged("console.log('votes', new Set([1]));");
-  for (const { problem, finding } of [first, main])
+test('a failure has the prints of its step, but the first answer does not wait for them', async (t) => {
+  const { looks, main } = await judged("console.log('votes', new Set([1]));");
+  t.equal(looks[0].problem.printed, undefined);
+  for (const { problem, finding } of [looks[1], main])
     t.match(problem.printed.join('\n'), new RegExp(`^step ${finding.step}, \\w: votes \\[1\\]$`));
 });
 

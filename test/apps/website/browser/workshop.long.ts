@@ -244,6 +244,12 @@ visit('common type errors are put into plain words', third, async (t, _, page) =
   t.notOk(await verdictOf(page).locator('h2').isVisible(), 'the failing run is folded away');
 });
 
+visit('a task shows the code that it inherits', third, async (t, _, page) => {
+  await page.getByRole('navigation', { name: 'Rules' }).getByTitle('start-election').click();
+  await page.getByRole('heading', { name: 'start-election' }).waitFor();
+  t.match(await textOf(page.getByRole('group', { name: 'Inherited code' })), /currentTerm \+= 1/);
+});
+
 visit('console.log shows its first lines', first, async (t, _, page) => {
   const log = "console.log('now', me.role, me.peers); me.role = 'leader';";
   const printed = page.getByRole('group', { name: 'Console' });
