@@ -79,7 +79,7 @@ test("Paper: A reply tells the current term", async (t) => {
   keeps(t, 'A reply tells the current term');
 });
 
-// A node rejects entries and heartbeats if their term is older than its own. (§5.1, Fig. 2 AppendEntries 1)
+// A node rejects what a leader sends if the term of that message is older than its own. (§5.1, Fig. 2 AppendEntries 1)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: A leader of an older term changes nothing", async (t) => {
   keeps(t, 'A leader of an older term changes nothing');

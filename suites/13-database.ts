@@ -187,7 +187,7 @@ test("Paper: A reply tells the current term", async (t) => {
   keeps(t, 'A reply tells the current term');
 });
 
-// A node rejects entries and heartbeats if their term is older than its own. (§5.1, Fig. 2 AppendEntries 1)
+// A node rejects what a leader sends if the term of that message is older than its own. (§5.1, Fig. 2 AppendEntries 1)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: A leader of an older term changes nothing", async (t) => {
   keeps(t, 'A leader of an older term changes nothing');
@@ -199,7 +199,7 @@ test("Safety: Election Safety", async (t) => {
   keeps(t, 'Election Safety');
 });
 
-// A candidate leads only when a quorum has sent it a vote in its term. During joint consensus, that is a majority of each group. (§5.2, §6, Fig. 2 Candidates 2)
+// A candidate leads only when a quorum has sent it a vote in its term. (§5.2, §6, Fig. 2 Candidates 2)
 // Its code is in lib/checks/vote-properties.ts.
 test("Safety: A leader has a majority", async (t) => {
   keeps(t, 'A leader has a majority');
@@ -241,13 +241,13 @@ test("Paper: A voter resets its election timer", async (t) => {
   keeps(t, 'A voter resets its election timer');
 });
 
-// A node that refuses a vote or a pre-vote keeps waiting as before. (§5.2, Fig. 2 Followers 2)
+// A node that says no to a candidate keeps waiting as before. (§5.2, Fig. 2 Followers 2)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: A refusal does not reset the election timer", async (t) => {
   keeps(t, 'A refusal does not reset the election timer');
 });
 
-// A node whose election timer runs out asks all others for votes, in a new term, or for pre-votes. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
+// A node whose election timer runs out restarts it, and asks all others for their support. If it stands for election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');
@@ -373,7 +373,7 @@ test("Safety: Each entry is applied once, in order", async (t) => {
   keeps(t, 'Each entry is applied once, in order');
 });
 
-// The state machine holds the result of the applied entries. A client's numbered command counts once, no matter how often it is in the log. (§2, §5.3, §8, thesis §6.3)
+// The state machine holds the result of the applied entries. (§2, §5.3, §8, thesis §6.3)
 // Its code is in lib/checks/client-properties.ts.
 test("Safety: The state machine follows the log", async (t) => {
   keeps(t, 'The state machine follows the log');
@@ -397,7 +397,7 @@ test("Paper: A heartbeat is checked like entries", async (t) => {
   keeps(t, 'A heartbeat is checked like entries');
 });
 
-// Followers are passive. A node sends entries, heartbeats, and snapshots only while it leads. (§5.1, §5.2)
+// Followers are passive. A node replicates its log and sends heartbeats only while it leads. (§5.1, §5.2)
 // Its code is in lib/checks/follower-properties.ts.
 test("Paper: Only a leader sends entries", async (t) => {
   keeps(t, 'Only a leader sends entries');
@@ -553,7 +553,7 @@ test("Safety: A read sees what was committed before it", async (t) => {
   keeps(t, 'A read sees what was committed before it');
 });
 
-// A leader answers a read without the log or a lease only when a quorum has replied to something that it sent after the read arrived. During joint consensus, that is a majority of each group. Only a leader has a lease. (§8, thesis §6.4)
+// A leader answers a read without the log or a lease only when a quorum has replied to something that it sent after the read arrived. Only a leader has a lease. (§8, thesis §6.4)
 // Its code is in lib/checks/read-properties.ts.
 test("Safety: A majority confirms a read", async (t) => {
   keeps(t, 'A majority confirms a read');
