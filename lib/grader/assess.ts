@@ -6,8 +6,9 @@ import type { Unscored } from './report/manifest.ts';
 import { byRule } from '../rules/by-rule.ts';
 import { JsonNode } from './sandbox/json-node.ts';
 import type { Assignment } from '../chapter/assignment.ts';
+import { causeOfBreach } from './breach.ts';
 import type { Explanation } from './explain.ts';
-import { explain } from './explain.ts';
+import { explain, worstOf } from './explain.ts';
 import type { Options as Judging } from './judge-by-rubric.ts';
 import { judge } from './judge-by-rubric.ts';
 import type { Context } from './results.ts';
@@ -37,6 +38,8 @@ export interface Assessment {
 const mutation =
   'A step changes the state or the event that it is given. The grader gives it copies, but the stepper does not.';
 
+const rulesOf = (node: RaftNode) => (node instanceof JsonNode ? node.byRule() : byRule(node));
+
 export function assess(
   assignment: Assignment,
   node: RaftNode,
@@ -44,16 +47,21 @@ export function assess(
   options: Options = {},
 ): Assessment {
   const verdict = judge(assignment, node, seed, options);
-  const rules = () => (node instanceof JsonNode ? node.byRule() : byRule(node));
+  const causeOfContract = causeOfBreach(assignment, node, verdict, () => rulesOf(node));
   const resultsWith = (context: Context) => {
     const notes = node instanceof JsonNode && node.mutates ? [mutation] : [];
-    return resultsOf(assignment, verdict, { ...options, ...context, notes });
+    return resultsOf(assignment, verdict, { ...options, ...context, notes, causeOfContract });
   };
   return {
     verdict,
     unexplained: () => resultsWith({}),
-    explained({ traced, show } = {}) {
-      const explanation = explain(assignment, node, verdict, rules);
+    explained({ traced: given, show } = {}) {
+      // A step that only the clock stops would take seconds again.
+      const traced = node instanceof JsonNode && node.wasTooSlow ? undefined : given;
+      // A node that loops has often used up its limits by now. Those of the traced one are fresh.
+      const asked =
+        worstOf(verdict)?.kind === 'limit' && traced instanceof JsonNode ? traced : node;
+      const explanation = explain(assignment, asked, verdict, () => rulesOf(asked));
       const shown = explanation && show?.(explanation);
       return { explanation, results: resultsWith({ explanation, traced, shown }) };
     },

@@ -47,10 +47,10 @@ export class Budget {
     }
   }
 
-  /** Does some work without charge. The answers that it gets are remembered, so they are cheap from then on. */
-  forFree<T>(work: () => T): T | undefined {
+  /** Does some work without charge, if it takes at most so many steps. The answers that it gets are remembered, so they are cheap from then on. */
+  forFree<T>(work: () => T, maxSteps = Infinity): T | undefined {
     const { stepsLeft } = this;
-    this.stepsLeft = Infinity;
+    this.stepsLeft = maxSteps;
     try {
       return this.outcomeOf(work);
     } finally {

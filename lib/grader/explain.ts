@@ -1,7 +1,7 @@
 // Picks the failure that a student should look at first, shortens its run, and finds its cause.
 
 import { byLines } from './blame/broken-line.ts';
-import type { Cause, Evidence } from './blame/evidence.ts';
+import type { Cause, CauseBySwapping, Evidence, Replay } from './blame/evidence.ts';
 import { bySwapping } from './blame/swap.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { ByRule } from '../rules/by-rule.ts';
@@ -9,10 +9,13 @@ import { byRule } from '../rules/by-rule.ts';
 import type { Assignment } from '../chapter/assignment.ts';
 import { startingFrom } from '../chapter/start.ts';
 import type { Step } from '../cluster/step.ts';
+import { gapsOf } from '../exercise/gaps.ts';
+import { playStep } from '../exercise/steps.ts';
 import { runActs, shorten } from '../search/shorten.ts';
 import { actsUntilRepeat, shortenMiss } from '../search/shorten-miss.ts';
 import { expect, Missed, missedIn, startOf } from '../trials/trial.ts';
 import { Budget } from './budget.ts';
+import { judge } from './judge-by-rubric.ts';
 import type { Failure, Verdict } from './verdict.ts';
 import { play } from './play.ts';
 import { standstillIn } from './standstill.ts';
@@ -52,17 +55,26 @@ export function explain(
     } catch (error) {
       if (!budget.isSpent()) throw error;
     }
-    const { cause: swapped, cut } = swapRules(budget, assignment, counted, rules, { of, shortest });
+    const { cause: swapped, cut } = swapRules(
+      budget,
+      assignment,
+      counted,
+      rules,
+      { of, shortest },
+      verdict,
+    );
     // Two more replays, whatever is left.
     budget.grant(Infinity);
     const broken = budget.outcomeOf(() => byLines(assignment, counted, cut ?? shortest));
     const line = broken?.step === swapped?.step && broken?.line;
     // Swapping proves its rule, so a line only adds to it.
-    const cause = swapped ? { ...swapped, ...(line && { line }) } : broken;
+    const cause = swapped
+      ? { ...withoutSpoiler(swapped, assignment), ...(line && { line }) }
+      : broken;
     return {
       of,
       shortest: cut ?? budget.outcomeOf(() => withoutRepeats(counted, shortest, cause)) ?? shortest,
-      ...(cause && { cause: withoutSpoiler(cause, assignment) }),
+      ...(cause && { cause }),
     };
   } catch (error) {
     if (budget.isSpent()) return { of, shortest };
@@ -71,7 +83,7 @@ export function explain(
 }
 
 interface Swapped {
-  readonly cause?: Cause | undefined;
+  readonly cause?: CauseBySwapping | undefined;
   /** The failure without its repeats, if the cause was looked for in that. */
   readonly cut?: Failure;
 }
@@ -83,12 +95,20 @@ function swapRules(
   node: RaftNode,
   rulesOf: () => ByRule | undefined,
   { of, shortest }: Explanation,
+  verdict: Verdict,
 ): Swapped {
   const steps = stepsToExplain(assignment);
   const isCovered = () => budget.coversReplaysOf(shortest.acts.length);
-  const evidenceOf = (...replays: ((other: RaftNode) => boolean)[]): Evidence => ({
+  const counted =
+    (fails: Replay): Replay =>
+    (other) =>
+      fails(budget.ours(other));
+  const evidenceOf = (...replays: Replay[]): Evidence => ({
     ...shortest,
-    replays: replays.map((fails) => (other) => fails(budget.ours(other))),
+    replays: replays.map(counted),
+    otherRuns: otherRunsOf(assignment, verdict).map(counted),
+    written: gapsOf(assignment).map(({ rule }) => rule.name),
+    ifCheap: (work) => budget.forFree(work, stepsToImprove),
   });
   const again = (other: RaftNode) => failsAgain(other, shortest);
   const inPlan = (other: RaftNode) => failsInPlan(assignment, other, of);
@@ -119,8 +139,24 @@ function swapRules(
   return { cut, cause: budget.outcomeOf(() => bySwapping(assignment.node, node, rules, evidence)) };
 }
 
+/** The steps of the exercise, and the runs of the node's failures. In these, any failure counts. */
+function otherRunsOf(assignment: Assignment, { unsafe, missed, departures }: Verdict): Replay[] {
+  const { steps = [] } = assignment;
+  const failures = [...(unsafe ? [unsafe] : []), ...missed.values(), ...departures];
+  return [
+    ...steps.map((step) => (node: RaftNode) => !playStep(step, node).works),
+    ...failures.map(({ plan }) => (node: RaftNode) => {
+      const verdict = judge(assignment, node, plan.seed, { plans: [plan] });
+      return worstOf(verdict) !== undefined;
+    }),
+  ];
+}
+
+/** For each attempt to improve a cause that is already found. */
+const stepsToImprove = 1500;
+
 /** Explaining may take about as long as judging a correct node, which takes the longer the more goals there are. */
-const stepsToExplain = ({ rubric }: Assignment): number => 4000 + 1000 * rubric.goals.length;
+export const stepsToExplain = ({ rubric }: Assignment): number => 4000 + 1000 * rubric.goals.length;
 
 /** How these steps are divided. What one part leaves goes to the next. */
 const shares = { shortening: 0.6, cause: 0.3, causeInShortRun: 0.1 };
@@ -142,6 +178,8 @@ function shortened(
   failure: Failure,
   budget: Budget,
 ): Failure {
+  // Each attempt would take long, and a node is only stopped so often before it no longer answers.
+  if (failure.kind === 'limit') return failure;
   const { isSpent } = budget;
   const correct = budget.ours(assignment.node);
   const { acts } = failure;
@@ -225,8 +263,12 @@ function withoutRepeats(node: RaftNode, failure: Failure, cause: Cause | undefin
   return { ...failure, acts: acts.slice(0, count), isCut: count < acts.length, standstill };
 }
 
-function withoutSpoiler(cause: Cause, { withheld = {} }: Assignment): Cause {
-  if (cause.foundBy === 'line') return cause;
-  const isNamed = cause.lacksCondition && cause.condition === withheld[cause.rule];
-  return isNamed ? { ...cause, says: 'It fires, and must not. Which guard does it lack?' } : cause;
+export function withoutSpoiler(cause: CauseBySwapping, assignment: Assignment): CauseBySwapping {
+  const { rule, condition, lacksCondition, alternative } = cause;
+  const isNamed = lacksCondition && condition === assignment.withheld?.[rule];
+  return {
+    ...cause,
+    ...(isNamed && { says: 'It fires, and must not. Which guard does it lack?' }),
+    ...(alternative && { alternative: withoutSpoiler(alternative, assignment) }),
+  };
 }

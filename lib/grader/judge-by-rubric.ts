@@ -4,7 +4,7 @@ import type { RaftNode } from '../node/contract.ts';
 import type { Assignment } from '../chapter/assignment.ts';
 import { noProgressOf } from './at-work.ts';
 import { ContractKeeper } from './contract.ts';
-import { Outcomes } from './outcomes.ts';
+import { Outcomes, scheduleOf } from './outcomes.ts';
 import type { Plan } from './plans.ts';
 import { plansOf } from './plans.ts';
 import { checksFor, play } from './play.ts';
@@ -34,6 +34,7 @@ export function judge(
   const node = new ContractKeeper(submitted, assignment);
   const allChecks = checksFor(node, rubric);
   const outcomes = new Outcomes();
+  let breach: Verdict['breach'];
   const keepsContract = () => node.broken === undefined && node.gap === undefined;
   const keepsFlooding = () =>
     outcomes.floods >= maxFloods && rubric.idea.some((goal) => outcomes.missed.has(goal));
@@ -57,6 +58,7 @@ export function judge(
     const maxThrows = outcomes.throws < patience.throwsInAll ? throwsPerRun() : 1;
     const played = play(plan, node, rubric, { checks, maxThrows });
     outcomes.add(plan, played, performance.now() - begunMs, node.limitMessages);
+    if (node.broken !== undefined) breach ??= scheduleOf(plan, played);
   }
 
   const last = new Map<number, Plan>();
@@ -72,7 +74,7 @@ export function judge(
     canBeJudged && !chosen && noProgressOf(node, assignment, plans, seed, throwsPerRun());
   const settled: Partial<Verdict> = {
     ...(node.gap === undefined
-      ? node.broken !== undefined && { contract: node.broken }
+      ? node.broken !== undefined && { contract: node.broken, ...(breach && { breach }) }
       : { gap: node.gap }),
     ...(keepsFlooding() && { keepsFlooding: true }),
     // A node that had nearly used up a limit before these runs had no chance in them.

@@ -77,7 +77,7 @@ export class Outcomes {
   }
 }
 
-const scheduleOf = ({ script, seed, start }: Plan, { acts }: Played): Schedule => ({
+export const scheduleOf = ({ script, seed, start }: Plan, { acts }: Played): Schedule => ({
   nodes: script.nodes(seed),
   acts,
   ...(start && { start }),

@@ -4,6 +4,7 @@ import type { RaftNode } from '../node/contract.ts';
 import type { Unscored } from './report/manifest.ts';
 import type { Assignment } from '../chapter/assignment.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
+import type { Cause } from './blame/evidence.ts';
 import { codeOfCheck, codeOfGoal } from './checks-code.ts';
 import type { Explanation } from './explain.ts';
 import type { Failure, Verdict } from './verdict.ts';
@@ -12,7 +13,7 @@ import { problemOf } from './problem-of.ts';
 import { placesOfThrow } from './thrown.ts';
 import { sayExplained, sayUnexplained } from './say-verdict.ts';
 import type { Source } from './words.ts';
-import { placeOf, sayNote } from './words.ts';
+import { placeOf, sayNote, sayRule } from './words.ts';
 
 /** Something that is worth points. */
 export interface Test {
@@ -52,6 +53,8 @@ export const failAll = (
 
 export interface Context {
   readonly explanation?: Explanation | undefined;
+  /** The rule that makes the node break the contract. */
+  readonly causeOfContract?: Cause | undefined;
   /** What else the result of the explained failure has. */
   readonly shown?: Pick<Unscored, 'picture' | 'command' | 'trace' | 'notes'> | undefined;
   readonly source?: Source | undefined;
@@ -69,8 +72,11 @@ export function resultsOf(
 ): Unscored[] {
   const { contract, gap, departures, differences, milliseconds } = verdict;
   if (gap !== undefined) return failAll(assignment, `The rule ${gap} is still to be written.`);
-  if (contract !== undefined)
-    return failAll(assignment, `it does not keep the contract: ${contract}`);
+  if (contract !== undefined) {
+    const { causeOfContract: cause, source } = context;
+    const blame = cause && { details: sayRule(cause, source), ...placeOf(cause, source) };
+    return failAll(assignment, `it does not keep the contract: ${contract}`, blame);
+  }
   const resultOf = (test: Test, failure: Failure | string | undefined, took = 0): Unscored => ({
     ...passed(assignment, test),
     code: codeOf(assignment, test),

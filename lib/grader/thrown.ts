@@ -1,15 +1,15 @@
-// Finds where a node throws. Keeping track of lines would slow down every step, so the failing run is played again instead.
+// Finds where a node throws, or is stopped at a limit. Keeping track of lines would slow down every step, so the failing run is played again instead.
 
 import { Run } from '../cluster/run.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Place } from './sandbox/errors.ts';
-import { ThrownError } from './sandbox/errors.ts';
+import { LimitError, ThrownError } from './sandbox/errors.ts';
 import { startingFrom } from '../chapter/start.ts';
 import type { Failure, Verdict } from './verdict.ts';
 
-/** A node that throws when it starts has no run. A step that is stopped has no line, and would take long again. */
+/** A node that throws when it starts has no run. */
 const mayBeThrown = ({ kind, acts }: Failure): boolean =>
-  kind === 'throw' || (kind === 'miss' && acts.length === 0);
+  kind === 'throw' || kind === 'limit' || (kind === 'miss' && acts.length === 0);
 
 export const hasThrown = ({ missed, departures }: Verdict): boolean =>
   [...missed.values(), ...departures].some(mayBeThrown);
@@ -22,7 +22,7 @@ export function placesOfThrow(traced: RaftNode, failure: Failure): readonly Plac
     try {
       return call();
     } catch (error) {
-      places = error instanceof ThrownError ? error.places : [];
+      places = error instanceof ThrownError || error instanceof LimitError ? error.places : [];
       throw error;
     }
   };

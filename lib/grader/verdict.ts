@@ -10,6 +10,8 @@ import type { Standstill } from './standstill.ts';
 export interface Verdict {
   /** A name that the contract fixes and the node does not use. Then nothing else counts. */
   readonly contract?: string;
+  /** The run in which it breaks the contract, if a single run shows that. */
+  readonly breach?: Schedule;
   /** A gap of an exercise that the node got to. Then nothing else counts. */
   readonly gap?: string;
   /** Why its safety is unknown: it stopped answering at a limit, or a check could not read it. */

@@ -36,6 +36,15 @@ type Chunk = readonly Entry[];
 /** A placeholder for a compacted entry in a chunk. */
 const discarded: Entry = { term: 0, command: '' };
 
+/** The logs that come from `upTo(NaN)`, each with an error whose stack has that call. */
+const badIndexes = new WeakMap<object, Error>();
+
+/** `upTo` itself doesn't throw, because a correct program may compute such a log and never use it. */
+export function throwIfCutAtBadIndex(log: Log | PlainLog | undefined): void {
+  const error = log && badIndexes.get(log);
+  if (error) throw error;
+}
+
 export class Log {
   static readonly empty = new Log([], 0, 0, 0);
   /** Invariant: every chunk but the last is full. The first may begin with placeholders. */
@@ -177,7 +186,12 @@ export class Log {
     lastIndex: number,
     latest = this.lastConfigurationIndex,
   ): Log {
-    return new Log(chunks, lastIndex, this.lastIncludedIndex, this.lastIncludedTerm, latest);
+    const log = new Log(chunks, lastIndex, this.lastIncludedIndex, this.lastIncludedTerm, latest);
+    if (isNaN(lastIndex)) {
+      const says = `log.upTo needs an index, not ${lastIndex}; check for a value that is undefined`;
+      badIndexes.set(log, badIndexes.get(this) ?? new Error(says));
+    }
+    return log;
   }
 
   /**

@@ -14,6 +14,7 @@ import type {
   Write,
 } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
+import { throwIfCutAtBadIndex } from '../node/log.ts';
 import type { Actions, Body, Condition, Protocol, Rule, RuleInfo } from './rule.ts';
 
 /** The rules that listen to this event. */
@@ -53,6 +54,7 @@ export function runRules<P extends Protocol>(
       fired.push({ rule: rule.name, refused });
     }
   }
+  if (me.log !== state.log) throwIfCutAtBadIndex(me.log);
   if (nextIndex && sameIndexes(nextIndex, me.nextIndex)) me.nextIndex = nextIndex;
   if (matchIndex && sameIndexes(matchIndex, me.matchIndex)) me.matchIndex = matchIndex;
   return { state: sameFields(state, me) ? state : me, effects: act.effects, fired };

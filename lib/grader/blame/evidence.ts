@@ -18,8 +18,17 @@ import type { Schedule } from '../../search/shorten.ts';
 export interface Evidence extends Schedule {
   readonly violation?: Violation;
   /** Each tells whether another node goes wrong in the same way: in this run, or in the one that it was shortened from. */
-  readonly replays: readonly ((node: RaftNode) => boolean)[];
+  readonly replays: readonly Replay[];
+  /** Other runs that a correct node passes. They can decide between two rules. */
+  readonly otherRuns?: readonly Replay[];
+  /** The rules that the exercise leaves to the student. */
+  readonly written?: readonly string[];
+  /** Does work that only improves a cause. Undefined if that takes too long. */
+  readonly ifCheap?: <T>(work: () => T) => T | undefined;
 }
+
+/** Whether a node fails in some run. */
+export type Replay = (node: RaftNode) => boolean;
 
 /** A line of the specification that a step breaks. */
 export interface BrokenLine {

@@ -82,6 +82,27 @@ export class RuleMixer {
     };
   }
 
+  /** A mixer in which our version of a rule is the student's, except for these parts (see `partsOf`). */
+  takingOnly(rule: string, parts: readonly string[]): RuleMixer {
+    const stepBy: ByRule['stepBy'] = (name, state, event) => {
+      const ours = this.ours.stepBy(name, state, event);
+      if (name !== rule) return ours;
+      const theirs = this.theirs.stepBy(name, state, event);
+      const fields = Object.entries(ours.state).filter(([field]) => parts.includes(field));
+      const effects = [
+        ...theirs.effects.filter((each) => !parts.includes(kindOf(each))),
+        ...ours.effects.filter((each) => parts.includes(kindOf(each))),
+      ];
+      return {
+        ...theirs,
+        state: { ...theirs.state, ...Object.fromEntries(fields) },
+        // Mixing must not put a message before the write that it relies on.
+        effects: [...effects.filter(isWrite), ...effects.filter((each) => !isWrite(each))],
+      };
+    };
+    return new RuleMixer(this.reference, { ...this.ours, stepBy }, this.node, this.theirs);
+  }
+
   /** In which parts our node would end a step differently. Undefined if it would do the same. */
   kindOfDifferenceIn({ before, event, state, effects, error }: HandledStep): string | undefined {
     if (error !== undefined) return 'theirs throws';
@@ -151,8 +172,23 @@ function differenceOf(
   return { fields: valuesIn(names, theirs.state, ours.state, before), missing, extra };
 }
 
+/** The names of the fields, and the kinds of the effects, that differ. */
+export const partsOf = ({ fields, missing, extra }: RuleDifference): string[] => [
+  ...fields.map(({ name }) => name),
+  ...[...missing, ...extra].map(kindOf),
+];
+
+export const narrowedTo = (parts: readonly string[], found: RuleDifference): RuleDifference => ({
+  ...found,
+  fields: found.fields.filter(({ name }) => parts.includes(name)),
+  missing: found.missing.filter((each) => parts.includes(kindOf(each))),
+  extra: found.extra.filter((each) => parts.includes(kindOf(each))),
+});
+
+const isWrite = ({ type }: Effect) => type === 'persist';
+
 /** A crash can come between two writes, so their order matters. */
-const writesIn = ({ effects }: RuleResult) => effects.filter(({ type }) => type === 'persist');
+const writesIn = ({ effects }: RuleResult) => effects.filter(isWrite);
 
 /** What a rule is about if it has this effect: a type of message, a timer, … */
 function kindOf(effect: Effect): string {

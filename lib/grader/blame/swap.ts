@@ -7,10 +7,11 @@ import type { ByRule } from '../../rules/by-rule.ts';
 import { byRule } from '../../rules/by-rule.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import { listenersTo } from '../../rules/step.ts';
-import type { CauseBySwapping, Evidence, HandledStep } from './evidence.ts';
+import { LimitError } from '../sandbox/errors.ts';
+import type { CauseBySwapping, Evidence, HandledStep, Replay } from './evidence.ts';
 import { stepsIn } from './evidence.ts';
 import type { RuleDifference } from './mixer.ts';
-import { RuleMixer } from './mixer.ts';
+import { narrowedTo, partsOf, RuleMixer } from './mixer.ts';
 import { wrongStart } from './wrong-start.ts';
 
 /** A long run repeats itself, so only the first and the last few steps that differ from ours in one way are taken apart. */
@@ -48,9 +49,62 @@ export function bySwapping(
     if (swapped.size === 0 || decisiveReplays.some((fails) => fails(mixer.with(swapped))))
       swapped.add(rule);
   }
-  const [blamed] = swapped;
-  if (blamed === 'init') return start;
-  const own = found.filter(({ rule }) => rule === blamed);
+  const [blamed = ''] = swapped;
+  const causeIn = (rule: string) => {
+    if (rule === 'init') return start;
+    const own = found.filter((each) => each.rule === rule);
+    return causeAmong(own, { mixer, rule, swapped: insteadOfBlamed(rule), replay }, evidence);
+  };
+  const insteadOfBlamed = (rule: string) => new Set([...swapped].with(0, rule));
+  const curedBy = (rule: string) => mixer.with(insteadOfBlamed(rule));
+  const cause = causeIn(blamed);
+  const { ifCheap } = evidence;
+  // A solution may divide the work among its rules in another way than ours. Then a rule of ours can hide a mistake in another.
+  const rivals = suspects.filter(
+    (rule) =>
+      !swapped.has(rule) && ifCheap?.(() => !decisiveReplays.some((fails) => fails(curedBy(rule)))),
+  );
+  const [first, alternative] = likeliestOf([blamed, ...rivals], curedBy, evidence)
+    .slice(0, 2)
+    .flatMap((rule) => (rule === blamed ? cause : ifCheap?.(() => causeIn(rule))) ?? [])
+    // The later step may only fail to make up for the earlier one.
+    .sort((one, other) => one.step - other.step);
+  return first ? { ...first, ...(alternative && { alternative }) } : cause;
+}
+
+/** Of the rules that cure the failing run, keeps those that also cure other runs, and then those that the student has written. */
+function likeliestOf(
+  rules: readonly string[],
+  curedBy: (rule: string) => RaftNode,
+  { ifCheap, otherRuns = [], written = [] }: Evidence,
+): readonly string[] {
+  let left = rules;
+  for (const fails of otherRuns) {
+    const passing =
+      left.length > 1 && ifCheap?.(() => left.filter((rule) => !fails(curedBy(rule))));
+    if (!passing) break;
+    if (passing.length > 0) left = passing;
+  }
+  const own = left.filter((rule) => rule === 'init' || written.includes(rule));
+  return own.length > 0 ? own : left;
+}
+
+/** With our rules for the `swapped` ones, the replay passes. `rule` is one of them. */
+interface Cure {
+  readonly mixer: RuleMixer;
+  readonly rule: string;
+  readonly swapped: ReadonlySet<string>;
+  readonly replay: Replay;
+}
+
+/** Picks the step to show from those in which a rule differs from ours. */
+function causeAmong(
+  found: readonly RuleDifference[],
+  cure: Cure,
+  evidence: Evidence,
+): CauseBySwapping | undefined {
+  const { mixer, swapped, replay } = cure;
+  const own = evidence.ifCheap?.(() => harmfulOf(found, cure)) ?? found;
   const isDecisive = ({ step }: RuleDifference) => {
     const isThatStep = (before: unknown, event: unknown) =>
       sameContent(event, step.event) && sameContent(before, step.before);
@@ -63,6 +117,24 @@ export function bySwapping(
   const { step, event, fields, missing, extra } = wrong;
   const at = { step: step.number, node: step.before.id, event };
   return { foundBy: 'swapping', ...at, fields, missing, extra, ...about(mixer, wrong) };
+}
+
+/** Keeps the fields and effects that cure the run by themselves, or without which it isn't cured. */
+function harmfulOf(
+  found: readonly RuleDifference[],
+  { mixer, rule, swapped, replay }: Cure,
+): readonly RuleDifference[] {
+  const parts = [...new Set(found.flatMap(partsOf))];
+  // If a rule only fires at the wrong times, all that follows is wrong.
+  const isInAction = found.some(({ theirs, ours }) => theirs.isFired === ours.isFired);
+  if (parts.length < 2 || !isInAction) return found;
+  const cures = (taken: string[]) => !replay(mixer.takingOnly(rule, taken).with(swapped));
+  if (!cures(parts)) return found;
+  const harmful = parts.filter(
+    (part) => cures([part]) || !cures(parts.filter((other) => other !== part)),
+  );
+  if (harmful.length === 0 || harmful.length === parts.length) return found;
+  return found.map((each) => narrowedTo(harmful, each)).filter((each) => partsOf(each).length > 0);
 }
 
 /** Some steps for each way in which the node differs from ours. */
@@ -106,22 +178,26 @@ function about(
   if (!known) return { ...place, says: 'We have no such rule, and the run passes without it.' };
   if (listenersTo(event, [own]).length === 0)
     return { ...place, says: `It does not listen to ${event.type}.` };
+  // A condition that loops would be stopped again.
+  if (theirs.error instanceof LimitError) return place;
   const conditions = submitted.conditionsOf(rule, state, event);
-  if ('error' in theirs || theirs.isFired === ours.isFired) {
+  // An action often throws because a condition has let the wrong event through.
+  const isFired = 'error' in theirs ? conditions.every(({ held }) => held) : theirs.isFired;
+  if (isFired === ours.isFired || ('error' in theirs && !isFired)) {
     const isOtherEnd = !('error' in theirs) && theirs.isLast !== ours.isLast;
     const says = theirs.isLast
       ? 'It keeps the event from later rules.'
       : 'Later rules still see the event.';
     return { ...place, ...(isOtherEnd && { says }) };
   }
-  const refusing = theirs.isFired ? reference.conditionsOf(rule, state, event) : conditions;
+  const refusing = isFired ? reference.conditionsOf(rule, state, event) : conditions;
   const condition = refusing.find(({ held }) => held !== true)?.name;
   const wrong = conditions.filter(({ name }) => name === condition);
   const lacksCondition = condition !== undefined && wrong.length === 0;
   const lacks = lacksCondition ? `: ours also asks '${condition}'` : '';
   return {
     ...place,
-    says: theirs.isFired ? `It fires, and must not${lacks}.` : 'It does not fire, and must.',
+    says: isFired ? `It fires, and must not${lacks}.` : 'It does not fire, and must.',
     ...(condition !== undefined && { condition }),
     ...(lacksCondition && { lacksCondition }),
     conditions: wrong.length > 0 ? wrong : conditions,

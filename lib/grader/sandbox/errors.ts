@@ -49,6 +49,8 @@ export class LimitError extends Error {
   readonly isFinal: boolean;
   /** Whether the clock stopped it, and not a count, so that another machine might not have. */
   readonly wasTooSlow: boolean;
+  /** Where it was stopped, if that is known: the frames in its own files, the innermost first. */
+  places: readonly Place[] = [];
 
   constructor(message: string, { isFinal = false, wasTooSlow = false } = {}) {
     super(message);

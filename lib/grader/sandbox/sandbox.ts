@@ -191,7 +191,7 @@ export class Sandbox extends JsonNode {
     const { context } = this;
     // Nothing needs to be freed, because the next step begins with a reset.
     const asked = context.newString(
-      this.linesFor(this.map ? { ...question, want: { careful: true, stack: true } } : question),
+      this.linesFor(this.map ? { want: { careful: true, stack: true }, ...question } : question),
     );
     const allowed = this.stopped.work < loopsAtFullLimit ? stepping : steppingAfterLoops;
     const text = context.getString(
@@ -204,13 +204,20 @@ export class Sandbox extends JsonNode {
       // The engine throws null if it has no room even for an error.
       const isFull = error.message === 'null' && this.memory.bytes > limits.bytesPerStep;
       if (isFull || ['out of memory', 'string too long'].includes(error.message))
-        throw this.limitReached();
+        throw this.limitReached(error.places);
       throw new ThrownError(withNumber(error.message, limits.bytesPerStep), error.places);
     }
   }
 
   private placesIn(stack: string): Place[] {
     return this.map ? placesInBundle(this.map, positionsIn(stack)) : [];
+  }
+
+  /** A program can't catch an interrupt, so the stack has to be read from outside. */
+  private placesOfInterrupt(error: QuickJSHandle): Place[] {
+    const { context, map, exceeded } = this;
+    if (!map || !exceeded) return [];
+    return this.placesIn(context.getString(context.getProp(error, 'stack')));
   }
 
   /** The result of a call into the engine. Throws LimitError if the program was stopped. */
@@ -224,7 +231,7 @@ export class Sandbox extends JsonNode {
       const says = `it uses up the stack, which has ${limits.stackBytes / 1000} kB`;
       throw (this.fatal = new LimitError(says, { isFinal: true }));
     }
-    if (result.error) throw this.limitReached();
+    if (result.error) throw this.limitReached(this.placesOfInterrupt(result.error));
     // The first interrupt of a step can come after a single jump, because the engine counts on from where loading ended.
     this.interrupts += Math.max(0, this.call.interrupts - 1);
     if (this.interrupts <= limits.interruptsInAll) return result.value;
@@ -240,7 +247,7 @@ export class Sandbox extends JsonNode {
   }
 
   /** Counts a call that was interrupted or ran out of memory, and says why it has no result. */
-  private limitReached(): LimitError {
+  private limitReached(places: readonly Place[]): LimitError {
     const { stopped, exceeded = 'memory' } = this;
     const { allowed } = this.call;
     const wasTooSlow = exceeded === 'clock';
@@ -252,7 +259,9 @@ export class Sandbox extends JsonNode {
       isFinal,
       wasTooSlow,
     });
+    // A final error is repeated for every later step, wherever that would go.
     if (isFinal) this.fatal = error;
+    else error.places = places;
     return error;
   }
 }

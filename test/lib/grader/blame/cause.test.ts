@@ -166,12 +166,12 @@ test("a request that points past its leader's log breaks a line", (t) => {
   t.end();
 });
 
-test('a node that has counted from 1, and then writes at index 0, is asked about nextIndex', (t) => {
+test('a node that has counted from 1, and then writes at index 0, is told what from must be', (t) => {
   const first = new FirstIndex();
   const write = (from) =>
     first.adviceOn({ type: 'persist', fields: { log: { from, entries } } }, withOneEntry);
   t.match(write(0), /^count the entries/);
   write(1);
-  t.match(write(0), /nextIndex/);
+  t.match(write(0), /from must be/);
   t.end();
 });

@@ -1,0 +1,47 @@
+// Finds the rule that makes a node break the contract. That may be a rule of an earlier step, such as one that sends a bad index.
+
+import type { Assignment } from '../chapter/assignment.ts';
+import { startingFrom } from '../chapter/start.ts';
+import type { RaftNode } from '../node/contract.ts';
+import type { ByRule } from '../rules/by-rule.ts';
+import { runActs } from '../search/shorten.ts';
+import type { Cause } from './blame/evidence.ts';
+import { bySwapping } from './blame/swap.ts';
+import { Budget } from './budget.ts';
+import { ContractKeeper } from './contract.ts';
+import { stepsToExplain, withoutSpoiler } from './explain.ts';
+import type { Verdict } from './verdict.ts';
+
+/** The cause has no values, because those of such a node may have any shape. */
+export function causeOfBreach(
+  assignment: Assignment,
+  node: RaftNode,
+  { breach }: Verdict,
+  rulesOf: () => ByRule | undefined,
+): Cause | undefined {
+  if (!breach || breach.acts.length === 0) return undefined;
+  const { start, nodes } = breach;
+  const budget = new Budget();
+  budget.grant(stepsToExplain(assignment));
+  const kept = (other: RaftNode) => new ContractKeeper(budget.ours(other), assignment);
+  const violationOf = (other: RaftNode) =>
+    runActs({ node: startingFrom(start, kept(other)), nodes, properties: [] }, breach.acts)
+      .violation;
+  try {
+    const rules = rulesOf();
+    const counted = kept(budget.submitted(node));
+    const violation = rules && violationOf(counted);
+    if (!violation) return undefined;
+    const acts = breach.acts.slice(0, violation.later.step);
+    const replays = [(other: RaftNode) => violationOf(other) !== undefined];
+    const evidence = { ...breach, acts, violation, replays };
+    const cause = budget.outcomeOf(() =>
+      bySwapping(assignment.node, counted, budget.submittedRules(rules), evidence),
+    );
+    const noValues = { conditions: [], fields: [], missing: [], extra: [] };
+    return cause && withoutSpoiler({ ...cause, ...noValues }, assignment);
+  } catch {
+    // What the node returns can't even be compared with ours. The verdict still says what to change.
+    return undefined;
+  }
+}
