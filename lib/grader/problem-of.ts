@@ -8,6 +8,7 @@ import type { Problem } from './problem.ts';
 import type { Place } from './sandbox/errors.ts';
 import type { Source } from './words.ts';
 import {
+  asSentence,
   brokenLineOf,
   eitherStep,
   sayConditions,
@@ -48,6 +49,18 @@ export function problemOf(
   const stuck = [standstill.says, ...standstill.facts.map(sayFact), ...standstill.stuck.slice(1)];
   return { says, facts: stuck, code };
 }
+
+/** A broken contract has a cause, but no run to show. */
+export const problemOfBreach = (
+  { node }: Assignment,
+  says: string,
+  cause: Cause,
+  source: Source | undefined,
+): Problem => ({
+  says: asSentence(says),
+  facts: sayBlame(cause, source),
+  code: source ? withoutRepeats(blamedCode(cause, source, node.rules)) : [],
+});
 
 function sayBlame(cause: Cause, source: Source | undefined): string[] {
   const { rule, alternative, isInSubmission, line, says } = cause;

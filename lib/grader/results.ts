@@ -9,7 +9,7 @@ import { codeOfCheck, codeOfGoal } from './checks-code.ts';
 import type { Explanation } from './explain.ts';
 import type { Failure, Verdict } from './verdict.ts';
 import { againstGoal, againstPaper, againstSafety } from './policy.ts';
-import { problemOf } from './problem-of.ts';
+import { problemOf, problemOfBreach } from './problem-of.ts';
 import { placesOfThrow } from './thrown.ts';
 import { sayExplained, sayUnexplained } from './say-verdict.ts';
 import type { Source } from './words.ts';
@@ -74,8 +74,13 @@ export function resultsOf(
   if (gap !== undefined) return failAll(assignment, `The rule ${gap} is still to be written.`);
   if (contract !== undefined) {
     const { causeOfContract: cause, source } = context;
-    const blame = cause && { details: sayRule(cause, source), ...placeOf(cause, source) };
-    return failAll(assignment, `it does not keep the contract: ${contract}`, blame);
+    const says = `it does not keep the contract: ${contract}`;
+    const blame = cause && {
+      details: sayRule(cause, source),
+      problem: problemOfBreach(assignment, says, cause, source),
+      ...placeOf(cause, source),
+    };
+    return failAll(assignment, says, blame);
   }
   const resultOf = (test: Test, failure: Failure | string | undefined, took = 0): Unscored => ({
     ...passed(assignment, test),

@@ -54,7 +54,7 @@ export function sayUnexplained(failure: Failure, thrownAt: readonly Place[]): Sa
   return fitted(
     line
       ? [...sayLine(line), '', sayOutcome(failure)]
-      : [failure.harm, ...sayFacts(failure), ...sayThrown(thrownAt)],
+      : [failure.harm, ...sayFacts(failure), ...sayThrown(failure, thrownAt)],
   );
 }
 
@@ -81,7 +81,7 @@ export function sayExplained(
     return fitted([
       harm,
       ...sayFacts(shortest),
-      ...sayThrown(thrownAt),
+      ...sayThrown(shortest, thrownAt),
       ...before,
       ...blame,
       ...end,

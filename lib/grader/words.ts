@@ -87,13 +87,15 @@ export function placeOf({ rule, isInSubmission, condition }: Cause, source: Sour
   return source && line !== undefined ? { file: source.file, line } : undefined;
 }
 
-/** Where a node throws, and from where that is called. */
-export function sayThrown([place, ...outer]: readonly Place[]): string[] {
+/** Where a node throws or is stopped, and from where that is called. */
+export function sayThrown({ kind }: Failure, [place, ...outer]: readonly Place[]): string[] {
   if (!place) return [];
   const caller = outer.find(({ file, line }) => file !== place.file || line !== place.line);
   const file = caller?.file === place.file ? 'line ' : `${caller?.file}:`;
   const from = caller ? `, called from ${file}${caller.line}` : '';
-  return [`It throws at ${place.file}:${place.line}${from}.`];
+  return [
+    `It ${kind === 'limit' ? 'is stopped' : 'throws'} at ${place.file}:${place.line}${from}.`,
+  ];
 }
 
 export function sayRule(cause: Cause, source: Source | undefined): string {

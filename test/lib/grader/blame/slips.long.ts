@@ -80,13 +80,14 @@ test('a log that is cut at NaN has its rule and its line, unless the node does n
 test('a broken contract has its rule and its line', async (t) => {
   const write = 'act.persist({ log: { from: 0, entries: me.log.entriesFrom(1) } });';
   for (const isDirect of [true, false]) {
-    const { verdict, details, code } = await judged(
+    const { verdict, details, code, problem } = await judged(
       replication,
       [['do {', `${write} $&`]],
       isDirect,
     );
     t.match(verdict, /does not keep the contract: .*index 0/);
     t.match(details, /apply-committed/);
+    t.ok(problem?.code[0].lines.some((line) => line.includes(write)));
     t.match(code ?? '', /const applyCommitted/);
   }
 });
