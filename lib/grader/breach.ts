@@ -38,7 +38,12 @@ export function causeOfBreach(
     const cause = budget.outcomeOf(() =>
       bySwapping(assignment.node, counted, budget.submittedRules(rules), evidence),
     );
-    const noValues = { conditions: [], fields: [], missing: [], extra: [] };
+    const noValues = {
+      fields: [],
+      missing: [],
+      extra: [],
+      ...(cause?.conditions && { conditions: [] }),
+    };
     return cause && withoutSpoiler({ ...cause, ...noValues }, assignment);
   } catch {
     // What the node returns can't even be compared with ours. The verdict still says what to change.
