@@ -8,7 +8,7 @@ import { isFlawless, isReached, nextOf } from '../../chapters/capstone/teaching/
 import { begunIn, gradeStages, stagesWith } from '../grader/capstone.ts';
 import { courseAt } from '../grader/course.ts';
 import type { ProgramFlags } from '../grader/programs.ts';
-import { Workers } from '../grader/workers.ts';
+import type { Workers } from '../grader/workers.ts';
 import { testsOf } from '../../lib/grader/results.ts';
 import type { Report, TestResult } from '../../lib/grader/report/report.ts';
 import { counts, forStudent, mainFailureOf, scoreIn } from '../../lib/grader/report/report.ts';
@@ -20,9 +20,15 @@ import { pageCommand, quoted, typed } from '../../lib/terminal/typed.ts';
 import { list } from '../../lib/trace/words.ts';
 import { afterCapstone } from './choose-milestone.ts';
 import { inProject } from './project.ts';
-import { checkEachSave } from './saves.ts';
-import type { Screen } from './watch-screen.ts';
-import { plainScreen, stagedScreen } from './watch-screen.ts';
+import type { Answer, Checked, Finding, Watched } from './watch-answer.ts';
+import {
+  aboutFailure,
+  problemOf,
+  progressBar,
+  saying,
+  withCompilerError,
+  withSample,
+} from './watch-answer.ts';
 
 /** What it is called on a command line, and its folder in a project. */
 export const capstone = 'capstone';
@@ -65,6 +71,16 @@ function sayEarlier(stages: readonly Assignment[], report: Report, color: boolea
   return main ? ['', writeFailure(main, color).trimEnd()] : [];
 }
 
+const titleOf = (stage: Assignment) =>
+  milestones.includes(stage)
+    ? `Milestone ${milestones.indexOf(stage) + 1}, ${stage.title}`
+    : stage.title;
+
+const sayDone = (stages: readonly Assignment[], { submission }: Report) =>
+  milestones.every((each) => stages.includes(each))
+    ? `${submission} passes every milestone. Now run it as a database.`
+    : `${submission} passes ${list(stages.map(({ title }) => title))}. No other milestone was checked.`;
+
 /** The verdict on the stage to work on. */
 function sayVerdict(stages: readonly Assignment[], report: Report, color: boolean): string {
   const { tests } = forStudent(report);
@@ -72,9 +88,7 @@ function sayVerdict(stages: readonly Assignment[], report: Report, color: boolea
   const notes = [...new Set(tests.flatMap((test) => test.notes ?? []))];
   const lesson = `The lesson: ${pageCommand(capstone)}`;
   if (!next) {
-    const done = milestones.every((each) => stages.includes(each))
-      ? `${report.submission} passes every milestone. Now run it as a database.`
-      : `${report.submission} passes ${list(stages.map(({ title }) => title))}. No other milestone was checked.`;
+    const done = sayDone(stages, report);
     return ['', ...notes.flatMap((note) => wrap(`Note: ${note}`, 80)), done, lesson, ''].join('\n');
   }
   const own = tests.filter(({ chapter }) => chapter === next.name);
@@ -83,31 +97,17 @@ function sayVerdict(stages: readonly Assignment[], report: Report, color: boolea
     ...test,
     notes: test === noted ? notes : [],
   }));
-  const place = milestones.includes(next) ? `Milestone ${milestones.indexOf(next) + 1}, ` : '';
   const about = isReached(next, report.tests) ? 'the first test that fails, in' : 'the next step,';
   const isFirstLine = !stages.some((stage) => isReached(stage, report.tests));
   return [
     ...sayEarlier(stages, report, color),
     ...(isFirstLine ? [] : ['', `What follows is about ${about} ${next.title}.`, '']),
     // The failure fills a small screen, so it comes last.
-    ...wrap(`${place}${next.title}: ${next.adds}`, 80),
+    ...wrap(`${titleOf(next)}: ${next.adds}`, 80),
     `The names to use: ${pageCommand('figure-2')}`,
     lesson,
     '',
     writeText({ ...report, tests: shown }, { color, only: next.name }).trimEnd(),
-    '',
-  ].join('\n');
-}
-
-/** For the save that passes a stage. That the next one fails is no news yet. */
-function sayPassed(passed: Assignment, next: Assignment, color: boolean): string {
-  const success = `Your node passes ${passed.title}.`;
-  return [
-    '',
-    color ? styled('good', success) : success,
-    '',
-    ...wrap(`Next is ${next.title}. ${next.adds}`, 80),
-    'Save again to see what is still missing.',
     '',
   ].join('\n');
 }
@@ -139,29 +139,63 @@ const ownGrading = async (stages: readonly Assignment[], workers: Workers) => ({
   skipsSandbox: true,
 });
 
-export interface WatchFlags extends ProgramFlags {
-  readonly features?: Assignment;
-  readonly once?: true;
+/** The failure in the stage to work on, with what that stage asks for as its hint. */
+function findingIn(stages: readonly Assignment[], report: Report): Finding {
+  const next = nextOf(stages, report.tests);
+  const test = next && mainFailureOf(testsIn(next, report));
+  const lesson = `The lesson: ${pageCommand(capstone)}`;
+  if (!test)
+    return withSample({ kind: 'solved', problem: saying(sayDone(stages, report), lesson) }, report);
+  const task = [
+    `${titleOf(next)}: ${next.adds}`,
+    `The names to use: ${pageCommand('figure-2')}`,
+    lesson,
+  ];
+  const failure = { ...aboutFailure(test), hints: [task.join('\n')] };
+  // A node without a failing run has hardly begun this stage, so its author needs the task.
+  return test.isMain
+    ? failure
+    : { ...failure, hints: [], problem: { ...problemOf(test), background: task } };
 }
 
-export async function watchCapstone(
+function answerTo(stages: readonly Assignment[], { report, error }: Checked): Answer {
+  const next = nextOf(stages, report.tests);
+  const reached = stages.filter((stage) => isReached(stage, report.tests));
+  const progress = [
+    `${progressBar(reached.length, stages.length)} reached`,
+    ...(next ? [`${titleOf(next)}: ${scoreIn(testsIn(next, report))}`] : []),
+  ];
+  return {
+    ...(error ?? findingIn(stages, report)),
+    progress: [styled('strong', 'Capstone'), ...(error ? [] : progress)].join(' · '),
+    tests:
+      reached.map((stage) => sayStage(stage, report)).join('') +
+      writeText(forStudent(report), {
+        color: true,
+        isList: true,
+        ...(next && { only: next.name }),
+      }),
+    passes: next === undefined,
+  };
+}
+
+export async function watchedCapstone(
   given: string | undefined,
-  { features, once, ...flags }: WatchFlags,
-): Promise<void> {
+  { features, ...flags }: ProgramFlags & { readonly features?: Assignment },
+  workers: Workers,
+): Promise<Watched> {
   const { path = capstoneFolder(), milestone } = afterCapstone(given);
   if (!existsSync(path)) throw new UsageError(`There is no file ${path}.`);
   const stages = stagesFor(milestone ? [milestone] : [], features);
-  // One thread for the types, and one for the runs.
-  const workers = new Workers(2);
   const grading = await ownGrading(stages, workers);
   /** The most stages that a save has passed. */
   let best: number | undefined;
-  const check = async (screen: Screen): Promise<boolean> => {
+  const check: Watched['check'] = async (listener) => {
     const seed = randomInt(1_000_000);
-    const options = { ...grading, ...screen.following, seed, skipTypes: false };
+    const options = { ...grading, seed, skipTypes: false };
     const work = { path, ...flags, offersDebugger: true };
-    const report = await gradeStages(work, stages, options, (stage, itsReport) =>
-      screen.add(sayStage(stage, itsReport)),
+    const { report, error } = await withCompilerError(listener, (told) =>
+      gradeStages(work, stages, { ...options, ...told }, ({ title }) => told.onMilestone?.(title)),
     );
     const next = nextOf(stages, report.tests);
     const count = next
@@ -169,26 +203,28 @@ export async function watchCapstone(
       : stages.length;
     const passed =
       count > (best ?? count) && next === stages[count] ? stages[count - 1] : undefined;
-    if (!screen.following.signal?.aborted) best = Math.max(best ?? 0, count);
-    const { isTTY } = process.stdout;
-    screen.end(passed && next ? sayPassed(passed, next, isTTY) : sayVerdict(stages, report, isTTY));
-    return next === undefined;
+    const answer = answerTo(stages, { report, error });
+    if (listener.signal?.aborted || (passed && error)) return answer;
+    best = Math.max(best ?? 0, count);
+    if (!passed || !next) return answer;
+    // For the save that passes a stage, it is no news that the next one fails.
+    return {
+      progress: `${styled('strong', 'Capstone')} · ${progressBar(count, stages.length)} reached`,
+      ...withSample(
+        {
+          kind: 'solved',
+          problem: saying(
+            `Your node passes ${passed.title}.`,
+            `Next is ${next.title}. ${next.adds}`,
+          ),
+        },
+        report,
+      ),
+      commands: ['Save again to see what is still missing.'],
+      nextMilestone: answer,
+    };
   };
-  try {
-    if (once) process.exitCode = (await check(plainScreen)) ? 0 : 1;
-    else
-      await checkEachSave(statSync(path).isDirectory() ? path : dirname(path), (signal) => {
-        const screen = stagedScreen(path, signal);
-        return () =>
-          check(screen).catch((error: unknown) => {
-            if (!(error instanceof UsageError)) throw error;
-            // The next save may put it right, so the watch goes on.
-            screen.end(`${error.message}\n`);
-          });
-      });
-  } finally {
-    await workers.stop();
-  }
+  return { name: path, folder: statSync(path).isDirectory() ? path : dirname(path), check };
 }
 
 /** A line for `progress`. Empty if there is no such folder. */

@@ -11,11 +11,13 @@ const quietMs = 50;
 /** Is called at once after a save, and returns the work itself, which begins when the work before it has ended. */
 type Check = (signal: AbortSignal) => () => Promise<unknown>;
 
-/** Goes on until a check throws, other than because it was cancelled. */
-export function checkEachSave(folder: string, check: Check): Promise<never> {
-  // A watch has no last verdict to wait for, so it ends when nobody reads it.
-  process.stdout.once('error', () => process.exit());
-  return new Promise((_, reject) => {
+/** Goes on until it is stopped, or a check throws, other than because it was cancelled. */
+export function checkEachSave(
+  folder: string,
+  stop: AbortSignal | undefined,
+  check: Check,
+): Promise<void> {
+  return new Promise((resolve, reject) => {
     let latest = new AbortController();
     let checking: Promise<unknown> = Promise.resolve();
     let timer: NodeJS.Timeout | undefined;
@@ -29,8 +31,7 @@ export function checkEachSave(folder: string, check: Check): Promise<never> {
         .then(() => signal.aborted || work())
         .catch((error: Error) => {
           if (signal.aborted) return;
-          clearTimeout(timer);
-          watcher.close();
+          end();
           reject(error);
         });
     };
@@ -38,6 +39,15 @@ export function checkEachSave(folder: string, check: Check): Promise<never> {
       if (name !== null && !isSource(name)) return;
       clearTimeout(timer);
       timer = setTimeout(begin, quietMs);
+    });
+    const end = () => {
+      latest.abort();
+      clearTimeout(timer);
+      watcher.close();
+    };
+    stop?.addEventListener('abort', () => {
+      end();
+      resolve();
     });
     begin();
   });

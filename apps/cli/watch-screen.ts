@@ -1,75 +1,76 @@
-// What `watch` shows during one check. A terminal is drawn anew each time, and anything else gets each piece of news once, in order.
+// Lays out an answer of `watch`: as one screen with a line of keys, or as text for `--once` and for a pipe.
 
-import type { Grading } from '../grader/grade.ts';
-import type { FirstLook } from '../../lib/grader/first-look.ts';
-import { oneLine } from '../../lib/grader/report/clean.ts';
-import { barred } from '../../lib/grader/report/text.ts';
-import { plainText, styled } from '../../lib/terminal/text.ts';
+import { layOutProblem } from '../../lib/grader/problem-text.ts';
+import type { Size } from '../../lib/terminal/full-screen.ts';
+import { fitted, packed, plainText, styled, widthOf, wrap } from '../../lib/terminal/text.ts';
+import type { Answer } from './watch-answer.ts';
 
-/** Also clears what has scrolled off, so that no old verdict is left. */
-const clear = '\x1b[2J\x1b[3J\x1b[H';
-
-interface Output {
-  readonly isTTY?: boolean;
-  write(text: string): unknown;
+/** What the student has asked to see. */
+export interface View {
+  /** From 1, or 0 for none. */
+  readonly hint: number;
+  /** How many lines of the list of tests are scrolled away. Undefined while the problem is shown. */
+  readonly scroll?: number | undefined;
 }
 
-export interface Screen {
-  /** Connects a grading to the screen. */
-  readonly following: Pick<Grading, 'signal' | 'onFirstLook' | 'onTypes'>;
-  /** Adds to the final answer, and takes the place of a first look. */
-  add(text: string): void;
-  /** Adds the rest of the final answer. */
-  end(text: string): void;
+const marks = {
+  waiting: '·',
+  wrong: styled('bad', '✗'),
+  task: styled('accent', '→'),
+  solved: styled('good', '✓'),
+};
+
+function problemLines({ problem, kind }: Answer, size: Size): string[] {
+  const [first, ...rest] = problem ? layOutProblem(problem, { ...size, color: true }) : [];
+  return first === undefined ? [] : [first.replace(marks.wrong, marks[kind]), ...rest];
 }
 
-const print = (text: string) => void process.stdout.write(text);
-
-/** For `--once`: only the final answer. */
-export const plainScreen: Screen = { following: {}, add: print, end: print };
-
-/** Says at once that it is checking. Once it is cancelled, it says nothing more. */
-export function stagedScreen(
-  name: string,
-  signal: AbortSignal,
-  output: Output = process.stdout,
-): Screen {
-  const parts = { heading: `Checking ${oneLine(name)}…\n`, final: '', types: '', look: '' };
-  const show = (news: string) => {
-    if (signal.aborted) return;
-    const { heading, final, types, look } = parts;
-    // The failure may fill a small screen, so it comes last.
-    output.write(output.isTTY ? clear + heading + final + types + look : news);
+/** Only the keys that do something now. */
+function keysOf(answer: Answer, { hint, scroll }: View): string[] {
+  const { hints = [], openRun, tests, nextChapter, nextMilestone } = answer;
+  const isList = scroll !== undefined;
+  const keys = {
+    '↑ ↓': isList && 'scroll',
+    n: nextChapter ? 'next chapter' : nextMilestone && 'next milestone',
+    h: hints.length > 0 && (hint === 0 ? 'hint' : hint < hints.length ? 'next hint' : 'hide hint'),
+    s: openRun && 'step through the run',
+    l: isList ? 'back' : tests && 'list all tests',
+    q: 'quit',
   };
-  const paragraph = (lines: readonly string[]) =>
-    ['', ...lines, ''].map((line) => (output.isTTY ? line : plainText(line))).join('\n');
-  show(parts.heading);
-  return {
-    following: {
-      signal,
-      onFirstLook: (look) => show((parts.look = paragraph(sayFirstLook(look)))),
-      onTypes(notes) {
-        if (notes.length > 0) show((parts.types = paragraph(notes.flatMap(barred))));
-      },
-    },
-    add(text) {
-      parts.final += text;
-      parts.look = '';
-      show(text);
-    },
-    end(text) {
-      Object.assign(parts, { heading: '', final: parts.final + text, types: '', look: '' });
-      show(`\n${text}\n`);
-    },
-  };
+  return Object.entries(keys).flatMap(([key, does]) =>
+    does ? `${styled('accent', key)} ${does}` : [],
+  );
 }
 
-function sayFirstLook({ failure }: FirstLook): string[] {
-  if (!failure) return ['Nothing wrong so far, in the shortest runs. Checking the rest…'];
-  return [
-    styled('bad', '✗ A first failure'),
-    ...barred(`${failure.verdict}\n${failure.details}`),
-    '',
-    'Checking the rest…',
-  ];
+/** A line for every row, and how far the list of tests can scroll. */
+export function screenOf(answer: Answer, view: View, { columns, rows }: Size) {
+  const { progress, tests = '', inFull = '', hints = [] } = answer;
+  const keys = packed(keysOf(answer, view), columns, 3);
+  const room = Math.max(0, rows - keys.length - 2);
+  const list = `${tests}\n${inFull}`
+    .trimEnd()
+    .split('\n')
+    .flatMap((line) => (widthOf(line) > columns ? wrap(line, columns) : line));
+  const maxScroll = Math.max(0, list.length - room);
+  const hintText = hints[view.hint - 1];
+  const hint = hintText === undefined ? [] : ['', ...wrap(hintText, columns)];
+  const body =
+    view.scroll === undefined
+      ? [...problemLines(answer, { columns, rows: Math.max(0, room - hint.length) }), ...hint]
+      : list.slice(Math.min(view.scroll, maxScroll));
+  const filled = Array.from({ length: room }, (_, row) => body[row] ?? '');
+  const lines = [progress, '', ...filled, ...keys].slice(-rows);
+  return { lines: lines.map((line) => fitted(line, columns)), maxScroll };
+}
+
+/** The room that a problem has on a screen of 80 by 24. */
+const usualRoom = { columns: 80, rows: 21 };
+
+/** The problem comes last, where it cannot scroll away. */
+export function answerText(answer: Answer, hasColors: boolean): string {
+  const { tests, progress, commands = [] } = answer;
+  return [tests?.trimEnd().split('\n') ?? [], [progress], problemLines(answer, usualRoom), commands]
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.map((line) => `${hasColors ? line : plainText(line)}\n`).join(''))
+    .join('\n');
 }

@@ -2,30 +2,22 @@
 
 import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { sayUnchecked } from '../../chapters/unchecked.ts';
-import { gapsOf, listsRules, todosIn, whyMoreGaps } from '../../lib/exercise/gaps.ts';
-import type { TriedStep } from '../../lib/exercise/steps.ts';
-import { brokenIn } from '../../lib/exercise/steps.ts';
-import { writeText } from '../../lib/grader/report/text.ts';
-import type { Report } from '../../lib/grader/report/report.ts';
-import { counts, forStudent } from '../../lib/grader/report/report.ts';
-import { bugFile, chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
+import { forStudent } from '../../lib/grader/report/report.ts';
+import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { wrap } from '../../lib/terminal/text.ts';
-import { pageCommand, typed } from '../../lib/terminal/typed.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
-import type { WatchFlags } from './capstone.ts';
-import { capstone, watchCapstone } from './capstone.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
+import { capstone, watchedCapstone } from './capstone.ts';
 import { aboutChapter, gradedChapterFrom, featuresFrom } from './choose-chapter.ts';
 import { grade } from '../grader/grade.ts';
 import { inProject, ownWork } from './project.ts';
-import { checkEachSave } from './saves.ts';
-import { stepLines } from './steps.ts';
-import { stepsIn } from '../grader/own-runs.ts';
-import type { Screen } from './watch-screen.ts';
-import { plainScreen, stagedScreen } from './watch-screen.ts';
+import { openingFor, stepsIn } from '../grader/own-runs.ts';
+import type { Watched } from './watch-answer.ts';
+import { withCompilerError } from './watch-answer.ts';
+import { answerTo } from './watch-exercise.ts';
+import { keepWatching, watchOnce } from './watch-session.ts';
 import { courseAt } from '../grader/course.ts';
 import { Refused } from '../grader/intake/items.ts';
 import type { ProgramFlags } from '../grader/programs.ts';
@@ -33,6 +25,12 @@ import { commandsFrom, programAt } from '../grader/programs.ts';
 import { singleFileAt } from '../grader/single-file.ts';
 import { emptySubmission, submissionAt, textIn, withOurRules } from '../grader/submissions.ts';
 import { Workers } from '../grader/workers.ts';
+
+interface Flags extends ProgramFlags {
+  readonly features?: Assignment;
+  readonly once?: true;
+  readonly bug?: true;
+}
 
 export const command = subcommand(
   'watch',
@@ -46,19 +44,28 @@ export const command = subcommand(
   .option('--exec <command>', 'watch a program in any language, which this starts in the folder')
   .option('--build <command>', 'compile the program first')
   .option('--bug', "watch the chapter's bug.ts, a node with one mistake for you to find")
-  .option('--once', 'check once and end, with exit code 0 if the exercise is solved and 1 if not')
+  .option(
+    '--once',
+    'check once and end, with exit code 0 if no todo is left and every test passes, and 1 if not',
+  )
   .option('--features <names>', "add extensions to the capstone's milestones", featuresFrom)
-  .action((what: string, path: string | undefined, flags: WatchFlags) => {
-    if (what === capstone) return watchCapstone(path, flags);
-    if (flags.features) throw new UsageError(`--features can only be used with ${capstone}.`);
-    return watchExercise(gradedChapterFrom(what), path, flags);
+  .action(async (what: string, path: string | undefined, flags: Flags) => {
+    if (flags.features && what !== capstone)
+      throw new UsageError(`--features can only be used with ${capstone}.`);
+    // One thread for the types, and one for the runs.
+    const workers = new Workers(2);
+    const watched = await (what === capstone
+      ? watchedCapstone(path, flags, workers)
+      : watchedExercise(gradedChapterFrom(what), path, flags, workers));
+    await (flags.once ? watchOnce : keepWatching)(watched).finally(() => workers.stop());
   });
 
-async function watchExercise(
+async function watchedExercise(
   chapter: Chapter,
   path: string | undefined,
-  flags: ProgramFlags & { readonly once?: true; readonly bug?: true },
-): Promise<void> {
+  flags: Flags,
+  workers: Workers,
+): Promise<Watched> {
   const { once, exec, bug } = flags;
   const given =
     path ?? (exec === undefined ? ownWork((bug ? bugFile : exerciseFile)(chapter)) : '.');
@@ -68,10 +75,12 @@ async function watchExercise(
   const commands = commandsFrom(flags, asked);
   const course = await courseAt(undefined, [chapter]);
   const shown = path ?? exec ?? given;
-  // One thread for the types, and one for the runs.
-  const workers = new Workers(2);
-  /** Grades what is saved now. Returns whether it is solved. */
-  const check = async (screen: Screen): Promise<boolean> => {
+  const next = chapters[chapters.indexOf(chapter) + 1];
+  // A program in another language grows from chapter to chapter in the same folder.
+  const nextPath = commands ? given : join(given, '../..', next?.name ?? '', basename(given));
+  const exercise =
+    commands || bug ? undefined : async () => (await openingFor(chapter, file)).exercise;
+  const check: Watched['check'] = async (listener) => {
     const finding = commands
       ? programAt(file, asked, commands, inProject('graded/.unpacked'))
       : submissionAt(file, asked).then((found) => (bug ? withOurRules(found) : found));
@@ -81,7 +90,6 @@ async function watchExercise(
       throw error;
     });
     const grading = {
-      ...screen.following,
       course,
       workers,
       seed: randomInt(1_000_000),
@@ -89,76 +97,26 @@ async function watchExercise(
       skipsSandbox: true,
       skipTypes: false,
     };
-    const report = forStudent(await grade({ ...submission, title: shown }, grading));
-    const text = textIn(submission, chapter);
-    const tried = bug ? [] : await stepsIn(submission, chapter);
-    const next = bug ? aboutBug(report) : nextStep(chapter, text, report, tried);
-    const steps = stepLines(tried);
-    const notes = bug ? [] : notesOn(chapter, text, report).flatMap((note) => wrap(note, 80));
-    screen.end(
-      `${writeText(report, { color: process.stdout.isTTY })}${steps && `\n${steps}\n`}${[...notes, next].join('\n')}\n`,
+    const checked = await withCompilerError(listener, (told) =>
+      grade({ ...submission, title: shown }, { ...grading, ...told }).then(forStudent),
     );
-    return todosIn(text).size === 0 && report.tests.every(counts);
+    const text = textIn(submission, chapter);
+    const steps = bug || checked.error ? [] : await stepsIn(submission, chapter);
+    const answer = answerTo({
+      chapter,
+      next,
+      isBugHunt: bug ?? false,
+      text,
+      ...checked,
+      steps,
+      exercise,
+    });
+    return answer.passes && next && existsSync(nextPath)
+      ? {
+          ...answer,
+          nextChapter: () => watchedExercise(next, commands ? path : nextPath, flags, workers),
+        }
+      : answer;
   };
-  try {
-    if (once) process.exitCode = (await check(plainScreen)) ? 0 : 1;
-    else
-      await checkEachSave(exec === undefined ? dirname(file) : file, (signal) => {
-        const screen = stagedScreen(shown, signal);
-        return () => check(screen);
-      });
-  } finally {
-    await workers.stop();
-  }
-}
-
-const aboutBug = ({ tests }: Report) =>
-  tests.every(counts) ? 'You fixed the bug.' : 'Find the mistake, fix it, and save.';
-
-/** While rules are left, why there are more than in the lesson. Once every test passes, what that leaves open. */
-function notesOn(chapter: Chapter, text: string, { tests }: Report): string[] {
-  if (todosIn(text).size > 0) {
-    const why = whyMoreGaps(chapter, text);
-    return why === undefined ? [] : [why];
-  }
-  if (!tests.every(counts) || !listsRules(text)) return [];
-  return sayUnchecked(
-    chapter.name,
-    gapsOf(chapter, text).map(({ rule }) => rule.name),
-  );
-}
-
-/** The rule to fix or to write, and where to get a hint. If there is none, the next chapter. */
-function nextStep(
-  chapter: Chapter,
-  text: string,
-  { tests }: Report,
-  steps: readonly TriedStep[],
-): string {
-  const wrong = tests.find(({ finding }) => finding)?.finding?.rule;
-  const [todo] = todosIn(text, chapter);
-  const next = chapters[chapters.indexOf(chapter) + 1];
-  const isPassed = tests.every(counts) && !todo;
-  const broken = brokenIn(steps);
-  if (broken && wrong === undefined) {
-    const [only = '', ...others] = broken.step.rules;
-    const hint = `${typed('hint')} ${chapterNumber(chapter.name)} ${others.length > 0 ? '' : only}`;
-    return `${isPassed ? 'Every test passes, but step' : 'Step'} ${broken.number} does not work yet. Hint: ${hint.trimEnd()}`;
-  }
-  if (isPassed) {
-    if (!next) return 'All chapters are done.';
-    const number = chapterNumber(next.name);
-    return [
-      `Chapter ${chapterNumber(chapter.name)} is solved. Next: chapter ${number}, ${next.title}.`,
-      `  The lesson:   ${pageCommand(number)}`,
-      `  The exercise: ${typed('watch')} ${number}`,
-    ].join('\n');
-  }
-  // What a run makes of such a line would send a student looking for a mistake about Raft.
-  if (wrong !== undefined && tests.some(({ hasTypeError }) => hasTypeError))
-    return 'Fix the type error above first. The run may fail only because of it.';
-  const rule = wrong ?? todo?.[0];
-  const hasHint = rule !== undefined && rule in chapter.hints;
-  const write = !wrong && todo ? `Write ${todo[0]} (line ${todo[1]}). ` : '';
-  return hasHint ? `${write}Hint: ${typed('hint')} ${chapterNumber(chapter.name)} ${rule}` : write;
+  return { name: shown, folder: commands ? file : dirname(file), check };
 }

@@ -1,5 +1,6 @@
 // Grades one submission.
 
+import type { Problem } from '../../lib/grader/problem.ts';
 import { failAll, paperTest } from '../../lib/grader/results.ts';
 import { Screening } from '../../lib/grader/screening.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
@@ -26,8 +27,8 @@ export interface Grading extends Following {
   readonly skipsSandbox?: boolean;
   /** Whether a thread would otherwise have nothing to do. */
   readonly hasSpareThread?: boolean;
-  /** Hears the notes on type errors as soon as they are known. The report has them, too. */
-  readonly onTypes?: (notes: readonly string[]) => void;
+  /** Hears the first type error as soon as it is known. The report has it as a note. */
+  readonly onTypeError?: (problem: Problem) => void;
 }
 
 /** The report on a submission. A chapter without an exercise has missing tests. Throws if it is cancelled, or if the grader itself fails. */
@@ -67,7 +68,7 @@ async function gradeChapter(
   { submitted, notes: onFiles }: Exercise,
   grading: Grading,
 ): Promise<readonly Unscored[]> {
-  const { course, workers, seed, runs, skipTypes, signal, onFirstLook, onTypes } = grading;
+  const { course, workers, seed, runs, skipTypes, signal, onFirstLook, onTypeError } = grading;
   const { skipsSandbox = false, hasSpareThread = false } = grading;
   const { name: chapter } = assignment;
   const isScript = !('command' in submitted);
@@ -90,7 +91,8 @@ async function gradeChapter(
   const beside = async () => {
     const types =
       isScript && !skipTypes ? await workers.run({ ...job, kind: 'types' }, { signal }) : undefined;
-    if (types) onTypes?.(notesOnTypes(types));
+    const [mistake] = types && 'mistakes' in types ? types.mistakes : [];
+    if (mistake) onTypeError?.(mistake.problem);
     if (screening && !screening.isOver) await workers.run({ ...job, kind: 'screening' });
     return types;
   };

@@ -19,7 +19,7 @@ const env = Object.fromEntries(
 
 /** What `watch` prints. A failure that the shortest runs do not show comes only with the points. */
 const sign = {
-  failure: /A first failure|Graded with --seed/,
+  failure: /^✗ /m,
   nothingWrong: /Nothing wrong so far/,
   end: /Graded with --seed/,
 };

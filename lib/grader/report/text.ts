@@ -16,10 +16,12 @@ interface Options {
   readonly color?: boolean;
   /** The only chapter whose tests are shown. The score is still that of all. */
   readonly only?: string;
+  /** Whether to leave out the explanations of failures. */
+  readonly isList?: boolean;
 }
 
 /** Without escape sequences unless color is asked for, which means a terminal. What a submission says stands behind a bar. */
-export function writeText(report: Report, { color = false, only }: Options = {}): string {
+export function writeText(report: Report, { color = false, only, isList }: Options = {}): string {
   const { error, submission } = report;
   if (report.isUngraded)
     return [oneLine(submission), '', 'It was not graded:', ...barred(error ?? ''), ''].join('\n');
@@ -45,6 +47,8 @@ export function writeText(report: Report, { color = false, only }: Options = {})
         ...notesOf(test).flatMap((note) => wrapped(note, '    │ ')),
       ]),
     ]),
+  ];
+  const explained = [
     ...withRuns
       .filter(
         (test, place) =>
@@ -55,9 +59,14 @@ export function writeText(report: Report, { color = false, only }: Options = {})
       .map((test) => inFull(test, color)),
     ...(main ? [inFull(main, color)] : []),
     ...(error === undefined ? [] : [[styled('bad', 'It could not run:'), ...barred(error)]]),
-    [...neverRan.flatMap(neverRanLines), ...closing(report)],
   ];
-  return sections.map((lines) => written(lines, color)).join('\n');
+  return [
+    ...sections,
+    ...(isList ? [] : explained),
+    [...neverRan.flatMap(neverRanLines), ...closing(report)],
+  ]
+    .map((lines) => written(lines, color))
+    .join('\n');
 }
 
 const written = (lines: readonly string[], color: boolean) =>
@@ -94,10 +103,16 @@ function testLines(test: TestResult, said: Set<string>): string[] {
 
 function inFull(test: TestResult, isTerminal: boolean): string[] {
   const { mark, style } = marks[test.status];
-  const { command, debug } = test;
   return [
     styled(style, `${mark} ${oneLine(test.name)}`),
     ...barred(explanation({ ...test, notes: [] })),
+    ...commandsOf(test, isTerminal),
+  ];
+}
+
+/** What to type to see the run of a failure, and to debug its step. */
+export function commandsOf({ command, debug }: TestResult, isTerminal: boolean): string[] {
+  return [
     ...(command === undefined ? [] : commandLines('See this run:', command, isTerminal)),
     ...(debug ? commandLines(`Debug step ${debug.step}:`, debug.command, isTerminal) : []),
   ];

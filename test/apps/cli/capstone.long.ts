@@ -5,7 +5,7 @@ import { appendFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import test from 'tape';
 import { root } from '../../../lib/root.ts';
-import { forgettingTimer, nodeAfter } from '../../chapters/capstone/partial.ts';
+import { forgettingTimer, nodeAfter, withoutTypeCheck } from '../../chapters/capstone/partial.ts';
 import { typedIn, watchIn } from './command.ts';
 import { holding } from '../grader/handed-in.ts';
 import { typeError } from '../../phrases.ts';
@@ -14,7 +14,10 @@ const project = holding({});
 
 const typed = (...args: string[]) => typedIn(project, args);
 const write = (text: string) =>
-  writeFileSync(join(project, 'capstone/raft.ts'), text.replaceAll('../../', 'raft-notebook/'));
+  writeFileSync(
+    join(project, 'capstone/raft.ts'),
+    withoutTypeCheck(text).replaceAll('../../', 'raft-notebook/'),
+  );
 
 test('a folder that is only called capstone is graded like any other', (t) => {
   const folder = join(project, 'capstone');
@@ -46,7 +49,7 @@ for (const [file, program] of [
     t.ok(stdout.split('\n').includes(join('capstone', file)), stdout);
     t.match(
       stdout,
-      /^Milestone 1, Elect[^]*notebook figure-2\n[^]*the state needs the field currentTerm/,
+      /0 of 5 reached · Milestone 1, Elect[^]*needs\s+the\s+field\s+currentTerm[^]*notebook figure-2\n/,
     );
     t.doesNotMatch(stdout, typeError);
     t.doesNotMatch(stdout, /Replicate/);
@@ -84,17 +87,17 @@ test('one milestone is graded by itself', (t) => {
   t.equal(first.status, 0);
   t.match(first.stdout, /passes Elect\. No other milestone was checked/);
   const later = typed('watch', 'capstone', 'repair', '--once').stdout;
-  t.match(later, /^Milestone 3, Repair[^]*needs the field log[^]* 0 never ran/);
+  t.match(later, / 0 never ran[^]*Milestone 3, Repair[^]*needs the field log/);
   t.end();
 });
 
 test('watch checks again after a save, and progress says how far it is', async (t) => {
   write('');
   const { child, until } = watchIn(t, project, ['capstone']);
-  await until('Milestone 1');
+  await until('Graded with');
   write(nodeAfter(1));
   const success = await until('Save again');
-  t.match(success, /Your node passes Elect\.\n\nNext is Replicate/);
+  t.match(success, /Your node passes Elect\.\n +Next is Replicate/);
   const nextVerdict = 'Milestone 2';
   t.notOk(success.includes(nextVerdict), success);
   write(`${nodeAfter(1)}\n// On to the log.`);

@@ -50,7 +50,10 @@ test('what the commands print leads to the notebook, and not into the package', 
   for (const file of filesIn(project).filter((each) => /^chapters\/(?!0[12])/.test(each)))
     rmSync(join(project, file));
   for (const [args, says] of [
-    ['watch 1 --once', /is solved[^]*npx raft-notebook notebook 2\n.*npx raft-notebook watch 2\n/],
+    [
+      'watch 1 --once',
+      /is solved[^]*npx raft-notebook notebook 2\n\n.*npx raft-notebook watch 2\n/,
+    ],
     ['progress', /npx raft-notebook watch 2\n[^]*npx raft-notebook notebook 2\n/],
     ['hint 2', /npx raft-notebook hint 2 /],
     ['grade capstone --skip-types', /npx raft-notebook notebook capstone\n/],

@@ -1,42 +1,55 @@
-// What `watch` shows while it checks, in a terminal and elsewhere.
+// What `watch` shows while it checks, and how an answer fits a screen.
 
 import test from 'tape';
-import { stagedScreen } from '../../../apps/cli/watch-screen.ts';
+import { saying } from '../../../apps/cli/watch-answer.ts';
+import { answerText, screenOf } from '../../../apps/cli/watch-screen.ts';
+import { earlyAnswers } from '../../../apps/cli/watch-session.ts';
+import { plainText } from '../../../lib/terminal/text.ts';
 
-function opened(isTTY: boolean) {
-  const written = [];
-  const save = new AbortController();
-  const screen = stagedScreen('raft.ts', save.signal, {
-    isTTY,
-    write: (text) => written.push(text),
-  });
-  return { written, save, screen, ...screen.following };
-}
-
-test('a terminal shows what is known so far, and in the end only the verdict', (t) => {
-  const { written, screen, onFirstLook, onTypes } = opened(true);
-  const shown = () => written.at(-1).split('\x1b[H')[1];
-  t.equal(shown(), 'Checking raft.ts…\n');
-  onFirstLook({ failure: { verdict: 'Two leaders.', details: 'In \x1b[2Jgrant-vote.' } });
-  onTypes(['Type error in raft.ts:3']);
-  t.match(shown(), /^Checking[^]*Type error[^]*│ Two leaders[^]*grant-vote[^]*Checking the rest/);
-  t.notOk(shown().includes('\x1b[2J'), 'what a node says stays text');
-  screen.add('✓ Elect\n');
-  t.doesNotMatch(shown(), /Two leaders/);
-  screen.end('Solved.\n');
-  t.equal(shown(), '✓ Elect\nSolved.\n');
+test('a type error replaces an early failure, and no failure replaces it', (t) => {
+  const said = [];
+  const early = earlyAnswers('raft.ts', (answer) => said.push(answerText(answer, false)));
+  const failure = { verdict: 'Two leaders.', details: 'Why.' };
+  early.onFirstLook({ failure });
+  early.onTypeError(saying('No such field.'));
+  early.onFirstLook({ failure });
+  early.onFirstLook({ failure: undefined });
+  t.deepEqual(said, [
+    'Checking raft.ts…\n',
+    'Checking raft.ts…\n\n✗ Two leaders.\n  Why.\n',
+    'Checking raft.ts…\n\n✗ No such field.\n',
+  ]);
   t.end();
 });
 
-test('a pipe gets each piece of news once, without escapes, and none after the next save', (t) => {
-  const { written, save, screen, onFirstLook, onTypes } = opened(false);
-  onTypes([]);
-  onFirstLook({ failure: { verdict: 'Two leaders.', details: 'Why.' } });
-  save.abort();
-  screen.end('Solved.\n');
-  t.equal(
-    written.join(''),
-    'Checking raft.ts…\n\n✗ A first failure\n  │ Two leaders.\n  │ Why.\n\nChecking the rest…\n',
+const lines = Array.from({ length: 60 }, (_, index) => `line${index} ${'word '.repeat(20)}`);
+const answer = {
+  progress: 'Chapter 3',
+  kind: 'wrong',
+  problem: { ...saying('Two \x1b[2Jleaders.'), code: [{ file: 'raft.ts', line: 1, lines }] },
+  hints: ['Count the votes.'],
+  tests: lines.join('\n'),
+} as const;
+
+test('a long problem leaves room for the progress, the hint, and the keys', (t) => {
+  for (const size of [
+    { columns: 80, rows: 24 },
+    { columns: 36, rows: 14 },
+  ]) {
+    const drawn = screenOf(answer, { hint: 1 }, size).lines;
+    const shown = drawn.map(plainText);
+    t.equal(shown.length, size.rows);
+    t.ok(shown.every(({ length }) => length <= size.columns));
+    t.match(shown.join('\n'), /^Chapter 3\n\n✗ Two[^]*raft.ts:1[^]*Count the votes[^]*q quit$/);
+    t.notOk(drawn.join('').includes('\x1b[2J'), 'what a node says stays text');
+  }
+  t.end();
+});
+
+test('the list of tests scrolls to its end, and no further', (t) => {
+  t.match(
+    screenOf(answer, { hint: 0, scroll: 999 }, { columns: 120, rows: 24 }).lines[22],
+    /line59/,
   );
   t.end();
 });

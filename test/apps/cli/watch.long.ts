@@ -71,7 +71,7 @@ test('watch says that it checks, and a save ends the check of an endless loop', 
   await until('Checking');
   writeFileSync(file, leader(lead));
   const said = await until('is solved');
-  const last = said.slice(said.lastIndexOf('exercise.ts…'));
+  const last = said.slice(said.lastIndexOf('Checking'));
   t.match(last, /Nothing wrong so far[^]*points[^]*is solved/);
   t.doesNotMatch(last, /too long/);
 });

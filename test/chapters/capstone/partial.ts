@@ -58,3 +58,6 @@ export function loaded(text: string): RaftNode {
   compileFunction(transformSync(text, { loader: 'ts', format: 'cjs' }).code, ['module'])(module);
   return module.exports.default;
 }
+
+/** A partial node keeps the types of the whole one, and `watch` would show that type error first. */
+export const withoutTypeCheck = (text: string): string => `// @ts-nocheck\n${text}`;

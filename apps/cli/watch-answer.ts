@@ -1,0 +1,111 @@
+// What `watch` has to say after a save, as plain data: a line of progress, one problem, and what the keys lead to.
+
+import type { Grading } from '../grader/grade.ts';
+import type { Problem } from '../../lib/grader/problem.ts';
+import type { Report, TestResult } from '../../lib/grader/report/report.ts';
+import { commandsOf, writeFailure } from '../../lib/grader/report/text.ts';
+import type { Exercise } from '../../lib/stepper/exercise.ts';
+import { styled } from '../../lib/terminal/text.ts';
+
+export interface Answer {
+  readonly progress: string;
+  readonly kind: 'waiting' | 'wrong' | 'task' | 'solved';
+  readonly problem?: Problem;
+  /** Each says more than the one before. */
+  readonly hints?: readonly string[];
+  /** Shows the failing run in the stepper, until the student leaves it. */
+  readonly openRun?: () => Promise<void>;
+  /** The list of all tests, with the points. */
+  readonly tests?: string;
+  /** The full form of the verdict. */
+  readonly inFull?: string;
+  /** What to type where there are no keys. */
+  readonly commands?: readonly string[];
+  readonly nextChapter?: () => Promise<Watched>;
+  readonly nextMilestone?: Answer;
+  /** Decides the exit code of `--once`. */
+  readonly passes?: boolean;
+}
+
+/** Hears what is known before a check ends. */
+export interface Listener extends Pick<Grading, 'signal' | 'onFirstLook' | 'onTypeError'> {
+  readonly onMilestone?: (title: string) => void;
+}
+
+/** An exercise, or the capstone. */
+export interface Watched {
+  readonly name: string;
+  readonly folder: string;
+  /** Grades what is saved now. */
+  check(listener: Listener): Promise<Answer>;
+}
+
+export const saying = (says: string, ...facts: string[]): Problem => ({ says, facts, code: [] });
+
+export const progressBar = (done: number, all: number): string =>
+  `${styled('good', '●'.repeat(done))}${'○'.repeat(all - done)} ${done} of ${all}`;
+
+/** A failure without a short form, such as a program that does not start, is told in full. */
+export function problemOf({
+  problem,
+  verdict,
+  details,
+  file,
+  line,
+}: Pick<TestResult, 'problem' | 'verdict' | 'details' | 'file' | 'line'>): Problem {
+  const says = verdict.replace(/^./, (first) => first.toUpperCase());
+  const code = file === undefined || line === undefined ? [] : [{ file, line, lines: [] }];
+  return problem ?? { says, facts: details.split('\n').filter(Boolean), code };
+}
+
+export type Finding = Omit<Answer, 'progress'>;
+
+export interface Checked {
+  readonly report: Report;
+  readonly error: Finding | undefined;
+}
+
+/**
+ * Grades, and also returns the error that keeps the code from loading, or else its first type error.
+ * Such an error comes first, because what a run makes of that line would send a student looking for a mistake about Raft.
+ */
+export async function withCompilerError(
+  listener: Listener,
+  grade: (listener: Listener) => Promise<Report>,
+): Promise<Checked> {
+  let typeError: Problem | undefined;
+  const onTypeError = (problem: Problem) => {
+    typeError = problem;
+    listener.onTypeError?.(problem);
+  };
+  const report = await grade({ ...listener, onTypeError });
+  const unloaded = report.tests.find(({ failsToLoad }) => failsToLoad);
+  const problem =
+    report.error === undefined ? (unloaded?.problem ?? typeError) : saying(report.error);
+  return { report, error: problem && { kind: 'wrong', problem } };
+}
+
+/** Adds a sample of what the node printed, for an answer without a failing step. */
+export function withSample(finding: Finding, { tests }: Report): Finding {
+  const printed = tests.findLast((test) => test.printed)?.printed;
+  return finding.problem && printed
+    ? { ...finding, problem: { ...finding.problem, printed } }
+    : finding;
+}
+
+/** With `exercise`, the stepper explains the run by the student's own rules. */
+export function aboutFailure(test: TestResult, exercise?: () => Promise<Exercise>): Finding {
+  const { trace, finding, debug } = test;
+  return {
+    kind: 'wrong',
+    problem: problemOf(test),
+    inFull: writeFailure(test, true),
+    commands: commandsOf(test, process.stdout.isTTY),
+    ...(trace !== undefined && {
+      async openRun() {
+        const { openFailure } = await import('./watch-stepper.ts');
+        await openFailure(trace, finding?.step ?? debug?.step, await exercise?.());
+      },
+    }),
+  };
+}

@@ -1,0 +1,170 @@
+// Chooses the one thing to tell about a graded exercise: a compiler's error, a failing run, the next rule to write, or that it is solved.
+
+import { sayUnchecked } from '../../chapters/unchecked.ts';
+import { chapterNumber } from '../../lib/chapter/files.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
+import { gapsOf, lineOf, listsRules, todosIn, whyMoreGaps } from '../../lib/exercise/gaps.ts';
+import type { TriedStep } from '../../lib/exercise/steps.ts';
+import { brokenIn, newsIn, sayStep } from '../../lib/exercise/steps.ts';
+import type { ShownCode } from '../../lib/grader/problem.ts';
+import type { TestResult } from '../../lib/grader/report/report.ts';
+import { counts, mainFailureOf, scoreIn } from '../../lib/grader/report/report.ts';
+import { writeText } from '../../lib/grader/report/text.ts';
+import type { Exercise } from '../../lib/stepper/exercise.ts';
+import { styled } from '../../lib/terminal/text.ts';
+import { pageCommand, typed } from '../../lib/terminal/typed.ts';
+import { stepLines } from './steps.ts';
+import type { Answer, Checked, Finding } from './watch-answer.ts';
+import { aboutFailure, progressBar, saying, withSample } from './watch-answer.ts';
+
+interface Graded extends Checked {
+  readonly chapter: Chapter;
+  readonly next: Chapter | undefined;
+  readonly isBugHunt: boolean;
+  /** Empty for a program in another language. */
+  readonly text: string;
+  readonly steps: readonly TriedStep[];
+  /** Loads the student's rules for the stepper. */
+  readonly exercise: (() => Promise<Exercise>) | undefined;
+}
+
+export function answerTo(graded: Graded): Answer {
+  const { chapter, text, report, error, steps, isBugHunt } = graded;
+  const todos = todosIn(text);
+  const gaps = listsRules(text) && !isBugHunt ? gapsOf(chapter, text) : [];
+  const written = gaps.filter(({ rule }) => !todos.has(rule.name));
+  const finding =
+    error ??
+    failingTest(graded) ??
+    withSample(brokenStep(graded) ?? nextRule(graded) ?? solved(graded), report);
+  return {
+    ...finding,
+    progress: [
+      styled('strong', `Chapter ${chapterNumber(chapter.name)}`),
+      ...(gaps.length > 0 ? [`${progressBar(written.length, gaps.length)} rules written`] : []),
+      ...(error ? [] : [scoreIn(report.tests)]),
+    ].join(' · '),
+    tests: `${writeText(report, { color: true, isList: true })}\n${stepLines(steps)}`,
+    passes: todos.size === 0 && report.tests.every(counts),
+  };
+}
+
+function failingTest(graded: Graded): Finding | undefined {
+  const { report, text, steps, exercise } = graded;
+  const todos = [...todosIn(text).keys()];
+  // A test that only waits for an unwritten rule names that rule, and no place.
+  const waits = ({ isMain, line, verdict }: TestResult) =>
+    !isMain && line === undefined && todos.some((rule) => verdict.includes(rule));
+  const test = mainFailureOf(report.tests.filter((each) => !waits(each)));
+  if (!test) return undefined;
+  // If either of two rules may be at fault, the code of each is labeled with its name.
+  const labeled = test.problem?.code.flatMap(({ label = '' }) => label.split(/[^\w-]/)) ?? [];
+  const rules = test.finding
+    ? [...new Set([test.finding.rule, ...labeled])]
+    : (brokenIn(steps)?.step.rules ?? []);
+  return withHints(aboutFailure(test, exercise), rules, graded);
+}
+
+function brokenStep(graded: Graded): Finding | undefined {
+  const { chapter, steps, exercise } = graded;
+  const broken = brokenIn(steps);
+  if (!broken) return undefined;
+  const { about, rules } = broken.step;
+  const problem = {
+    says: `${sayStep(broken)}. That costs no points.`,
+    facts: [`The run to get working: ${about}`],
+    code: rules.map((rule) => codeOf(rule, graded)),
+  };
+  const stepper = exercise && {
+    openRun: async () =>
+      (await import('./watch-stepper.ts')).openStep(chapter, broken, await exercise()),
+  };
+  return withHints({ kind: 'wrong', problem, ...stepper }, rules, graded);
+}
+
+function nextRule(graded: Graded): Finding | undefined {
+  const { chapter, text, steps } = graded;
+  const [todo] = todosIn(text, chapter);
+  if (!todo) return undefined;
+  const [name, line] = todo;
+  const rule = chapter.node.rules.find((each) => each.name === name);
+  const itsStep = steps.find(({ step }) => step.rules.includes(name));
+  const problem = {
+    says: `Write ${name}.`,
+    facts: [
+      rule && `${rule.says} (${rule.paper})`,
+      ...[newsIn(steps, text), itsStep].map((step) => step && sayStep(step)),
+      whyMoreGaps(chapter, text),
+    ].filter((fact) => fact !== undefined),
+    code: [codeOf(name, graded, line)],
+  };
+  return withHints({ kind: 'task', problem }, [name], graded);
+}
+
+function solved({ chapter, next, text, isBugHunt }: Graded): Finding {
+  if (isBugHunt) return { kind: 'solved', problem: saying('You fixed the bug.') };
+  const rules = listsRules(text) ? gapsOf(chapter, text).map(({ rule }) => rule.name) : [];
+  const unchecked = sayUnchecked(chapter.name, rules);
+  const says = `Chapter ${chapterNumber(chapter.name)} is solved.`;
+  if (!next)
+    return { kind: 'solved', problem: saying(`${says} It has the last exercise.`, ...unchecked) };
+  const number = chapterNumber(next.name);
+  return {
+    kind: 'solved',
+    problem: saying(
+      says,
+      ...unchecked,
+      `Next: chapter ${number}, ${next.title}.`,
+      `The lesson: ${pageCommand(number)}`,
+    ),
+    commands: [`The exercise: ${typed('watch')} ${number}`],
+  };
+}
+
+/** The declaration of a rule, or else the one around its todo, which may be a helper. */
+function codeOf(rule: string, { chapter, text, report }: Graded, todoLine?: number): ShownCode {
+  const lines = text.split(/\r?\n/);
+  const inside = todoLine ?? lineOf(rule, text);
+  const top = Math.max(
+    0,
+    lines.slice(0, inside).findLastIndex((line) => /^\w/.test(line)),
+  );
+  // What a rule says about itself would only repeat the task.
+  const afterHead = lines.slice(top + 1).findIndex((line) => !/^ +(name|says|paper):/.test(line));
+  const start = afterHead > 0 ? top + 1 + afterHead : top;
+  const end = lines.findIndex((line, index) => index >= inside && /^[\w/]/.test(line));
+  return {
+    file: report.files?.get(chapter.name) ?? report.submission,
+    line: start + 1,
+    ...(start > top && { label: `in ${rule}` }),
+    lines: lines
+      .slice(start, end < 0 ? undefined : end)
+      .join('\n')
+      .trimEnd()
+      .split('\n'),
+    ...(todoLine !== undefined && { markedLine: todoLine }),
+  };
+}
+
+/** With several rules, each one's gentle hint comes before any that gives more away. */
+function withHints(
+  finding: Finding,
+  rules: readonly string[],
+  { chapter, isBugHunt }: Graded,
+): Finding {
+  const known = rules.filter((rule) => Object.hasOwn(chapter.hints, rule));
+  if (isBugHunt) return finding;
+  const hints = known
+    .flatMap((rule) =>
+      (chapter.hints[rule] ?? []).map((hint, level, all) => ({
+        level,
+        text: `${styled('accent', `Hint ${level + 1} of ${all.length} for ${rule}.`)} ${hint}`,
+      })),
+    )
+    .sort((one, other) => one.level - other.level)
+    .map(({ text }) => text);
+  const commands = known.map(
+    (rule) => `Hint: ${typed('hint')} ${chapterNumber(chapter.name)} ${rule}`,
+  );
+  return { ...finding, hints, commands: [...(finding.commands ?? []), ...commands] };
+}

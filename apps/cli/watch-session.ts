@@ -1,0 +1,153 @@
+// Keeps the answer of `watch` up to date with each save, and obeys its keys.
+
+import type { Problem } from '../../lib/grader/problem.ts';
+import { oneLine } from '../../lib/grader/report/clean.ts';
+import { UsageError } from '../../lib/terminal/flags.ts';
+import type { FullScreen, Size } from '../../lib/terminal/full-screen.ts';
+import { fullScreen, hasTerminal } from '../../lib/terminal/full-screen.ts';
+import { checkEachSave } from './saves.ts';
+import type { Answer, Listener, Watched } from './watch-answer.ts';
+import { problemOf, saying } from './watch-answer.ts';
+import type { View } from './watch-screen.ts';
+import { answerText, screenOf } from './watch-screen.ts';
+
+const textOf = (answer: Answer) =>
+  answerText(answer, process.stdout.isTTY && process.stdout.hasColors());
+
+export async function watchOnce(watched: Watched): Promise<void> {
+  const answer = await watched.check({});
+  process.stdout.write(textOf(answer));
+  process.exitCode = answer.passes ? 0 : 1;
+}
+
+/** Without a terminal there are no keys, and each answer is printed below the one before. */
+export function keepWatching(watched: Watched): Promise<void> {
+  // A watch has no last verdict to wait for, so it ends when nobody reads it.
+  process.stdout.once('error', () => process.exit());
+  if (hasTerminal()) return new Session().watch(watched);
+  return answerEachSave(watched, (answer) => process.stdout.write(`${textOf(answer)}\n`));
+}
+
+type Show = (answer: Answer) => void;
+
+/** Says at once that it is checking, and then the first problem that is known so far. */
+export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 'signal'>> {
+  let progress = `Checking ${oneLine(name)}…`;
+  let hasTypeError = false;
+  const tell = (kind: Answer['kind'], problem?: Problem) => {
+    if (!hasTypeError) show({ progress, kind, ...(problem && { problem }) });
+  };
+  tell('waiting');
+  return {
+    onFirstLook({ failure }) {
+      if (failure) tell('wrong', problemOf(failure));
+      else tell('waiting', saying('Nothing wrong so far, in the shortest runs.'));
+    },
+    onTypeError(problem) {
+      tell('wrong', problem);
+      hasTypeError = true;
+    },
+    onMilestone(title) {
+      progress += ` ✓ ${title}`;
+      tell('waiting');
+    },
+  };
+}
+
+const answerEachSave = (watched: Watched, show: Show, stop?: AbortSignal) =>
+  checkEachSave(watched.folder, stop, (signal) => {
+    const showIfLatest: Show = (answer) => signal.aborted || show(answer);
+    const listener = { ...earlyAnswers(watched.name, showIfLatest), signal };
+    return () =>
+      watched.check(listener).then(showIfLatest, (error: unknown) => {
+        if (!(error instanceof UsageError)) throw error;
+        // The next save may put it right, so the watch goes on.
+        showIfLatest({
+          progress: oneLine(watched.name),
+          kind: 'wrong',
+          problem: saying(error.message),
+        });
+      });
+  });
+
+const scrollKeys: Readonly<Record<string, number>> = {
+  up: -1,
+  k: -1,
+  down: 1,
+  j: 1,
+  pageup: -10,
+  pagedown: 10,
+  ' ': 10,
+};
+
+class Session {
+  private answer: Answer = { progress: '', kind: 'waiting' };
+  private view: View = { hint: 0 };
+  /** The hint that was asked for stays across saves, as long as the problem is in the same rule. */
+  private lastHint = '';
+  private maxScroll = 0;
+  /** Undefined while the stepper has the terminal. */
+  private screen: FullScreen | undefined;
+  private chapter = new AbortController();
+
+  async watch(first: Watched): Promise<void> {
+    this.open();
+    try {
+      for (
+        let watched: Watched | undefined = first;
+        watched;
+        watched = await this.answer.nextChapter?.()
+      ) {
+        this.chapter = new AbortController();
+        await answerEachSave(watched, (answer) => this.show(answer), this.chapter.signal);
+      }
+    } finally {
+      this.screen?.close();
+    }
+  }
+
+  private open(): void {
+    const linesFor = (size: Size) => {
+      const { lines, maxScroll } = screenOf(this.answer, this.view, size);
+      this.maxScroll = maxScroll;
+      return lines;
+    };
+    this.screen = fullScreen(linesFor, (key) => this.press(key));
+  }
+
+  private show(answer: Answer): void {
+    this.answer = answer;
+    this.view = { hint: (answer.hints ?? []).indexOf(this.lastHint) + 1 };
+    this.screen?.draw();
+  }
+
+  private press(key: string): void {
+    const { hints = [], openRun, tests, nextChapter, nextMilestone } = this.answer;
+    const { hint, scroll } = this.view;
+    if (['q', 'ctrl-c', 'ctrl-d'].includes(key)) process.exit();
+    else if (key === 's' && openRun) void this.lendTerminal(openRun);
+    else if (key === 'n' && nextChapter) this.chapter.abort();
+    else if (key === 'n' && nextMilestone) this.show(nextMilestone);
+    else if (key === 'h' && hints.length > 0) {
+      this.lastHint = hints[hint] ?? '';
+      this.show(this.answer);
+    } else if (key === 'l' && tests && scroll === undefined) this.view = { hint, scroll: 0 };
+    else if (key === 'l' || key === 'escape') this.view = { hint };
+    else if (scroll !== undefined) {
+      const wanted = scroll + (scrollKeys[key] ?? 0);
+      this.view = { hint, scroll: Math.max(0, Math.min(wanted, this.maxScroll)) };
+    }
+    this.screen?.draw();
+  }
+
+  /** Saves are still checked meanwhile. */
+  private async lendTerminal(openRun: () => Promise<void>): Promise<void> {
+    this.screen?.close();
+    this.screen = undefined;
+    await openRun().catch((error: unknown) => {
+      if (!(error instanceof UsageError)) throw error;
+      this.show({ ...this.answer, problem: saying(error.message) });
+    });
+    this.open();
+  }
+}

@@ -1,0 +1,75 @@
+// Takes over a terminal: reads keys, draws screens, and gives the terminal back however the process ends.
+
+import type { Key } from 'node:readline';
+import { emitKeypressEvents } from 'node:readline';
+import { plainText } from './text.ts';
+
+const escape = '\u001b[';
+const enter = `${escape}?1049h${escape}?25l`;
+const leave = `${escape}?25h${escape}?1049l`;
+/** Between these, a terminal that knows them waits until the drawing is complete. */
+const begin = `${escape}?2026h`;
+const end = `${escape}?2026l`;
+
+export interface Size {
+  readonly columns: number;
+  readonly rows: number;
+}
+
+export interface FullScreen {
+  draw(): void;
+  close(): void;
+}
+
+export const hasTerminal = (): boolean =>
+  process.stdin.isTTY && process.stdout.isTTY && process.env.TERM !== 'dumb';
+
+/** `linesFor` returns a line for every row. The end of the input arrives as the key `ctrl-d`. */
+export function fullScreen(
+  linesFor: (size: Size) => readonly string[],
+  onKey: (name: string) => void,
+): FullScreen {
+  const { stdin: input, stdout: output } = process;
+  const hasColors = output.hasColors();
+  const draw = (clear = '') => {
+    // Some terminals do not know their size, and say 0.
+    const drawn = linesFor({ columns: output.columns || 80, rows: output.rows || 24 }).map(
+      (each, index) => `${escape}${index + 1};1H${escape}2K${hasColors ? each : plainText(each)}`,
+    );
+    output.write(begin + clear + drawn.join('') + end);
+  };
+  const drawAfresh = () => draw(`${escape}2J`);
+  const onKeypress = (text: string | undefined, key: Key) => onKey(nameOf(text, key));
+  const onEnd = () => onKey('ctrl-d');
+  const close = () => {
+    process.off('exit', close).off('uncaughtExceptionMonitor', close);
+    for (const [signal, stop] of ends) process.off(signal, stop);
+    input.setRawMode(false).off('keypress', onKeypress).off('end', onEnd).pause();
+    output.off('resize', drawAfresh).write(leave);
+  };
+  // An error that is printed before the screen closes would vanish with it.
+  process.once('exit', close).once('uncaughtExceptionMonitor', close);
+  for (const [signal, stop] of ends) process.once(signal, stop);
+  emitKeypressEvents(input);
+  input.setRawMode(true).on('keypress', onKeypress).once('end', onEnd).resume();
+  output.on('resize', drawAfresh).write(enter);
+  drawAfresh();
+  return { draw, close };
+}
+
+/** The signals that end a process, each with its usual exit code. */
+const ends = (
+  [
+    ['SIGHUP', 129],
+    ['SIGINT', 130],
+    ['SIGTERM', 143],
+  ] as const
+).map(([signal, code]) => [signal, () => process.exit(code)] as const);
+
+/** A printable key by its character, any other by its name: `n`, `S`, `right`, `ctrl-c`. */
+function nameOf(text: string | undefined, { name = '', ctrl }: Key): string {
+  if (ctrl) return `ctrl-${name}`;
+  // An Enter that was typed before the screen had opened arrives as a line feed.
+  if (name === 'enter') return 'return';
+  return text !== undefined && /^[^\p{Cc}]$/u.test(text) ? text : name;
+}

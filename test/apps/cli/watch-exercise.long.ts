@@ -1,0 +1,74 @@
+// Which one problem `watch --once` ends with.
+
+import test from 'tape';
+import { solutionText } from '../../../apps/grader/exercises.ts';
+import { textOf } from '../../../lib/root.ts';
+import { chapterNamed } from '../../support.ts';
+import { holding } from '../grader/handed-in.ts';
+import { typedIn } from './command.ts';
+
+function watched(chapter: string, text: string) {
+  const { status, stdout } = typedIn(holding({ 'exercise.ts': text }), [
+    'watch',
+    chapter,
+    'exercise.ts',
+    '--once',
+  ]);
+  const [list, problem] = stdout.split(/^Chapter \d+ · .*\n\n/m);
+  return { status, list, problem };
+}
+
+const voting = solutionText(chapterNamed('03-voting'));
+const votingIf = (condition: string) => voting.replace('me.votedFor === null', condition);
+
+test('a syntax error comes before a type error, and that before a failing run', (t) => {
+  const mistyped = votingIf('me.votedFor !== 1');
+  const unclosed = watched('3', mistyped.replace('me.votedFor = request.from;', 'if (me) { $&'));
+  t.match(unclosed.problem, /^✗ [^]*\nexercise.ts:\d+\n[^]*if \(me\) \{/);
+  t.match(watched('3', mistyped).problem, /^✗ Type error[^]*\n> *\d+ │ .*me.votedFor !== 1/);
+  const { status, list, problem } = watched('3', votingIf('me.votedFor !== me.id'));
+  t.equal(status, 1);
+  t.match(list, /✗ Voting: Is safe[^]*\n\d+ of \d+ points: \d+ passed, \d+ failed/);
+  t.match(problem, /See this run[^]*Hint: .* grant-vote\n$/);
+  t.end();
+});
+
+test('a blank exercise names one rule to write, and shows its todo', (t) => {
+  const chapter = chapterNamed('04-replication');
+  const { status, list, problem } = watched('4', textOf('chapters/04-replication/exercise.ts'));
+  const [first] = chapter.steps[0].rules;
+  t.equal(status, 1);
+  t.match(problem, RegExp(`^→ Write ${first}\\.[^]*\\n> *\\d+ │ .*todo\\(`));
+  t.deepEqual(
+    Object.keys(chapter.hints).filter(
+      (rule) => rule.includes('-') && (list + problem).includes(rule),
+    ),
+    [first],
+  );
+  t.end();
+});
+
+test('a step that fails where every test passes is the problem, and the help explains the exit code', (t) => {
+  const text = `${solutionText(chapterNamed('05-conflict-backoff'))}export default conflictBackoff;`;
+  const { status, problem } = watched(
+    '5',
+    text.replace(/(const catchUp[^]*?)sendEntries\(.*?\)/, '$1void 0'),
+  );
+  t.equal(status, 0);
+  t.match(problem, /^✗ Step \d does not work yet[^]*costs no points[^]*:\d+ in catch-up\n/);
+  t.match(
+    typedIn('.', ['watch', '--help']).stdout.replace(/\s+/g, ' '),
+    /0 if no todo is left and every test passes/,
+  );
+  t.end();
+});
+
+test('a solved exercise comes with a sample of its prints', (t) => {
+  const { status, problem } = watched(
+    '3',
+    voting.replace('me.votedFor = request.from;', "$& console.log('I vote');"),
+  );
+  t.equal(status, 0);
+  t.match(problem, /^✓ Chapter 3 is solved[^]*│ .*I vote/);
+  t.end();
+});
