@@ -6,6 +6,7 @@ import type { Explanation } from '../../lib/grader/explain.ts';
 import { worstOf } from '../../lib/grader/explain.ts';
 import type { FirstLook } from '../../lib/grader/first-look.ts';
 import { firstLookAt, firstLookIn, isTelling } from '../../lib/grader/first-look.ts';
+import { codeAt } from '../../lib/grader/problem-code.ts';
 import { LimitError } from '../../lib/grader/sandbox/errors.ts';
 import { Screening } from '../../lib/grader/screening.ts';
 import { hasThrown } from '../../lib/grader/thrown.ts';
@@ -97,8 +98,20 @@ export const judgeInFull = (
       wasTooSlow ||= fresh.wasTooSlow;
     }
     const place = node.brokenAt ?? (isRefused ? placeOfUse(node.refused, job) : undefined);
+    const placed = (result: Unscored): Unscored => {
+      const { status, verdict: says, details, problem } = result;
+      if (!place || status === 'passed' || problem?.code.length) return { ...result, ...place };
+      const facts = details.split('\n').filter(Boolean);
+      const code = codeAt([place], source);
+      // Only the main failure has a short form, but a broken contract fails all tests alike.
+      return {
+        ...result,
+        ...place,
+        ...((problem || isRefused) && { problem: { says, facts, ...problem, code } }),
+      };
+    };
     const complete = (ours: readonly Unscored[]) =>
-      [...ours.map((result) => ({ ...result, ...place })), ...ofCourse].map((result) => ({
+      [...ours.map(placed), ...ofCourse].map((result) => ({
         ...result,
         ...(wasTooSlow && { wasTooSlow }),
       }));

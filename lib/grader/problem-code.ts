@@ -82,7 +82,7 @@ function partsAtFault(cause: Cause, rule: RuleSource): Excerpt[] {
   if (cause.foundBy === 'line') return partsOf(rule);
   const named = rule.conditions.get(cause.condition ?? '');
   if (named) return [named];
-  if (cause.conditions) return [...rule.conditions.values()];
+  if (cause.conditions?.length) return [...rule.conditions.values()];
   return cause.says === undefined ? actionsOf(rule) : [];
 }
 

@@ -88,7 +88,7 @@ function scenarioOf({
 }
 
 const liveRunOf = (run: FailingRun, chapter: Chapter, node: RaftNode): LiveRun => ({
-  ...asRecorded(chapter, scenarioOf({ ...run, title: 'The run that went wrong' })),
+  ...asRecorded(chapter, scenarioOf({ ...run, title: 'The failing run' })),
   own: startingFrom(run.start, node),
   verdict: { violation: run.violation, isTold: run.isTold },
 });

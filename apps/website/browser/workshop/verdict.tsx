@@ -123,13 +123,13 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
           {each}
         </p>
       ))}
-      {failed && <ProblemView problem={failed.problem} {...{ withSteps, toLine }} />}
-      {isFirstLook && <p class="quiet">That is from the shortest runs. Checking the rest…</p>}
       {printed.length > 0 && (
         <pre class="printed" tabindex={0} role="group" aria-label="Console">
           {linked(printed.join('\n'), /^(step \d+)/m)}
         </pre>
       )}
+      {failed && <ProblemView problem={failed.problem} {...{ withSteps, toLine }} />}
+      {isFirstLook && <p class="quiet">That is from the shortest runs. Checking the rest…</p>}
       {/* A capstone has no rules of its own. */}
       {blamed && !chapters.includes(chapter) && (
         <p class="quiet">
