@@ -100,7 +100,7 @@ export const judgeInFull = (
     const place = node.brokenAt ?? (isRefused ? placeOfUse(node.refused, job) : undefined);
     const placed = (result: Unscored): Unscored => {
       const { status, verdict: says, details, problem } = result;
-      if (!place || status === 'passed' || problem?.code.length) return { ...result, ...place };
+      if (!place || status === 'passed') return { ...result, ...place };
       const facts = details.split('\n').filter(Boolean);
       const code = codeAt([place], source);
       // Only the main failure has a short form, but a broken contract fails all tests alike.

@@ -56,6 +56,11 @@ test('a throw has its error, its line, and its caller', async (t) => {
   );
 });
 
+test('a use of the clock has its line', async (t) => {
+  const text = solution.replace('me.votedFor = me.id;', '$& Date.now();');
+  t.match(await judged(t, text), /contract.*> ?\d+ │[^\n]*Date\.now/s);
+});
+
 test('of a rule that is still to be written, only the helpers are shown', async (t) => {
   const chapter = assignmentNamed('04-replication');
   const text = solutionText(chapter)
