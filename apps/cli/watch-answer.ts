@@ -1,7 +1,7 @@
 // What `watch` has to say after a save, as plain data: a line of progress, one problem, and what the keys lead to.
 
 import type { Grading } from '../grader/grade.ts';
-import type { Problem } from '../../lib/grader/problem.ts';
+import type { Problem } from '../../lib/exercise/problem.ts';
 import type { Report, TestResult } from '../../lib/grader/report/report.ts';
 import { commandsOf, writeFailure } from '../../lib/grader/report/text.ts';
 import type { Exercise } from '../../lib/stepper/exercise.ts';

@@ -6,7 +6,7 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { gapsOf, lineOf, listsRules, todosIn, whyMoreGaps } from '../../lib/exercise/gaps.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
 import { brokenIn, newsIn, sayStep } from '../../lib/exercise/steps.ts';
-import type { ShownCode } from '../../lib/grader/problem.ts';
+import type { ShownCode } from '../../lib/exercise/problem.ts';
 import type { TestResult } from '../../lib/grader/report/report.ts';
 import { counts, mainFailureOf, scoreIn } from '../../lib/grader/report/report.ts';
 import { writeText } from '../../lib/grader/report/text.ts';

@@ -1,6 +1,6 @@
 // Keeps the answer of `watch` up to date with each save, and obeys its keys.
 
-import type { Problem } from '../../lib/grader/problem.ts';
+import type { Problem } from '../../lib/exercise/problem.ts';
 import { oneLine } from '../../lib/grader/report/clean.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { FullScreen, Size } from '../../lib/terminal/full-screen.ts';

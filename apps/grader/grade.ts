@@ -1,6 +1,6 @@
 // Grades one submission.
 
-import type { Problem } from '../../lib/grader/problem.ts';
+import type { Problem } from '../../lib/exercise/problem.ts';
 import { failAll, paperTest } from '../../lib/grader/results.ts';
 import { Screening } from '../../lib/grader/screening.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';

@@ -3,7 +3,7 @@
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { problemAt } from '../../lib/grader/compiler-errors/in-source.ts';
-import type { Problem } from '../../lib/grader/problem.ts';
+import type { Problem } from '../../lib/exercise/problem.ts';
 import { asUnfinished, failAll } from '../../lib/grader/results.ts';
 import { Screening } from '../../lib/grader/screening.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';

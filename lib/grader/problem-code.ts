@@ -6,7 +6,7 @@ import { declarationsIn, namesIn, ownPartOf } from '../exercise/rule-source.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import { listenersTo } from '../rules/step.ts';
 import type { Cause } from './blame/evidence.ts';
-import type { ShownCode } from './problem.ts';
+import type { ShownCode } from '../exercise/problem.ts';
 import type { Place } from './sandbox/errors.ts';
 import type { Source } from './words.ts';
 

@@ -4,7 +4,7 @@ import type { Assignment } from '../chapter/assignment.ts';
 import type { Cause } from './blame/evidence.ts';
 import type { Explanation } from './explain.ts';
 import { blamedCode, codeAt, isStoodInFor, withoutRepeats } from './problem-code.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../exercise/problem.ts';
 import type { Place } from './sandbox/errors.ts';
 import type { Source } from './words.ts';
 import {

@@ -1,7 +1,7 @@
 // Lays out a problem for a terminal, as a compiler does an error. If rows are short, prose gives way to code.
 
 import { fitted, plainText, styled, wrap } from '../terminal/text.ts';
-import type { Problem, ShownCode } from './problem.ts';
+import type { Problem, ShownCode } from '../exercise/problem.ts';
 
 interface Room {
   readonly columns: number;

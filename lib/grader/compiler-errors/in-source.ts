@@ -1,6 +1,6 @@
 // Makes the short form of an error that has a line: what is wrong, and the code around it.
 
-import type { Problem } from '../problem.ts';
+import type { Problem } from '../../exercise/problem.ts';
 import type { Source } from '../words.ts';
 
 const linesAround = 3;

@@ -1,6 +1,6 @@
 // What a grader finds: one model, from which every format is written.
 
-import type { Problem } from '../problem.ts';
+import type { Problem } from '../../exercise/problem.ts';
 
 /** The rule that governs what a node did wrong. */
 export interface BlamedRule {

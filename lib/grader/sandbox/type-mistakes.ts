@@ -5,7 +5,7 @@ import { dirname, join, posix } from 'node:path';
 import ts from 'typescript';
 import { problemAt } from '../compiler-errors/in-source.ts';
 import { mistakesIn } from '../compiler-errors/mistakes.ts';
-import type { Problem } from '../problem.ts';
+import type { Problem } from '../../exercise/problem.ts';
 import type { Submitted } from './submitted.ts';
 import { isJavaScript } from './submitted.ts';
 import { compilerOptions, fileImported, globalsFile, mayRead, slashed } from './type-scope.ts';

@@ -9,7 +9,7 @@ import type { Explanation } from '../../../../lib/grader/explain.ts';
 import { firstLookAt, isTelling } from '../../../../lib/grader/first-look.ts';
 import { hasHarmRun } from '../../../../lib/grader/harm-runs.ts';
 import { Printout, printsOf } from '../../../../lib/grader/prints.ts';
-import type { Problem } from '../../../../lib/grader/problem.ts';
+import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { hasThrown } from '../../../../lib/grader/thrown.ts';
 import { sayFacts } from '../../../../lib/grader/words.ts';
 import type { SourceMap } from '../../../../lib/grader/sandbox/places.ts';

@@ -1,7 +1,7 @@
 // Shows the short form of a verdict below its first sentence: the facts, and the student's code with links into the editor.
 
 import type { ComponentChildren } from 'preact';
-import type { Problem } from '../../../../lib/grader/problem.ts';
+import type { Problem } from '../../../../lib/exercise/problem.ts';
 
 interface Props {
   readonly problem: Problem;

@@ -1,6 +1,6 @@
 // The short form of a verdict: one problem, in the student's own code. `watch` and the workshop render it, and no result format has it.
 
-import type { Excerpt } from '../exercise/rule-source.ts';
+import type { Excerpt } from './rule-source.ts';
 
 /** A condition, an action, a helper, or the lines around an error. */
 export interface ShownCode extends Excerpt {
