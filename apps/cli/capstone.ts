@@ -29,6 +29,7 @@ import {
   withCompilerError,
   withSample,
 } from './watch-answer.ts';
+import { withSources } from './watch-source.ts';
 
 /** What it is called on a command line, and its folder in a project. */
 export const capstone = 'capstone';
@@ -152,8 +153,8 @@ function findingIn(stages: readonly Assignment[], report: Report): Finding {
     lesson,
   ];
   const failure = { ...aboutFailure(test), hints: [task.join('\n')] };
-  // A node without a failing run has hardly begun this stage, so its author needs the task.
-  return test.isMain
+  // A node without a failing run or a faulty line has hardly begun this stage, so its author needs the task.
+  return test.isMain || test.line !== undefined
     ? failure
     : { ...failure, hints: [], problem: { ...problemOf(test), background: task } };
 }
@@ -186,6 +187,7 @@ export async function watchedCapstone(
 ): Promise<Watched> {
   const { path = capstoneFolder(), milestone } = afterCapstone(given);
   if (!existsSync(path)) throw new UsageError(`There is no file ${path}.`);
+  const folder = statSync(path).isDirectory() ? path : dirname(path);
   const stages = stagesFor(milestone ? [milestone] : [], features);
   const grading = await ownGrading(stages, workers);
   /** The most stages that a save has passed. */
@@ -195,7 +197,9 @@ export async function watchedCapstone(
     const options = { ...grading, seed, skipTypes: false };
     const work = { path, ...flags, offersDebugger: true };
     const { report, error } = await withCompilerError(listener, (told) =>
-      gradeStages(work, stages, { ...options, ...told }, ({ title }) => told.onMilestone?.(title)),
+      gradeStages(work, stages, { ...options, ...told }, ({ title }) =>
+        told.onMilestone?.(title),
+      ).then((graded) => withSources(graded, folder)),
     );
     const next = nextOf(stages, report.tests);
     const count = next
@@ -224,7 +228,7 @@ export async function watchedCapstone(
       nextMilestone: answer,
     };
   };
-  return { name: path, folder: statSync(path).isDirectory() ? path : dirname(path), check };
+  return { name: path, folder, check };
 }
 
 /** A line for `progress`. Empty if there is no such folder. */

@@ -18,6 +18,7 @@ import type { Watched } from './watch-answer.ts';
 import { withCompilerError } from './watch-answer.ts';
 import { answerTo } from './watch-exercise.ts';
 import { keepWatching, watchOnce } from './watch-session.ts';
+import { withSources } from './watch-source.ts';
 import { courseAt } from '../grader/course.ts';
 import { Refused } from '../grader/intake/items.ts';
 import type { ProgramFlags } from '../grader/programs.ts';
@@ -75,6 +76,7 @@ async function watchedExercise(
   const commands = commandsFrom(flags, asked);
   const course = await courseAt(undefined, [chapter]);
   const shown = path ?? exec ?? given;
+  const folder = commands ? file : dirname(file);
   const next = chapters[chapters.indexOf(chapter) + 1];
   // A program in another language grows from chapter to chapter in the same folder.
   const nextPath = commands ? given : join(given, '../..', next?.name ?? '', basename(given));
@@ -98,7 +100,9 @@ async function watchedExercise(
       skipTypes: false,
     };
     const checked = await withCompilerError(listener, (told) =>
-      grade({ ...submission, title: shown }, { ...grading, ...told }).then(forStudent),
+      grade({ ...submission, title: shown }, { ...grading, ...told }).then((report) =>
+        withSources(forStudent(report), folder),
+      ),
     );
     const text = textIn(submission, chapter);
     const steps = bug || checked.error ? [] : await stepsIn(submission, chapter);
@@ -118,5 +122,5 @@ async function watchedExercise(
         }
       : answer;
   };
-  return { name: shown, folder: commands ? file : dirname(file), check };
+  return { name: shown, folder, check };
 }

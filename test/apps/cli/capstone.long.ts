@@ -55,6 +55,13 @@ for (const [file, program] of [
     t.doesNotMatch(stdout, /Replicate/);
     t.end();
   });
+
+  test(`a syntax error in ${file} is shown in its line`, { skip }, (t) => {
+    appendFileSync(join(project, 'capstone', file), '\n) oops\n');
+    const { stdout } = typed('watch', 'capstone', '--once');
+    t.match(stdout, RegExp(`\\ncapstone.${file}:\\d+\\n[^]*\\n> *\\d+ │ \\) oops\\n$`));
+    t.end();
+  });
 }
 
 test('grading stops at the first milestone that fails, with a run that the stepper opens', (t) => {

@@ -1,11 +1,11 @@
 // Which one problem `watch --once` ends with.
 
 import test from 'tape';
-import { solutionText } from '../../../apps/grader/exercises.ts';
 import { textOf } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
 import { typedIn } from './command.ts';
+import { solutionText } from './solutions.ts';
 
 function watched(chapter: string, text: string) {
   const { status, stdout } = typedIn(holding({ 'exercise.ts': text }), [
@@ -49,7 +49,7 @@ test('a blank exercise names one rule to write, and shows its todo', (t) => {
 });
 
 test('a step that fails where every test passes is the problem, and the help explains the exit code', (t) => {
-  const text = `${solutionText(chapterNamed('05-conflict-backoff'))}export default conflictBackoff;`;
+  const text = solutionText(chapterNamed('05-conflict-backoff'));
   const { status, problem } = watched(
     '5',
     text.replace(/(const catchUp[^]*?)sendEntries\(.*?\)/, '$1void 0'),
