@@ -7,7 +7,6 @@ import { gapsOf, lineOf, listsRules, todosIn, whyMoreGaps } from '../../lib/exer
 import type { TriedStep } from '../../lib/exercise/steps.ts';
 import { brokenIn, newsIn, sayStep } from '../../lib/exercise/steps.ts';
 import type { ShownCode } from '../../lib/exercise/problem.ts';
-import type { TestResult } from '../../lib/grader/report/report.ts';
 import { counts, mainFailureOf, scoreIn } from '../../lib/grader/report/report.ts';
 import { writeText } from '../../lib/grader/report/text.ts';
 import type { Exercise } from '../../lib/stepper/exercise.ts';
@@ -51,16 +50,11 @@ export function answerTo(graded: Graded): Answer {
 
 function failingTest(graded: Graded): Finding | undefined {
   const { report, text, steps, exercise } = graded;
-  const todos = [...todosIn(text).keys()];
-  // A test that only waits for an unwritten rule names that rule, and no place.
-  const waits = ({ isMain, line, verdict }: TestResult) =>
-    !isMain && line === undefined && todos.some((rule) => verdict.includes(rule));
-  const test = mainFailureOf(report.tests.filter((each) => !waits(each)));
+  const hasTodos = todosIn(text).size > 0;
+  const test = mainFailureOf(report.tests.filter((each) => !(hasTodos && each.waitsForTodo)));
   if (!test) return undefined;
-  // If either of two rules may be at fault, the code of each is labeled with its name.
-  const labeled = test.problem?.code.flatMap(({ label = '' }) => label.split(/[^\w-]/)) ?? [];
   const rules = test.finding
-    ? [...new Set([test.finding.rule, ...labeled])]
+    ? [test.finding.rule, test.problem?.otherRule ?? []].flat()
     : (brokenIn(steps)?.step.rules ?? []);
   return withHints(aboutFailure(test, exercise), rules, graded);
 }

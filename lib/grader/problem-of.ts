@@ -21,7 +21,12 @@ import {
   sayRule,
 } from './words.ts';
 
-export function problemOf(
+export function problemOf(...given: Parameters<typeof worded>): Problem {
+  const [, { cause }] = given;
+  return { ...worded(...given), ...(cause?.alternative && { otherRule: cause.alternative.rule }) };
+}
+
+function worded(
   assignment: Assignment,
   { shortest, cause }: Explanation,
   source: Source | undefined,

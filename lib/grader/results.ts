@@ -71,7 +71,8 @@ export function resultsOf(
   context: Context = {},
 ): Unscored[] {
   const { contract, gap, departures, differences, milliseconds } = verdict;
-  if (gap !== undefined) return failAll(assignment, `The rule ${gap} is still to be written.`);
+  if (gap !== undefined)
+    return failAll(assignment, `The rule ${gap} is still to be written.`, { waitsForTodo: true });
   if (contract !== undefined) {
     const { causeOfContract: cause, source } = context;
     const says = `it does not keep the contract: ${contract}`;
@@ -180,7 +181,7 @@ export function asUnfinished(
   return results.map((result) => {
     if (result.status !== 'passed') return result;
     return result.id.endsWith(`/${safetyTest.name}`)
-      ? { ...result, status: 'failed', verdict, details: '' }
+      ? { ...result, status: 'failed', verdict, details: '', waitsForTodo: true }
       : { ...result, share };
   });
 }

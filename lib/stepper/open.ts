@@ -1,6 +1,7 @@
 // Opens a chapter: on a terminal as the stepper, anywhere else as plain text.
 
 import type { Command } from 'commander';
+import { hasTerminal } from '../terminal/full-screen.ts';
 import { quoted, typed } from '../terminal/typed.ts';
 import { mustBeReplaceable } from '../terminal/output.ts';
 import { record, allScenarios, nodeOf } from '../chapter/scenario.ts';
@@ -136,8 +137,7 @@ async function writeOutTo(
   }
 }
 
-const canDraw = ({ print }: StepperFlags): boolean =>
-  !print && process.stdin.isTTY && process.stdout.isTTY && process.env.TERM !== 'dumb';
+const canDraw = ({ print }: StepperFlags): boolean => !print && hasTerminal();
 
 async function draw(stages: Stages, session: Session): Promise<void> {
   // Plain text needs neither the keys nor the moves.

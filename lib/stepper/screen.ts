@@ -9,12 +9,8 @@ import type { Moment, Scene } from './scene.ts';
 import { startOf } from './scene.ts';
 import { stepPage } from './step-page.ts';
 import { whyLines } from './why.ts';
+import type { Size } from '../terminal/full-screen.ts';
 import { beside, fitted, padded, styled, widthOf, wrap } from '../terminal/text.ts';
-
-export interface Size {
-  readonly columns: number;
-  readonly rows: number;
-}
 
 export interface Screen {
   /** As many lines as the screen has rows, none wider than its columns. */

@@ -1,5 +1,6 @@
 // Draws a session: the stepper's screen, with the goals of a challenge, the menu of moves, the hints, or the lesson.
 
+import type { Size } from '../terminal/full-screen.ts';
 import { styled } from '../terminal/text.ts';
 import { drawCluster } from './drawing/cluster.ts';
 import { goalLines, hintLines, isWon, lessonLines, sayScore } from './game.ts';
@@ -9,7 +10,7 @@ import type { Menu } from './menu.ts';
 import { menuLines } from './menu.ts';
 import type { Moment, Scene } from './scene.ts';
 import { pictureAt } from './scene.ts';
-import type { Additions, Screen, Size } from './screen.ts';
+import type { Additions, Screen } from './screen.ts';
 import { screenOf } from './screen.ts';
 import type { Session } from './session.ts';
 import { playKeysOf } from './session.ts';

@@ -1,14 +1,17 @@
 // Makes the short form of an error that has a line: what is wrong, and the code around it.
 
 import type { Problem } from '../../exercise/problem.ts';
-import type { Source } from '../words.ts';
 
 const linesAround = 3;
 
 /** A minified file is a single line. */
 const maxCharactersPerLine = 500;
 
-export function problemAt(says: string, { file, text }: Source, line: number): Problem {
+export function problemAt(
+  says: string,
+  { file, text }: { readonly file: string; readonly text: string },
+  line: number,
+): Problem {
   const all = text.trimEnd().split(/\r?\n/, line + linesAround);
   const markedLine = Math.min(line, all.length);
   const first = Math.max(1, markedLine - linesAround);

@@ -40,6 +40,8 @@ export interface TestResult {
   readonly problem?: Problem;
   /** Whether nothing could run, as after a syntax error. */
   readonly failsToLoad?: true;
+  /** Whether it fails only because a rule is still to be written. */
+  readonly waitsForTodo?: true;
   /** A sample of what the node printed, if no run fails. Otherwise, `problem` has the prints. No result format has them. */
   readonly printed?: readonly string[];
   /** Whether a program was stopped by the clock, so that a faster machine might give another result. */
