@@ -82,9 +82,9 @@ test('every file that the documentation names exists', (t) => {
 test('the README repeats its figures as the manual has them', (t) => {
   const figures = [
     [
-      /right rule for (\d+) of (\d+)/,
-      'zoo',
-      (right, all) => `of ${all} mistakes cost points. The right rule is named for ${right},`,
+      /noticed (\d+)\. It named the right rule for (\d+)/,
+      'grader',
+      (all, right) => `It noticed ${all}, and named the right rule for ${right}.`,
     ],
     [/The grader caught (\d+)/, 'grader', (caught) => `| ${caught} lost points`],
     [

@@ -148,12 +148,12 @@ test('a node that does nothing gets nothing', (t) => {
   t.end();
 });
 
-test('a cluster that stops serving costs the goal that it misses, and nothing else', (t) => {
-  for (const [chapter, name, goal] of [
-    ['09-clients', 'retry-waits-for-an-inherited-entry', 'retries'],
+test('a cluster that stops serving costs the goals that it misses, and nothing else', (t) => {
+  for (const [chapter, name, ...goals] of [
+    ['09-clients', 'retry-waits-for-an-inherited-entry', 'retries', 'storms-with-clients'],
     ['11-membership', 'no-vote-for-strangers', 'new-member-leads'],
   ] as const) {
-    t.deepEqual(graded({ chapter, node: nodeOf(name) }).failed, [goal], name);
+    t.deepEqual(graded({ chapter, node: nodeOf(name) }).failed, goals, name);
   }
   t.end();
 });

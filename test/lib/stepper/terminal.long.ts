@@ -12,7 +12,7 @@ test('keys move, resizing redraws, and Ctrl-C restores the terminal', { skip }, 
   terminal.write('\u001b[C');
   await shows(/Step 1 of 7/);
   terminal.write('g7\rw');
-  await shows(/✗ is not the leader: role is leader/);
+  await shows(/└ false: role is leader/);
   terminal.resize(60, 20);
   await shows(/[^─]─{60}[^─]/);
   terminal.write('\u0003');
