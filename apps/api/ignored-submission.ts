@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve, sep } from 'node:path';
-import { sourceEnding } from '../../lib/grader/sandbox/submitted.ts';
+import { sourceEnding } from '../../lib/exercise/imports.ts';
 
 /** The options of tape that take a path. */
 const takesPath = /^(-r|--require|-i|--ignore|--ignore-pattern)$/;

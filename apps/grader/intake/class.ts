@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { sourceEnding } from '../../../lib/grader/sandbox/submitted.ts';
+import { sourceEnding } from '../../../lib/exercise/imports.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { namedBy } from './choose.ts';
 import type { Folder, Item } from './items.ts';

@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { root, sourceMeant, textOf } from '../../../lib/root.ts';
 import type { OwnFile, Submitted } from '../../../lib/grader/sandbox/submitted.ts';
-import { placeMeant } from '../../../lib/grader/sandbox/submitted.ts';
+import { placeMeant } from '../../../lib/exercise/imports.ts';
 import { finishedFile, stateFile, topicFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { choose } from './choose.ts';

@@ -8,7 +8,7 @@ import {
   unfenced,
 } from '../../../lib/saved-text.ts';
 import type { OwnFile } from '../../../lib/grader/sandbox/submitted.ts';
-import { sourceEnding } from '../../../lib/grader/sandbox/submitted.ts';
+import { sourceEnding } from '../../../lib/exercise/imports.ts';
 import type { File } from './items.ts';
 import { Refused } from './items.ts';
 

@@ -7,7 +7,7 @@ import { openBraceIn } from '../compiler-errors/open-brace.ts';
 import { LimitError, ProgramError } from './errors.ts';
 import type { MappedFile } from './places.ts';
 import type { Submitted } from './submitted.ts';
-import { fileAt, isJavaScript, resolveImport } from './submitted.ts';
+import { fileAt, isJavaScript, ownFileAt, resolveImport } from './submitted.ts';
 
 /** Bundling takes 20 ms. Only a file that was made to block the bundler takes longer than this. */
 const maxBundlingMs = 20_000;
@@ -21,18 +21,19 @@ export async function mappedProgramOf(submitted: Submitted, written?: string) {
   const { program, map } = await bundled(submitted, true);
   const { mappings, sources } = JSON.parse(map) as { mappings: string; sources: string[] };
   const files = sources.map((source): MappedFile | undefined => {
-    const file = ownFileAt(submitted, source);
-    const isFilledIn = written !== undefined && file === submitted.files.get(submitted.place);
-    return (
-      file && { name: file.name, ...(isFilledIn && { filledIn: { text: file.text, written } }) }
-    );
+    const file = fileMeant(submitted, source);
+    if (!file) return undefined;
+    const { name, text } = file;
+    const original =
+      (file === submitted.files.get(submitted.place) ? written : file.written) ?? text;
+    return { name, ...(original !== text && { filledIn: { text, written: original } }) };
   });
   return { program, map: { mappings, files } };
 }
 
 /** The file of the submission that esbuild means by a path. */
-const ownFileAt = ({ files }: Submitted, path: string) =>
-  files.get(path.replace('submission:', ''));
+const fileMeant = (submitted: Submitted, path: string) =>
+  ownFileAt(submitted, path.replace('submission:', ''));
 
 async function bundled(submitted: Submitted, withMap: boolean) {
   const entry =
@@ -70,7 +71,7 @@ async function bundled(submitted: Submitted, withMap: boolean) {
   } catch (error) {
     throw (
       atOpenBrace(error, submitted) ??
-      asProgramError(error, (place) => ownFileAt(submitted, place)?.name)
+      asProgramError(error, (place) => fileMeant(submitted, place)?.name)
     );
   } finally {
     clearTimeout(timer);
@@ -80,7 +81,7 @@ async function bundled(submitted: Submitted, withMap: boolean) {
 function atOpenBrace(error: unknown, submitted: Submitted): ProgramError | undefined {
   const { location, pluginName } = (error as Partial<BuildFailure>).errors?.[0] ?? {};
   if (!location || pluginName) return undefined;
-  const file = ownFileAt(submitted, location.file);
+  const file = fileMeant(submitted, location.file);
   const brace = file && openBraceIn(file.text, location.line);
   return brace && new ProgramError(brace.message, { file: file.name, line: brace.line });
 }

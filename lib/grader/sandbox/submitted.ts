@@ -2,17 +2,23 @@
 // one submission cannot read another, and it is the same program wherever it is graded.
 
 import { existsSync } from 'node:fs';
-import { join, posix } from 'node:path';
-import { sourceMeant } from '../../root.ts';
+import { join } from 'node:path';
+import type { OwnSource } from '../../exercise/carry.ts';
+import { moduleAt, ownSource } from '../../exercise/carry.ts';
+import type { Carried, NamedText } from '../../exercise/imports.ts';
+import { carriedAt, placeMeant } from '../../exercise/imports.ts';
+import { sourceMeant, textOf } from '../../root.ts';
 import { ProgramError } from './errors.ts';
 
 /** A file of a submission. */
-export interface OwnFile {
-  /** For messages: the path that its author knows. */
-  readonly name: string;
-  readonly text: string;
+export interface OwnFile extends NamedText {
   /** Why it cannot be used. Then it has no text. */
   readonly problem?: string;
+}
+
+export interface EarlierExercise extends Carried {
+  /** The student's files that it imports, by their places. */
+  readonly files: ReadonlyMap<string, OwnFile>;
 }
 
 export interface Submitted {
@@ -24,59 +30,75 @@ export interface Submitted {
   readonly allowed: readonly string[];
   /** The root of the notebook. */
   readonly root: string;
+  /** The student's earlier exercises, if it builds on those. */
+  readonly carried?: readonly EarlierExercise[];
 }
-
-/** Editors and mail programs add `.txt`, or an ending that is already there. */
-export const sourceEnding = /(\.[cm]?[jt]sx?)+(\.txt)?$/i;
 
 export const isJavaScript = ({ name }: OwnFile): boolean => /\.[cm]?jsx?(\.txt)?$/i.test(name);
 
+/** The file at a place, if the student wrote it. */
+export const ownFileAt = ({ files, carried = [] }: Submitted, place: string): OwnFile | undefined =>
+  carried.find(({ chapter }) => place === `chapters/${chapter}/exercise`) ??
+  files.get(place) ??
+  carried.find((each) => each.files.has(place))?.files.get(place);
+
+function anyFileAt(submitted: Submitted, place: string): OwnFile | undefined {
+  const file = ownFileAt(submitted, place) ?? carriedAt(place, submitted.carried ?? []);
+  if (file || !place.startsWith('chapters/')) return file;
+  const name = sourceMeant(`${place}.ts`);
+  return existsSync(join(submitted.root, name)) ? { name, text: textOf(name) } : undefined;
+}
+
 /** The file at a place. Throws ProgramError if it cannot be used. */
-export function fileAt({ files }: Submitted, place: string): OwnFile {
-  const file = files.get(place);
+export function fileAt(submitted: Submitted, place: string): OwnFile {
+  const file = anyFileAt(submitted, place);
   if (!file || file.problem !== undefined) throw new ProgramError(file?.problem ?? 'it is missing');
   return file;
 }
 
-/** The path from the root that an import of the package means; undefined for any other import. */
-export function inPackage(path: string): string | undefined {
-  if (path === 'raft-notebook') return 'apps/api/node.ts';
-  return path.startsWith('raft-notebook/')
-    ? posix.normalize(path.slice('raft-notebook/'.length))
-    : undefined;
-}
-
-/** The place that an import means, in lowercase, because most students' disks don't tell the difference. */
-export function placeMeant(path: string, importer: string): string | undefined {
-  const meant = path.startsWith('.') ? posix.join(importer, '..', path) : inPackage(path);
-  return meant?.replace(sourceEnding, '').replace(/\/$/, '').toLowerCase();
+/** The source of the exercise, and of what it imports. */
+export function sourceIn(submitted: Submitted): OwnSource {
+  const { place, carried = [] } = submitted;
+  const find = (at: string) => anyFileAt(submitted, at) ?? ownFileAt(submitted, `${at}/index`);
+  const module = moduleAt(place, carried, find);
+  if (!module) throw new ProgramError('it is missing');
+  return ownSource(module, carried, find);
 }
 
 /** What stands in for the modules of Node.js that people debug with. */
 const builtins = /^(?:node:)?(assert|util)(?:\/strict)?$/;
 
-/** What an import in a file of the submission means: one of its own places, or a file of ours. Throws ProgramError if neither. */
+/** What an import in a file of the submission means: a place for `fileAt`, or a file of ours that is used as it is. Throws ProgramError if neither. */
 export function resolveImport(
-  { files, allowed, root }: Submitted,
+  submitted: Submitted,
   path: string,
   importer: string,
 ): { readonly own: string } | { readonly ours: string } {
+  const { allowed, root, carried = [] } = submitted;
   const [, builtin] = builtins.exec(path) ?? [];
   if (builtin) return { ours: join(root, `lib/grader/sandbox/builtins/${builtin}.ts`) };
   const place = placeMeant(path, importer);
   if (place === undefined) {
     throw new ProgramError(`'${path}' cannot be imported: a node needs nothing from outside`);
   }
-  const own = [place, `${place}/index`].find((each) => files.has(each));
+  const own = [place, `${place}/index`].find((each) => ownFileAt(submitted, each));
   if (own !== undefined) return { own };
   const file = sourceMeant(`${place}.ts`);
   if (place.startsWith('..') || !existsSync(join(root, file)))
     throw new ProgramError(`there is no file '${path}' in this submission`);
-  if (allowed.some((each) => (each.endsWith('/') ? file.startsWith(each) : file === each)))
-    return { ours: join(root, file) };
-  throw new ProgramError(
-    `${file} cannot be imported: an exercise may use lib/node/, lib/rules/ and earlier chapters`,
+  const isAllowed = allowed.some((each) =>
+    each.endsWith('/') ? file.startsWith(each) : file === each,
   );
+  const isByUs = carried.length > 0 && !ownFileAt(submitted, importer);
+  if (!isAllowed && !isByUs) {
+    throw new ProgramError(
+      `${file} cannot be imported: an exercise may use lib/node/, lib/rules/ and earlier chapters`,
+    );
+  }
+  // Our chapters build on the student's exercises too, so their imports must come through here.
+  return carried.length > 0 && file.startsWith('chapters/')
+    ? { own: placeMeant(`raft-notebook/${file}`, importer, carried) ?? place }
+    : { ours: join(root, file) };
 }
 
 /** The same submission, with another text in its exercise. */

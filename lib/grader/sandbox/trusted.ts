@@ -10,7 +10,7 @@ import { root, runningFile, sourceMeant } from '../../root.ts';
 import { savedText, unfenced } from '../../saved-text.ts';
 import { ProgramError } from './errors.ts';
 import { asProgramError } from './program.ts';
-import { inPackage } from './submitted.ts';
+import { inPackage } from '../../exercise/imports.ts';
 
 /** What Node.js itself uses to run the text of a module. */
 interface Compiling {

@@ -40,7 +40,8 @@ export function fileImported(
   seenAs: (place: string) => string,
 ): string | undefined {
   try {
-    const meant = resolveImport(submitted, path, importer);
+    // An earlier exercise has its types checked in its own chapter.
+    const meant = resolveImport({ ...submitted, carried: [] }, path, importer);
     return 'own' in meant ? seenAs(meant.own) : slashed(meant.ours);
   } catch (error) {
     if (error instanceof ProgramError) return undefined;

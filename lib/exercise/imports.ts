@@ -1,0 +1,72 @@
+// Decides where an import in an exercise goes, also if it builds on the student's earlier exercises. A place is a path from the
+// root without its ending, such as `chapters/03-voting/exercise`.
+
+import { withoutComments } from './gaps.ts';
+
+export interface NamedText {
+  /** For messages: the path that its author knows. */
+  readonly name: string;
+  readonly text: string;
+  /** What the student wrote, if it is an earlier exercise. Its `text` has our rules wherever a todo is left. */
+  readonly written?: string;
+}
+
+/** An earlier exercise that later chapters get in place of our solution. */
+export interface Carried extends Required<NamedText> {
+  readonly chapter: string;
+}
+
+/** Editors and mail programs add `.txt`, or an ending that is already there. */
+export const sourceEnding = /(\.[cm]?[jt]sx?)+(\.txt)?$/i;
+
+/** A bridge stands beside a file of our solution. It exports what the student's exercise does, and ours for the rest. */
+const bridgeEnding = '.own';
+
+function normalized(path: string): string {
+  const names: string[] = [];
+  for (const name of path.split('/')) {
+    if (name === '..' && (names.at(-1) ?? '..') !== '..') names.pop();
+    else if (name !== '' && name !== '.') names.push(name);
+  }
+  return names.join('/');
+}
+
+/** The path from the root that an import of the package means; undefined for any other import. */
+export function inPackage(path: string): string | undefined {
+  if (path === 'raft-notebook') return 'apps/api/node.ts';
+  return path.startsWith('raft-notebook/')
+    ? normalized(path.slice('raft-notebook/'.length))
+    : undefined;
+}
+
+const inChapter = (place: string) => /^chapters\/([^/]+)\/([^/]+)$/.exec(place)?.slice(1) ?? [];
+
+/** The place that an import means, in lowercase, because most students' disks don't tell the difference. */
+export function placeMeant(
+  path: string,
+  importer: string,
+  carried: readonly Carried[] = [],
+): string | undefined {
+  const meant = path.startsWith('.') ? normalized(`${importer}/../${path}`) : inPackage(path);
+  const place = meant?.replace(sourceEnding, '').toLowerCase();
+  const [chapter, file = ''] = inChapter(place ?? '');
+  const isReplaced =
+    carried.some((each) => each.chapter === chapter) && !['exercise', 'state'].includes(file);
+  // Within a chapter nothing changes, or an exercise would import itself through finished.ts.
+  return isReplaced && !importer.startsWith(`chapters/${chapter}/`) ? place + bridgeEnding : place;
+}
+
+/** The earlier exercise or the bridge at a place, if there is one. */
+export function carriedAt(place: string, carried: readonly Carried[]): NamedText | undefined {
+  const [chapter, file = ''] = inChapter(place);
+  const exercise = carried.find((each) => each.chapter === chapter);
+  if (!exercise || file === 'exercise') return exercise;
+  if (!file.endsWith(bridgeEnding)) return undefined;
+  const exported = /(?<=^\s*export (?:const|let|function) )[\w$]+/gm;
+  const names = new Set(withoutComments(exercise.text).match(exported));
+  const ours = file.slice(0, -bridgeEnding.length);
+  return {
+    name: `${place}.ts`,
+    text: `export { ${[...names].join(', ')} } from './exercise.ts';\nexport * from './${ours}.ts';\n`,
+  };
+}
