@@ -14,6 +14,7 @@ import { ownWork } from './project.ts';
 
 interface Flags extends LogsFlags {
   readonly exercise?: string | true;
+  readonly own?: true;
 }
 
 const stepper = withStepperFlags(
@@ -28,15 +29,17 @@ const stepper = withStepperFlags(
 
 export const command = withLogsFlag(stepper)
   .option('--exercise [file]', "let your own node take the chapter's steps")
-  .action(async (what: string, { exercise, ...flags }: Flags) => {
+  .option('--own', 'the same, and build it on your earlier exercises instead of our solutions')
+  .action(async (what: string, { own, exercise = own, ...flags }: Flags) => {
+    const asked = own ? '--own' : '--exercise';
     const trace = traceAt(what);
     const ownRun = (['challenge', 'logs'] as const).find((flag) => flags[flag] !== undefined);
     if (ownRun && (trace !== undefined || exercise)) {
-      const other = exercise ? '--exercise' : 'a recorded run';
+      const other = exercise ? asked : 'a recorded run';
       throw new UsageError(`--${ownRun} plays with the rules of a chapter, not with ${other}.`);
     }
     if (trace !== undefined) {
-      if (exercise) throw new UsageError('--exercise needs a chapter, not a recorded run.');
+      if (exercise) throw new UsageError(`${asked} needs a chapter, not a recorded run.`);
       return openFile(trace, flags);
     }
     const chapter = await chapterNamed(chapterNameFrom(what));
@@ -44,7 +47,7 @@ export const command = withLogsFlag(stepper)
     withExercise(chapter);
     const { openingFor } = await import('../grader/own-runs.ts');
     const file = exercise === true ? ownWork(exerciseFile(chapter)) : exercise;
-    return open(chapter, flags, await openingFor(chapter, file));
+    return open(chapter, flags, await openingFor(chapter, file, { own: own ?? false }));
   });
 
 /** The file that is meant, if it is not a chapter. */

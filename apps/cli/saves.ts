@@ -13,7 +13,7 @@ type Check = (signal: AbortSignal) => () => Promise<unknown>;
 
 /** Goes on until it is stopped, or a check throws, other than because it was cancelled. */
 export function checkEachSave(
-  folder: string,
+  folders: readonly string[],
   stop: AbortSignal | undefined,
   check: Check,
 ): Promise<void> {
@@ -35,15 +35,16 @@ export function checkEachSave(
           reject(error);
         });
     };
-    const watcher = watch(folder, (_, name) => {
+    const onChange = (_: string, name: string | null) => {
       if (name !== null && !isSource(name)) return;
       clearTimeout(timer);
       timer = setTimeout(begin, quietMs);
-    });
+    };
+    const watchers = folders.map((folder) => watch(folder, onChange));
     const end = () => {
       latest.abort();
       clearTimeout(timer);
-      watcher.close();
+      for (const watcher of watchers) watcher.close();
     };
     stop?.addEventListener('abort', () => {
       end();

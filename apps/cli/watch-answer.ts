@@ -9,6 +9,8 @@ import { styled } from '../../lib/terminal/text.ts';
 
 export interface Answer {
   readonly progress: string;
+  /** Stands below the progress: whose rules have run. */
+  readonly note?: string;
   readonly kind: 'waiting' | 'wrong' | 'task' | 'solved';
   readonly problem?: Problem;
   /** Each says more than the one before. */
@@ -23,6 +25,8 @@ export interface Answer {
   readonly commands?: readonly string[];
   readonly nextChapter?: () => Promise<Watched>;
   readonly nextMilestone?: Answer;
+  /** Looks for more to say, once this answer is shown. */
+  readonly afterward?: () => Promise<Finding | undefined>;
   /** Decides the exit code of `--once`. */
   readonly passes?: boolean;
 }
@@ -36,6 +40,8 @@ export interface Listener extends Pick<Grading, 'signal' | 'onFirstLook' | 'onTy
 export interface Watched {
   readonly name: string;
   readonly folder: string;
+  /** A save in one of these counts too. */
+  readonly earlierFolders?: readonly string[];
   /** Grades what is saved now. */
   check(listener: Listener): Promise<Answer>;
 }

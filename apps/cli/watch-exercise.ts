@@ -23,6 +23,8 @@ interface Graded extends Checked {
   /** Empty for a program in another language. */
   readonly text: string;
   readonly steps: readonly TriedStep[];
+  /** A failure that an earlier exercise brings in. */
+  readonly earlier?: Finding | undefined;
   /** Loads the student's rules for the stepper. */
   readonly exercise: (() => Promise<Exercise>) | undefined;
 }
@@ -34,6 +36,7 @@ export function answerTo(graded: Graded): Answer {
   const written = gaps.filter(({ rule }) => !todos.has(rule.name));
   const finding =
     error ??
+    graded.earlier ??
     failingTest(graded) ??
     withSample(brokenStep(graded) ?? nextRule(graded) ?? solved(graded), report);
   return {
@@ -141,10 +144,10 @@ function codeOf(rule: string, { chapter, text, report }: Graded, todoLine?: numb
 }
 
 /** With several rules, each one's gentle hint comes before any that gives more away. */
-function withHints(
+export function withHints(
   finding: Finding,
   rules: readonly string[],
-  { chapter, isBugHunt }: Graded,
+  { chapter, isBugHunt }: Pick<Graded, 'chapter' | 'isBugHunt'>,
 ): Finding {
   const known = rules.filter((rule) => Object.hasOwn(chapter.hints, rule));
   if (isBugHunt) return finding;

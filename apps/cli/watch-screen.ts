@@ -25,6 +25,8 @@ function problemLines({ problem, kind }: Answer, size: Size): string[] {
   return first === undefined ? [] : [first.replace(marks.wrong, marks[kind]), ...rest];
 }
 
+const noteLines = ({ note }: Answer, columns: number) => (note ? wrap(note, columns) : []);
+
 /** Only the keys that do something now. */
 function keysOf(answer: Answer, { hint, scroll }: View): string[] {
   const { hints = [], openRun, tests, nextChapter, nextMilestone } = answer;
@@ -46,7 +48,8 @@ function keysOf(answer: Answer, { hint, scroll }: View): string[] {
 export function screenOf(answer: Answer, view: View, { columns, rows }: Size) {
   const { progress, tests = '', inFull = '', hints = [] } = answer;
   const keys = packed(keysOf(answer, view), columns, 3);
-  const room = Math.max(0, rows - keys.length - 2);
+  const head = [progress, ...noteLines(answer, columns), ''];
+  const room = Math.max(0, rows - keys.length - head.length);
   const list = `${tests}\n${inFull}`
     .trimEnd()
     .split('\n')
@@ -59,7 +62,7 @@ export function screenOf(answer: Answer, view: View, { columns, rows }: Size) {
       ? [...problemLines(answer, { columns, rows: Math.max(0, room - hint.length) }), ...hint]
       : list.slice(Math.min(view.scroll, maxScroll));
   const filled = Array.from({ length: room }, (_, row) => body[row] ?? '');
-  const lines = [progress, '', ...filled, ...keys].slice(-rows);
+  const lines = [...head, ...filled, ...keys].slice(-rows);
   return { lines: lines.map((line) => fitted(line, columns)), maxScroll };
 }
 
@@ -69,7 +72,8 @@ const usualRoom = { columns: 80, rows: 21 };
 /** The problem comes last, where it cannot scroll away. */
 export function answerText(answer: Answer, hasColors: boolean): string {
   const { tests, progress, commands = [] } = answer;
-  return [tests?.trimEnd().split('\n') ?? [], [progress], problemLines(answer, usualRoom), commands]
+  const head = [progress, ...noteLines(answer, usualRoom.columns)].filter(Boolean);
+  return [tests?.trimEnd().split('\n') ?? [], head, problemLines(answer, usualRoom), commands]
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.map((line) => `${hasColors ? line : plainText(line)}\n`).join(''))
     .join('\n');

@@ -6,18 +6,20 @@ import { UsageError } from '../../lib/terminal/flags.ts';
 import type { FullScreen, Size } from '../../lib/terminal/full-screen.ts';
 import { fullScreen, hasTerminal } from '../../lib/terminal/full-screen.ts';
 import { checkEachSave } from './saves.ts';
-import type { Answer, Listener, Watched } from './watch-answer.ts';
+import type { Answer, Finding, Listener, Watched } from './watch-answer.ts';
 import { problemOf, saying } from './watch-answer.ts';
 import type { View } from './watch-screen.ts';
 import { answerText, screenOf } from './watch-screen.ts';
 
-const textOf = (answer: Answer) =>
-  answerText(answer, process.stdout.isTTY && process.stdout.hasColors());
+const textOf = (answer: Answer | Finding) =>
+  answerText({ progress: '', ...answer }, process.stdout.isTTY && process.stdout.hasColors());
 
 export async function watchOnce(watched: Watched): Promise<void> {
   const answer = await watched.check({});
   process.stdout.write(textOf(answer));
   process.exitCode = answer.passes ? 0 : 1;
+  const more = await answer.afterward?.();
+  if (more) process.stdout.write(`\n${textOf(more)}`);
 }
 
 /** Without a terminal there are no keys, and each answer is printed below the one before. */
@@ -25,7 +27,8 @@ export function keepWatching(watched: Watched): Promise<void> {
   // A watch has no last verdict to wait for, so it ends when nobody reads it.
   process.stdout.once('error', () => process.exit());
   if (hasTerminal()) return new Session().watch(watched);
-  return answerEachSave(watched, (answer) => process.stdout.write(`${textOf(answer)}\n`));
+  const print = (answer: Finding) => process.stdout.write(`${textOf(answer)}\n`);
+  return answerEachSave(watched, print, print);
 }
 
 type Show = (answer: Answer) => void;
@@ -54,12 +57,22 @@ export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 
   };
 }
 
-const answerEachSave = (watched: Watched, show: Show, stop?: AbortSignal) =>
-  checkEachSave(watched.folder, stop, (signal) => {
+const answerEachSave = (
+  watched: Watched,
+  show: Show,
+  add: (more: Finding) => void,
+  stop?: AbortSignal,
+) =>
+  checkEachSave([watched.folder, ...(watched.earlierFolders ?? [])], stop, (signal) => {
     const showIfLatest: Show = (answer) => signal.aborted || show(answer);
     const listener = { ...earlyAnswers(watched.name, showIfLatest), signal };
+    const showAll = async (answer: Answer) => {
+      showIfLatest(answer);
+      const more = signal.aborted ? undefined : await answer.afterward?.();
+      if (more && !signal.aborted) add(more);
+    };
     return () =>
-      watched.check(listener).then(showIfLatest, (error: unknown) => {
+      watched.check(listener).then(showAll, (error: unknown) => {
         if (!(error instanceof UsageError)) throw error;
         // The next save may put it right, so the watch goes on.
         showIfLatest({
@@ -99,7 +112,12 @@ class Session {
         watched = await this.answer.nextChapter?.()
       ) {
         this.chapter = new AbortController();
-        await answerEachSave(watched, (answer) => this.show(answer), this.chapter.signal);
+        await answerEachSave(
+          watched,
+          (answer) => this.show(answer),
+          (more) => this.add(more),
+          this.chapter.signal,
+        );
       }
     } finally {
       this.screen?.close();
@@ -118,6 +136,16 @@ class Session {
   private show(answer: Answer): void {
     this.answer = answer;
     this.view = { hint: (answer.hints ?? []).indexOf(this.lastHint) + 1 };
+    this.screen?.draw();
+  }
+
+  /** Good news joins what is on the screen, and a failure takes its place. */
+  private add(more: Finding): void {
+    const { problem } = this.answer;
+    if (more.kind === 'solved' && problem && more.problem) {
+      const background = [more.problem.says, ...more.problem.facts];
+      this.answer = { ...this.answer, problem: { ...problem, background } };
+    } else this.answer = { ...this.answer, ...more };
     this.screen?.draw();
   }
 

@@ -13,7 +13,11 @@ import { capstone, watchedCapstone } from './capstone.ts';
 import { aboutChapter, gradedChapterFrom, featuresFrom } from './choose-chapter.ts';
 import { grade } from '../grader/grade.ts';
 import { inProject, ownWork } from './project.ts';
-import { openingFor, stepsIn } from '../grader/own-runs.ts';
+import { sayShare } from '../../lib/exercise/carry.ts';
+import { earlierExercises, withEarlierWork } from '../grader/carried.ts';
+import type { Regrade } from './watch-own.ts';
+import { earlierMistake, triedOnOwn } from './watch-own.ts';
+import { openingOf, stepsIn } from '../grader/own-runs.ts';
 import type { Watched } from './watch-answer.ts';
 import { withCompilerError } from './watch-answer.ts';
 import { answerTo } from './watch-exercise.ts';
@@ -31,6 +35,7 @@ interface Flags extends ProgramFlags {
   readonly features?: Assignment;
   readonly once?: true;
   readonly bug?: true;
+  readonly own?: true;
 }
 
 export const command = subcommand(
@@ -45,6 +50,7 @@ export const command = subcommand(
   .option('--exec <command>', 'watch a program in any language, which this starts in the folder')
   .option('--build <command>', 'compile the program first')
   .option('--bug', "watch the chapter's bug.ts, a node with one mistake for you to find")
+  .option('--own', 'build on your earlier exercises instead of our solutions')
   .option(
     '--once',
     'check once and end, with exit code 0 if no todo is left and every test passes, and 1 if not',
@@ -53,6 +59,10 @@ export const command = subcommand(
   .action(async (what: string, path: string | undefined, flags: Flags) => {
     if (flags.features && what !== capstone)
       throw new UsageError(`--features can only be used with ${capstone}.`);
+    if (flags.own && (what === capstone || flags.bug || flags.exec !== undefined))
+      throw new UsageError(
+        `--own builds on a chapter's earlier exercises, so it can't be used with ${capstone}, --bug, or --exec.`,
+      );
     // One thread for the types, and one for the runs.
     const workers = new Workers(2);
     const watched = await (what === capstone
@@ -80,22 +90,28 @@ async function watchedExercise(
   const next = chapters[chapters.indexOf(chapter) + 1];
   // A program in another language grows from chapter to chapter in the same folder.
   const nextPath = commands ? given : join(given, '../..', next?.name ?? '', basename(given));
-  const exercise =
-    commands || bug ? undefined : async () => (await openingFor(chapter, file)).exercise;
+  const isExercise = !commands && !bug;
   const check: Watched['check'] = async (listener) => {
     const finding = commands
       ? programAt(file, asked, commands, inProject('graded/.unpacked'))
       : submissionAt(file, asked).then((found) => (bug ? withOurRules(found) : found));
-    const submission = await finding.catch((error: unknown) => {
+    const alone = await finding.catch((error: unknown) => {
       // An editor may remove the file for a moment while it saves.
       if (error instanceof Refused && !once) return emptySubmission(shown, asked, error.message);
       throw error;
     });
+    const own =
+      flags.own && alone.problem === undefined
+        ? await withEarlierWork(alone, chapter, file)
+        : undefined;
+    const submission = own?.submission ?? alone;
+    const runs = { folder: inProject('graded/runs') };
     const grading = {
       course,
       workers,
       seed: randomInt(1_000_000),
-      runs: { folder: inProject('graded/runs'), program: singleFileAt(file, submission, flags) },
+      // The debugger loads a file on our chapters, where it would take another step.
+      runs: own?.isCarried ? runs : { ...runs, program: singleFileAt(file, submission, flags) },
       skipsSandbox: true,
       skipTypes: false,
     };
@@ -104,6 +120,13 @@ async function watchedExercise(
         withSources(forStudent(report), folder),
       ),
     );
+    const regrade: Regrade = (other, { writesRun }) =>
+      grade(other, {
+        ...grading,
+        runs: writesRun ? runs : undefined,
+        skipTypes: true,
+        signal: listener.signal,
+      }).then(forStudent);
     const text = textIn(submission, chapter);
     const steps = bug || checked.error ? [] : await stepsIn(submission, chapter);
     const answer = answerTo({
@@ -113,14 +136,27 @@ async function watchedExercise(
       text,
       ...checked,
       steps,
-      exercise,
+      exercise: isExercise
+        ? async () => (await openingOf(chapter, submission)).exercise
+        : undefined,
+      earlier:
+        own && !checked.error
+          ? await earlierMistake(chapter, own, checked.report, regrade)
+          : undefined,
     });
-    return answer.passes && next && existsSync(nextPath)
-      ? {
-          ...answer,
+    const afterward = async () =>
+      triedOnOwn(chapter, await withEarlierWork(alone, chapter, file), regrade);
+    return {
+      ...answer,
+      ...(own && { note: sayShare(own.share).join(' ') }),
+      ...(isExercise && !own && answer.kind === 'solved' && { afterward }),
+      ...(answer.passes &&
+        next &&
+        existsSync(nextPath) && {
           nextChapter: () => watchedExercise(next, commands ? path : nextPath, flags, workers),
-        }
-      : answer;
+        }),
+    };
   };
-  return { name: shown, folder, check };
+  const earlierFolders = isExercise ? earlierExercises(chapter, file).map(dirname) : [];
+  return { name: shown, folder, earlierFolders, check };
 }

@@ -21,6 +21,9 @@ export interface OwnRaft {
   readonly share: Share;
   /** Whether any earlier exercise is part of it. */
   readonly isCarried: boolean;
+  readonly carried: readonly EarlierExercise[];
+  /** The submission on only the first few of them. */
+  readonly onFirst: (count: number) => Submission;
 }
 
 /** `path` is the chapter's exercise, and the earlier ones are in the folders beside its own. Throws UsageError if it is no script. */
@@ -32,22 +35,37 @@ export async function withEarlierWork(
   const { submitted: alone, notes = [] } = submission.exercises.get(chapter) ?? {};
   if (!alone || 'command' in alone)
     throw new UsageError(submission.problem ?? '--own needs an exercise in TypeScript.');
-  const below = chaptersBelow(chapter, gradedChapters);
+  // A node that is written from scratch builds on nobody's chapters.
+  const importsChapter = [...alone.files.values()].some(({ text }) => /\/\d\d-[\w-]+\//.test(text));
+  const below = importsChapter ? chaptersBelow(chapter, gradedChapters) : [];
   const candidates = (await Promise.all(below.map((each) => workOn(each, path)))).flat();
   const carried = await fitting(candidates, (some) => loads({ ...alone, carried: some }));
-  const submitted = { ...alone, carried };
+  const onFirst = (count: number) => {
+    const submitted = { ...alone, carried: carried.slice(0, count) };
+    return { ...submission, exercises: new Map([[chapter, { submitted, notes }]]) };
+  };
   return {
-    submission: { ...submission, exercises: new Map([[chapter, { submitted, notes }]]) },
-    share: shareOf(chapter, sourceIn(submitted), { below, candidates, carried }),
+    submission: onFirst(carried.length),
+    share: shareOf(chapter, sourceIn({ ...alone, carried }), { below, candidates, carried }),
+    carried,
+    onFirst,
     isCarried: carried.length > 0,
   };
 }
 
-/** Empty if the exercise is missing or blank. The `later` one may be named by its file, its folder, or its project. */
-async function workOn(chapter: Chapter, later: string): Promise<EarlierExercise[]> {
-  const path = ['chapters', '.', '..', '../..']
-    .map((folder) => join(later, folder, chapter.name, 'exercise.ts'))
+/** The `later` exercise may be named by its project, its folder, or its file. */
+const exerciseNear = (later: string, { name }: Chapter) =>
+  ['chapters', '.', '..', '../..']
+    .map((folder) => join(later, folder, name, 'exercise.ts'))
     .find((each) => existsSync(each));
+
+/** The files of the exercises that the one at this path can build on. */
+export const earlierExercises = (chapter: Chapter, path: string): string[] =>
+  chaptersBelow(chapter, gradedChapters).flatMap((each) => exerciseNear(path, each) ?? []);
+
+/** Empty if the exercise is missing or blank. */
+async function workOn(chapter: Chapter, later: string): Promise<EarlierExercise[]> {
+  const path = exerciseNear(later, chapter);
   if (path === undefined) return [];
   const found = await submissionAt(path, { chapters: [chapter] }).catch((error: unknown) => {
     if (!(error instanceof Refused)) throw error;

@@ -11,7 +11,7 @@ import type { Place } from '../../lib/grader/sandbox/errors.ts';
 import { LimitError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
 import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
-import { fileAt, withText } from '../../lib/grader/sandbox/submitted.ts';
+import { fileAt, sourceIn, withText } from '../../lib/grader/sandbox/submitted.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 import type { Judging } from './judge-node.ts';
@@ -86,7 +86,7 @@ async function gradeScript(
 ): Promise<readonly Unscored[]> {
   const { assignment, job } = common;
   const { name, text: written } = fileAt(submitted, submitted.place);
-  const source = { file: name, text: written };
+  const source = submitted.carried ? sourceIn(submitted) : { file: name, text: written };
   const pulse = job.skipsSandbox ? common.pulse : undefined;
   const asWritten = { ...common, source, runner: await scriptRunner(submitted, { pulse }) };
   const { results, hasGap } = await inStages(asWritten, tell);

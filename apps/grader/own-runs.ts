@@ -1,41 +1,47 @@
 // Plays runs with a student's own node: the scenarios of a chapter for the stepper, and the steps of an exercise.
 
 import { readdirSync, statSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join } from 'node:path';
 import { printerFor } from '../../lib/grader/prints.ts';
 import { programOf } from '../../lib/grader/sandbox/program.ts';
 import { explainedOnlyIfSame } from '../../lib/grader/trace.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
 import { triedSteps, writtenSteps } from '../../lib/exercise/steps.ts';
-import type { Module } from '../../lib/exercise/rule-source.ts';
-import { ProgramError } from '../../lib/grader/sandbox/errors.ts';
-import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
-import { fileAt, resolveImport, withText } from '../../lib/grader/sandbox/submitted.ts';
+import { sayShare } from '../../lib/exercise/carry.ts';
+import { sourceIn, withText } from '../../lib/grader/sandbox/submitted.ts';
 import type { Opening } from '../../lib/stepper/open.ts';
-import { ourModule } from '../../lib/stepper/sources.ts';
 import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';
 import { aboutOf, mustHold, record, recordRun } from '../../lib/chapter/scenario.ts';
 import { describeViolation } from '../../lib/checks/property.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
+import { withEarlierWork } from './carried.ts';
 import { Refused } from './intake/items.ts';
 import { namedNode } from './load.ts';
 import type { Submission } from './submissions.ts';
 import { submissionAt, textIn } from './submissions.ts';
 
-/** The node gets the same timeouts, requests, and faults as ours. A message that it does not send is not delivered. */
-export async function openingFor(
-  chapter: Chapter,
-  file: string,
-): Promise<Required<Omit<Opening, 'write'>>> {
+/** With `own`, the exercise in the file builds on the student's earlier ones. */
+export async function openingFor(chapter: Chapter, file: string, { own = false } = {}) {
   const submission = await submissionAt(file, { chapters: [chapter] }).catch(
     async (error: unknown) => {
       throw (error instanceof Refused && (await adviceOnProgram(file, chapter))) || error;
     },
   );
-  const { sandbox, unwritten, loaded } = await sandboxOf(chapter, submission, file);
+  if (!own) return openingOf(chapter, { ...submission, title: file });
+  const built = await withEarlierWork(submission, chapter, file);
+  return openingOf(chapter, built.submission, sayShare(built.share));
+}
+
+/** The node gets the same timeouts, requests, and faults as ours. A message that it does not send is not delivered. */
+export async function openingOf(
+  chapter: Chapter,
+  submission: Submission,
+  notes: readonly string[] = [],
+): Promise<Required<Omit<Opening, 'write'>>> {
+  const { sandbox, unwritten, loaded } = await sandboxOf(chapter, submission, submission.title);
   const node = explainedOnlyIfSame(sandbox, chapter.node);
   const recordOwn = (scenario: Scenario): Trace => {
     const { acts } = record(chapter, scenario).run;
@@ -56,34 +62,18 @@ export async function openingFor(
     const header = {
       ...trace.header,
       title: `${about.title}, with your node`,
+      about: [...notes, about.about].join(' '),
       outcome: { says, nodes: {} },
       ...(run.violation && { violation: run.violation }),
     };
     return { ...trace, header };
   };
   const submitted = submission.exercises.get(chapter)?.submitted;
-  const module =
-    submitted && 'files' in submitted ? moduleAt(submitted.place, submitted) : undefined;
+  const module = submitted && 'files' in submitted ? sourceIn(submitted) : undefined;
   const printer =
     loaded && 'files' in loaded ? await printerFor(await programOf(loaded)) : undefined;
   const own = { node, byRule: sandbox.byRule(), printsIn: printer?.inStep };
   return { record: recordOwn, exercise: { module, hidden: unwritten, own } };
-}
-
-/** A file of a submission, whose imports mean what they do in the sandbox. */
-function moduleAt(place: string, submitted: Submitted): Module {
-  const { name, text } = fileAt(submitted, place);
-  const imported = (path: string) => {
-    try {
-      const meant = resolveImport(submitted, path, place);
-      if ('own' in meant) return moduleAt(meant.own, submitted);
-      return ourModule(relative(submitted.root, meant.ours).replaceAll('\\', '/'));
-    } catch (error) {
-      if (error instanceof ProgramError) return undefined;
-      throw error;
-    }
-  };
-  return { file: name, text, imported };
 }
 
 /** What to do instead, if the path is a program in Python or Go, or a folder with one. */

@@ -10,7 +10,8 @@ export function placeOfUse(refused: string | undefined, { submitted }: Job): Pla
   if (refused === undefined || !unavailable.has(refused) || 'command' in submitted)
     return undefined;
   const use = new RegExp(`\\b${refused}\\b`);
-  for (const { name: file, text } of submitted.files.values()) {
+  const earlier = (submitted.carried ?? []).map(({ name, written }) => ({ name, text: written }));
+  for (const { name: file, text } of [...submitted.files.values(), ...earlier]) {
     const line =
       1 + text.split('\n').findIndex((each) => use.test(each.replace(/(\/\/|^\s*\/?\*).*/, '')));
     if (line > 0) return { file, line };

@@ -88,12 +88,16 @@ export function ownSource(module: Module, carried: readonly Carried[], fileAt: F
   return { ...module, earlier };
 }
 
+/** A rule as it runs. An exercise that only changes the node before it doesn't list the other rules. */
+export function ruleIn(name: string, source: Module & Partial<OwnSource>): RuleSource | undefined {
+  const listing = [source, ...(source.earlier ?? [])].find((each) => ruleNamed(name, each));
+  return listing && ruleNamed(name, listing);
+}
+
 /** A rule with only those of its conditions and actions that the student has written, in whichever chapter. */
 export function ownRule(name: string, source: OwnSource): RuleSource | undefined {
   const modules = [source, ...source.earlier];
-  // An exercise that only changes the node before it doesn't list the other rules.
-  const listing = modules.find((each) => ruleNamed(name, each));
-  const rule = listing && ruleNamed(name, listing);
+  const rule = ruleIn(name, source);
   const isOwn = (part: Excerpt) => modules.some(({ file }) => file === part.file) && !hasTodo(part);
   return (
     rule && {

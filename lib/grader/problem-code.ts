@@ -1,5 +1,8 @@
-// Chooses the code that a problem shows. It reads only the file as the student wrote it, so it can't show a rule of ours.
+// Chooses the code that a problem shows. That is only what the student wrote, and never a rule of ours.
 
+import { chapterNumber } from '../chapter/files.ts';
+import type { OwnSource } from '../exercise/carry.ts';
+import { ownRule, ruleIn } from '../exercise/carry.ts';
 import { declarationOf, todosIn } from '../exercise/gaps.ts';
 import type { Declaration, Excerpt, Module, RuleSource } from '../exercise/rule-source.ts';
 import { declarationsIn, namesIn, ownPartOf } from '../exercise/rule-source.ts';
@@ -9,6 +12,7 @@ import type { Cause } from './blame/evidence.ts';
 import type { ShownCode } from '../exercise/problem.ts';
 import type { Place } from './sandbox/errors.ts';
 import type { Source } from './words.ts';
+import { buildsOnEarlier } from './words.ts';
 
 const alone = (source: Source): Module => ({ ...source, imported: () => undefined });
 
@@ -39,7 +43,11 @@ export function isStoodInFor(rule: string, source: Source): boolean {
 /** The code of each rule that is blamed. If the student wrote none of that, those of the student's rules that see the event. */
 export function blamedCode(cause: Cause, source: Source, rules: readonly RuleInfo[]): ShownCode[] {
   const { event, alternative } = cause;
-  const blamed = [cause, alternative ?? []].flat().map((each) => codeOfCause(each, source));
+  const blamed = [cause, alternative ?? []]
+    .flat()
+    .map((each) =>
+      buildsOnEarlier(source) ? codeInAllChapters(each, source) : codeOfCause(each, source),
+    );
   const code = withoutRepeats([...blamed.flatMap((each) => each.slice(0, 1)), ...blamed.flat()]);
   if (code.length > 0 || !event) return code;
   const module = alone(source);
@@ -72,6 +80,43 @@ function codeOfCause(cause: Cause, source: Source): ShownCode[] {
   const parts = rule ? partsAtFault(cause, rule) : [];
   return withHelpers([labeled(spanning(parts, source) ?? whole, `in ${cause.rule}`)], all);
 }
+
+/** The same if the student's earlier exercises have parts of the rule, or helpers that it calls. */
+function codeInAllChapters(cause: Cause, source: OwnSource): ShownCode[] {
+  const modules = [source, ...source.earlier];
+  const [own = [], all = []] = [ownRule, ruleIn].map((find) => {
+    const rule = find(cause.rule, source);
+    return rule ? partsAtFault(cause, rule) : [];
+  });
+  if (all.length === 0)
+    return withChapters(
+      modules.flatMap((each) => codeOfCause(cause, each)),
+      source,
+    );
+  const pieces = modules.flatMap((module) => {
+    const piece = spanning(
+      own.filter(({ file }) => file === module.file),
+      module,
+    );
+    return piece ? labeled(piece, `in ${cause.rule}`) : [];
+  });
+  const ofStandIn = isStoodInFor(cause.rule, source) ? codeOfCause(cause, source) : [];
+  // Our parts of the rule may call the student's helpers too.
+  const ours = all.filter((part) => !own.includes(part));
+  const code = withHelpers([...pieces, ...ofStandIn, ...ours], modules.flatMap(declarationsIn));
+  return withChapters(
+    code.filter((each) => !ours.includes(each)),
+    source,
+  );
+}
+
+const withChapters = (code: readonly ShownCode[], { earlier }: OwnSource): ShownCode[] =>
+  code.map((each) => {
+    const chapter = earlier.find(({ file }) => file === each.file)?.chapter;
+    if (chapter === undefined) return each;
+    const from = `from chapter ${chapterNumber(chapter)}`;
+    return { ...each, label: each.label === undefined ? from : `${each.label}, ${from}` };
+  });
 
 const actionsOf = ({ actions, otherwise }: RuleSource) => [...actions, otherwise ?? []].flat();
 
@@ -119,9 +164,18 @@ const asHelper = (helper: Declaration) => labeled(helper, `in ${helper.name}`);
 function withHelpers(code: readonly ShownCode[], all: readonly Declaration[]): ShownCode[] {
   const shown = [...code];
   for (const user of shown) {
-    for (const name of namesIn(user)) {
-      const helper = all.find((each) => each.name === name && !each.isRule && isWritten(each));
-      if (helper && !shown.some(({ line }) => holds(helper, line))) shown.push(asHelper(helper));
+    const find = (name: string, isVisible: (each: Declaration) => boolean | undefined) =>
+      all.find(
+        (each) => each.name === name && !each.isRule && isWritten(each) && isVisible(each),
+      ) ?? [];
+    const local = namesIn(user).flatMap((name) => find(name, ({ file }) => file === user.file));
+    // A function from another chapter may be called as `chapter4.isUpToDate(…)`.
+    const imported = (user.lines.join('\n').match(/[\w$]+(?=\()/g) ?? [])
+      .filter((name) => !all.some((each) => each.name === name && each.file === user.file))
+      .flatMap((name) => find(name, ({ lines }) => lines[0]?.startsWith('export')));
+    for (const helper of [...local, ...imported]) {
+      if (!shown.some(({ file, line }) => file === helper.file && holds(helper, line)))
+        shown.push(asHelper(helper));
     }
   }
   return shown;
@@ -129,11 +183,13 @@ function withHelpers(code: readonly ShownCode[], all: readonly Declaration[]): S
 
 /** The function around each frame of a stack, with its line marked, and then their helpers. Of another file, only the place. */
 export function codeAt(places: readonly Place[], source: Source | undefined): ShownCode[] {
-  const module = source && alone(source);
-  const all = module ? declarationsIn(module) : [];
+  const earlier = buildsOnEarlier(source) ? source.earlier : [];
+  const modules = source ? [source, ...earlier].map(alone) : [];
+  const all = modules.flatMap(declarationsIn);
   const frames = places.map(({ file, line }): ShownCode => {
-    if (file !== module?.file) return { file, line, lines: [] };
-    const whole = all.find((each) => holds(each, line));
+    const module = modules.find((each) => each.file === file);
+    if (!module) return { file, line, lines: [] };
+    const whole = all.find((each) => each.file === file && holds(each, line));
     const name = whole?.isRule ? whole.name.replace(/[A-Z]/g, '-$&').toLowerCase() : whole?.name;
     const rule = whole?.isRule && name ? ownPartOf(name, module) : undefined;
     const parts = rule ? partsOf(rule).filter((each) => holds(each, line)) : [];
@@ -141,5 +197,6 @@ export function codeAt(places: readonly Place[], source: Source | undefined): Sh
     return { ...labeled(around, name && `in ${rule?.name ?? name}`), markedLine: line };
   });
   // The outer frames of a node without rules call nearly all of its functions.
-  return withoutRepeats([...frames, ...withHelpers(frames.slice(0, 1), all)]);
+  const code = withoutRepeats([...frames, ...withHelpers(frames.slice(0, 1), all)]);
+  return buildsOnEarlier(source) ? withChapters(code, source) : code;
 }

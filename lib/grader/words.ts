@@ -1,5 +1,7 @@
 // Puts the parts of a failure into words: what a node did, the cause, and the harm. say-verdict.ts lays them out.
 
+import type { OwnSource } from '../exercise/carry.ts';
+import { ownRule } from '../exercise/carry.ts';
 import type { BrokenLine, Cause } from './blame/evidence.ts';
 import { messagesIn } from '../checks/effects.ts';
 import { factsOf } from '../checks/property.ts';
@@ -19,6 +21,10 @@ export interface Source {
   readonly file: string;
   readonly text: string;
 }
+
+export const buildsOnEarlier = (
+  source: (Source & Partial<OwnSource>) | undefined,
+): source is OwnSource => (source?.earlier?.length ?? 0) > 0;
 
 /** Only a long log makes a fact longer than this. Its whole text is in the trace. */
 const maxCharactersOfFact = 360;
@@ -83,8 +89,25 @@ export function sayNote(failure: Failure): string {
 }
 
 export function placeOf({ rule, isInSubmission, condition }: Cause, source: Source | undefined) {
+  if (isInSubmission && buildsOnEarlier(source)) return placeAmong(source, rule, condition);
   const line = source && isInSubmission ? declarationOf(rule, source.text, condition) : undefined;
   return source && line !== undefined ? { file: source.file, line } : undefined;
+}
+
+/** Undefined if the parts in question are from several chapters. */
+function placeAmong(source: OwnSource, name: string, condition = ''): Place | undefined {
+  const rule = ownRule(name, source);
+  if (!rule) return undefined;
+  const named = rule.conditions.get(condition);
+  const [first, ...others] = named ? [named] : [...rule.conditions.values(), ...rule.actions];
+  const isInOneFile = first && others.every(({ file }) => file === first.file);
+  return isInOneFile ? { file: first.file, line: first.line } : undefined;
+}
+
+function sayPlace(cause: Cause, source: Source | undefined): string {
+  const place = placeOf(cause, source);
+  if (!place) return '';
+  return `, ${place.file === source?.file ? 'line ' : `${place.file}:`}${place.line}`;
 }
 
 /** Where a node throws or is stopped, and from where that is called. */
@@ -100,22 +123,20 @@ export function sayThrown({ kind }: Failure, [place, ...outer]: readonly Place[]
 
 export function sayRule(cause: Cause, source: Source | undefined): string {
   const { rule, paper, isInSubmission, says } = cause;
-  const place = placeOf(cause, source);
   // The broken line is certain, but which rule stands for the submission's code is not.
   if (!isInSubmission && cause.line && says === undefined)
     return `In our node, ${rule} is the closest rule.`;
   const where = isInSubmission
     ? `is in ${rule}`
     : `${says === undefined ? 'is probably' : 'is'} in what we call ${rule}`;
-  const line = place ? `, line ${place.line}` : '';
+  const line = sayPlace(cause, source);
   return `The cause ${where} (${paper})${line}.${says === undefined ? '' : ` ${says}`}`;
 }
 
 /** The other rule that may be at fault, if there is one. */
 export function sayAlternative({ alternative }: Cause, source: Source | undefined): string[] {
   if (!alternative) return [];
-  const place = placeOf(alternative, source);
-  const line = place ? `, line ${place.line}` : '';
+  const line = sayPlace(alternative, source);
   return [
     `Or it is in ${alternative.rule}${line}, in step ${alternative.step}: the run passes with our version of either rule.`,
   ];
