@@ -21,6 +21,19 @@ export function highlight(text: string): string {
   return [...parts, gap(text.slice(done))].join('');
 }
 
+const diffLooks: Readonly<Record<string, string>> = { '+': 'added', '-': 'removed', '@': 'hunk' };
+
+/** A unified diff as HTML, with an element for each line. */
+export const highlightDiff = (text: string): string =>
+  text.replace(/.*\n/g, (line) => colored(diffLooks[line.charAt(0)] ?? 'unchanged', line));
+
+/** Gives the lines of highlighted code the anchors that they have on GitHub: `L1`, `L2`, … */
+export const withLineAnchors = (html: string): string =>
+  html
+    .split('\n')
+    .map((line, index) => `<a id="L${index + 1}"></a>${line}`)
+    .join('\n');
+
 /** Between two words of the language there is space, and perhaps a comment. */
 const gap = (text: string) => (text.trim() === '' ? text : colored('comment', text));
 

@@ -7,6 +7,7 @@ import {
   challengesFile,
   experimentFile,
   mythsFile,
+  oneFile,
   pathBetween,
   protocolFile,
   whatBreaksFile,
@@ -19,7 +20,7 @@ import {
   lessonFile,
 } from '../../../lib/chapter/files.ts';
 import { bundle } from './bundle.ts';
-import { highlight } from './highlight.ts';
+import { highlight, highlightDiff, withLineAnchors } from './highlight.ts';
 import { parser, rewriteAddresses, sectionsOf, titleOf } from './markdown.ts';
 import { pageFiles, within } from '../markdown/files.ts';
 import { root, textOf } from '../../../lib/root.ts';
@@ -125,6 +126,7 @@ const isCode = (file: string) => !/\.(md|svg|png|html)$/.test(file);
 
 const markdown = parser((text, language) => {
   if (language === 'ts') return highlight(text);
+  if (language === 'diff') return highlightDiff(text);
   return language === 'json' ? linesOf(text) : '';
 });
 /** Each line as an element, so that the stylesheet can indent the rest of a long one. */
@@ -237,7 +239,8 @@ function findingsOf(file: string): string {
 function renderCode(file: string): Page {
   const exercise = exerciseIn(file);
   const text = exercise ? textOf(file).replace(aboutCommands, '') : textOf(file);
-  const shown = file.endsWith('.ts') ? highlight(text) : markdown.utils.escapeHtml(text);
+  const html = file.endsWith('.ts') ? highlight(text) : markdown.utils.escapeHtml(text);
+  const shown = chapters.some(({ name }) => file === oneFile(name)) ? withLineAnchors(html) : html;
   const isProse = !file.includes('.');
   const lesson = exercise && `Chapter ${chapterNumber(exercise.name)}`;
   const title = exercise ? `${lesson}: write the rules` : file;

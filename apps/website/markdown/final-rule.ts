@@ -24,6 +24,12 @@ export interface FinalRule {
   readonly chapters: readonly number[];
   /** The functions of the chapters that these parts call. */
   readonly functions: readonly Declaration[];
+  /** The same parts as syntax trees. */
+  readonly syntax: {
+    readonly conditions: readonly ts.Node[];
+    readonly actions: readonly ts.Node[];
+    readonly otherwise: ts.Node | undefined;
+  };
 }
 
 /** `declarationOf` finds the exported constant of a rule, which must be written with `rule` or `refine`. */
@@ -67,7 +73,12 @@ export function finalRule(
     `then(${method.parameters}) ${inBraces(commented(method.actions))},`,
     ...commented([...others.values()]).map((text) => (text.startsWith('//') ? text : `${text},`)),
   ].join('\n');
-  return { code, chapters, functions: functionsUsed(parts) };
+  const syntax = {
+    conditions: listed.map(({ node }) => node),
+    actions: actions.map(({ node }) => node),
+    otherwise: others.get('otherwise')?.node,
+  };
+  return { code, chapters, functions: functionsUsed(parts), syntax };
 }
 
 /** The rule as each chapter had it, the first one first. */

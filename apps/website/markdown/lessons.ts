@@ -17,6 +17,7 @@ import { experimentPicture } from './experiment.ts';
 import { figureMarker } from '../browser/figure/marker.ts';
 import { experimentFile, safetyPage } from './links.ts';
 import { majoritiesPicture } from './majorities.ts';
+import { solutionLines } from './one-file.ts';
 import { exerciseLines } from './exercise.ts';
 import { lessonFile } from '../../../lib/chapter/files.ts';
 import type { Picture } from './pictures.ts';
@@ -53,7 +54,7 @@ export function lessonsOf(
           : foldedRules(argument.split(', ').map(cardOf)),
       exercise: () => exerciseLines(chapter),
       scenarios: () => scenarioList(file, chapter),
-      neighbors: () => ['---', '', neighborLine(file, chapters)],
+      neighbors: () => [...solutionLines(file, chapter), '---', '', neighborLine(file, chapters)],
     };
     return [file, fillRegions(textOf(file), file, fillers)];
   });

@@ -48,3 +48,9 @@ export function ruleLink(page: string, chapter: Chapter, rule: RuleInfo): string
 /** The relative path from one file to another. */
 export const pathBetween = (from: string, to: string): string =>
   posix.relative(posix.dirname(from), to);
+
+/** A chapter's Raft as one program, and the page that shows what the chapter changed in it. */
+export const oneFile = (chapter: string): string => `traces/${chapter}/raft.ts`;
+export const diffFile = (chapter: string): string => `traces/${chapter}/raft-diff.md`;
+/** The chapters up to persistence build the Raft of Figure 2. */
+export const hasOneFile = (chapter: string): boolean => chapterNumber(chapter) <= 8;

@@ -6,7 +6,16 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { blocks, list, sayValue } from '../../../lib/trace/words.ts';
 import type { FinalRule } from './final-rule.ts';
 import { unindented } from './final-rule.ts';
-import { lessonLink, pathBetween, protocolFile, whatBreaksFile, generatedNote } from './links.ts';
+import { ruleAddress } from './one-file.ts';
+import {
+  hasOneFile,
+  oneFile,
+  lessonLink,
+  pathBetween,
+  protocolFile,
+  whatBreaksFile,
+  generatedNote,
+} from './links.ts';
 import { chapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
 import type { Declaration } from './source-files.ts';
 import { code, details, event, markdown } from '../../../lib/story/walkthrough/markdown.ts';
@@ -68,6 +77,7 @@ export function protocolPage(
       const parts = chaptersOf(rule);
       const where = `${parts.length === 1 ? 'Chapter' : 'Chapters'} ${list(parts.map(lessonOf))}`;
       const breaks = pathBetween(page, whatBreaksFile(nameOf(parts.at(-1))));
+      const anchor = `<a id="code-${rule.name}"></a>`;
       return blocks(
         [`### ${rule.name}`],
         [`${markdown(rule.says)} (${markdown(rule.paper)})`],
@@ -79,15 +89,23 @@ export function protocolPage(
           ].join(' · '),
         ],
         // Links from elsewhere lead into the folded part, so that a browser opens it.
-        details('Show the code', [`<a id="code-${rule.name}"></a>`, '', '```ts', text, '```']),
+        hasOneFile(chapter.name)
+          ? [`${anchor}[The code of ${code(rule.name)}](${ruleAddress(page, chapter, rule.name)})`]
+          : details('Show the code', [anchor, '', '```ts', text, '```']),
       );
     }),
     ...(functions.size === 0
       ? []
       : [
           ['## Functions'],
-          ['The rules use these functions.'],
-          details('Show the code', ['```ts', functionsText([...functions.values()]), '```']),
+          hasOneFile(chapter.name)
+            ? [
+                `The functions that the rules use are in [this chapter's Raft in one file](${pathBetween(page, oneFile(chapter.name))}).`,
+              ]
+            : blocks(
+                ['The rules use these functions.'],
+                details('Show the code', ['```ts', functionsText([...functions.values()]), '```']),
+              ),
         ]),
   );
   return `${lines.join('\n')}\n`;

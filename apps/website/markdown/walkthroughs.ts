@@ -7,6 +7,7 @@ import { challengesPage } from './challenges.ts';
 import { etcdFiles } from './etcd-page.ts';
 import { challengesFile, indexFile, protocolFile, whatBreaksFile } from './links.ts';
 import { topicFile, traceFile } from '../../../lib/chapter/files.ts';
+import { diffPages } from './one-file.ts';
 import { runFiles } from './page.ts';
 import { indexPage } from './run-index.ts';
 import { protocolPage } from './protocol.ts';
@@ -59,6 +60,7 @@ export function walkthroughFiles(): Files {
   const all = new Map<string, string | undefined>([
     ...aboutRules,
     ...aboutRuns,
+    ...diffPages(chapters),
     ...lessonsOf(chapters, traces, declarationOf),
     ...mythFiles(),
     ...etcdFiles(chapters),

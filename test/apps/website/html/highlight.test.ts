@@ -1,7 +1,7 @@
 // The colors of code on the website.
 
 import test from 'tape';
-import { highlight } from '../../../../apps/website/html/highlight.ts';
+import { highlight, highlightDiff } from '../../../../apps/website/html/highlight.ts';
 import { textOf } from '../../../../lib/root.ts';
 
 test('keywords, strings, numbers and comments get a color, and names do not', (t) => {
@@ -30,5 +30,13 @@ test('code keeps every character', (t) => {
     .replaceAll('&gt;', '>')
     .replaceAll('&amp;', '&');
   t.equal(plain, text);
+  t.end();
+});
+
+test('a diff marks added and removed lines, and its code stays text', (t) => {
+  t.equal(
+    highlightDiff('-a <b\n+c\n'),
+    '<span class="removed">-a &lt;b\n</span><span class="added">+c\n</span>',
+  );
   t.end();
 });

@@ -1,0 +1,61 @@
+// What the pages say about a chapter's raft.ts: its diff from the chapter before, and links into it.
+
+import { spawnSync } from 'node:child_process';
+import { chapterNumber } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { root, textOf } from '../../../lib/root.ts';
+import { blocks } from '../../../lib/trace/words.ts';
+import { diffFile, generatedNote, hasOneFile, lessonLink, oneFile, pathBetween } from './links.ts';
+
+/** The last paragraph of a lesson. */
+export function solutionLines(lesson: string, { name }: Chapter): string[] {
+  if (!hasOneFile(name)) return [];
+  const whole = `[the Raft so far in one file](${pathBetween(lesson, oneFile(name))})`;
+  const added = `[what this chapter added](${pathBetween(lesson, diffFile(name))})`;
+  const links = chapterNumber(name) === 1 ? whole : `${added} as a diff, or ${whole}`;
+  return [`**Solution:** Once you've done the exercise, read ${links}.`, ''];
+}
+
+/** The address of the line on which a rule starts. */
+export function ruleAddress(page: string, { name }: Chapter, rule: string): string {
+  const index = textOf(oneFile(name))
+    .split('\n')
+    .findIndex((line) => line.includes(`// ${rule} (`));
+  if (index < 0) throw new Error(`${oneFile(name)} lacks ${rule}: npm run generate -- programs`);
+  return `${pathBetween(page, oneFile(name))}#L${index + 1}`;
+}
+
+export const diffPages = (chapters: readonly Chapter[]): [file: string, text: string][] =>
+  chapters.flatMap((chapter, index) => {
+    const before = chapters[index - 1];
+    return before && hasOneFile(chapter.name)
+      ? [[diffFile(chapter.name), diffPage(before, chapter)]]
+      : [];
+  });
+
+function diffPage(before: Chapter, chapter: Chapter): string {
+  const page = diffFile(chapter.name);
+  const link = ({ name }: Chapter) =>
+    `[chapter ${chapterNumber(name)}'s Raft](${pathBetween(page, oneFile(name))})`;
+  const lines = blocks(
+    [generatedNote],
+    [`# What chapter ${chapterNumber(chapter.name)} added`],
+    [`*${lessonLink(page, chapter)}*`],
+    [
+      `**This page gives away the solution to the exercise.** It shows every change from ${link(before)} to ${link(chapter)}.`,
+    ],
+    ['```diff', ...diff(oneFile(before.name), oneFile(chapter.name)), '```'],
+  );
+  return `${lines.join('\n')}\n`;
+}
+
+/** The hunks of a unified diff. Git's patience algorithm doesn't pair up the braces of unrelated functions. */
+function diff(before: string, after: string): string[] {
+  // A developer's own settings must not change a generated page.
+  const env = { ...process.env, GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1' };
+  const args = ['diff', '--no-index', '--no-ext-diff', '--no-color', '--patience', before, after];
+  const { stdout, stderr, error } = spawnSync('git', args, { cwd: root, env, encoding: 'utf8' });
+  if (!stdout)
+    throw new Error(`git could not compare ${before} and ${after}: ${error?.message ?? stderr}`);
+  return stdout.slice(stdout.indexOf('\n@@') + 1, -1).split('\n');
+}

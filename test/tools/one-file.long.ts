@@ -1,0 +1,124 @@
+// Each chapter's raft.ts is the same Raft as its rules. `npm run lint` checks its types.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { command as init } from '../../apps/cli/init.ts';
+import { filesUnder } from '../../apps/website/markdown/files.ts';
+import { diffFile, hasOneFile, oneFile, protocolFile } from '../../apps/website/markdown/links.ts';
+import { chapters } from '../../chapters/chapters.ts';
+import { lessonFile } from '../../lib/chapter/files.ts';
+import { firstMismatch } from '../../lib/chapter/replay.ts';
+import { Run } from '../../lib/cluster/run.ts';
+import { sameContent } from '../../lib/node/canonical.ts';
+import { root, textOf } from '../../lib/root.ts';
+import { run as runCommand } from '../../lib/terminal/flags.ts';
+import { graded, gradedInSandbox } from '../apps/cli/in-process.ts';
+import { emptyFolder } from '../apps/database/folders.ts';
+import { frozen, ownRuns } from '../support.ts';
+import { isNightly } from '../tiers.ts';
+
+const faults = {
+  drop: 0.1,
+  duplicate: 0.1,
+  partitionEveryMs: 500,
+  crashEveryMs: 700,
+  crashWithin: 0.005,
+  restartEveryMs: 300,
+  requestEveryMs: 60,
+};
+
+/** What a node did in each step of a seeded run, halfway through which all nodes restart. */
+function randomSteps(node, nodes: string[], seed: number) {
+  const steps: object[] = [];
+  const step = (before, event) => {
+    const { state, effects } = node.step(before, event);
+    steps.push({ event, state, effects });
+    return { state, effects };
+  };
+  const run = new Run({ init: node.init, step }, { nodes, seed, properties: [] });
+  run.runFor(2000, faults);
+  for (const type of ['crash', 'restart'] as const)
+    for (const id of nodes) run.attempt({ type, node: id });
+  run.runFor(2000, faults);
+  return steps;
+}
+
+/** The arguments that grade this text as the solution of a chapter. */
+function handIn(t, text: string, chapter: number): string[] {
+  const folder = emptyFolder(t);
+  writeFileSync(join(folder, 'raft.ts'), text);
+  return [join(folder, 'raft.ts'), '--chapter', `${chapter}`, '--runs', join(folder, 'runs')];
+}
+
+for (const [index, chapter] of chapters.filter(({ name }) => hasOneFile(name)).entries()) {
+  const file = oneFile(chapter.name);
+  const node = require(join(root, file)).default;
+  const lines = textOf(file).split('\n');
+
+  test(`${file} replays the traces of its chapter`, (t) => {
+    for (const trace of ownRuns(chapter))
+      t.equal(firstMismatch(trace, frozen(node)), undefined, trace.header.scenario);
+    t.end();
+  });
+
+  test(`${file} agrees with the rules in random runs with restarts, also with one node`, (t) => {
+    for (const nodes of ['A', 'AB', 'ABC', 'ABCDE']) {
+      for (let seed = 1; seed <= (isNightly ? 50 : 3); seed++) {
+        const expected = randomSteps(chapter.node, [...nodes], seed);
+        t.ok(
+          expected.length > 20 && sameContent(randomSteps(node, [...nodes], seed), expected),
+          `${nodes}, seed ${seed}`,
+        );
+      }
+    }
+    t.end();
+  });
+
+  test(`${file} gets full marks`, async (t) => {
+    const { text } = await graded(...handIn(t, textOf(file), index + 1));
+    t.match(text, /\b(\d+) of \1 points: \d+ passed/);
+  });
+
+  test(`the protocol links each rule to its line in ${file}`, (t) => {
+    const links = textOf(protocolFile(chapter.name)).matchAll(
+      /id="code-([\w-]+)".*\(raft\.ts#L(\d+)\)/g,
+    );
+    t.deepEqual(
+      [...links].map(([, name, line]) => [name, lines[Number(line) - 1].trim().split(' ')[1]]),
+      chapter.node.rules.map(({ name }) => [name, name]),
+    );
+    t.end();
+  });
+
+  if (index === 0) continue;
+  test(`the lesson links to a diff that turns the file before into ${file}`, (t) => {
+    t.match(textOf(lessonFile(chapter.name)), new RegExp(`Solution:.*${diffFile(chapter.name)}`));
+    const patched = textOf(oneFile(chapters[index - 1].name)).split('\n');
+    const hunks = textOf(diffFile(chapter.name)).matchAll(
+      /^@@ -\d+,(\d+) \+(\d+).*\n((?:[ +-].*\n)+)/gm,
+    );
+    for (const [, length, start, body] of hunks)
+      patched.splice(Number(start) - 1, Number(length), ...body.match(/(?<=^[ +]).*/gm));
+    t.deepEqual(patched, lines);
+    t.end();
+  });
+}
+
+test('a submission cannot import a raft.ts', async (t) => {
+  for (const from of ['../..', 'raft-notebook']) {
+    const borrowed = `export { default } from '${from}/${oneFile('03-voting')}';`;
+    const { text } = await gradedInSandbox(...handIn(t, borrowed, 3));
+    t.match(text, /raft\.ts\s+cannot\s+be\s+imported/);
+    t.match(text, /\b0 of 30 points/);
+  }
+});
+
+test("init copies no raft.ts but the capstone's blank", async (t) => {
+  const folder = emptyFolder(t);
+  await runCommand(init, [folder, '--from', 'https://example.com/raft.tgz']);
+  t.deepEqual(
+    filesUnder(folder).filter((file) => /raft(\.ts|-diff)/.test(file)),
+    ['capstone/raft.ts'],
+  );
+});
