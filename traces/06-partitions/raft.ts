@@ -1,5 +1,5 @@
 // Raft as of chapter 6, in one file. It gives away the solutions to the exercises so far.
-// Generated from the rules by `npm run generate`. Do not edit.
+// Generated from the rules of the chapters. Do not edit.
 //
 // In every function, `me` is this node's state, and `act` collects what the node wants done, such
 // as sending a message. Each rule starts with its name and its source: § and Fig. refer to the
