@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
+import { Option } from 'commander';
 import { fixedMembers } from '../database/abilities.ts';
 import type { Address, ClusterFile } from '../database/cluster-file.ts';
 import { readCluster, writeCluster } from '../database/cluster-file.ts';
@@ -45,6 +46,7 @@ const helpWithMembers = `${help}  add D       starts D and makes it a voter; rem
 interface Flags extends NodeFlags {
   readonly nodes: number;
   readonly port: number;
+  readonly own?: true;
 }
 
 export const command = subcommand('cluster', 'Runs a database on this computer.')
@@ -57,6 +59,11 @@ export const command = subcommand('cluster', 'Runs a database on this computer.'
     wholeNumber(60_000),
     8000,
   )
+  .addOption(
+    new Option('--own', 'your exercises, once chapter 8 is solved; --data is then data/own')
+      .conflicts(['node', 'exec'])
+      .implies({ data: inProject('data/own') }),
+  )
   .addOption(nodeOption())
   .addOption(execOption())
   .option('--loses-unsynced', 'make a crash undo the last second of writes, like a power failure')
@@ -64,12 +71,23 @@ export const command = subcommand('cluster', 'Runs a database on this computer.'
     order.length > 0 ? tell(flags.port, order) : launch(flags),
   );
 
+/** Checks the node before anything is written. Otherwise, each process would report the same mistake. */
+async function prepare(flags: Flags) {
+  if (!flags.own) {
+    const { canChangeMembers, stop } = await chosenNode(flags);
+    stop();
+    return { ...(await open(flags)), canChangeMembers, node: flags.node };
+  }
+  const save = await (await import('./own-raft.ts')).ownRaftFor(flags.data);
+  const opened = await open(flags);
+  const node = save();
+  const { canChangeMembers } = await chosenNode({ node });
+  return { ...opened, canChangeMembers, node };
+}
+
 async function launch(flags: Flags): Promise<void> {
-  const { port, data, node, exec, losesUnsynced } = flags;
-  // Otherwise, each process would report the same mistake.
-  const { canChangeMembers, stop } = await chosenNode(flags);
-  stop();
-  const { cluster, members } = await open(flags);
+  const { port, data, exec, losesUnsynced } = flags;
+  const { cluster, members, canChangeMembers, node } = await prepare(flags);
   const program = [
     join(root, 'bin/raft-notebook.js'),
     'node',

@@ -86,7 +86,7 @@ function atOpenBrace(error: unknown, submitted: Submitted): ProgramError | undef
   return brace && new ProgramError(brace.message, { file: file.name, line: brace.line });
 }
 
-function borders(submitted: Submitted): Plugin {
+export function borders(submitted: Submitted): Plugin {
   const namespace = 'submission';
   return {
     name: 'borders',

@@ -1,7 +1,5 @@
 // `raft-notebook cluster` as people use it: typed orders, a folder that is opened again, and mistakes.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,30 +7,14 @@ import { setTimeout } from 'node:timers/promises';
 import type { Test } from 'tape';
 import test from 'tape';
 import { root } from '../../../lib/root.ts';
+import { runIn } from './terminal.ts';
 
 const port = 14_300 + (process.pid % 10) * 10;
 const portTaken = /^Port \d+ is taken/m;
 
 const launch = (t: Test, ...args: string[]) => run(t, 'cluster', '--port', `${port}`, ...args);
 
-function run(t: Test, ...args: string[]) {
-  const program = [join(root, 'bin/raft-notebook.js'), ...args];
-  const child = spawn(process.execPath, program);
-  let output = '';
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => (output += part));
-  const ended = once(child, 'close').then(([code]) => ({ code, output }));
-  const stop = async () => void (child.kill(), await ended);
-  t.teardown(stop);
-  /** Types the lines, and waits until the launcher says something that matches. */
-  const type = async (lines: string, expected: RegExp) => {
-    const start = output.length;
-    child.stdin.write(lines);
-    const end = performance.now() + 40_000;
-    while (!expected.test(output.slice(start)) && performance.now() < end) await setTimeout(20);
-    t.match(output.slice(start), expected);
-  };
-  return { ended, stop, type };
-}
+const run = (t: Test, ...args: string[]) => runIn(t, root, args);
 
 const folder = mkdtempSync(join(tmpdir(), 'launcher-'));
 test.onFinish(() => rmSync(folder, { recursive: true }));

@@ -1,0 +1,27 @@
+// Runs the command until a test ends, and types into it.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
+import type { Test } from 'tape';
+import { bin, outsideNpm } from '../cli/command.ts';
+
+export function runIn(t: Test, cwd: string, args: readonly string[]) {
+  const child = spawn(process.execPath, [bin, ...args], { cwd, env: outsideNpm });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => (output += part));
+  const ended = once(child, 'close').then(([code]) => ({ code, output }));
+  const stop = async (signal?: NodeJS.Signals) => void (child.kill(signal), await ended);
+  t.teardown(() => stop());
+  /** Types the lines, and waits until the command says something that matches. Returns all that it has said. */
+  const type = async (lines: string, expected: RegExp) => {
+    const start = output.length;
+    child.stdin.write(lines);
+    const end = performance.now() + 180_000;
+    const mayCome = () => child.exitCode === null && performance.now() < end;
+    while (!expected.test(output.slice(start)) && mayCome()) await setTimeout(20);
+    t.match(output.slice(start), expected);
+    return output;
+  };
+  return { ended, stop, type };
+}
