@@ -1,5 +1,11 @@
 // Takes what a student has written to the two workers, and makes a verdict of their answers.
 
+import { exerciseFile } from '../../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
+import type { Share } from '../../../../lib/exercise/carry.ts';
+import { fitting, isBlank, shareOf } from '../../../../lib/exercise/carry.ts';
+import type { Carried } from '../../../../lib/exercise/imports.ts';
+import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { gapsOf, todosIn } from '../../../../lib/exercise/gaps.ts';
 import type { Texts } from '../../../../lib/exercise/rule-code.ts';
 import type { TriedStep } from '../../../../lib/exercise/steps.ts';
@@ -9,12 +15,16 @@ import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { inSite } from '../in-site.ts';
+import { stored } from '../storage.ts';
 import { Asked } from './ask.ts';
 import type { Completion } from './completions.ts';
+import { chaptersBefore, sourceOn } from './earlier-work.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import type { Exercise, Judged } from './grading-worker.ts';
+import type { Linked } from './link.ts';
 import { withShorterRun } from './shorter-run.ts';
 import type { Checked, TypeQuestion } from './types.ts';
+import { storageKey } from './work.ts';
 
 /** A student's rules, ready to run, and what the grader says about them. */
 export interface Tried extends Judged {
@@ -28,6 +38,18 @@ export interface Tried extends Judged {
   /** The verdict of the whole grading, if the failure that is shown is another one. */
   readonly worst?: string;
 }
+
+/** A solved chapter, built on the student's earlier exercises. */
+export type OwnRaft =
+  | { readonly kind: 'checking' }
+  | { readonly kind: 'error'; readonly message: string }
+  | {
+      readonly kind: 'judged';
+      readonly share: Share;
+      /** Whether any earlier exercise is part of it. */
+      readonly isCarried: boolean;
+      readonly problem: Problem | undefined;
+    };
 
 export type Verdict = { readonly mistakes: readonly Mistake[] } & (
   | { readonly kind: 'loading' }
@@ -47,8 +69,17 @@ export type Verdict = { readonly mistakes: readonly Mistake[] } & (
       /** The milestone to begin, once all of those are reached. */
       readonly offered: Assignment | undefined;
       readonly isSolved: boolean;
+      readonly own?: OwnRaft;
     }
 );
+
+async function load<Content>(file: string): Promise<Content> {
+  const response = await fetch(inSite(file)).catch(() => undefined);
+  if (!response?.ok) throw new Error('The checker could not be loaded. Reload the page.');
+  return (await response.json()) as Content;
+}
+
+const dataOf = (exercise: string) => load<ExerciseData>(exercise.replace(/ts$/, 'json'));
 
 export class Checker {
   readonly data: Promise<ExerciseData>;
@@ -66,16 +97,11 @@ export class Checker {
   /** `file` is the exercise. */
   constructor(assignments: readonly [Assignment, ...Assignment[]], file: string) {
     const start = (name: string) => new Worker(inSite(`workshop/${name}.js`), { type: 'module' });
-    const load = async <Content>(file: string) => {
-      const response = await fetch(inSite(file)).catch(() => undefined);
-      if (!response?.ok) throw new Error('The checker could not be loaded. Reload the page.');
-      return (await response.json()) as Content;
-    };
     this.ahead = assignments;
     this.types = new Asked(start('types'));
     this.startRuns = () => new Asked(start('grading-worker'));
     this.runs = this.startRuns();
-    this.data = load<ExerciseData>(file.replace(/ts$/, 'json'));
+    this.data = dataOf(file);
     this.ready = Promise.all([this.data, load<Texts>('workshop/language.json')]).then(
       ([open, language]) => this.types.ask({ open, language }),
     );
@@ -145,7 +171,49 @@ export class Checker {
       // A student may have worked ahead.
       return from(next, rest);
     };
-    return from(assignment, ahead.slice(1));
+    const verdict = await from(assignment, ahead.slice(1));
+    if (verdict.kind !== 'judged' || !verdict.isSolved || chaptersBefore(assignment).length === 0)
+      return verdict;
+    tell({ ...verdict, own: { kind: 'checking' } });
+    const own = await this.ownRaft(assignment, text, signal).catch((error: unknown): OwnRaft => {
+      signal.throwIfAborted();
+      return { kind: 'error', message: error instanceof Error ? error.message : String(error) };
+    });
+    return { ...verdict, own };
+  }
+
+  private async ownRaft(chapter: Chapter, text: string, signal: AbortSignal): Promise<OwnRaft> {
+    const below = chaptersBefore(chapter);
+    const files = { ...(await this.data).files };
+    const workOn = async (earlier: Chapter): Promise<Carried[]> => {
+      const written = stored(storageKey(earlier.name));
+      if (written === undefined || isBlank(earlier, written)) return [];
+      const name = exerciseFile(earlier);
+      const { filling, files: imported } = await dataOf(name);
+      Object.assign(files, imported);
+      const filled = await this.types.ask<string>({ fill: written, filling });
+      return [{ chapter: earlier.name, name, written, text: filled }];
+    };
+    const link = (carried: readonly Carried[]) =>
+      this.types.ask<Linked>({ link: text, earlier: { carried, files } });
+    const candidates = (await Promise.all(below.map(workOn))).flat();
+    const carried = await fitting(candidates, async (some) =>
+      Sandbox.load((await link(some)).program).then(
+        () => true,
+        () => false,
+      ),
+    );
+    const earlier = { carried, files };
+    const share = shareOf(chapter, sourceOn(earlier, chapter, text), {
+      below,
+      candidates,
+      carried,
+    });
+    if (carried.length === 0)
+      return { kind: 'judged', share, isCarried: false, problem: undefined };
+    const exercise = { ...(await link(carried)), chapter: chapter.name, text, earlier, seed: 1 };
+    const { failed } = await this.played<Judged>({ ...exercise, isFirstLook: false }, signal);
+    return { kind: 'judged', share, isCarried: true, problem: failed?.problem };
   }
 
   private async tried(

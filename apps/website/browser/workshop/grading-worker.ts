@@ -15,6 +15,8 @@ import { sayFacts } from '../../../../lib/grader/words.ts';
 import type { SourceMap } from '../../../../lib/grader/sandbox/places.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Schedule } from '../../../../lib/search/shorten.ts';
+import type { EarlierWork } from './earlier-work.ts';
+import { openFile, sourceOn } from './earlier-work.ts';
 
 export interface Exercise {
   readonly chapter: string;
@@ -22,6 +24,8 @@ export interface Exercise {
   readonly map: SourceMap;
   /** What the student wrote. */
   readonly text: string;
+  /** What the program builds on, if not on our chapters. */
+  readonly earlier?: EarlierWork;
   readonly seed: number;
   /** Whether to play only the shortest runs. Then the answer is undefined if they have nothing to tell. */
   readonly isFirstLook: boolean;
@@ -61,14 +65,14 @@ export interface Judged {
 }
 
 async function judged(exercise: Exercise): Promise<Judged | undefined> {
-  const { chapter: name, program, map, text, seed, isFirstLook } = exercise;
+  const { chapter: name, program, map, text, earlier, seed, isFirstLook } = exercise;
   const chapter = assignmentNamed(name);
   if (!chapter) throw new Error(`there is no chapter ${name}`);
   const sample = new Printout();
   const node = await Sandbox.load(program, sample.print);
   const { verdict, explained } = assess(chapter, node, seed, {
     ...(isFirstLook && firstLookAt(chapter)),
-    source: { file: 'exercise.ts', text },
+    source: earlier ? sourceOn(earlier, chapter, text) : { file: openFile, text },
   });
   if (isFirstLook && !isTelling(verdict)) return undefined;
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;

@@ -2,6 +2,8 @@
 
 import type { ComponentChildren } from 'preact';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
+import { inSite } from '../in-site.ts';
+import { openFile } from './earlier-work.ts';
 
 interface Props {
   readonly problem: Problem;
@@ -15,10 +17,16 @@ export function ProblemView({ problem: { facts, code, background }, withSteps, t
     <div class="details">
       {facts.length > 0 && <p>{withSteps(facts.join('\n'))}</p>}
       {code.map(({ file, line, lines, label, markedLine }) => (
-        <div key={line} class="excerpt">
-          <button type="button" class="link" onClick={() => toLine(markedLine ?? line)}>
-            {file}:{markedLine ?? line}
-          </button>{' '}
+        <div key={`${file}:${line}`} class="excerpt">
+          {file === openFile ? (
+            <button type="button" class="link" onClick={() => toLine(markedLine ?? line)}>
+              {file}:{markedLine ?? line}
+            </button>
+          ) : (
+            <a href={inSite(`${file}.html#L${markedLine ?? line}`)}>
+              {file}:{markedLine ?? line}
+            </a>
+          )}{' '}
           {label}
           <pre>
             {lines.map((text, at) =>

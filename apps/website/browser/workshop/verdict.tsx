@@ -9,6 +9,7 @@ import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { inSite } from '../in-site.ts';
 import type { Verdict } from './checker.ts';
+import { OwnRaftView } from './own-raft.tsx';
 import { ProblemView } from './problem.tsx';
 import { standingOf } from './standing.ts';
 
@@ -175,6 +176,7 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
           </button>
         )}
       </p>
+      {props.own && <OwnRaftView own={props.own} toLine={toLine} />}
     </>
   );
 }

@@ -10,6 +10,7 @@ import { setSolved } from '../solved.ts';
 import { forget, onStored, store, stored } from '../storage.ts';
 import type { Tried, Verdict } from './checker.ts';
 import { Checker } from './checker.ts';
+import { chaptersBefore } from './earlier-work.ts';
 import { Editor } from './editor.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import type { FailingRun } from './grading-worker.ts';
@@ -43,7 +44,9 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const [isStored, setStored] = useState(true);
   const todos = todosIn(written, chapter);
   const [rule, setRule] = useState(() => [...todos.keys()][0]);
-  const [pane, setPane] = useState<(typeof panes)[number]>('Task');
+  // The verdict of a later chapter links to a line.
+  const linkedLine = Number(/^#L(\d+)$/.exec(location.hash)?.[1] ?? 0);
+  const [pane, setPane] = useState<(typeof panes)[number]>(linkedLine > 0 ? 'Code' : 'Task');
   const [lessons, setLessons] = useState<ExerciseData['lessons']>({});
   const [verdict, setVerdict] = useState<Verdict>({ kind: 'loading', mistakes: [] });
   // Whether the text has changed since the verdict.
@@ -64,6 +67,8 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const steps = tried?.steps ?? triedSteps(chapter, written);
   const news = tried && newsIn(steps, tried.text);
   const isSolved = verdict.kind === 'judged' && verdict.isSolved;
+  const failsOnEarlierWork =
+    isSolved && verdict.own?.kind === 'judged' && verdict.own.problem !== undefined;
   // A run that fails beside a type error is shown only on request, like its verdict.
   const isHeldBack = verdict.mistakes.length > 0 && run !== undefined && asked?.run !== run;
   const gap = gaps.find((each) => each.rule.name === rule) ?? gaps[0];
@@ -146,7 +151,13 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
       complete: (text, at) => checker.complete(text, at),
     });
     if (gap) choose(gap.rule.name);
+    if (linkedLine > 0) {
+      editor.current.goTo(linkedLine);
+      follow(linkedLine);
+    }
     void judge(written, latest);
+    for (const { name } of chaptersBefore(chapter))
+      onStored(storageKey(name), () => judgeAfter(pauseMs));
     // Otherwise, the next keystroke in this tab would overwrite what was loaded in another one.
     onStored(key, (now = text) => {
       if (editor.current && editor.current.text !== now) editor.current.text = now;
@@ -224,7 +235,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
           {isOld && verdict.kind !== 'loading' && verdict.kind !== 'checking' && (
             <p class="old">Checking… This is from before your last change.</p>
           )}
-          {news && verdict.kind === 'judged' && !tried.failed && (
+          {news && verdict.kind === 'judged' && !tried.failed && !failsOnEarlierWork && (
             <p class={news.works ? 'step-news works' : 'step-news'}>
               <b>
                 {news.works && '✓ '}

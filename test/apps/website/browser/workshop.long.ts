@@ -92,7 +92,7 @@ visit(
     await page.waitForFunction(`said.some((each) => each.endsWith('Checking…'))`);
     await write(page, solution);
     await says(page, 'Solved');
-    t.match(await said(), /\nNothing wrong so far\..*Checking the rest…\nSolved[^\n]*$/);
+    t.match(await said(), /\nNothing wrong so far\..*Checking the rest…(\nSolved[^\n]*)+$/);
   },
 );
 

@@ -1,0 +1,39 @@
+// The student's earlier exercises in this browser, on which a solved chapter is tried again.
+
+import { gradedChapters } from '../../../../chapters/chapters.ts';
+import { exerciseFile } from '../../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
+import type { OwnSource } from '../../../../lib/exercise/carry.ts';
+import { chaptersBelow, moduleAt, ownSource } from '../../../../lib/exercise/carry.ts';
+import type { Carried } from '../../../../lib/exercise/imports.ts';
+import type { Texts } from '../../../../lib/exercise/rule-code.ts';
+
+export interface EarlierWork {
+  readonly carried: readonly Carried[];
+  /** Our files that they or the open exercise import. */
+  readonly files: Texts;
+}
+
+/** What a verdict calls the exercise in the editor. An earlier one goes by its path from the root. */
+export const openFile = 'exercise.ts';
+
+/** The capstone builds on none. */
+export const chaptersBefore = (chapter: Chapter): Chapter[] =>
+  gradedChapters.includes(chapter) ? chaptersBelow(chapter, gradedChapters) : [];
+
+export function sourceOn(
+  { carried, files }: EarlierWork,
+  chapter: Chapter,
+  text: string,
+): OwnSource {
+  const open = exerciseFile(chapter);
+  const fileAt = (place: string) => {
+    const name = `${place}.ts`;
+    if (name === open) return { name: openFile, text };
+    const ours = files[name];
+    return ours === undefined ? undefined : { name, text: ours };
+  };
+  const module = moduleAt(open.replace(/\.ts$/, ''), carried, fileAt);
+  if (!module) throw new Error('the exercise is not open');
+  return ownSource(module, carried, fileAt);
+}

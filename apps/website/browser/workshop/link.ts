@@ -1,0 +1,98 @@
+// Makes one script for the sandbox of an exercise and all that it imports. A browser has no bundler to do that.
+
+import type { SourceMapMappings, SourceMapSegment } from '@jridgewell/sourcemap-codec';
+import { decode, encode } from '@jridgewell/sourcemap-codec';
+import ts from 'typescript';
+import { todosIn } from '../../../../lib/exercise/gaps.ts';
+import type { NamedText } from '../../../../lib/exercise/imports.ts';
+import { carriedAt, placeMeant, sourceEnding } from '../../../../lib/exercise/imports.ts';
+import type { SourceText } from '../../../../lib/exercise/rule-code.ts';
+import { filledIn } from '../../../../lib/exercise/rule-code.ts';
+import type { MappedFile, SourceMap } from '../../../../lib/grader/sandbox/places.ts';
+import type { EarlierWork } from './earlier-work.ts';
+
+export interface Linked {
+  readonly program: string;
+  readonly map: SourceMap;
+}
+
+interface Compiled {
+  readonly text: string;
+  readonly code: string;
+  /** Empty for our own files. */
+  readonly mappings: SourceMapMappings;
+}
+
+const host = 'lib/grader/sandbox/inside';
+const latest = new Map<string, Compiled>();
+
+export const withoutGaps = (text: string, filling: SourceText): string =>
+  todosIn(text).size > 0 ? filledIn({ file: filling.file, text }, filling) : text;
+
+/** `path` is that of the exercise, from the root. */
+export function linked(path: string, exercise: NamedText, { carried, files }: EarlierWork): Linked {
+  const main = path.replace(sourceEnding, '');
+  const found = new Set([main, host]);
+  const lines = ['var program = (() => {', 'const modules = {'];
+  const mappings: SourceMapMappings = [];
+  const mapped: MappedFile[] = [];
+  for (const place of found) {
+    const ours: NamedText = { name: place, text: files[`${place}.ts`] ?? '' };
+    const file = place === main ? exercise : (carriedAt(place, carried) ?? ours);
+    const module = compiled(place, file);
+    const code = module.code.replace(/\brequire\("([^"]+)"\)/g, (call, imported: string) => {
+      const meant = placeMeant(imported, place, carried);
+      if (meant === undefined) return call;
+      found.add(meant);
+      return `require(${JSON.stringify(meant)})`;
+    });
+    lines.push(`${JSON.stringify(place)}: (exports, require) => {`);
+    const { name, text, written } = file;
+    if (written !== undefined) {
+      while (mappings.length < lines.length) mappings.push([]);
+      mappings.push(...inSource(mapped.length, module.mappings));
+      mapped.push({ name, ...(text !== written && { filledIn: { text, written } }) });
+    }
+    lines.push(...code.split('\n'), '},');
+  }
+  const load = (place: string) => `load(${JSON.stringify(place)})`;
+  const program = `${lines.join('\n')} };
+const loaded = {};
+const load = (place) => {
+  if (!loaded[place]) modules[place]((loaded[place] = {}), load);
+  return loaded[place];
+};
+return { ask: ${load(host)}.inside(${load(main)}) };
+})();`;
+  return { program, map: { mappings: encode(mappings), files: mapped } };
+}
+
+const inSource = (source: number, mappings: SourceMapMappings): SourceMapMappings =>
+  mappings.map((segments) =>
+    segments.map(([at, , line = 0, column = 0]): SourceMapSegment => [at, source, line, column]),
+  );
+
+function compiled(place: string, { text, written }: NamedText): Compiled {
+  const cached = latest.get(place);
+  if (cached?.text === text) return cached;
+  const isOwn = written !== undefined;
+  const {
+    outputText,
+    sourceMapText = '{}',
+    diagnostics = [],
+  } = ts.transpileModule(text, {
+    reportDiagnostics: isOwn,
+    compilerOptions: {
+      target: ts.ScriptTarget.ES2022,
+      module: ts.ModuleKind.CommonJS,
+      sourceMap: isOwn,
+    },
+  });
+  const { mappings = '' } = JSON.parse(sourceMapText) as Partial<SourceMap>;
+  // After a syntax error, the compiler only guesses what was meant. An earlier exercise may have been left that way.
+  const made = diagnostics.some(({ file }) => file)
+    ? { text, code: `throw new SyntaxError('it has a syntax error');`, mappings: [] }
+    : { text, code: outputText, mappings: decode(mappings) };
+  latest.set(place, made);
+  return made;
+}

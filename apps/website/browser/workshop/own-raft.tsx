@@ -1,0 +1,34 @@
+// Says below a solved exercise how much of this Raft is the student's, and whether their earlier rules hold up in it.
+
+import { sayShare } from '../../../../lib/exercise/carry.ts';
+import type { OwnRaft } from './checker.ts';
+import { ProblemView } from './problem.tsx';
+
+interface Props {
+  readonly own: OwnRaft;
+  readonly toLine: (line: number) => void;
+}
+
+export function OwnRaftView({ own, toLine }: Props) {
+  if (own.kind === 'checking') return <p class="quiet">Checking it with your earlier chapters…</p>;
+  if (own.kind === 'error')
+    return <p class="quiet">Your earlier chapters could not be tried. {own.message}</p>;
+  const { share, isCarried, problem } = own;
+  return (
+    <div role="group" aria-label="Your Raft">
+      <p>
+        {isCarried && !problem && <b>It also passes with your earlier chapters. </b>}
+        {sayShare(share).join(' ')}
+      </p>
+      {problem && (
+        <>
+          <p>
+            <b>This chapter stays solved, but with your earlier rules, a run fails.</b>{' '}
+            {problem.says}
+          </p>
+          <ProblemView problem={problem} withSteps={(text) => text} toLine={toLine} />
+        </>
+      )}
+    </div>
+  );
+}
