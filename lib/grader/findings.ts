@@ -1,5 +1,7 @@
 // What the trace of a failure keeps for its walkthrough: what is at stake, and what the grader has found at which step.
 
+import { factsOf } from '../checks/property.ts';
+import { sameContent } from '../node/canonical.ts';
 import type { Cause } from './blame/evidence.ts';
 import { harmRunOf } from '../checks/stakes.ts';
 import type { Assignment } from '../chapter/assignment.ts';
@@ -62,7 +64,9 @@ function sayCause(cause: Cause, { violation }: Failure): string {
   const { line } = cause;
   // The walkthrough tells of the run's own violation anyway.
   const broken =
-    line && line.name !== violation?.property
+    line &&
+    line.name !== violation?.property &&
+    !(violation && sameContent(line.facts, factsOf(violation)))
       ? [sayDeed(line.facts), `What must hold (${line.paper}): ${line.says}`]
       : [];
   const other =

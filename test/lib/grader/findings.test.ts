@@ -18,3 +18,18 @@ test('a check about disks gets disks in its picture, however it is worded', (t) 
   t.equal(shows(restartsAsFollower, 'The role is not on disk.'), undefined);
   t.end();
 });
+
+test('a cause does not repeat the facts of the violation under the name of another line', (t) => {
+  const [earlier, later] = ['A', 'B'].map((id, at) => ({
+    step: at + 1,
+    says: `C votes for ${id}`,
+  }));
+  const said = (facts) => {
+    const cause = { foundBy: 'line', step: 2, node: 'C', line: { name: 'Another', facts } };
+    const failure = { violation: { earlier, later }, check: { property: {} }, harm: '' };
+    return findingsOf(chapterNamed('03-voting'), failure, 2, cause).findings[0].says;
+  };
+  t.doesNotMatch(said([earlier, later]), /C votes for A/);
+  t.match(said([earlier]), /C votes for A/);
+  t.end();
+});
