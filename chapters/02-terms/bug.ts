@@ -42,7 +42,7 @@ export const adoptNewerTerm = rule({
     'the message has a newer term': (me, message) => message.term > me.currentTerm,
   },
   then(me, message, act) {
-    // A leader does not use its election timer, so it may have run out. A follower needs it.
+    // A leader that steps down needs a running election timer, like every follower.
     if (me.role === 'leader') act.restartElectionTimer();
     me.currentTerm = message.term;
     me.role = 'follower';

@@ -149,7 +149,7 @@ export const checkConsistency = rule({
 //   me.log.upTo(index: number): Log
 //       A new log with the entries up to and including an index.
 //   append.entries: readonly Entry[]
-//       The entries to store, or none in a heartbeat.
+//       The entries to store, if any.
 //   append.prevLogIndex: number
 //       The index just before the entries.
 //   me.log.lastIndex: number

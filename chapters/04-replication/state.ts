@@ -42,7 +42,7 @@ export interface Replication {
       prevLogIndex: number;
       /** The term of the leader's entry at prevLogIndex. */
       prevLogTerm: number;
-      /** The entries to store, or none in a heartbeat. */
+      /** The entries to store, if any. */
       entries: readonly Entry[];
       /** The leader's commitIndex. */
       leaderCommit: number;
@@ -72,7 +72,7 @@ export function startLeading(me: ReplicationState): void {
   me.matchIndex = Object.fromEntries(me.peers.map((peer) => [peer, 0]));
 }
 
-/** Resets the fields that only a leader uses. */
+/** Forgets who leads, and the progress of the followers. */
 export function stopLeading(me: ReplicationState): void {
   me.leaderId = null;
   me.nextIndex = {};

@@ -146,7 +146,7 @@ export const skipOldAcknowledgment = rule({
       reply.lastIndex <= (me.matchIndex[reply.from] ?? 0),
   },
   then() {
-    // The step ends here, so catch-up sends nothing.
+    // Stop here, so that catch-up sends nothing.
   },
   last: true,
 });

@@ -55,7 +55,7 @@ const { rule, refine } = rulesFor<ConflictBackoff>();
 //   me.log.upTo(index: number): Log
 //       A new log with the entries up to and including an index.
 //   append.entries: readonly Entry[]
-//       The entries to store, or none in a heartbeat.
+//       The entries to store, if any.
 //   append.prevLogIndex: number
 //       The index just before the entries.
 //   me.log: Log

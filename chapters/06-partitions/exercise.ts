@@ -148,7 +148,7 @@ export const noteContact = rule({
 //   chapter3.majority(me): number
 //       The size of a quorum, which is more than half of the cluster: 2 of 3 nodes, 3 of 5.
 //   stopLeading(me)
-//       Resets the fields that only a leader uses.
+//       Forgets who leads, and the progress of the followers.
 //   me.heardFrom: readonly NodeId[]
 //       On a leader: the followers that have replied since it last checked for a quorum, in
 //       alphabetical order.

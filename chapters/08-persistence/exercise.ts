@@ -43,7 +43,7 @@ export type Persistence = PreVote;
 //     'the message has a newer term': (me, message) => message.term > me.currentTerm,
 //   },
 //   then(me, message, act) {
-//     // A leader does not use its election timer, so it may have run out. A follower needs it.
+//     // A leader that steps down needs a running election timer, like every follower.
 //     if (me.role === 'leader') act.restartElectionTimer();
 //     me.currentTerm = message.term;
 //     me.role = 'follower';
@@ -292,7 +292,7 @@ export const truncateConflict = refine(chapter5.truncateConflict, {
 //       Writes fields to the disk, such as { votedFor }, and of the log only what changes: { log: {
 //       from, entries } } or { log: { upTo } }.
 //   entries: readonly Entry[]
-//       The entries to store, or none in a heartbeat.
+//       The entries to store, if any.
 //   prevLogIndex: number
 //       The index just before the entries.
 // Hints: npm run hint -- 8 append-entries

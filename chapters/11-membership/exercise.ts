@@ -286,7 +286,7 @@ export const becomeLeader = refine(chapter9.becomeLeader, {
 //       The latest configuration in the log up to an index, or else the one in the snapshot, and
 //       its index.
 //   stopLeading(me)
-//       Resets the fields that only a leader uses.
+//       Forgets who leads, and the progress of the followers.
 //   me.commitIndex: number
 //       The index of the last entry that is known to be committed (Fig. 2).
 //   me.configuration: Configuration

@@ -129,7 +129,7 @@ function onAppendEntriesReply(me: State, reply: AppendEntriesReply, act: Actions
 // A node that sees a newer term adopts it, becomes a follower, and may vote again.
 function maybeAdoptNewerTerm(me: State, message: { term: number }, act: Actions): void {
   if (message.term > me.currentTerm) {
-    // A leader does not use its election timer, so it may have run out. A follower needs it.
+    // A leader that steps down needs a running election timer, like every follower.
     if (me.role === 'leader') act.restartElectionTimer();
     me.currentTerm = message.term;
     me.role = 'follower';

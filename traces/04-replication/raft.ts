@@ -223,7 +223,7 @@ function onAppendEntriesReply(me: State, reply: AppendEntriesReply, act: Actions
 // A node that sees a newer term adopts it, becomes a follower, and may vote again.
 function maybeAdoptNewerTerm(me: State, message: { term: number }, act: Actions): void {
   if (message.term > me.currentTerm) {
-    // A leader does not use its election timer, so it may have run out. A follower needs it.
+    // A leader that steps down needs a running election timer, like every follower.
     if (me.role === 'leader') act.restartElectionTimer();
     me.currentTerm = message.term;
     me.role = 'follower';
@@ -312,7 +312,7 @@ const isUpToDate = (
 /** The most entries in one message. */
 const entriesPerMessage = 3;
 
-/** Resets the fields that only a leader uses. */
+/** Forgets who leads, and the progress of the followers. */
 function stopLeading(me: State): void {
   me.leaderId = null;
   me.nextIndex = {};
@@ -443,7 +443,7 @@ interface AppendEntries extends Envelope {
   prevLogIndex: number;
   /** The term of the leader's entry at prevLogIndex. */
   prevLogTerm: number;
-  /** The entries to store, or none in a heartbeat. */
+  /** The entries to store, if any. */
   entries: readonly Entry[];
   /** The leader's commitIndex. */
   leaderCommit: number;

@@ -237,7 +237,7 @@ function onAppendEntriesReply(me: State, reply: AppendEntriesReply, act: Actions
     // the leader knew that the follower has them
     reply.lastIndex <= (me.matchIndex[reply.from] ?? 0)
   ) {
-    // The step ends here, so catch-up sends nothing.
+    // Stop here, so that catch-up sends nothing.
     return;
   }
 
@@ -299,7 +299,7 @@ function onAppendEntriesReply(me: State, reply: AppendEntriesReply, act: Actions
 // A node that sees a newer term adopts it, becomes a follower, and may vote again.
 function maybeAdoptNewerTerm(me: State, message: { term: number }, act: Actions): void {
   if (message.term > me.currentTerm) {
-    // A leader does not use its election timer, so it may have run out. A follower needs it.
+    // A leader that steps down needs a running election timer, like every follower.
     if (me.role === 'leader') act.restartElectionTimer();
     me.currentTerm = message.term;
     me.role = 'follower';
@@ -407,7 +407,7 @@ function startLeading(me: State): void {
   me.matchIndex = Object.fromEntries(me.peers.map((peer) => [peer, 0]));
 }
 
-/** Resets the fields that only a leader uses. */
+/** Forgets who leads, and the progress of the followers. */
 function stopLeading(me: State): void {
   me.leaderId = null;
   me.nextIndex = {};
@@ -554,7 +554,7 @@ interface AppendEntries extends Envelope {
   prevLogIndex: number;
   /** The term of the leader's entry at prevLogIndex. */
   prevLogTerm: number;
-  /** The entries to store, or none in a heartbeat. */
+  /** The entries to store, if any. */
   entries: readonly Entry[];
   /** The leader's commitIndex. */
   leaderCommit: number;
