@@ -56,9 +56,7 @@ function failingTest(graded: Graded): Finding | undefined {
   const hasTodos = todosIn(text).size > 0;
   const test = mainFailureOf(report.tests.filter((each) => !(hasTodos && each.waitsForTodo)));
   if (!test) return undefined;
-  const rules = test.finding
-    ? [test.finding.rule, test.problem?.otherRule ?? []].flat()
-    : (brokenIn(steps)?.step.rules ?? []);
+  const rules = test.problem?.rules ?? brokenIn(steps)?.step.rules ?? [];
   return withHints(aboutFailure(test, exercise), rules, graded);
 }
 

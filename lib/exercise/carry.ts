@@ -152,8 +152,8 @@ export function sayShare({ ownRules, allRules, standIns }: Share): string[] {
   };
   return [
     `Your code is in ${ownRules} of this node's ${allRules} rules.`,
-    ...say('unwritten', (them) => `Ours stand in for ${them}, which you haven't written.`),
-    ...say('unfinished', (them) => `Ours stand in for the todos in ${them}.`),
-    ...say('unfit', (them) => `Ours stand in for ${them}: this chapter can't build on yours.`),
+    ...say('unwritten', (them) => `Our code stands in for ${them}, which you haven't written.`),
+    ...say('unfinished', (them) => `Our code stands in for the todos in ${them}.`),
+    ...say('unfit', (them) => `Our code stands in for ${them}: this chapter can't build on yours.`),
   ];
 }

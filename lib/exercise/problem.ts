@@ -15,8 +15,8 @@ export interface Problem {
   readonly says: string;
   /** The event, the values that decide, and what should have happened. */
   readonly facts: readonly string[];
-  /** The second rule, if either of two may be at fault. */
-  readonly otherRule?: string;
+  /** The rule at fault, or two if it may be either. */
+  readonly rules?: readonly string[];
   /** The likeliest place first. */
   readonly code: readonly ShownCode[];
   /** What the paper asks for, and what is at stake. It is the first to go if there is no room. */

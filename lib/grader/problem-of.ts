@@ -21,12 +21,7 @@ import {
   sayRule,
 } from './words.ts';
 
-export function problemOf(...given: Parameters<typeof worded>): Problem {
-  const [, { cause }] = given;
-  return { ...worded(...given), ...(cause?.alternative && { otherRule: cause.alternative.rule }) };
-}
-
-function worded(
+export function problemOf(
   assignment: Assignment,
   { shortest, cause }: Explanation,
   source: Source | undefined,
@@ -39,18 +34,19 @@ function worded(
     cause && source && !isStackEnough ? blamedCode(cause, source, assignment.node.rules) : [];
   const code = withoutRepeats([...codeAt(thrownAt, source), ...blamed]);
   const facts = cause ? sayBlame(cause, source) : [];
+  const where = { code, ...(cause && { rules: rulesOf(cause) }) };
   // If a node throws or can't start, the error says more than any line of the paper.
   if (!check && (violation || acts.length === 0))
-    return { says: harm, facts: cause ? facts : sayFacts(shortest), code };
+    return { says: harm, facts: cause ? facts : sayFacts(shortest), ...where };
   const line = cause?.line ?? brokenLineOf(shortest);
   if (line) {
     const background = [`What must hold (${line.paper}): ${line.says}`, sayOutcome(shortest)];
-    return { says: sayDeed(line.facts), facts, code, background };
+    return { says: sayDeed(line.facts), facts, ...where, background };
   }
   const says = [harm, ...sayFacts(shortest)].join(' ');
   const standstill = shortest.kind === 'miss' && shortest.standstill;
-  if (!standstill) return { says, facts, code };
-  if (cause) return { says, facts, code, background: [standstill.says] };
+  if (!standstill) return { says, facts, ...where };
+  if (cause) return { says, facts, ...where, background: [standstill.says] };
   const stuck = [standstill.says, ...standstill.facts.map(sayFact), ...standstill.stuck.slice(1)];
   return { says, facts: stuck, code };
 }
@@ -64,8 +60,11 @@ export const problemOfBreach = (
 ): Problem => ({
   says: asSentence(says),
   facts: sayBlame(cause, source),
+  rules: rulesOf(cause),
   code: source ? withoutRepeats(blamedCode(cause, source, node.rules)) : [],
 });
+
+const rulesOf = ({ rule, alternative }: Cause) => (alternative ? [rule, alternative.rule] : [rule]);
 
 function sayBlame(cause: Cause, source: Source | undefined): string[] {
   const { rule, alternative, isInSubmission, line, says } = cause;

@@ -72,3 +72,12 @@ test('a solved exercise comes with a sample of its prints', (t) => {
   t.match(problem, /^✓ Chapter 3 is solved[^]*│ .*I vote/);
   t.end();
 });
+
+test('a rule that breaks the contract gets its hint, too', (t) => {
+  const { problem } = watched(
+    '3',
+    voting.replace('me.votedFor = request.from;', `$& me.role = JSON.parse('"voter"');`),
+  );
+  t.match(problem, /does not keep the contract[^]*Hint: .* grant-vote\n$/);
+  t.end();
+});

@@ -60,7 +60,7 @@ test('an error in an unfinished exercise has the line that the student sees', (t
     "throw new Error('oops');",
   );
   const { said } = watched({ [three]: text }, '--own');
-  t.match(said, /Ours stand in for the todos in chapter 3\./);
+  t.match(said, /Our code stands in for the todos in chapter 3\./);
   t.match(said, RegExp(`your chapter 3\\..*> ?${lineWith('oops', text)} │ throw`));
   t.end();
 });
@@ -78,7 +78,7 @@ test('a mistake in the chapter at hand is not blamed on an earlier one', (t) => 
 test('ours stand in for an exercise that is missing or does not load', (t) => {
   const { status, said } = watched({ [three]: `${votesTwice} {` }, '--own');
   t.equal(status, 0);
-  t.match(said, /chapter 1, which you haven't written\. Ours stand in for chapter 3: /);
+  t.match(said, /chapter 1, which you haven't written\. Our code stands in for chapter 3: /);
   t.end();
 });
 
@@ -98,7 +98,7 @@ test("the first release's exercises carry forward", (t) => {
   ]);
   const { status, said } = watched(Object.fromEntries(files), '--own');
   t.equal(status, 0);
-  t.doesNotMatch(said, /Ours stand in/);
+  t.doesNotMatch(said, /Our code stands in/);
   t.end();
 });
 

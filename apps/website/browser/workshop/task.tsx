@@ -92,7 +92,7 @@ export function Task(props: Props) {
       {lesson?.inherited && lesson.inherited.lines.length > 0 && (
         <>
           <p>The rule already has this code:</p>
-          <pre tabindex={0} role="group" aria-label="Inherited code">
+          <pre class="inherited" role="group" aria-label="Inherited code">
             {lesson.inherited.lines.join('\n')}
           </pre>
         </>
