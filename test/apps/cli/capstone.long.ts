@@ -119,6 +119,9 @@ test('extensions are checked after the milestones', (t) => {
   write(nodeAfter(5));
   const { status, stdout } = typed('watch', 'capstone', '--once', '--features', 'check-quorum');
   t.equal(status, 1);
-  t.match(stdout, /✓ Restart\n[^]*Extensions: check-quorum/);
+  t.match(
+    stdout,
+    /✓ Restart\n[^]*Extensions[^]*figure-2\+check-quorum[^]*✗ Raft: A leader that hears too few/,
+  );
   t.end();
 });
