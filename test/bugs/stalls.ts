@@ -8,6 +8,7 @@ import * as majorities from '../../chapters/11-membership/majorities.ts';
 import { isMajority } from '../../chapters/11-membership/state.ts';
 import * as transfer from '../../chapters/11-membership/transfer.ts';
 import { inserting } from '../../lib/rules/node.ts';
+import type { Actions } from '../../lib/rules/rule.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import type { Bug } from './bug.ts';
 import { inChapter4, inChapter9, inChapter11 } from './in-chapter.ts';
@@ -77,7 +78,7 @@ export const stalls: readonly Bug[] = [
           if (appended[client] === sequence) return;
           Object.assign(me, { appended: { ...appended, [client]: sequence } });
         }
-        chapter9.appendCommand.then(me, request, act);
+        chapter9.appendCommand.then(me, request, act as Actions);
       },
     }),
   },

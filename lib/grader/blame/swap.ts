@@ -64,7 +64,10 @@ export function bySwapping(
     (rule) =>
       !swapped.has(rule) && ifCheap?.(() => !decisiveReplays.some((fails) => fails(curedBy(rule)))),
   );
-  const [first, alternative] = likeliestOf([blamed, ...rivals], curedBy, evidence)
+  const likeliest = likeliestOf([blamed, ...rivals], curedBy, evidence);
+  // A rule that we don't have is removed, not replaced. Other runs may fail for lack of it, so they can't clear it.
+  const isAdded = blamed !== 'init' && reference.rules.every(({ name }) => name !== blamed);
+  const [first, alternative] = [...new Set(isAdded ? [blamed, ...likeliest] : likeliest)]
     .slice(0, 2)
     .flatMap((rule) => (rule === blamed ? cause : ifCheap?.(() => causeIn(rule))) ?? [])
     // The later step may only fail to make up for the earlier one.

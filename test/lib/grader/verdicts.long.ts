@@ -60,7 +60,7 @@ test('a node that grants a pre-vote is not told about a refusal', async (t) => {
     [cause?.rule, shortest.violation.property],
     ['grant-pre-vote', 'A pre-vote changes nothing'],
   );
-  const refusal = /refus/;
+  const refusal = /refus|says no/;
   t.match(refusalKeepsTimer.says, refusal);
   t.doesNotMatch(verdict + details, refusal);
 });

@@ -79,7 +79,9 @@ test('a follower that takes the commit index from the probe of a read is unsafe'
   const node = await readProbeCommits();
   const { explanation, results } = underLoad(clients, node).explained();
   t.equal(results.find(({ isMain }) => isMain).id, '09-clients/safety');
-  t.equal(explanation.cause?.rule, 'confirm-read');
+  // Either the probe must not carry that index, or the follower must not trust it.
+  const { rule, alternative } = explanation.cause;
+  t.deepEqual([rule, alternative?.rule], ['read-by-index', 'confirm-read']);
   t.ok(explanation.shortest.acts.length <= 25, `${explanation.shortest.acts.length} steps`);
   t.end();
 });
