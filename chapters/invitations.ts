@@ -11,7 +11,6 @@ const files: Record<string, () => Promise<{ invitations: Invitations }>> = {
   '07-prevote': () => import('./07-prevote/teaching/invitations.ts'),
   '09-clients': () => import('./09-clients/teaching/invitations.ts'),
   '11-membership': () => import('./11-membership/teaching/invitations.ts'),
-  '13-database': () => import('./13-database/teaching/invitations.ts'),
   '14-operations': () => import('./14-operations/teaching/invitations.ts'),
 };
 

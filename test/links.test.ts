@@ -7,8 +7,8 @@ import { within } from '../apps/website/markdown/files.ts';
 import { textOf } from '../lib/root.ts';
 import { filesOf } from './released/files.ts';
 
-function missingIn(file, anchors) {
-  const html = parser().render(textOf(file));
+function missingIn(file, anchors, text = textOf(file)) {
+  const html = parser().render(text);
   return anchors.filter((anchor) => !html.includes(` id="${anchor}"`));
 }
 
@@ -33,5 +33,18 @@ test('a link to any section of the released manual still lands', (t) => {
     for (const [file, anchors] of Object.entries(pages))
       t.deepEqual(missingIn(file, anchors), [], file);
   }
+  t.end();
+});
+
+test('a link to any scene of a released walkthrough still lands', (t) => {
+  const pages = Object.entries(filesOf('957ba086').storedJson('walkthrough-anchors.json.gz'));
+  t.ok(pages.length > 150);
+  // Parsing the steps in the folds would take seconds.
+  const lost = pages.flatMap(([file, anchors]) =>
+    missingIn(file, anchors, textOf(file).match(/^#.*/gm).join('\n')).map(
+      (each) => `${file}#${each}`,
+    ),
+  );
+  t.deepEqual(lost, []);
   t.end();
 });

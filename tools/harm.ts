@@ -7,13 +7,8 @@ import { explainedOnlyIfSame } from '../lib/grader/trace.ts';
 import { lessonLink, pathBetween, ruleLink } from '../apps/website/markdown/links.ts';
 import { chapterNumber } from '../lib/chapter/files.ts';
 import type { PageFiles } from '../apps/website/markdown/page.ts';
-import { terminalLines, withPictures } from '../apps/website/markdown/page.ts';
-import { runningIn } from '../lib/story/moment/reach.ts';
+import { terminalLines, tryHeading, withPictures } from '../apps/website/markdown/page.ts';
 import { momentsOf } from '../lib/story/moment/moment.ts';
-import type { World } from '../lib/cluster/world.ts';
-import { logOf } from '../lib/node/log.ts';
-import { settingOf } from '../lib/story/picture/recorded.ts';
-import { sayStanding } from '../lib/story/narrator/summary.ts';
 import { foundPointsOf } from '../lib/story/narrator/turning-points.ts';
 import { stepAnchor } from '../lib/story/walkthrough/steps.ts';
 import { walkthroughOf } from '../lib/story/walkthrough/walkthrough.ts';
@@ -117,38 +112,15 @@ function annotated({ trace, check, guarantee }: HarmRun): Trace {
 }
 
 /** The story opens with the state of the cluster, in place of the steps that have led to it. A lesson's own opening stays. */
-function opened({ harm, check, trace: recorded }: HarmRun, trace: Trace): Trace {
+function opened({ check, trace: recorded }: HarmRun, trace: Trace): Trace {
   const { header, steps } = trace;
   const { turningPoints: points = [] } = header;
   const isFromLesson = recorded.header.turningPoints !== undefined;
   if (isFromLesson && (points[0]?.step ?? 0) < stepOf(check)) return trace;
   const step = isFromLesson ? prologueOf(trace) : (points[0]?.step ?? 0);
-  const moments = momentsOf(trace);
-  const world = moments[step]?.world;
-  if (!world) throw new Error(`${header.scenario} has no step ${step}`);
-  const { logs } = settingOf(trace, moments, nodeOf(harm.chapter, header)).topics;
-  const says = [sayStanding(world, logs === true), ...sayAlso(world)].join(' ');
   const later = points.filter((point) => point.step > step);
-  const turningPoints = [{ step, title: 'How things stand', says }, ...later];
+  const turningPoints = [{ step, title: 'How things stand', says: '' }, ...later];
   return { header: { ...header, turningPoints }, steps };
-}
-
-/** What a mistake can turn on, and `sayStanding` leaves to the picture. */
-function sayAlso(world: World): string[] {
-  const running = runningIn(world);
-  const leader = running.find(({ role }) => role === 'leader');
-  const voters = leader?.configuration?.map((group) => list(group)).join(', and also ');
-  return [
-    ...running.map(
-      ({ id, role, currentTerm }) =>
-        role === 'candidate' && `${id} is a candidate in term ${currentTerm}.`,
-    ),
-    running.every(({ currentTerm }) => currentTerm === 0) && 'All nodes are in term 0.',
-    running.every((state) => state.log && logOf(state).lastIndex === 0)
-      ? 'All logs are empty.'
-      : leader?.log && `${leader.id}'s commitIndex is ${leader.commitIndex}.`,
-    voters && `For ${leader?.id}, the voters are ${voters}.`,
-  ].filter((says) => typeof says === 'string');
 }
 
 /** For the stepper, which has no links and little room. */
@@ -201,14 +173,17 @@ function pageOf(shown: HarmRun, trace: Trace): PageFiles {
     [`# Why it matters: ${markdown(property.name)}`],
     [`*${lessonLink(page, chapter)}* · [All checks](${pathBetween(page, indexFile)})`],
     [`**The grader checks this:** ${sayProperty(property)}`],
-    [`**The nodes in this run make a mistake:** ${markdown(mistake)} Here is what comes of it.`],
+    [`**The nodes in this run make a mistake:** ${markdown(mistake)}`],
     told.story,
     ['## What went wrong'],
     [sayWhen(shown, (step) => `[Step ${step}](#${stepAnchor(step)})`)],
     [`> **${markdown(guarantee.property.name)}:** ${sayProperty(guarantee.property)}`],
     repairOf(shown.harm),
-    terminalLines(`npx tsx chapters/${chapter.name}/run.ts --trace ${harmTraceOf(property)}`),
-    told.appendix,
+    told.messages,
+    terminalLines(
+      `npx tsx chapters/${chapter.name}/run.ts --trace ${harmTraceOf(property)}`,
+      tryHeading,
+    ),
   );
   return withPictures(page, lines, told);
 }

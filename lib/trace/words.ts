@@ -9,7 +9,7 @@ import { crashesWithin } from './trace.ts';
 
 /**
  * A value as a person writes it: `none`, `A`, `[A, B]`, `{B 2, C 1}`; a log as `[t1 x=1, y=2, t3 z=3]`. In short, a snapshot only
- * says how far it reaches and who may vote: `up to 4 with voters A B C`; and a read that waits, `x? (Ann 1) in round 3`.
+ * says how far it reaches and who may vote: `up to 4 with voters A B C`; and a read that waits, `x? (Ann #1) in round 3`.
  */
 export function sayValue(value: unknown, inShort = false): string {
   if (inShort && isSnapshot(value)) {
@@ -56,7 +56,7 @@ const isWaitingRead = (value: unknown): value is Command & { readonly round: num
 const sayBeginning = ({ lastIncludedIndex: last }: CompactedLog): string =>
   `${last > 1 ? `1–${last}` : last} discarded`;
 
-/** Entries with their term where it changes, and the client that sent them: `t1 x=1`, `y=2`, `t2 z=3 (Ann 1)`. */
+/** Entries with their term where it changes, and the client that sent them: `t1 x=1`, `y=2`, `t2 z=3 (Ann #1)`. */
 const sayEntries = (entries: readonly Entry[]): string[] =>
   entries.map((entry, index) => {
     const says = sayCommand(entry);
@@ -67,7 +67,7 @@ type Command = Pick<Entry, 'command' | 'client' | 'sequence'>;
 
 function sayCommand(asked: Command): string {
   const { command, client, sequence = '?' } = asked;
-  return client === undefined ? command : `${command} (${client} ${sequence})`;
+  return client === undefined ? command : `${command} (${client} #${sequence})`;
 }
 
 /** The fields of an object: `term 1, voteGranted true`. */
@@ -141,7 +141,7 @@ function sayWholeAct(act: Acted['act'], event: Acted['event']): string {
       if (client === undefined) return `The client asks ${node}: ${command}`;
       return read !== undefined && command.endsWith('?')
         ? `${client} asks ${node} to read ${command.slice(0, -1)} by ${read}`
-        : `${client} asks ${node}: ${command} (number ${sequence})`;
+        : `${client} asks ${node}: ${command} (request ${sequence})`;
     }
     case 'change':
       return `An administrator asks ${act.node} to make ${list(act.voters)} the only ${act.voters.length === 1 ? 'voter' : 'voters'}`;

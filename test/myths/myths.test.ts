@@ -80,7 +80,10 @@ test('the run of each myth has its turning points, in order, and its page tells 
     const { header, steps } = committedTrace(myth);
     const { name, turningPoints, happens } = myth;
     const at = turningPoints.map(({ step }) => step);
-    const page = readFileSync(`traces/myths/${name}.md`, 'utf8');
+    const page = readFileSync(`traces/myths/${name}.md`, 'utf8').replace(
+      /\[([^\]]+)\]\(.*?\)/g,
+      '$1',
+    );
     t.deepEqual(header.turningPoints, turningPoints, name);
     t.ok(at.length >= 3 && at.every((step, place) => step > (at[place - 1] ?? 0)), 'in order');
     t.ok(isSearched(myth) ? at.at(-1) === steps.length : at.at(-1) <= steps.length, 'to the end');

@@ -14,6 +14,7 @@ import { Caption } from './figure/caption.tsx';
 import { Controls } from './figure/controls.tsx';
 import { Invitation } from './figure/invitation.tsx';
 import { usePlayer } from './figure/player.ts';
+import { placeInStory } from './figure/position.ts';
 import { useRoom } from './figure/room.ts';
 import { isSwitchedOff } from './figure/rule-switch.ts';
 import { useWatch } from './figure/watch.ts';
@@ -71,10 +72,19 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
     pause();
     return direction > 0 ? player.forward() : go(step - 1);
   });
+  // A button that disappears would take the keyboard's focus with it.
+  const focusNext = () =>
+    box.current?.querySelector<HTMLElement>('.main')?.focus({ preventScroll: true });
   const answer = (choice: string) => {
     if (!choices.includes(choice)) return;
     player.answer(choice);
-    box.current?.querySelector<HTMLElement>('.main')?.focus({ preventScroll: true });
+    focusNext();
+  };
+  const story = placeInStory(figure, live);
+  const returnTo = (place: Place) => {
+    pause();
+    change(place);
+    focusNext();
   };
   const open = async (file: File | undefined) => {
     if (!file || isFullSize) return;
@@ -108,6 +118,11 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
     >
       <header>
         <span class="name">
+          {story && (
+            <button type="button" class="link to-story" onClick={() => returnTo(story)}>
+              Back to the story
+            </button>
+          )}
           <strong>{scenario.title}</strong>{' '}
           {isBorrowed && <span>with chapter {chapterNumber(chapter.name)}’s rules </span>}
           {lacksOthers(live) && (

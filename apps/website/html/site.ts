@@ -27,6 +27,7 @@ import { root, textOf } from '../../../lib/root.ts';
 import { knownFindings } from '../markdown/known-findings.ts';
 import type { Section } from '../browser/find-sections.ts';
 import { coverFiles, frontPage } from './front-page.ts';
+import { withPhonePictures } from './phone-pictures.ts';
 import { playPages, recordingPage } from './play-pages.ts';
 import { entriesOf } from './search-index.ts';
 import { tour } from './tour-page.ts';
@@ -53,7 +54,10 @@ function writePages(folder: string, repository?: string): void {
   const pages = pageFiles();
   const others = new Set(coverFiles);
   for (const file of pages) {
-    writePage(render(textOf(file), shownAs(file), pages, others));
+    const page = render(textOf(file), shownAs(file), pages, others);
+    const { content, pictures } = withPhonePictures(file, page.content);
+    writePage({ ...page, content });
+    for (const [picture, svg] of pictures) write(folder, picture, svg);
   }
   for (const page of [tour, ...playPages()]) writePage(page);
   writePage(frontPage);
@@ -190,10 +194,7 @@ function render(text: string, file: string, pages: readonly string[], others: Se
     .render(tokens, markdown.options, {})
     .replaceAll('<pre>', '<pre tabindex="0">')
     .replaceAll('<p><img', '<p tabindex="0"><img')
-    .replace(
-      /<!-- figure: ([\w/-]+) -->/,
-      '<p>Or step through the run yourself:</p>\n<div data-run="$1"></div>',
-    );
+    .replace(/<!-- figure: ([\w/-]+) -->/, '<div data-run="$1"></div>');
   const data = traceOf(file) + findingsOf(file);
   const isLive =
     data !== '' ||

@@ -9,7 +9,7 @@ import { blocks } from '../../../lib/trace/words.ts';
 import { walkthroughOf } from '../../../lib/story/walkthrough/walkthrough.ts';
 import { generatedNote } from './links.ts';
 import type { PageFiles } from './page.ts';
-import { terminalLines, withPictures } from './page.ts';
+import { terminalLines, tryHeading, withPictures } from './page.ts';
 
 const run = 'traces/etcd/uncapped-heartbeat';
 export const etcdTraceFile = `${run}.trace.jsonl`;
@@ -44,11 +44,12 @@ export function etcdFiles(chapters: readonly Chapter[]): PageFiles {
     [
       'Without our bug, the same steps are harmless. `sendHeartbeat` in etcd’s `raft.go` sends the smaller of `Match` and the commit index, which is 0 here. A becomes B’s follower, and commits nothing yet.',
     ],
-    terminalLines(
-      `npx raft-notebook run ${etcdTraceFile}`,
-      'To step through this run yourself, which needs no Go:',
-    ),
-    told.appendix,
+    told.messages,
+    terminalLines(`npx raft-notebook run ${etcdTraceFile}`, [
+      ...tryHeading,
+      '',
+      'This needs no Go:',
+    ]),
   );
   return withPictures(`${run}.md`, lines, told);
 }

@@ -6,8 +6,9 @@ import { unindented } from './final-rule.ts';
 import { generatedNote, lessonLink, mythsFile, pageFile, pathBetween } from './links.ts';
 import { topicFile, traceFile } from '../../../lib/chapter/files.ts';
 import type { PageFiles } from './page.ts';
-import { tryLines, walkthroughIn, withPictures } from './page.ts';
+import { shortcuts, tellingIn, tryLines, withPictures } from './page.ts';
 import { code, details, markdown, table } from '../../../lib/story/walkthrough/markdown.ts';
+import { walkthroughOf } from '../../../lib/story/walkthrough/walkthrough.ts';
 import { sayBounds } from '../../../lib/search/exhaustive/report.ts';
 import { blocks, list } from '../../../lib/trace/words.ts';
 import { scenarioOf } from '../../../lib/chapter/scenario.ts';
@@ -56,8 +57,8 @@ function pageOf(myth: VariantMyth, trace: Trace, texts: readonly string[]): Page
   const names = myth.node.rules.map(({ name }) => name);
   const removed = realNode(myth).rules.filter(({ name }) => !names.includes(name));
   const lesson = chapters.find(({ name }) => name === myth.answeredIn) ?? chapter;
-  const links = `*[All myths](${pathBetween(page, mythsFile)}) · ${lessonLink(page, lesson)}*`;
-  const told = walkthroughIn(chapter, trace, chapters);
+  const links = `*[All myths](${pathBetween(page, mythsFile)}) · ${lessonLink(page, lesson)}* · ${shortcuts}`;
+  const told = walkthroughOf(trace, tellingIn(chapter, trace, chapters));
   const lines = blocks(
     [generatedNote],
     [`# Myth: ${markdown(myth.claim)}`],
@@ -74,13 +75,13 @@ function pageOf(myth: VariantMyth, trace: Trace, texts: readonly string[]): Page
     removed.length === 0 ? [] : [`Without ${list(removed.map(({ name }) => code(name)))}.`],
     texts.length === 0 ? [] : details('Show the code', ['```ts', texts.join('\n\n'), '```']),
     isSearched(myth) ? foundLines(myth) : [],
+    told.messages,
+    tryLines(trace, `npx tsx myths/run.ts ${myth.name}`),
     ['## Where to go next'],
     [
       `- See the real rule in ${lessonLink(page, lesson)}.`,
       `- Test yourself on [the other myths](${pathBetween(page, mythsFile)}).`,
     ],
-    tryLines(trace, `npx tsx myths/run.ts ${myth.name}`),
-    told.appendix,
   );
   return withPictures(page, lines, told);
 }

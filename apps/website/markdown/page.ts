@@ -6,6 +6,7 @@ import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
 import { nodeOf, propertyNamed } from '../../../lib/chapter/scenario.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import { blocks, list } from '../../../lib/trace/words.ts';
+import { glossaryFile, withGlossary } from '../../../lib/story/walkthrough/glossary.ts';
 import { details, markdown } from '../../../lib/story/walkthrough/markdown.ts';
 import type { Telling, Walkthrough } from '../../../lib/story/walkthrough/walkthrough.ts';
 import { walkthroughOf } from '../../../lib/story/walkthrough/walkthrough.ts';
@@ -23,7 +24,7 @@ import { inReadingOrder, runLink } from './run-index.ts';
 
 export type PageFiles = [file: string, text: string][];
 
-/** A page and its pictures, by their paths. */
+/** A page, with its links to the glossary, and its pictures, by their paths. */
 export function withPictures(
   page: string,
   lines: readonly string[],
@@ -31,25 +32,21 @@ export function withPictures(
 ): PageFiles {
   const folder = page.replace(/[^/]+$/, '');
   return [
-    [page, `${lines.join('\n')}\n`],
+    [page, `${withGlossary(lines, pathBetween(page, glossaryFile)).join('\n')}\n`],
     ...[...pictures].map(([name, svg]): PageFiles[number] => [folder + name, svg]),
   ];
 }
 
 /** `chapters` are all, because the run may break a property of a later one. */
-export function walkthroughIn(
-  chapter: Chapter,
-  trace: Trace,
-  chapters: readonly Chapter[],
-): Walkthrough {
+export function tellingIn(chapter: Chapter, trace: Trace, chapters: readonly Chapter[]): Telling {
   const { header } = trace;
   const broken = brokenIn(chapter, trace, chapters);
-  return walkthroughOf(trace, {
+  return {
     node: nodeOf(chapter, header),
     name: header.scenario,
     linkTo: (rule) => ruleLink(pageFile(header), chapter, rule),
     ...(broken && { broken }),
-  });
+  };
 }
 
 function brokenIn(chapter: Chapter, trace: Trace, chapters: readonly Chapter[]): Telling['broken'] {
@@ -70,13 +67,13 @@ export function runFiles(
 ): PageFiles {
   const { header } = trace;
   const page = pageFile(header);
-  const told = walkthroughIn(chapter, trace, chapters);
+  const told = walkthroughOf(trace, tellingIn(chapter, trace, chapters));
   const variant = variantLines(chapter, trace);
   const lines = blocks(
     [generatedNote],
     [`# ${markdown(header.title)}`],
     [
-      `*${lessonLink(page, chapter)} · [All its runs](${pathBetween(page, indexFile(chapter.name))})*`,
+      `*${lessonLink(page, chapter)} · [All its runs](${pathBetween(page, indexFile(chapter.name))})* · ${shortcuts}`,
     ],
     [markdown(header.story?.stake ?? header.about)],
     told.story,
@@ -84,24 +81,29 @@ export function runFiles(
     [markdown(header.story?.teaches ?? header.outcome.says)],
     told.violation,
     contradictionLines(page, trace),
-    ['## Where to go next'],
-    onwardLines(chapter, scenario, chapters),
-    tryLines(trace, `npx tsx chapters/${header.chapter}/run.ts --scenario ${header.scenario}`),
     variant.length > 0
       ? details('How the rules of this run differ from those of its chapter', variant)
       : [],
-    told.appendix,
+    told.messages,
+    tryLines(trace, `npx tsx chapters/${header.chapter}/run.ts --scenario ${header.scenario}`),
+    ['## Where to go next'],
+    onwardLines(chapter, scenario, chapters),
   );
   return [...withPictures(page, lines, told), ...contradictionFiles(trace)];
 }
 
+/** For the top of a page. */
+export const shortcuts = '[The messages](#the-messages) · [Step through it](#step-through-it)';
+
 /** The website leaves these out. */
-export const terminalLines = (command: string, says = 'To step through this run yourself:') =>
-  blocks(['<!-- terminal -->'], [says], ['```sh', command, '```'], ['<!-- /terminal -->']);
+export const terminalLines = (command: string, says: readonly string[] = []) =>
+  blocks(['<!-- terminal -->'], says, ['```sh', command, '```'], ['<!-- /terminal -->']);
+
+export const tryHeading = ['## Step through it'];
 
 /** On the website, the live figure takes the place of the command. */
 export const tryLines = ({ header }: Trace, command: string): readonly string[] =>
-  blocks(terminalLines(command), [
+  blocks(tryHeading, terminalLines(command), [
     `<!-- figure: ${header.myth === undefined ? header.chapter : 'myths'}/${header.scenario} -->`,
   ]);
 

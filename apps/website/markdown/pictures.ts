@@ -10,7 +10,7 @@ import type { Trace } from '../../../lib/trace/trace.ts';
 import { prologueOf } from '../../../lib/trace/trace.ts';
 import { chapterNumber, lessonFile, pathOf } from '../../../lib/chapter/files.ts';
 import { stepAnchor } from '../../../lib/story/walkthrough/steps.ts';
-import { pictureName } from '../../../lib/story/walkthrough/walkthrough.ts';
+import { pictureName } from '../../../lib/story/walkthrough/pictures.ts';
 import { logsFile, pageFile, pathBetween } from './links.ts';
 import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
 

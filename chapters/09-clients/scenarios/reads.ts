@@ -65,7 +65,7 @@ export const staleRead: Scenario = {
     replaceLeader(run);
     run.turningPoint(
       'B is elected, and Ben sets x to 2',
-      'B and C are a quorum, so they can elect a leader and commit without A. Ben is told that his write is done. A has heard none of this.',
+      'B and C are a quorum, so B commits the write without A, and tells Ben that it is done. C stores it, but applies it only after B’s next message. A has heard none of this.',
     );
     run.ask(
       'A still thinks that it leads. Ann asks it for x. What does A answer?',

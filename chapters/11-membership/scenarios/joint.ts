@@ -98,7 +98,7 @@ export const changedAtOnce: Scenario = {
 
 export const jointConsensus: Scenario = {
   name: 'joint-consensus',
-  title: 'Two nodes added by joint consensus',
+  title: 'A cut-off leader tries to add two nodes',
   about: 'A adds D and E while it cannot reach B and C. This time, it uses a joint configuration.',
   story: {
     stake:
@@ -125,7 +125,7 @@ export const jointConsensus: Scenario = {
         run.deliver('AppendEntriesReply', 'E', 'A');
         run.mainPoint(
           'Three of five are not enough',
-          "A, D, and E store the joint configuration. It needs a majority of the new voters and also one of the old voters. Of those, only A has it, so A can't commit anything.",
+          "A, D, and E store the joint configuration. That is a majority of the new voters, but it needs a majority of the old voters, too. Of those three, only A has it, so A can't commit it.",
         );
         run.beatUntilTimeout('B', 'A', 'D', 'E');
         run.note('B and C still use the old configuration. B starts an election.');

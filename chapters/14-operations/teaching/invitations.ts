@@ -1,7 +1,7 @@
 // The experiments that the figures of chapter 14 invite a reader to carry out.
 
 import type { Invitations } from '../../../lib/chapter/invitation.ts';
-import { leadersAt, onlyLeads, xOn } from '../../../lib/chapter/invitation.ts';
+import { onlyLeads, xOn } from '../../../lib/chapter/invitation.ts';
 
 export const invitations: Invitations = {
   'lost-disk': {
@@ -15,12 +15,5 @@ export const invitations: Invitations = {
     asks: 'Does x=4 survive if only one node is gone?',
     shows: (moment) => onlyLeads(moment, 'B') && xOn(moment, 'B') === '4',
     conclusion: 'x=4 survives. B and C are a majority, and they elect B, which has it.',
-  },
-  'broken-link': {
-    moves: ['expire C'],
-    asks: 'Whose side does B take?',
-    shows: (moment) => leadersAt(moment).includes('C') && moment.world.states.B?.votedFor === 'C',
-    afterward: (moment) => (moment.world.states.B?.currentTerm ?? 0) > 1,
-    conclusion: 'B voted for C, although it was hearing from A, a healthy leader.',
   },
 };

@@ -29,9 +29,9 @@ export const unanswered = ({ client, sequence, command, invoked }: Operation): O
   invoked,
 });
 
-/** How an operation is called wherever it is shown: `K2 3` is the third of client K2. */
+/** How an operation is called wherever it is shown: `K2 #3` is the third of client K2. */
 export const nameOf = ({ client, sequence }: Partial<ClientCommand>): string =>
-  `${client} ${sequence}`;
+  `${client} #${sequence}`;
 
 /** The key that a command reads or writes. A command that the store does not understand has a key of its own. */
 export const keyIn = (command: string): string => keyOf(command) ?? command;

@@ -20,7 +20,7 @@ export function unexplainedOf(facts: readonly Fact[]): Operation {
   return more.reduce((last, each) => (answer(each) >= answer(last) ? each : last), first);
 }
 
-/** `K2 read x = 1 (K2 3), although K1 was told that x=2 is done (K1 2) before K2 asked.` */
+/** `K2 read x = 1 (request 3), although K1 was told that x=2 is done (request 2) before K2 asked.` */
 export function reasonOf(facts: readonly Fact[], main: Operation): string {
   const others = facts.filter(({ operation }) => operation !== main);
   const told = saysOf(main);
@@ -49,10 +49,10 @@ const isTold = (known: Fact['known']) => known === 'result' || known === 'answer
 
 const answer = ({ answered = Infinity }: Operation) => answered;
 
-/** What a client was told, and the name of the operation. */
+/** What a client was told, and in reply to which of its requests. */
 function saysOf(operation: Operation): string {
-  const { client, command, result = null } = operation;
-  return `${client} ${sayTold(command, result)} (${nameOf(operation)})`;
+  const { client, sequence, command, result = null } = operation;
+  return `${client} ${sayTold(command, result)} (request ${sequence})`;
 }
 
 /** Operations that were over before another began, one after the other where they were. */

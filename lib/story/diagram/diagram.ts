@@ -30,20 +30,24 @@ import { colors, style } from './style.ts';
 import { element, picture, textElement } from './svg.ts';
 
 /** What a diagram shows, and where. */
-export function partsOf(trace: Trace, facts: readonly FactRecord[] = []) {
+export function partsOf(trace: Trace, facts: readonly FactRecord[] = [], screenPx?: number) {
   const selection = selectionOf(trace, facts);
-  const layout = layoutOf(trace, rowsOf(trace, selection, facts));
+  const layout = layoutOf(trace, rowsOf(trace, selection, facts), screenPx);
   const marks = marksOf(worldsOf(trace), layout);
   const arrows = arrowsOf(selection.messages, worldsOf(trace), layout, marks);
   return { layout, marks, arrows, labels: labelsOf(arrows, layout, marks) };
 }
 
 /** Draws a trace. The same trace gives the same text. The step of a fact is drawn with all that it sends, and labeled with the fact. */
-export function diagramOf(recorded: Trace, facts: readonly FactRecord[] = []): string {
+export function diagramOf(
+  recorded: Trace,
+  facts: readonly FactRecord[] = [],
+  screenPx?: number,
+): string {
   const trace = readable(recorded);
   const { header } = trace;
   const worlds = worldsOf(trace);
-  const { layout, marks, arrows, labels } = partsOf(trace, facts);
+  const { layout, marks, arrows, labels } = partsOf(trace, facts, screenPx);
   const height = layout.bottom + 68;
   const isWhole = arrows.length === messagesOf(trace).size;
   const notes = [

@@ -36,12 +36,17 @@ const rowHeight = 36;
 const textWidth = 244;
 const top = 74;
 
-export function layoutOf(trace: Trace, rows: readonly Row[]): Layout {
+/** For the step numbers, the margins, and the first letters of the sentences, which show that there is more to the right. */
+const besideLifelinesPx = 170;
+
+/** On a screen of `screenPx`, the lifelines move together, so that all messages are in view. */
+export function layoutOf(trace: Trace, rows: readonly Row[], screenPx = Infinity): Layout {
   const { nodes } = trace.header;
   const start = prologueOf(trace);
   const nameWidth = Math.ceil(Math.max(...nodes.map((node) => widthOf(node, 18) + 18)));
   // GitHub would shrink a wider diagram until its text is too small.
-  const column = Math.max(66, nameWidth, Math.min(170, Math.floor(408 / (nodes.length - 1))));
+  const spanPx = Math.min(408, screenPx - besideLifelinesPx);
+  const column = Math.max(66, nameWidth, Math.min(170, Math.floor(spanPx / (nodes.length - 1))));
   const { step = 0, time = 0 } = trace.steps.at(-1) ?? {};
   const stepsEnd = Math.ceil(10 + widthOf(`${step}–${step}`.padStart(4)));
   const left = Math.ceil(stepsEnd + 14 + widthOf(String(Math.round(time)).padStart(3)));

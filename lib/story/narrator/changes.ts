@@ -18,16 +18,8 @@ export type VerbPhrase = readonly [
 
 /** Only the event tells whether a new snapshot is the node's own. */
 export function changesOf(before: NodeState, after: NodeState, event?: NodeEvent): VerbPhrase[] {
-  return [...roleChanges(before, after), ...storedChanges(before, after, event)];
-}
-
-/** The changes other than those of the role, the term, and the vote. */
-export function storedChanges(
-  before: NodeState,
-  after: NodeState,
-  event?: NodeEvent,
-): VerbPhrase[] {
   return [
+    ...roleChanges(before, after),
     ...(event?.type === 'InstallSnapshot'
       ? [...snapshotChanges(before, after, 'install'), ...logChanges(before, after)]
       : [...logChanges(before, after), ...snapshotChanges(before, after, event ? 'take' : 'have')]),
@@ -76,12 +68,10 @@ function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
   const committed = sayEntries(first, last, known, term);
   // Two entries may go by the same words.
   const what = committed === appended && first !== from ? `entry ${first}` : committed;
-  // To “commit” an entry from an earlier term would sound like the mistake of Figure 8.
-  const isOld = (known.entryAt(last)?.term ?? Infinity) < (term ?? 0);
-  const [pronoun, verb] = first === last ? ['it', 'is'] : ['they', 'are'];
-  if (isOld && before.role !== 'leader' && after.role !== 'leader')
-    phrases.push(['learn', `that ${what === appended ? pronoun : what} ${verb} committed`]);
-  else phrases.push(['commit', what]);
+  // Only a leader commits. A follower takes note of that, rightly or not.
+  if (before.role === 'leader' || after.role === 'leader') phrases.push(['commit', what]);
+  else if (what !== appended) phrases.push(['mark', `${what} as committed`]);
+  else phrases.push(['mark', `${first === last ? 'it' : 'them'} as committed`]);
   return phrases;
 }
 

@@ -13,7 +13,6 @@ import type { Event, Turn } from './events.ts';
 import { eventKinds, turnsAfter } from './events.ts';
 import { sayDisk, tell } from './narrator.ts';
 import { phrasesIn } from './outcome.ts';
-import { sayEnding } from './summary.ts';
 
 /** More would not be a story. A change of the network only leads up to something, so it gets a point only in a run with few. */
 const mostPoints = { all: 5, withNetwork: 2 };
@@ -77,7 +76,7 @@ export function foundPointsOf(
     .sort((one, other) => one.step - other.step);
   const end = moments[steps.length];
   if (end && end.step > (later.at(-1)?.step ?? start))
-    later.push({ step: end.step, title: endTitle, says: sayEnding(end.world, !header.log) });
+    later.push({ step: end.step, title: endTitle, says: '' });
   return [
     {
       step: start,

@@ -38,7 +38,7 @@ function marginsOf(scene: Scene, grouping: Grouping) {
     ? { width: 24, height: 22 + labels }
     : { width: 14, height: 8 + labels * (isJoint ? 2 : 1) };
   return {
-    above: (clients ? clientsPx + 6 : 2) + (isJoint ? labels : 0),
+    above: (clients ? clientsPx + 6 : 2) + (isJoint ? labels + 3 : 0),
     below: (majorities ? talliesPx : 0) + labels + 4,
     beside: isJoint ? 8 : 3,
     spacing: { cell: cellOf(scene), gap },

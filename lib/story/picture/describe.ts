@@ -74,3 +74,11 @@ export function sayScene(scene: Scene): string {
     ...(overlap ? [sayOverlap(overlap)] : []),
   ].join(' ');
 }
+
+/** A still picture has no parts to describe one by one. */
+export function sayPicture(scene: Scene): string {
+  const { world } = scene.moment;
+  return [...world.nodes.map((node) => `${sayNode(world, node)}.`), sayScene(scene)]
+    .join(' ')
+    .trim();
+}

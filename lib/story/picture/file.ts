@@ -3,7 +3,7 @@
 import { element, short, textElement } from '../diagram/svg.ts';
 import { talliesOf } from '../moment/tallies.ts';
 import { color, darkStyle } from './colors.ts';
-import { sayNode, sayScene } from './describe.ts';
+import { sayPicture } from './describe.ts';
 import type { Size } from './geometry.ts';
 import { boxFrom } from './geometry.ts';
 import { pictureOf } from './picture.ts';
@@ -45,9 +45,7 @@ export function svgOf(
   width = scene.topics.logs ? pagePx : clusterPx,
 ): string {
   const { height, shape } = pictureOf(trimmed(scene), width);
-  const { world } = scene.moment;
-  const says = `${world.nodes.map((node) => `${sayNode(world, node)}.`).join(' ')} ${sayScene(scene)}`;
-  return svgFile({ title, says, width, height }, [shape]);
+  return svgFile({ title, says: sayPicture(scene), width, height }, [shape]);
 }
 
 /** A whole file: a panel with these shapes on it. `says` describes them, and `style` adds to the style sheet. */

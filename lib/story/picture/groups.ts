@@ -10,7 +10,7 @@ import { leaderIn } from '../../trace/trace.ts';
 import { leadersIn } from '../moment/reach.ts';
 import { color } from './colors.ts';
 import type { Box, Point } from './geometry.ts';
-import { along, around, bottomOf, boxFrom, leftOf, rightOf, topOf } from './geometry.ts';
+import { along, around, bottomOf, boxFrom, leftOf, rightOf, sum, topOf } from './geometry.ts';
 import type { Scene } from './scene.ts';
 import type { Shapes } from './shapes.ts';
 import {
@@ -83,8 +83,12 @@ export function groupingOf({ moment: { world }, topics, sites, isAsking }: Scene
   const { nodes } = world;
   const islands = islandsOf(world);
   if (islands.length > 1) {
-    const outlines = topics.majorities ? islands.map((each) => sideOf(world, each, isAsking)) : [];
-    return { zones: islands, outlines, isSplit: true };
+    // The groups of voters are in the order of the names. If the sides are, too, few nodes cross over when the network heals.
+    const middleOf = (side: readonly NodeId[]) =>
+      sum(side.map((id) => nodes.indexOf(id))) / side.length;
+    const zones = topics.members ? islands.toSorted((a, b) => middleOf(a) - middleOf(b)) : islands;
+    const outlines = topics.majorities ? zones.map((each) => sideOf(world, each, isAsking)) : [];
+    return { zones, outlines, isSplit: true };
   }
   const zonesOf = (...some: readonly (readonly NodeId[])[]) =>
     some.filter((each) => each.length > 0);
@@ -154,7 +158,7 @@ export function drawGrouping(grouping: Grouping, areas: readonly Box[]) {
     const inner = around(own);
     // A label is at the bottom, out of the way of the clients. But the outlines of two groups must not run along each other.
     const isOld = isJoint && look === 'old';
-    const [above, below, beside] = isOld ? [labelPx, 0, 7] : [2, labelPx, 2];
+    const [above, below, beside] = isOld ? [labelPx + 3, 0, 7] : [2, labelPx, 2];
     const box = boxFrom(
       leftOf(inner) - beside,
       topOf(inner) - above,
@@ -174,7 +178,7 @@ export function drawGrouping(grouping: Grouping, areas: readonly Box[]) {
       ? { x: leftOf(box) + 14, anchor: 'start' as const }
       : { x: rightOf(box) - 16, anchor: 'end' as const };
     const { x, anchor } = isJoint && box.width > 100 ? side : { x: box.x, anchor: undefined };
-    const y = isOld ? topOf(box) + 13 : bottomOf(box) - labelPx + 8;
+    const y = isOld ? topOf(box) + 11 : bottomOf(box) - labelPx + 8;
     const width = Math.max(...lines.map((line) => widthOf(line, font)));
     const morePx = (lines.length - 1) * linePx;
     boxes.push({

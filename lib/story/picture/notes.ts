@@ -140,7 +140,7 @@ const ownVoters: Finder = ({ configuration, id }, { topics, moment: { world } })
   return (
     isInvolved &&
     !isSame(configuration, shown) &&
-    quiet(configuration.length > 1 ? 'its voters: both' : `its voters: ${voters}`)
+    quiet(configuration.length > 1 ? 'its voters: joint' : `its voters: ${voters}`)
   );
 };
 

@@ -10,6 +10,10 @@ export function markdown(text: string): string {
     .replace(/^(\d+)([.)])/, '$1\\$2');
 }
 
+/** A relative path as the address of a link. */
+export const address = (path: string): string =>
+  encodeURIComponent(path).replaceAll('%2F', '/').replaceAll('(', '%28').replaceAll(')', '%29');
+
 /** A name in code type. */
 export const code = (name: string) => `\`${printable(name).replaceAll('`', "'")}\``;
 

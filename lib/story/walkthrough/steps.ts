@@ -34,7 +34,10 @@ export const anchorsOf = (trace: Trace, from: number, to: number): string =>
     .map((step) => `<a id="${stepAnchor(step)}"></a>`)
     .join('');
 
-/** Gives the fold of the steps after `from`, and up to `to`. The first one that names a rule also says where the paper has it. */
+/**
+ * Gives the fold of the steps after `from`, and up to `to`. It leaves out the notes that their scene has `told`. The first fold that
+ * names a rule also says where the paper has it.
+ */
 export function stepFolds(trace: Trace, node: RuleNode, linkTo: Link = ({ name }) => code(name)) {
   const states = statesOf(trace);
   const moments = momentsOf(trace);
@@ -45,34 +48,30 @@ export function stepFolds(trace: Trace, node: RuleNode, linkTo: Link = ({ name }
     named.add(rule);
     return linkTo(rule) + paper;
   };
-  const inFull = (step: TraceStep): string[] => {
-    const { note, question, node: id = '' } = step;
+  const inFull = (step: TraceStep, told: string): string[] => {
+    const { note = '', question, node: id = '' } = step;
     const moment = moments[step.step];
     if (!moment) return [];
     const disk = writes && crashesIn(step) && !step.disk ? moment.world.disks?.[id] : undefined;
     const { what, outcome } = tell(moment);
-    const work = blocks(
-      outcome === '' ? [] : [markdown(outcome)],
-      workLines(step, describeStep(step, states[step.step - 1]?.[id], node), link),
-      disk ? [`On ${markdown(id)}'s disk: ${markdown(sayFields(disk, true))}.`] : [],
-    );
+    // An author's note takes the place of the narrator's sentence. The note on a question stands with that question.
+    const says = question || told.includes(note) ? outcome : note;
     const facts = [sayTime(trace.header, step.time), ...messageWords(step)].join(' · ');
     return blocks(
       [`**${step.step}. ${markdown(what)}** *${facts}*`],
-      note === undefined ? [] : [`> ${markdown(note)}`],
-      // What the node does is the answer.
-      question
-        ? details(`Question: ${question.asks}`, blocks([markdown(question.answer)], work))
-        : work,
+      told.includes(says) ? [] : [markdown(says)],
+      workLines(step, describeStep(step, states[step.step - 1]?.[id], node), link),
+      disk ? [`On ${markdown(id)}'s disk: ${markdown(sayFields(disk, true))}.`] : [],
     );
   };
-  return (from: number, to: number, summary: string): readonly string[] => {
+  return (from: number, to: number, told = ''): readonly string[] => {
+    if (from === to) return [];
     const after = toldAfter(trace, from, to);
     return details(
-      `${to - from > 1 ? 'Steps' : 'Step'} ${sayNumbers(stepsAfter(from, to))}: ${summary}`,
+      `${to - from > 1 ? 'Steps' : 'Step'} ${sayNumbers(stepsAfter(from, to))} in detail`,
       blocks(
         after > from ? [`*These are the last ${to - after} of them. The stepper shows all.*`] : [],
-        ...trace.steps.slice(after, to).map(inFull),
+        ...trace.steps.slice(after, to).map((step) => inFull(step, told)),
       ),
     );
   };

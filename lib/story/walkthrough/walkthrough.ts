@@ -1,39 +1,21 @@
-// Tells a recorded run as an illustrated story in Markdown: how things stand, each turning point with its picture, and how it ends.
+// Tells a recorded run as an illustrated story in Markdown: each turning point with its picture, and the diagram of the messages.
 // GitHub strips scripts and styles, so it uses only headings, images, and folds.
 
-import type { Violation } from '../../checks/property.ts';
+import { formerSceneAnchor } from '../../../compat/numbered-scenes.ts';
 import { factsOf } from '../../checks/property.ts';
-import { diagramOf } from '../diagram/diagram.ts';
-import { momentsOf, withViolation } from '../moment/moment.ts';
-import { tell } from '../narrator/narrator.ts';
-import { sayChangesIn, sayStanding } from '../narrator/summary.ts';
-import { turningPointsOf } from '../narrator/turning-points.ts';
-import { sayScene } from '../picture/describe.ts';
-import { svgOf } from '../picture/file.ts';
-import { sceneAt, settingOf } from '../picture/recorded.ts';
-import type { RuleNode } from '../../rules/node.ts';
 import type { RuleInfo } from '../../rules/rule.ts';
 import { readable } from '../../trace/readable.ts';
-import type { Trace } from '../../trace/trace.ts';
+import type { Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
 import { blocks } from '../../trace/words.ts';
-import { finalState } from './final-state.ts';
-import { details, markdown } from './markdown.ts';
+import { sayPicture } from '../picture/describe.ts';
+import { address, details, markdown } from './markdown.ts';
+import type { Drawing } from './pictures.ts';
+import { pictureName, picturesOf, scenesOf } from './pictures.ts';
 import { anchorsOf, isLong, stepAnchor, stepFolds } from './steps.ts';
-import { wordsIn } from './words.ts';
 
-export interface Telling {
-  /** The rules that explain the steps. A step that they would not have taken is told without them. */
-  readonly node: RuleNode;
-  /** What the names of the pictures begin with. They lie beside the page. */
-  readonly name: string;
+export interface Telling extends Drawing {
   /** The name of a rule in Markdown, if it has a link. */
   readonly linkTo?: (rule: RuleInfo) => string;
-  /** What a check has found. If it `isGuarantee`, the pictures are alarmed from then on. */
-  readonly broken?: {
-    readonly violation: Violation;
-    readonly says?: string;
-    readonly isGuarantee: boolean;
-  };
 }
 
 type Lines = readonly string[];
@@ -43,82 +25,58 @@ export interface Walkthrough {
   readonly story: Lines;
   /** The steps that contradict each other, if a check has found some. */
   readonly violation: Lines;
-  /** The folds for the end of the page: the order of the messages, and the final state. */
-  readonly appendix: Lines;
+  /** The section with the space-time diagram. */
+  readonly messages: Lines;
   /** The text of each picture, by the name of its file. */
   readonly pictures: ReadonlyMap<string, string>;
 }
 
-export const pictureName = (name: string, step: number): string => `${name}.step-${step}.svg`;
-
-export const image = (says: string, file: string) =>
-  `![${markdown(says)}](${encodeURIComponent(file).replaceAll('(', '%28').replaceAll(')', '%29')})`;
+export const image = (says: string, file: string) => `![${markdown(says)}](${address(file)})`;
 
 export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {
   const trace = readable(recorded);
   const { node, name, broken } = telling;
-  const moments = withViolation(
-    momentsOf(trace),
-    broken?.isGuarantee ? broken.violation : trace.header.violation,
-  );
-  const points = turningPointsOf(trace, moments);
-  const setting = settingOf(trace, moments, node);
+  const points = scenesOf(trace, telling);
   const fold = stepFolds(trace, node, telling.linkTo);
-  const between = (from: number, to: number): Lines => {
-    const last = moments[to];
-    return last && from < to
-      ? fold(from, to, sayChangesIn(moments.slice(from, to + 1)) || tell(last).what)
-      : [];
-  };
-  const pictures = new Map<string, string>();
-  const parts = points.map(({ step, title, says }, place) => {
-    const scene = sceneAt(setting, moments, points, step);
+  const questions = (from: number, to: number, point?: TurningPoint) =>
+    blocks(...trace.steps.slice(from, to).map((step) => questionLines(step, point)));
+  const parts = points.map((point, place) => {
+    const { step, title, says, scene } = point;
     const from = points[place - 1]?.step ?? 0;
-    const file = pictureName(name, step);
-    pictures.set(file, svgOf(scene, title));
-    const standing =
-      place === 0 ? sayStanding(scene.moment.world, setting.topics.logs === true) : '';
+    // GitHub does not open a fold for a link, so the anchors of its steps are at the heading.
+    const anchors = formerSceneAnchor(place, title) + anchorsOf(trace, from, step);
     return blocks(
-      // GitHub does not open a fold for a link, so the anchors of its steps are at the heading.
-      [`## ${anchorsOf(trace, from, step)}${place === 0 ? '' : `${place}. `}${markdown(title)}`],
+      questions(from, step, point),
+      [`## ${anchors}${markdown(title)}`],
       says ? [markdown(says)] : [],
-      [image(`${title}. ${sayScene(scene)}`, file)],
-      standing && !says.includes(standing) ? [`*${markdown(standing)}*`] : [],
-      between(from, step),
+      [image(sayPicture(scene), pictureName(name, step))],
+      fold(from, step, says),
     );
   });
   const last = points.at(-1)?.step ?? 0;
   const end = trace.steps.length;
-  const rest = last < end ? blocks([anchorsOf(trace, last, end)], between(last, end)) : [];
-  const drawn = [...pictures.values()];
-  pictures.set(`${name}.svg`, diagramOf(isLong(trace) ? onlyEndOf(trace) : trace));
-  const diagram = image(`Space-time diagram of "${trace.header.title}"`, `${name}.svg`);
-  const { story } = trace.header;
-  // The pictures have words, too.
-  const told = [story?.stake, story?.teaches, ...points.map(({ says }) => says), ...drawn].join(
-    ' ',
-  );
+  const rest = last < end ? [anchorsOf(trace, last, end)] : [];
   return {
-    story: blocks(wordsIn(told), ...parts, rest),
+    story: blocks(...parts, questions(last, end), rest, fold(last, end)),
     violation: broken ? violationLines(broken) : [],
-    appendix: blocks(
-      details(`The order of the ${isLong(trace) ? 'last ' : ''}messages`, [diagram]),
-      details('The state of the nodes at the end', finalState(trace, node)),
+    messages: blocks(
+      [isLong(trace) ? '## The last messages' : '## The messages'],
+      [image(`Space-time diagram of "${trace.header.title}"`, `${name}.svg`)],
     ),
-    pictures,
+    pictures: picturesOf(trace, telling),
   };
 }
 
-const stepsInLongDiagram = 40;
-
-/** A diagram folds a prologue. */
-const onlyEndOf = ({ header, steps }: Trace): Trace => ({
-  header,
-  steps: steps.map((each) => {
-    const { note: _note, question: _question, ...plain } = each;
-    return each.step > steps.length - stepsInLongDiagram ? each : { ...plain, prologue: true };
-  }),
-});
+/** The question about a step, and the note that leads up to it. The answer is in a fold, unless the next scene gives it. */
+function questionLines({ step, note = '', question }: TraceStep, next?: TurningPoint): Lines {
+  if (!question) return [];
+  const { asks, answer } = question;
+  const isTold = (text: string) => next?.says.includes(text) === true;
+  return blocks(
+    [`> **Question:** ${markdown(isTold(note) ? asks : `${note} ${asks}`.trim())}`],
+    step === next?.step || isTold(answer) ? [] : details('Answer', [markdown(answer)]),
+  );
+}
 
 function violationLines({ violation, says }: NonNullable<Telling['broken']>): Lines {
   const { property, paper } = violation;

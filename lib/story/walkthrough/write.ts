@@ -1,20 +1,22 @@
 // Writes the walkthrough of anybody's run as a page of its own, with its pictures beside it.
 
 import { mkdirSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative, sep } from 'node:path';
+import { root } from '../../root.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import { writeWhole } from '../../trace/files.ts';
 import { markOf } from '../../trace/mark.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { blocks } from '../../trace/words.ts';
-import { markdown } from './markdown.ts';
+import { glossaryFile, withGlossary } from './glossary.ts';
+import { address, markdown } from './markdown.ts';
 import { walkthroughOf } from './walkthrough.ts';
 
 /** Returns the paths of the page and its pictures. */
 export function writePage(trace: Trace, node: RuleNode, file: string): string[] {
   const { title, about, story: reasons, outcome, violation, findings } = trace.header;
   const name = basename(file).replace(/\.md$/i, '');
-  const { story, appendix, pictures } = walkthroughOf(trace, { node, name });
+  const { story, messages, pictures } = walkthroughOf(trace, { node, name });
   const opening = reasons?.stake ?? about;
   const hasFailed = (violation ?? findings) !== undefined;
   const breach =
@@ -29,10 +31,11 @@ export function writePage(trace: Trace, node: RuleNode, file: string): string[] 
     ending === ''
       ? []
       : [hasFailed ? '## What went wrong' : '## How it ends', '', markdown(ending)],
-    appendix,
+    messages,
     [markOf('story')],
   );
-  return writeWithPictures(file, lines, pictures);
+  const glossary = relative(dirname(file), join(root, glossaryFile)).replaceAll(sep, '/');
+  return writeWithPictures(file, withGlossary(lines, address(glossary)), pictures);
 }
 
 /** Returns the paths. The page is written last, so that it never lacks a picture. */

@@ -58,7 +58,7 @@ const notices = `
   An answer is the result of the command | sessions-without-results | answers that x+=a gave none
   A read sees what was committed before it | read-at-once | answers x?, and has applied
   A node that hears from a leader does not vote | lease-without-vote-block | votes for C in term 2
-  Linearizability | read-at-once | Ann read x = 1 (Ann 2), although Ben was told that x=2 is done
+  Linearizability | read-at-once | Ann read x = 1 (request 2), although Ben was told that x=2 is done
   Linearizability | executed-each-time | was told that x+=a is done and gave aa
   The snapshot covers what the log lacks | log-gone-before-its-snapshot | the snapshot ends at 0
   A snapshot is applied | installed-and-not-committed | C has lastApplied 0

@@ -3,8 +3,8 @@
 import { useRef } from 'preact/hooks';
 import type { Figure } from './marker.ts';
 import type { Player } from './player.ts';
-import type { Prompt } from './prompt.ts';
-import { goBack, longestPrompt, promptAt } from './prompt.ts';
+import type { Progress, Prompt } from './prompt.ts';
+import { goBack, longestPrompt, progressAt, promptAt } from './prompt.ts';
 import { flipped, isSwitchedOff } from './rule-switch.ts';
 
 interface Props {
@@ -21,10 +21,10 @@ const looks: Partial<Record<Prompt['kind'], string>> = {
 export function Invitation({ player, figure }: Props) {
   const rule = figure.marker?.rule;
   const isOff = isSwitchedOff(figure, player.live);
-  const isDone = useRef(false);
+  const progress = useRef<Progress>('watching');
   const words = useRef<HTMLElement>(null);
-  const { kind, says } = promptAt(figure, player, isDone.current);
-  isDone.current ||= isOff || kind === 'conclusion';
+  progress.current = progressAt(figure, player, progress.current);
+  const { kind, says } = promptAt(figure, player, progress.current);
   const flip = () => {
     player.pause();
     player.change(flipped(figure, player));

@@ -25,6 +25,14 @@ export function isRecorded({ original }: Figure, live: LiveRun): boolean {
   );
 }
 
+/** Where a reader who has made a move has left the story. Undefined before any move, and in another run than the figure's. */
+export function placeInStory(figure: Figure, live: LiveRun): Place | undefined {
+  const { original } = figure;
+  const hasMoved = live.upTo !== undefined && !isRecorded(figure, live);
+  if (!hasMoved || live.scenario !== original.live.scenario) return undefined;
+  return { live: original.live, step: Math.max(original.step, live.upTo) };
+}
+
 /** True where a recorded run is over, with its rule or without. A reader can go on, but playing stops. */
 export const isAtEnd = (figure: Figure, { live, step }: Place): boolean =>
   (isRecorded(figure, live) || isOnlySwitchedOff(figure, live)) &&

@@ -7,7 +7,7 @@ import { movesLeft, resultStepIn } from './experiment.ts';
 import type { Figure } from './marker.ts';
 import type { Position } from './position.ts';
 import { isAtEnd, isRecorded } from './position.ts';
-import { decisionIn, isOnlySwitchedOff } from './rule-switch.ts';
+import { decisionIn, isOnlySwitchedOff, isSwitchedOff } from './rule-switch.ts';
 
 export interface Prompt {
   /** `go back`: the words follow a button that leads to the step at which the figure opens. */
@@ -15,16 +15,19 @@ export interface Prompt {
   readonly says: string;
 }
 
+/** A reader is `watching` until the story has made its point, is then `invited` to change the run, and is `done` after doing so. */
+export type Progress = 'watching' | 'invited' | 'done';
+
 export const goBack = 'Go back to the start';
 
 const usual = {
   opening: 'Press Next to follow the run.',
-  switch: 'Switch the rule off, and see what a node does without it.',
+  switch: 'Now switch the rule off.',
   decision: 'This step goes differently without the rule. Press Next to see the result.',
   off: 'The rule is off. Press Next, or switch it on again to compare.',
   later: 'At any step, click a node or a message to change the run.',
   asked: 'What do you think? Choose an answer below.',
-  changed: 'This is your run now. Next lets it go on, and Undo goes back.',
+  changed: 'This is your run now. Next lets it go on.',
 };
 
 const hint = (says: string): Prompt => ({ kind: 'hint', says });
@@ -32,9 +35,15 @@ const hint = (says: string): Prompt => ({ kind: 'hint', says });
 const sayMove = ({ on, label }: Move, isRepeated = false) =>
   `${on}${isRepeated ? ' again,' : ''} and choose “${label}.”`;
 
-/** `isDone`: the reader has seen the conclusion of the experiment, or has turned to the switch instead. */
-export function promptAt(figure: Figure, position: Position, isDone: boolean): Prompt {
-  const { original, marker } = figure;
+/** How far a reader has come on reaching a position. */
+export function progressAt(figure: Figure, position: Position, before: Progress): Progress {
+  const hasResult = nextInExperiment(figure, position, before)?.kind === 'conclusion';
+  if (before === 'done' || hasResult || isSwitchedOff(figure, position.live)) return 'done';
+  return isRecorded(figure, position.live) && isAtEnd(figure, position) ? 'invited' : before;
+}
+
+export function promptAt(figure: Figure, position: Position, progress: Progress): Prompt {
+  const { marker } = figure;
   const { rule, watchFor } = marker ?? {};
   const { live, step } = position;
   const isOver = isAtEnd(figure, position);
@@ -42,21 +51,28 @@ export function promptAt(figure: Figure, position: Position, isDone: boolean): P
     if (isOver) return { kind: 'without rule', says: endingsOf(figure).off };
     return hint(step === decisionIn(figure, live)?.step ? usual.decision : usual.off);
   }
-  const invited = nextInExperiment(figure, position) ?? (!isDone && wayBack(figure));
+  const isInvited = progress === 'invited';
+  const invited = nextInExperiment(figure, position, progress) ?? (isInvited && wayBack(figure));
   if (invited) return invited;
-  if (rule && isOver) return { kind: 'with rule', says: endingsOf(figure).on };
+  if (rule && isOver)
+    return { kind: 'with rule', says: endingsOf(figure)[isInvited ? 'onAtFirst' : 'on'] };
   if (position.asking === 'asked') return hint(usual.asked);
   if (!isRecorded(figure, live)) return hint(usual.changed);
   if (watchFor && !isOver) return hint(watchFor);
-  if (rule) return hint(usual.switch);
-  return hint(step === original.step ? usual.opening : usual.later);
+  if (progress === 'watching') return hint(usual.opening);
+  return hint(rule && isInvited ? usual.switch : usual.later);
 }
 
-function nextInExperiment(figure: Figure, position: Position): Prompt | undefined {
+function nextInExperiment(
+  figure: Figure,
+  position: Position,
+  progress: Progress,
+): Prompt | undefined {
   const left = movesLeft(figure, position);
   // While a question is open, a click on a node may answer it.
   if (!figure.invitation || !left || position.asking === 'asked') return undefined;
   const { moves, asks, shows, afterward = shows, conclusion } = figure.invitation;
+  if (progress === 'watching' && left.length === moves.length) return undefined;
   if (left.length === 0) {
     const result = resultStepIn(figure, position.live) ?? Infinity;
     if (position.step < result) return hint(`Now press Next. ${asks}`);
@@ -74,10 +90,14 @@ function wayBack({ original, invitation }: Figure): Prompt | undefined {
   return move && { kind: 'go back', says: `, then click ${sayMove(move)} ${invitation.asks}` };
 }
 
-const endingsOf = ({ original, marker }: Figure) => ({
-  on: `With the rule: ${original.live.scenario.outcome.says}`,
-  off: `Without the rule: ${marker?.rule?.ending}`,
-});
+function endingsOf({ original, marker }: Figure) {
+  const on = `With the rule: ${original.live.scenario.outcome.says}`;
+  return {
+    on,
+    onAtFirst: `${on} Now switch it off.`,
+    off: `Without the rule: ${marker?.rule?.ending}`,
+  };
+}
 
 /** A figure keeps room for this, so that its picture stays where it is. */
 export function longestPrompt(figure: Figure): string {

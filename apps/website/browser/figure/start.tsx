@@ -1,4 +1,4 @@
-// Puts a live figure in place of each still picture in a lesson, or at the end of a walkthrough, and opens the moment in the page's address.
+// Puts a live figure in place of each still picture in a lesson, or into a walkthrough, and opens the moment in the page's address.
 
 import { render } from 'preact';
 import { chapters } from '../../../../chapters/chapters.ts';

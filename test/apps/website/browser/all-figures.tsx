@@ -19,7 +19,7 @@ const figures = chapters.flatMap((chapter) =>
 /** Borders may touch. */
 const slackPx = 1.5;
 
-/** Different parts of the picture may not overlap, and neither may any two texts. */
+/** Different parts of the picture may not overlap, and neither may any two texts. No outline may run through a label. */
 function faultsIn(figure: Element): string[] {
   const picture = figure.querySelector('.stage .picture');
   const frame = picture.getBoundingClientRect();
@@ -51,7 +51,15 @@ function faultsIn(figure: Element): string[] {
       ...covered.map((other) => `${say(one)} overlaps ${say(other)}`),
     ];
   });
-  return [...new Set(faults)].map((fault) => `${figure.id}: ${fault}`);
+  const cut = [...picture.querySelectorAll('.outline')].flatMap((outline) =>
+    shapes.flatMap((one) => {
+      if (!one.isText || !one.part?.matches('.label')) return [];
+      const { width, height } = shared(one.box, outline.getBoundingClientRect());
+      const isInside = width > one.box.width - 0.1 && height > one.box.height - 0.1;
+      return width > 0 && height > 0 && !isInside ? `a border cuts ${say(one)}` : [];
+    }),
+  );
+  return [...new Set([...faults, ...cut])].map((fault) => `${figure.id}: ${fault}`);
 }
 
 /** The texts that are shown smaller than about 10 pixels. */

@@ -40,7 +40,7 @@ visit(
 );
 
 visit(
-  'a reader who watches first, and then does what a figure says, sees its conclusion',
+  'a reader who watches first, and then does what a figure says, sees its conclusion, and can return to the story',
   'about.html',
   async (t, _, page, { address }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -51,7 +51,11 @@ visit(
         const live = page.getByRole('article', { name: original.live.scenario.title, exact: true });
         const words = () => live.locator('.invitation p').innerText();
         t.doesNotMatch(await live.locator('header').innerText(), /step \d/);
-        await live.locator('.main').click();
+        const opening = await live.locator('.story').innerText();
+        while ((await live.locator('.main').innerText()) !== 'Again') {
+          t.doesNotMatch(await words(), /click/i);
+          await live.locator('.main').click();
+        }
         await press(live, 'Go back to the start');
         for (
           let count = 0;
@@ -63,6 +67,8 @@ visit(
           if (asked) await live.getByRole('button', { name: asked.label, exact: true }).click();
         }
         t.equal(await words(), invitation.conclusion, name);
+        await press(live, 'Back to the story');
+        t.equal(await live.locator('.story').innerText(), opening);
       }
     }
   },

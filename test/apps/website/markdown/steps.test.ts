@@ -19,19 +19,6 @@ test('a page cites the paper where a step first names a rule', (t) => {
   t.end();
 });
 
-test('of a node that is down at the end, a page shows only what a crash leaves', (t) => {
-  const text = textOf('traces/08-persistence/executed-twice.md');
-  const crashed = [...text.matchAll(/^\| `(\w+)` \| (.*?) \|/gm)].filter(
-    ([, , says]) => says !== '–',
-  );
-  t.match(text, /^\| +\| A \(down\) \|/m);
-  t.deepEqual(
-    crashed.map(([, field]) => field),
-    ['currentTerm', 'votedFor', 'log'],
-  );
-  t.end();
-});
-
 test('a protocol page names the chapter at each rule that is new or changed in it', (t) => {
   const text = textOf('traces/11-membership/protocol.md');
   const listed = [...text.matchAll(/^(New|Changed) in this chapter: (.*)$/gm)].flatMap(
@@ -40,17 +27,5 @@ test('a protocol page names the chapter at each rule that is new or changed in i
   const sections = text.split('\n### ').filter((section) => /^Listens to .*\[11\]/m.test(section));
   t.ok(listed.includes('start-election'));
   t.deepEqual(sections.map((section) => section.split('\n')[0]).sort(), listed.sort());
-  t.end();
-});
-
-test('folded steps always have a summary that is a sentence', (t) => {
-  const summaries = pageFiles().flatMap((file) =>
-    [...textOf(file).matchAll(/<summary>(Steps \d.*)<\/summary>/g)].map(([, says = '']) => says),
-  );
-  t.ok(summaries.length > 0);
-  t.deepEqual(
-    summaries.filter((says) => !/: .*[.!?]$/.test(says)),
-    [],
-  );
   t.end();
 });

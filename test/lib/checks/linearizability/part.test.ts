@@ -28,14 +28,14 @@ test('a stale read contradicts the write that was done, and the context shows wh
     'K2 x? from 10 to 12 told 1',
     'K1 x=3 from 14 to 16',
   );
-  t.equal(namesOf(found.part), 'K1 2, K2 1');
-  t.equal(namesOf(found.context), 'K1 1');
-  t.equal(nameOf(found.unexplained), 'K2 1');
+  t.equal(namesOf(found.part), 'K1 #2, K2 #1');
+  t.equal(namesOf(found.context), 'K1 #1');
+  t.equal(nameOf(found.unexplained), 'K2 #1');
   t.equal(found.key, 'x');
   t.equal(found.at, 12);
   t.equal(
     found.reason,
-    'K2 read x = 1 (K2 1), although K1 was told that x=2 is done (K1 2) before K2 asked.',
+    'K2 read x = 1 (request 1), although K1 was told that x=2 is done (request 2) before K2 asked.',
   );
   t.end();
 });
@@ -46,18 +46,18 @@ test('a command executed twice contradicts that it can happen only once', (t) =>
     'K2 x+=b from 3',
     'K1 x? from 5 to 9 told abb',
   );
-  t.equal(namesOf(found.part), 'K2 1, K1 2');
+  t.equal(namesOf(found.part), 'K2 #1, K1 #2');
   t.equal(
     found.reason,
-    'K1 read x = abb (K1 2), although x+=b (K2 1) can have happened only once.',
+    'K1 read x = abb (request 2), although x+=b (K2 #1) can have happened only once.',
   );
   t.end();
 });
 
 test('a value that nobody wrote contradicts by itself', (t) => {
   const found = contradictionOf('K1 x=1 from 1 to 2', 'K2 x? from 3 to 4 told 7');
-  t.equal(namesOf(found.part), 'K2 1');
-  t.equal(found.reason, 'K2 read x = 7 (K2 1), and no order of the commands on x gives that.');
+  t.equal(namesOf(found.part), 'K2 #1');
+  t.equal(found.reason, 'K2 read x = 7 (request 1), and no order of the commands on x gives that.');
   t.end();
 });
 
@@ -67,10 +67,10 @@ test('two reads that go back in time contradict each other', (t) => {
     'K2 x? from 3 to 5 told 1',
     'K3 x? from 6 to 8 told none',
   );
-  t.equal(namesOf(found.part), 'K2 1, K3 1');
+  t.equal(namesOf(found.part), 'K2 #1, K3 #1');
   t.equal(
     found.reason,
-    'K3 read that x has no value (K3 1), although K2 read x = 1 (K2 1) before K3 asked.',
+    'K3 read that x has no value (request 1), although K2 read x = 1 (request 1) before K3 asked.',
   );
   t.equal(found.part.length + found.context.length, 3);
   t.equal(found.context[0]?.answered, undefined, 'K1 had no answer yet at 8');
@@ -81,7 +81,7 @@ test('a client whose own answers contradict each other is not named a third time
   const found = contradictionOf('K1 x=1 from 1 to 2', 'K1 x? from 3 to 4 told none');
   t.equal(
     found.reason,
-    'K1 read that x has no value (K1 2), although K1 was told that x=1 is done (K1 1) before asking again.',
+    'K1 read that x has no value (request 2), although K1 was told that x=1 is done (request 1) before asking again.',
   );
   t.end();
 });
@@ -94,7 +94,7 @@ test('a contradiction counts from the first answer that cannot be explained', (t
     'K2 x? from 7 to 8 told none',
   );
   t.equal(found.at, 4);
-  t.equal(namesOf(found.part), 'K1 1, K2 1');
+  t.equal(namesOf(found.part), 'K1 #1, K2 #1');
   t.end();
 });
 

@@ -82,7 +82,9 @@ test('a step is told truly, and without saying anything twice', (t) => {
       /commits the joint configuration\. Now the joint configuration is on \d of 3 old and \d of 3 new/,
     'a log that is discarded is no snapshot': /B discards the log up to entry 4\./,
     'an entry keeps its name when a snapshot replaces it': /commits x=3, takes a snapshot/,
-    'two configurations are told apart': /appends the new configuration and commits entry 2\./,
+    'two configurations are told apart':
+      /appends the new configuration and marks entry 2 as committed\./,
+    'only a leader commits': /appends x=1 and marks the no-op as committed\./,
     'a restart tells what is forgotten': /has lost its vote for A\./,
     'Paxos chooses a value': /learns that x=1 is chosen\./,
   };

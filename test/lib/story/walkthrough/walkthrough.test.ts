@@ -10,7 +10,7 @@ import { chapters } from '../../../../chapters/chapters.ts';
 import { momentsOf, withViolation } from '../../../../lib/story/moment/moment.ts';
 import { root, textOf } from '../../../../lib/root.ts';
 import { readTrace } from '../../../../lib/trace/files.ts';
-import { finalState } from '../../../../lib/story/walkthrough/final-state.ts';
+import { markdown } from '../../../../lib/story/walkthrough/markdown.ts';
 import { emptyFolder } from '../../../apps/database/folders.ts';
 import { longTest } from '../../../tiers.ts';
 import { typed } from '../../../released/files.ts';
@@ -27,10 +27,12 @@ function unfolded(text: string): string {
   return text.split('\n').filter(isShown).join('\n');
 }
 
+const unlinked = (text: string) => text.replace(/(?<![!\\])\[([^\]]+)\]\(.*?\)/g, '$1');
+
 const headingsIn = (text: string) =>
   [...unfolded(text).matchAll(/^## (?:<a [^>]*><\/a>)*(.*)/gm)].map(([, heading]) => heading);
 
-test('every page tells each step once in a fold, has its anchor outside, and folds no picture of the story', (t) => {
+test('every page tells each step once in a fold, has its anchor outside, and folds no picture', (t) => {
   const traces = within('traces').filter((file) => file.endsWith('.trace.jsonl'));
   const faulty = traces.filter((file) => {
     const text = textOf(file.replace('.trace.jsonl', '.md'));
@@ -41,13 +43,35 @@ test('every page tells each step once in a fold, has its anchor outside, and fol
     return (
       numbers(text, /^\*\*(\d+)\. /gm) !== all ||
       numbers(shown, /<a id="step-(\d+)">/g) !== all ||
-      /^\*\*\d+\. |Question:/m.test(shown) ||
+      /^\*\*\d+\. /m.test(shown) ||
+      !/^## The messages\n\n!\[Space-time/m.test(shown) ||
       numbers(shown, /\.step-(\d+)\.svg/g) !== numbers(text, /\.step-(\d+)\.svg/g) ||
       !/\.step-\d+\.svg/.test(shown)
     );
   });
   t.ok(traces.length > 150);
   t.deepEqual(faulty, []);
+  t.end();
+});
+
+test('each question is in plain view before its scene, and its answer is not', (t) => {
+  const traces = within('traces').filter((file) => file.endsWith('.trace.jsonl'));
+  const asked = traces.flatMap((file) => {
+    const shown = unlinked(unfolded(textOf(file.replace('.trace.jsonl', '.md'))));
+    const questions = textOf(file)
+      .split('\n')
+      .filter((line) => line.includes('"question":'));
+    return questions
+      .map((line) => JSON.parse(line))
+      .map(({ step, question }) => {
+        const [before] = shown.split(`<a id="step-${step}">`);
+        const isRight =
+          before.includes(markdown(question.asks)) && !before.includes(markdown(question.answer));
+        return isRight ? '' : `${file}: ${step}`;
+      });
+  });
+  t.ok(asked.length > 100);
+  t.deepEqual(asked.filter(Boolean), []);
   t.end();
 });
 
@@ -92,12 +116,15 @@ test('a run without an author gets its turning points from what happens in it', 
   const text = readFileSync(file, 'utf8');
   t.deepEqual(headingsIn(text), [
     'How things stand',
-    '1. A leads term 1',
-    '2. A crashes',
-    '3. This breaks “A vote counts for one candidate”',
-    '4. Two leaders in term 1',
+    'A leads term 1',
+    'A crashes',
+    'This breaks “A vote counts for one candidate”',
+    'Two leaders in term 1',
     'What went wrong',
+    'The messages',
   ]);
+  const [, glossary] = /\[term\]\((.*?)#term\)/.exec(text);
+  t.equal(join(file, '..', decodeURIComponent(glossary)), join(root, 'docs/glossary.md'));
   t.match(text, /^# Two \\<b\\>leaders/);
   const pictures = [...text.matchAll(/^!\[.*\]\((.*)\)$/gm)].map(([, name]) =>
     join(file, '..', decodeURIComponent(name)),
@@ -109,9 +136,9 @@ test('a run without an author gets its turning points from what happens in it', 
 
 /** The paragraphs between each heading and its picture. */
 const sectionsIn = (text: string) =>
-  [...text.matchAll(/^## (?:<a [^>]*><\/a>)*(.*)\n\n(?:(?!!\[)(.*)\n\n)?!\[/gm)].map(
-    ([, title, says = '']) => ({ title, says }),
-  );
+  [
+    ...unlinked(text).matchAll(/^## (?:<a [^>]*><\/a>)*(.*)\n\n(?:(?!!\[)(.*)\n\n)?!\[(?!Space)/gm),
+  ].map(([, title, says = '']) => ({ title, says }));
 
 const pageOf = (t, trace) =>
   readFileSync(writeWalkthrough(trace, join(emptyFolder(t), 'run.md'))[0], 'utf8');
@@ -126,7 +153,7 @@ test('a run of harm names its mistake once, has words under each heading, and sa
       sections.filter(({ title }) => /the mistake/i.test(title)).length !== 1 ||
       sections.slice(1).some(({ says }) => says === '') ||
       new Set(sentences).size < sentences.length ||
-      sentences.some((each) => /\((Ann|Ben|somebody) \d\)|[{}]/.test(each))
+      sentences.some((each) => /\((Ann|Ben|somebody) #\d\)|[{}]/.test(each))
     );
   });
   t.deepEqual(faulty, []);
@@ -140,10 +167,9 @@ test('a run of harm opens with how things stand, and ends with the repair, also 
     const text = textOf(file.replace('.trace.jsonl', '.md'));
     const opening = text.split('\n## ')[1];
     return !(
-      /The nodes are [^.]*\. (. leads term \d|Nobody leads)\./.test(opening) &&
+      /^!\[A, (crashed|\S+ in term \d)/m.test(opening) &&
       !/elects? |mistake/.test(sectionsIn(text)[0].says + sectionsIn(text)[0].title) &&
-      text.split('The nodes are').length === 2 &&
-      text.split('\n## ').at(-1).startsWith('The repair\n') &&
+      headingsIn(text).at(-3) === 'The repair' &&
       readTrace(join(root, file)).header.outcome.says.includes('The repair: ')
     );
   });
@@ -193,9 +219,9 @@ test('a run of thousands of steps gets a short page', (t) => {
 test('the order of the nodes in the header does not change the story', (t) => {
   const { header, steps } = votesTwice();
   const initial = Object.fromEntries(Object.entries(header.initial).reverse());
-  const summaries = (trace) => pageOf(t, trace).match(/<summary>.*/g);
-  t.ok(summaries({ header, steps }));
-  t.deepEqual(summaries({ header: { ...header, initial }, steps }), summaries({ header, steps }));
+  const story = (trace) => sectionsIn(pageOf(t, trace));
+  t.ok(story({ header, steps }).length > 3);
+  t.deepEqual(story({ header: { ...header, initial }, steps }), story({ header, steps }));
   t.end();
 });
 
@@ -253,16 +279,5 @@ test('a picture draws no state machine for nodes that keep it outside of their s
   const emptyMachine = />empty</;
   t.match(textOf('traces/04-replication/counting-copies.step-7.svg'), emptyMachine);
   t.doesNotMatch(textOf('traces/etcd/uncapped-heartbeat.step-14.svg'), emptyMachine);
-  t.end();
-});
-
-test('a bar or a line break in the name of a field stays in its cell of the table', (t) => {
-  const { name, node, scenarios } = chapters[0];
-  const trace = readTrace(join(root, 'traces', name, `${scenarios[0].name}.trace.jsonl`));
-  const last = trace.steps.findLast(({ changed }) => changed);
-  const odd = { ...last, changed: { ...last.changed, 'yes|no': 7, 'two\nlines': 7 } };
-  const steps = trace.steps.map((step) => (step === last ? odd : step));
-  const names = finalState({ ...trace, steps }, node).map((row) => row.split(/(?<!\\)\|/)[1]);
-  t.same(names.slice(-2), [' yes\\|no ', ' `two lines` ']);
   t.end();
 });

@@ -4,9 +4,10 @@ import test from 'tape';
 import {
   afterNext,
   isAtEnd,
+  placeInStory,
   pointsIn,
 } from '../../../../../apps/website/browser/figure/position.ts';
-import { promptAt } from '../../../../../apps/website/browser/figure/prompt.ts';
+import { progressAt, promptAt } from '../../../../../apps/website/browser/figure/prompt.ts';
 import { play } from '../../../../../apps/website/browser/live-run.ts';
 import { afterMove, movesAt } from '../../../../../apps/website/browser/moves.ts';
 import { chapters } from '../../../../../chapters/chapters.ts';
@@ -28,7 +29,7 @@ function obey(figure, start = figure.original) {
   const way = [start];
   while (way.length <= mostPresses) {
     const position = way.at(-1);
-    const { kind, says } = promptAt(figure, position, false);
+    const { kind, says } = promptAt(figure, position, 'invited');
     if (kind === 'conclusion') break;
     const click = clickIn(says);
     way.push(click ? choose(position, click) : afterNext(figure, position));
@@ -36,7 +37,7 @@ function obey(figure, start = figure.original) {
   return way;
 }
 
-const kindAt = (figure, position) => promptAt(figure, position, false).kind;
+const kindAt = (figure, position) => promptAt(figure, position, 'invited').kind;
 const alarmAt = ({ live, step }) => play(live).moments[step].contradiction?.title;
 
 test('every invitation comes true, and stays true for five more presses of Next', async (t) => {
@@ -49,12 +50,12 @@ test('every invitation comes true, and stays true for five more presses of Next'
     const way = obey(figure);
     const later = [way.pop()];
     t.ok(
-      way.every((each) => promptAt(figure, each, false).says.endsWith(invitation.asks)),
+      way.every((each) => promptAt(figure, each, 'invited').says.endsWith(invitation.asks)),
       `${name} keeps asking`,
     );
     while (later.length <= 5) later.push(afterNext(figure, later.at(-1)));
     t.deepEqual(
-      later.map((each) => [promptAt(figure, each, false).says, alarmAt(each)]),
+      later.map((each) => [promptAt(figure, each, 'invited').says, alarmAt(each)]),
       later.map(() => [invitation.conclusion, alarmAt(later[0])]),
       name,
     );
@@ -62,14 +63,36 @@ test('every invitation comes true, and stays true for five more presses of Next'
   t.end();
 });
 
-test('an invitation stays visible while a reader watches the recorded run first', async (t) => {
-  for (const figure of await experiments()) {
-    const kinds = new Set();
-    for (let position = figure.original; !isAtEnd(figure, position);) {
-      position = afterNext(figure, position);
-      kinds.add(kindAt(figure, position));
+test('a figure only says to press Next until its story is over, and then invites the reader', async (t) => {
+  const invites = /click|switch/i;
+  for (const figure of await allFigures()) {
+    const said = [];
+    let progress = 'watching';
+    for (let position = figure.original; ; position = afterNext(figure, position)) {
+      progress = progressAt(figure, position, progress);
+      said.push(promptAt(figure, position, progress).says);
+      if (isAtEnd(figure, position)) break;
     }
-    t.deepEqual([...kinds], ['go back'], figure.name);
+    t.ok(invites.test(said.pop()) && !said.some((each) => invites.test(each)), figure.name);
+  }
+  t.end();
+});
+
+test('after an experiment, or any other move, the story goes on from where the reader left it', async (t) => {
+  for (const figure of await experiments()) {
+    const { name, original } = figure;
+    const second = afterNext(figure, original);
+    const crashed = afterMove(second, movesAt(second).find(({ act }) => act.type === 'crash').act);
+    const returns = [...obey(figure).slice(1), afterNext(figure, crashed)].map(({ live }) =>
+      placeInStory(figure, live),
+    );
+    t.ok(
+      returns.every(({ live }) => live === original.live),
+      name,
+    );
+    t.equal(returns.pop().step, second.step);
+    t.ok(returns.every(({ step }) => step === original.step));
+    t.equal(placeInStory(figure, original.live), undefined);
   }
   t.end();
 });
@@ -99,7 +122,7 @@ test('a reader may press Next between the moves of an experiment', async (t) => 
 test('only an experiment asks for a click: no marker, lesson, or turning point does', async (t) => {
   const asksForClick = /\b(click|tap|drag)\b(?! of)|\bchoose [“"*]/i;
   const [figure] = await experiments();
-  const prompts = obey(figure).map((position) => promptAt(figure, position, false).says);
+  const prompts = obey(figure).map((position) => promptAt(figure, position, 'invited').says);
   t.match(prompts.join('\n'), asksForClick);
   const texts = [
     ...chapters.flatMap(({ name }) => textOf(lessonFile(name)).split('\n')),

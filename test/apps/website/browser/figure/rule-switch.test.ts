@@ -8,7 +8,6 @@ import { flipped } from '../../../../../apps/website/browser/figure/rule-switch.
 import { play } from '../../../../../apps/website/browser/live-run.ts';
 import { endingOf } from '../../../../../apps/website/browser/moves.ts';
 import { hasPart } from '../../../../../lib/rules/node.ts';
-import { sayEnding } from '../../../../../lib/story/narrator/summary.ts';
 import { allFigures, mostPresses } from './figures.ts';
 
 const switches = async () => (await allFigures()).filter(({ marker }) => marker.rule);
@@ -17,8 +16,13 @@ const switches = async () => (await allFigures()).filter(({ marker }) => marker.
 function seenAtEnd(run) {
   const { moments, violations } = play(run);
   const { world, exchanges } = moments[endingOf(run).step];
+  const nodes = Object.values(world.states).map(({ role, currentTerm, log }) => [
+    role,
+    currentTerm,
+    log,
+  ]);
   const answers = exchanges.map(({ command, status, result }) => [command, status, result]);
-  return [sayEnding(world, true), answers, [...violations.keys()]];
+  return [nodes, answers, [...violations.keys()]];
 }
 
 test('a run ends differently when the switch of its figure is off', async (t) => {
@@ -49,7 +53,7 @@ test('a switch shows the decision that differs, and Next leads from there to its
     );
     for (let press = 0; press < mostPresses; press++) position = afterNext(figure, position);
     t.equal(position.step, endingOf(live).step, `${name} stops at its result`);
-    t.equal(promptAt(figure, position, true).kind, 'without rule');
+    t.equal(promptAt(figure, position, 'done').kind, 'without rule');
     const back = flipped(figure, position);
     t.ok(back.live === original.live && back.step === step, `${name} goes back to the decision`);
   }

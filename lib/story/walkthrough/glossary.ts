@@ -1,0 +1,58 @@
+// Links the first use of each of Raft's terms in a page to the glossary, and the first citation of each source to that source.
+
+export const glossaryFile = 'docs/glossary.md';
+
+/** By the anchor of the entry. A phrase comes before the words in it. */
+export const terms: Readonly<Record<string, RegExp>> = {
+  'joint-consensus': /\bjoint (consensus|configuration)\b/i,
+  'replicated-state-machine': /\bstate machines?\b(?! Safety)/i,
+  'election-timeout': /\belection time(out|r)s?\b|\btimes? out\b/i,
+  'split-vote': /\bsplit votes?\b/i,
+  checkquorum: /\bCheckQuorum\b/,
+  committed: /\bcommit(s|ted|ting)?\b(?! index)/i,
+  durable: /\bdurable\b/i,
+  heartbeat: /\bheartbeats?\b/i,
+  lease: /\bleases?\b/i,
+  linearizability: /\blinearizab(le|ility)\b/i,
+  'no-op': /\bno-ops?\b/i,
+  prevote: /\bpre-?(votes?|candidates?)\b/i,
+  quorum: /\bquorums?\b/i,
+  rpc: /\bRPCs?\b/,
+  session: /\bsessions?\b/i,
+  snapshot: /\bsnapshots?\b/i,
+  term: /\bterms?\b/i,
+  truncate: /\btruncat(es?|ed|ing)\b/i,
+};
+
+const sources: readonly (readonly [address: string, cited: RegExp])[] = [
+  ['https://github.com/ongardie/dissertation', /\bthesis §[\d.]*\d(, §[\d.]*\d)*/],
+  // In a citation, the sections of the paper come before those of the dissertation.
+  ['https://raft.github.io/raft.pdf', /(?<!thesis[^()]*)(§\d+(\.\d+)*|\bFig(ure|\.) \d+)/],
+];
+
+/** What can't have a link in it: a link, code, a tag, or a quoted name. */
+const closed = /(?<!\\)(\[.*?\]\(.*?\)|`[^`]*`|<.*?>|“.*?”)/g;
+
+/** Only prose in plain view gets links, because a reader may never open a fold. `glossary` is its address, as seen from the page. */
+export function withGlossary(lines: readonly string[], glossary: string): string[] {
+  const unused = new Map([
+    ...Object.entries(terms).map(([anchor, word]) => [`${glossary}#${anchor}`, word] as const),
+    ...sources,
+  ]);
+  let folds = 0;
+  let isCode = false;
+  return lines.map((line) => {
+    if (line === '<details>') folds++;
+    if (line === '</details>') folds--;
+    if (line.startsWith('```')) isCode = !isCode;
+    if (folds > 0 || isCode || /^(#|!\[)/.test(line)) return line;
+    for (const [address, word] of unused) {
+      const found = word.exec(line.replace(closed, ({ length }) => ' '.repeat(length)));
+      if (!found) continue;
+      const { 0: text, index } = found;
+      line = `${line.slice(0, index)}[${text}](${address})${line.slice(index + text.length)}`;
+      unused.delete(address);
+    }
+    return line;
+  });
+}

@@ -1,0 +1,49 @@
+// A walkthrough on the website, as a reader meets it.
+
+import { posix } from 'node:path';
+import { readFileSync } from 'node:fs';
+import test from 'tape';
+import { within } from '../../../../apps/website/markdown/files.ts';
+import { textOf } from '../../../../lib/root.ts';
+import { builtSite } from '../built.ts';
+import { outOfSight, screens, visit } from './in-browser.ts';
+
+const figure8 = 'traces/05-conflict-backoff/figure-8.html';
+
+visit(
+  'one click at the top leads to the player, and a phone shows whole pictures',
+  figure8,
+  async (t, live, page) => {
+    for (const screen of screens) {
+      await page.setViewportSize(screen);
+      await page.evaluate('scrollTo(0, 0)');
+      const link = page.locator('main').getByRole('link', { name: 'Step through it' });
+      t.deepEqual(await outOfSight(link), []);
+      await link.click();
+      t.deepEqual(await outOfSight(live.locator('header')), []);
+      const picture = page.locator('img[src*=".step-"]').first();
+      await picture.evaluate((image) =>
+        image.decode().then(() => image.scrollIntoView({ block: 'center' })),
+      );
+      t.deepEqual(await outOfSight(picture), []);
+      t.ok(
+        await picture.evaluate((image) => image.width >= 0.95 * image.naturalWidth),
+        'it is not shrunk',
+      );
+    }
+  },
+);
+
+test('each picture for a phone shows what the wide one does', async (t) => {
+  const folder = await builtSite();
+  const says = (svg) => /<desc.*<\/desc>/.exec(svg)[0];
+  const pictures = within('traces').filter((file) => /\.step-\d+\.svg$/.test(file));
+  t.ok(pictures.length > 500);
+  t.deepEqual(
+    pictures.filter(
+      (file) =>
+        says(readFileSync(posix.join(folder, 'phone', file), 'utf8')) !== says(textOf(file)),
+    ),
+    [],
+  );
+});

@@ -1,0 +1,37 @@
+// The links from a walkthrough to the glossary and to the sources.
+
+import test from 'tape';
+import { parser } from '../../../../apps/website/html/markdown.ts';
+import { textOf } from '../../../../lib/root.ts';
+import { glossaryFile, terms, withGlossary } from '../../../../lib/story/walkthrough/glossary.ts';
+
+test('every term has its entry in the glossary', (t) => {
+  const html = parser().render(textOf(glossaryFile));
+  t.deepEqual(
+    Object.keys(terms).filter((anchor) => !html.includes(`<h2 id="${anchor}"`)),
+    [],
+  );
+  t.end();
+});
+
+test('a term is linked once, at its first use in prose that is in plain view', (t) => {
+  const before = [
+    '## A new term',
+    '![A, leader in term 1](a.svg)',
+    ...['<details>', 'A moves to term 1.', '</details>'],
+    ...['```sh', 'run --scenario one-vote-a-term', '```'],
+    'See [A new term](a.md), `term`, and “A term is written”.',
+  ];
+  t.deepEqual(
+    withGlossary([...before, 'Terms grow, and a term has a leader.', 'In term 2.'], 'g'),
+    [...before, '[Terms](g#term) grow, and a term has a leader.', 'In term 2.'],
+  );
+  t.end();
+});
+
+test('a section of the dissertation is not taken for one of the paper', (t) => {
+  const [first, second] = withGlossary(['So (thesis §6.3, §6.4).', 'And (§8).'], 'g');
+  t.match(first, /^So \(\[thesis §6\.3, §6\.4\]\([^ ]*dissertation\)\)\.$/);
+  t.match(second, /\[§8\]\(.*raft\.pdf\)/);
+  t.end();
+});
