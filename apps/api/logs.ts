@@ -2,7 +2,7 @@
 
 import { analyze } from '../../lib/logs/analyze.ts';
 import type { Logs } from '../../lib/logs/logs.ts';
-import { nameOf, nodesWhere } from '../../lib/logs/logs.ts';
+import { letterOf, nodesWhere } from '../../lib/logs/logs.ts';
 import { checkLogs } from '../../lib/logs/parse.ts';
 
 /** What is not decided is undefined. */
@@ -21,7 +21,7 @@ export function analyzeLogs(logs: Logs): LogAnswers {
   const { possible, votes, safeUpTo } = analyze(logs);
   return {
     possible: possible.answer === 'undecided' ? undefined : possible.answer === 'possible',
-    canWin: nodesWhere(votes, ({ canWin }) => canWin).map(nameOf),
+    canWin: nodesWhere(votes, ({ canWin }) => canWin).map(letterOf),
     safeUpTo,
   };
 }

@@ -1,7 +1,7 @@
 // Answers the questions that exams ask about logs: can they occur, who can win, and which entries are safe?
 
 import type { History, Logs } from './logs.ts';
-import { canWin, compare, election, highestTerm, votersFor } from './logs.ts';
+import { canWin, election, highestTerm, newestOf, votersFor } from './logs.ts';
 import type { Possibility } from './past.ts';
 import { possibilityOf } from './past.ts';
 import type { EntryAnswer } from './safety.ts';
@@ -41,7 +41,7 @@ export function analyze(logs: Logs, budgetSteps = 50_000): Analysis {
     return { logs, possible, votes, entries: [], safeUpTo: undefined };
 
   const entries = safetyOf(logs, term, budgetSteps);
-  const newest = logs.toSorted(compare).at(-1) ?? [];
+  const newest = newestOf(logs);
   const answers = entries
     .filter((entry) => newest[entry.index - 1] === entry.term)
     .map(({ safety }) => safety.answer);

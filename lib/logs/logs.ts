@@ -20,7 +20,7 @@ export type Move =
 
 export type History = readonly Move[];
 
-export const nameOf = (node: number): string => String.fromCharCode(65 + node);
+export const letterOf = (node: number): string => String.fromCharCode(65 + node);
 export const lastTerm = (log: Terms): number => log.at(-1) ?? 0;
 export const highestTerm = (logs: Logs): number => Math.max(0, ...logs.flat());
 export const majorityOf = (size: number): number => Math.floor(size / 2) + 1;
@@ -28,6 +28,8 @@ export const majorityOf = (size: number): number => Math.floor(size / 2) + 1;
 /** Positive if `a` is more up-to-date than `b` (§5.4.1), and 0 if neither is. */
 export const compare = (a: Terms, b: Terms): number =>
   lastTerm(a) - lastTerm(b) || a.length - b.length;
+
+export const newestOf = (logs: Logs): Terms => logs.toSorted(compare).at(-1) ?? [];
 
 export function sharedLength(a: Terms, b: Terms): number {
   let length = 0;

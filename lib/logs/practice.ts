@@ -1,4 +1,4 @@
-// Makes a practice problem from a seed, with a reason for each wrong answer.
+// Makes a practice problem from a seed, and says what in its logs refutes each wrong answer.
 
 import type { Random } from '../cluster/random.ts';
 import { randomFrom } from '../cluster/random.ts';
@@ -12,18 +12,22 @@ import {
   entriesOf,
   highestTerm,
   majorityOf,
-  nameOf,
+  letterOf,
+  newestOf,
   nodesWhere,
   sharedLength,
   startsWith,
 } from './logs.ts';
-import { answersOf, questions } from './words.ts';
+import type { Subject } from './words.ts';
+import { questions } from './words.ts';
 
-interface Choice {
+export interface Choice {
   readonly label: string;
   readonly isRight: boolean;
-  /** Why it is right, or why not. */
-  readonly reason: string;
+  /** The answer about this says why the choice is right, or why not. */
+  readonly subject: Subject;
+  /** The shortcut that a reader who gets it wrong may have taken. */
+  readonly trap?: string;
 }
 
 interface Question {
@@ -67,11 +71,14 @@ export function problemFrom(seed: number): Problem {
   }
 }
 
-/** A reason for each mistake, so none for the right answer. `picked` has places in `choices`. */
-export function mistakesIn({ choices, isMultiple }: Problem, picked: readonly number[]): string[] {
+/** The choices that were wrongly picked, and then those that were wrongly left out. `picked` has places in `choices`. */
+export function mistakesIn({ choices, isMultiple }: Problem, picked: readonly number[]): Choice[] {
   const wrong = choices.filter(({ isRight }, place) => isRight !== picked.includes(place));
-  const told = isMultiple || picked.length === 0 ? wrong : wrong.filter(({ isRight }) => !isRight);
-  return told.map(({ reason }) => reason);
+  const [chosen, missed] = [
+    wrong.filter((each) => !each.isRight),
+    wrong.filter((each) => each.isRight),
+  ];
+  return isMultiple || picked.length === 0 ? [...chosen, ...missed] : chosen;
 }
 
 /** What a few leaders leave behind if each reaches only some nodes. */
@@ -104,7 +111,6 @@ function withOneTermChanged(logs: Logs, random: Random): Logs {
 }
 
 const isLongest = (logs: Logs, log: Terms) => logs.every(({ length }) => length <= log.length);
-const newestOf = (logs: Logs): Terms => logs.toSorted(compare).at(-1) ?? [];
 const isOnMajority = (logs: Logs, entry: Terms) =>
   logs.filter((log) => startsWith(log, entry)).length >= majorityOf(logs.length);
 
@@ -115,56 +121,40 @@ const majorityLoses = (logs: Logs) =>
       isOnMajority(logs, entry) && logs.some((log) => canWin(logs, log) && !startsWith(log, entry)),
   );
 
-function askIfPossible(analysis: Analysis): Question {
-  const { possible } = answersOf(analysis.logs, analysis);
-  const reason = `${possible.verdict} ${possible.reason}`;
-  const isPossible = analysis.possible.answer === 'possible';
+function askIfPossible({ possible }: Analysis): Question {
+  const isPossible = possible.answer === 'possible';
   return {
     question: questions.possible,
     isMultiple: false,
     choices: [
-      { label: 'Yes', isRight: isPossible, reason },
-      { label: 'No', isRight: !isPossible, reason },
+      { label: 'Yes', isRight: isPossible, subject: {} },
+      { label: 'No', isRight: !isPossible, subject: {} },
     ],
   };
 }
 
-function askWhoWins(analysis: Analysis): Question {
-  const { logs } = analysis;
-  const choices = answersOf(logs, analysis).elections.map(({ verdict, reason }, node) => {
-    const [label, log = []] = [nameOf(node), logs[node]];
+function askWhoWins({ logs }: Analysis): Question {
+  const choices = logs.map((log, node): Choice => {
     const isRight = canWin(logs, log);
-    const says = [verdict, reason];
-    if (!isRight && isLongest(logs, log))
-      says.push('No log is longer, but length counts only between logs that end in the same term.');
-    if (isRight && compare(log, newestOf(logs)) < 0)
-      says.push('Winning takes a majority, not the most up-to-date log.');
-    return { label, isRight, reason: says.join(' ') };
+    const trap = isRight
+      ? compare(log, newestOf(logs)) < 0 && 'Winning takes a majority, not the most up-to-date log.'
+      : isLongest(logs, log) && 'Length counts only between logs that end in the same term.';
+    return { label: letterOf(node), isRight, subject: { node }, ...(trap && { trap }) };
   });
-  return {
-    question: `${questions.winners} Pick all who can.`,
-    isMultiple: true,
-    choices,
-  };
+  return { question: `${questions.winners} Pick all who can.`, isMultiple: true, choices };
 }
 
-function askWhatIsSafe(analysis: Analysis): Question {
-  const { logs, safeUpTo = 0 } = analysis;
+function askWhatIsSafe({ logs, safeUpTo = 0 }: Analysis): Question {
   const newest = newestOf(logs);
-  const { entries } = answersOf(logs, analysis);
-  const about = (index: number) => {
-    const entry = entries.find((each) => each.index === index && each.term === newest[index - 1]);
-    return `${entry?.verdict} ${entry?.reason}`;
-  };
+  const node = logs.findIndex((log) => compare(log, newest) === 0);
   const choices = Array.from({ length: newest.length + 1 }, (_, index) => ({
     label: index === 0 ? 'None' : `Up to index ${index}`,
     isRight: index === safeUpTo,
     // Too low an answer is refuted by the first entry that it leaves out, and too high a one by its last.
-    reason: about(index < safeUpTo || index === 0 ? index + 1 : index),
+    subject: { node, index: index < safeUpTo || index === 0 ? index + 1 : index },
   }));
-  const owner = nameOf(logs.findIndex((log) => compare(log, newest) === 0));
   return {
-    question: `Which entries of ${owner}'s log are safe? Pick the answer that has every safe entry, and no other.`,
+    question: `Which entries of ${letterOf(node)}'s log are safe? Pick the answer that has every safe entry, and no other.`,
     isMultiple: false,
     choices,
   };

@@ -4,14 +4,16 @@ import { sameContent } from '../node/canonical.ts';
 import { list } from '../trace/words.ts';
 import type { Analysis, Votes } from './analyze.ts';
 import type { Impossible } from './contradictions.ts';
-import type { History, Logs, Terms } from './logs.ts';
+import type { Grid } from './grid.ts';
+import { nameIn, nodesDo, sayLog, sayNodes } from './grid.ts';
+import type { History } from './logs.ts';
 import {
   afterMove,
   compare,
   highestTerm,
   lastTerm,
   majorityOf,
-  nameOf,
+  newestOf,
   nodesWhere,
 } from './logs.ts';
 import type { EntryAnswer, Guard } from './safety.ts';
@@ -37,7 +39,7 @@ export interface Answers {
   readonly elections: readonly Answer[];
   /** In the order of the analysis. */
   readonly entries: readonly (Answer & EntryId)[];
-  /** The same for a list: entries that are safe, or are lost in the same run, share an answer. */
+  /** The same for a worksheet: entries that are safe, or are lost in the same run, share an answer. */
   readonly groups: readonly Answer[];
   readonly winners: string;
   readonly safety: string;
@@ -49,38 +51,38 @@ export const questions = {
   safety: 'Which entries are safe?',
 } as const;
 
+export const restarted =
+  'Assume that every node has just restarted: nobody leads, and no message is in flight.';
+
 export const assumptions =
   "The nodes follow Figure 2 of the Raft paper: a new leader adds no no-op, the members are fixed, and no disk is lost. Logs don't show who leads or which messages are in flight, and either could change an answer. So assume that every node has just restarted: nobody leads, nothing is in flight, and the next election is in a new term.";
 
 export const safeVersusCommitted =
   'Safe is not the same as committed. An entry is safe if every future leader has it. A leader commits an entry once it knows that a majority stores an entry of its own term, at that index or a later one (§5.4.2). Every committed entry is safe, but a safe entry might not be committed yet.';
 
-export const sayNodes = (nodes: readonly number[]): string => list(nodes.map(nameOf));
 export const sayEntry = ({ index, term }: EntryId): string => `entry ${index} (term ${term})`;
-export const sayLog = (log: Terms): string => `[${log.join(' ')}]`;
-
-/** `A refuses`, or `A and B refuse`. */
-export const nodesDo = (nodes: readonly number[], one: string, several: string): string =>
-  `${sayNodes(nodes)} ${nodes.length === 1 ? one : several}`;
 
 const gaveUp = 'The search found neither a run nor a proof that there is none.';
 
-export function sayImpossible(logs: Logs, why: Impossible): string {
+function sayImpossible(grid: Grid, why: Impossible): string {
+  const { logs } = grid;
   if (why.kind === 'terms-decrease') {
     const [earlier, later] = logs[why.node]?.slice(why.index - 2) ?? [];
-    return `${nameOf(why.node)} has term ${later} at index ${why.index}, after term ${earlier}. But the terms in a log never decrease: a leader appends entries of its own term, and has none of a later one.`;
+    return `${nameIn(grid, why.node)} has term ${later} at index ${why.index}, after term ${earlier}. But the terms in a log never decrease: a leader appends entries of its own term, and has none of a later one.`;
   }
   if (why.kind === 'log-matching')
-    return `${sayNodes(why.nodes)} both have ${sayEntry(why)}, but they differ at index ${why.differAt}. By Log Matching, two logs with the same term at an index are identical up to there (§5.3).`;
+    return `${sayNodes(grid, why.nodes)} both have ${sayEntry(why)}, but they differ at index ${why.differAt}. By Log Matching, two logs with the same term at an index are identical up to there (§5.3).`;
   if (why.kind === 'term-starts-twice') {
-    const starts = why.nodes.map((node, at) => `at index ${why.indexes[at]} on ${nameOf(node)}`);
+    const starts = why.nodes.map(
+      (node, at) => `at index ${why.indexes[at]} on ${nameIn(grid, node)}`,
+    );
     return `The entries of term ${why.term} start ${starts.join(', but ')}. A term has at most one leader, and every log with its entries matches that leader's log up to them. So they start at the same index everywhere.`;
   }
-  const log = why.candidate.length > 0 ? `the log ${sayLog(why.candidate)}` : 'an empty log';
+  const log = why.candidate.length > 0 ? `the log ${sayLog(grid, why.candidate)}` : 'an empty log';
   const elected = `The entries of term ${why.term} start at index ${why.candidate.length + 1}, so its leader was elected with ${log}.`;
   if (why.kind === 'no-history')
     return `${elected} A search through every choice of later leaders and voters finds no run in which it wins that election, and the logs still end up like this.`;
-  const survivors = list(why.rivals.map(sayLog));
+  const survivors = list(why.rivals.map((rival) => sayLog(grid, rival)));
   const holders =
     why.rivals.length === 1
       ? `${survivors} is from before that term and has survived, so another node had it. That node`
@@ -88,9 +90,9 @@ export function sayImpossible(logs: Logs, why: Impossible): string {
   return `${elected} But ${holders} can't have voted for it: a node with a more up-to-date log refuses, and a node that has voted takes nothing more from an earlier term. That leaves at most ${logs.length - why.rivals.length} of ${logs.length} votes, which is not a majority.`;
 }
 
-function possibleAnswer(logs: Logs, { possible }: Analysis): Answer {
+function possibleAnswer(grid: Grid, { possible }: Analysis): Answer {
   if (possible.answer === 'impossible')
-    return { verdict: "These logs can't occur.", reason: sayImpossible(logs, possible.reason) };
+    return { verdict: "These logs can't occur.", reason: sayImpossible(grid, possible.reason) };
   if (possible.answer === 'undecided')
     return {
       verdict: 'Whether these logs can occur is not decided.',
@@ -101,16 +103,21 @@ function possibleAnswer(logs: Logs, { possible }: Analysis): Answer {
   if (history.length === 0) return { verdict, reason: 'Every cluster starts with empty logs.' };
   const leaders = history
     .filter((move) => move.type === 'elect')
-    .map(({ node, term }) => `${nameOf(node)} leads term ${term}`);
+    .map(({ node, term, voters }) => {
+      const others = voters.filter((voter) => voter !== node);
+      const votes = others.length > 0 ? `, elected by ${sayNodes(grid, others)}` : '';
+      return `${nameIn(grid, node)} leads term ${term}${votes}`;
+    });
   return {
     verdict,
-    reason: `In one run that ends with them, ${list(leaders)}.`,
+    reason: `In one run that ends with them, ${leaders.join('. Then ')}.`,
     proof: { kind: 'origin', history },
   };
 }
 
 /** Who votes for a node, and why the others refuse (§5.4.1). */
-export function sayVotes(logs: Logs, node: number): string {
+export function sayVotes(grid: Grid, node: number): string {
+  const { logs } = grid;
   const own = logs[node] ?? [];
   const others = nodesWhere(logs, (log, other) => other !== node && compare(own, log) >= 0);
   const later = nodesWhere(logs, (log) => lastTerm(log) > lastTerm(own));
@@ -120,11 +127,14 @@ export function sayVotes(logs: Logs, node: number): string {
   );
   const refusal = (nodes: readonly number[], one: string, several: string, how: string) =>
     nodes.length > 0
-      ? ` ${nodesDo(nodes, `refuses, because its log ${one}`, `refuse, because their logs ${several}`)} ${how}.`
+      ? ` ${nodesDo(grid, nodes, `refuses, because its log ${one}`, `refuse, because their logs ${several}`)} ${how}.`
       : '';
-  const voters = others.length > 0 ? list(['itself', ...others.map(nameOf)]) : 'itself alone';
+  const voters =
+    others.length > 0
+      ? list(['itself', ...others.map((other) => nameIn(grid, other))])
+      : 'itself alone';
   return (
-    `${nameOf(node)} needs ${majorityOf(logs.length)} ${logs.length === 1 ? 'vote' : 'votes'} and gets ${others.length + 1} (from ${voters}).` +
+    `${nameIn(grid, node)} needs ${majorityOf(logs.length)} ${logs.length === 1 ? 'vote' : 'votes'} and gets ${others.length + 1} (from ${voters}).` +
     (own.length > 0
       ? refusal(later, 'ends', 'end', 'in a later term')
       : refusal(later, 'has', 'have', 'entries')) +
@@ -132,25 +142,27 @@ export function sayVotes(logs: Logs, node: number): string {
   );
 }
 
-export function saySafe(logs: Logs, holders: readonly number[], { keepers, floor }: Guard): string {
+function saySafe(grid: Grid, holders: readonly number[], { keepers, floor }: Guard): string {
+  const { logs } = grid;
   if (holders.length === logs.length)
     return 'Every node has it, so the next leader does, too. And a leader never overwrites an entry that is in its own log.';
   if (keepers.length === 1)
-    return `Only ${sayNodes(keepers)} has it, and nobody can win without that vote. To get the vote, a node must first copy the entry.`;
-  return `${sayNodes(keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${sayLog(floor)}, so nobody else can win. Whatever the winner sends, these nodes' logs stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
+    return `Only ${sayNodes(grid, keepers)} has it, and nobody can win without that vote. To get the vote, a node must first copy the entry.`;
+  return `${sayNodes(grid, keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${sayLog(grid, floor)}, so nobody else can win. Whatever the winner sends, these nodes' logs stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
 }
 
-export function sayLoss(logs: Logs, holders: readonly number[], history: History): string {
+function sayLoss(grid: Grid, holders: readonly number[], history: History): string {
+  const { logs } = grid;
   const last = history.findLast((move) => move.type === 'elect');
   if (!last) throw new Error('expected an election in the history of a loss');
   const copies = history.slice(0, history.indexOf(last)).filter((move) => move.type === 'copy');
   const detours = copies.map(({ node, to }, at) => {
-    const log = sayLog(copies.slice(0, at + 1).reduce(afterMove, logs)[to] ?? []);
+    const log = sayLog(grid, copies.slice(0, at + 1).reduce(afterMove, logs)[to] ?? []);
     return copies[at - 1]?.node === node
-      ? ` It also leaves ${nameOf(to)} with ${log}.`
-      : ` ${at === 0 ? 'But' : 'Next,'} ${nameOf(node)} can win, and overwrite ${nameOf(to)}'s log with a part of its own, so that ${nameOf(to)} has just ${log}.`;
+      ? ` It also leaves ${nameIn(grid, to)} with ${log}.`
+      : ` ${at === 0 ? 'But' : 'Next,'} ${nameIn(grid, node)} can win, and overwrite ${nameIn(grid, to)}'s log with a part of its own, so that ${nameIn(grid, to)} has just ${log}.`;
   });
-  const wins = `${nameOf(last.node)}, which lacks the entry, can win with the votes of ${sayNodes(last.voters)}, and overwrite it. None of these voters has a more up-to-date log.`;
+  const wins = `${nameIn(grid, last.node)}, which lacks the entry, can win with the votes of ${sayNodes(grid, last.voters)}, and overwrite it. None of these voters has a more up-to-date log.`;
   if (copies.length > 0)
     return `Every node that can win now has it.${detours.join('')} Then ${wins}`;
   return holders.length >= majorityOf(logs.length)
@@ -158,7 +170,7 @@ export function sayLoss(logs: Logs, holders: readonly number[], history: History
     : wins;
 }
 
-function entryAnswer(logs: Logs, { index, term, holders, safety }: EntryAnswer): Answer & EntryId {
+function entryAnswer(grid: Grid, { index, term, holders, safety }: EntryAnswer): Answer & EntryId {
   const entry = { index, term };
   const name = `Entry ${index} (term ${term})`;
   if (safety.answer === 'undecided')
@@ -168,22 +180,22 @@ function entryAnswer(logs: Logs, { index, term, holders, safety }: EntryAnswer):
       reason: gaveUp,
     };
   if (safety.answer === 'safe')
-    return { ...entry, verdict: `${name} is safe.`, reason: saySafe(logs, holders, safety.reason) };
+    return { ...entry, verdict: `${name} is safe.`, reason: saySafe(grid, holders, safety.reason) };
   const { history } = safety;
   return {
     ...entry,
     verdict: `${name} can be lost.`,
-    reason: `This is the entry that ${nodesDo(holders, 'has', 'have')} at that index. ${sayLoss(logs, holders, history)}`,
+    reason: sayLoss(grid, holders, history),
     proof: { kind: 'loss', entry, history },
   };
 }
 
-function groupsOf(logs: Logs, entries: readonly EntryAnswer[]): Answer[] {
+function groupsOf(grid: Grid, entries: readonly EntryAnswer[]): Answer[] {
   const rank = ({ safety }: EntryAnswer) => (safety.answer === 'safe' ? 0 : 1);
   return entries
     .toSorted((a, b) => rank(a) - rank(b))
     .flatMap((entry) => {
-      const answer = entryAnswer(logs, entry);
+      const answer = entryAnswer(grid, entry);
       if (entry.safety.answer === 'undecided') return answer;
       const group = entries.filter(({ safety }) => sameContent(safety, entry.safety));
       const isSafe = entry.safety.answer === 'safe';
@@ -196,47 +208,64 @@ function groupsOf(logs: Logs, entries: readonly EntryAnswer[]): Answer[] {
     });
 }
 
-function saySafety({ safeUpTo, entries }: Analysis): string {
+function saySafety(grid: Grid, { safeUpTo, entries }: Analysis): string {
   if (safeUpTo === undefined) return 'Whether some entries are safe is not decided.';
   if (entries.length === 0) return 'There are no entries.';
   if (safeUpTo === 0) return 'No entry is safe.';
-  return `The most up-to-date log is safe up to index ${safeUpTo}.`;
+  const owner = nameIn(
+    grid,
+    grid.logs.findIndex((log) => compare(log, newestOf(grid.logs)) === 0),
+  );
+  return `${owner}'s log is safe up to index ${safeUpTo}.`;
 }
 
-export function answersOf(logs: Logs, analysis: Analysis): Answers {
+export function answersOf(grid: Grid, analysis: Analysis): Answers {
+  const { logs } = grid;
   const { votes, entries } = analysis;
-  const possible = possibleAnswer(logs, analysis);
+  const possible = possibleAnswer(grid, analysis);
   if (analysis.possible.answer === 'impossible') {
     const moot = "The question doesn't arise, because these logs can't occur.";
     return { possible, elections: [], entries: [], groups: [], winners: moot, safety: moot };
   }
   const next = votes.flatMap(({ history }) => history).find((move) => move.type === 'elect');
   const election = ({ canWin }: Votes, node: number): Answer => ({
-    verdict: `${nameOf(node)} ${canWin ? 'can' : "can't"} win.`,
-    reason: sayVotes(logs, node),
+    verdict: `${nameIn(grid, node)} ${canWin ? 'can' : "can't"} win.`,
+    reason: sayVotes(grid, node),
     proof: { kind: 'election', node, term: next?.term ?? highestTerm(logs) + 1 },
   });
   return {
     possible,
     elections: votes.map(election),
-    entries: entries.map((entry) => entryAnswer(logs, entry)),
-    groups: groupsOf(logs, entries),
-    winners: `${sayNodes(nodesWhere(votes, ({ canWin }) => canWin))} can win.`,
-    safety: saySafety(analysis),
+    entries: entries.map((entry) => entryAnswer(grid, entry)),
+    groups: groupsOf(grid, entries),
+    winners: `${sayNodes(
+      grid,
+      nodesWhere(votes, ({ canWin }) => canWin),
+    )} can win.`,
+    safety: saySafety(grid, analysis),
   };
+}
+
+/** What a reader asks about: an entry, a node's election, or, with neither, whether the logs can occur. */
+export interface Subject {
+  readonly node?: number;
+  readonly index?: number;
+}
+
+/** If there is no answer about the subject, as in logs that can't occur, it is the answer to the first question. */
+export function answerAbout(
+  { logs }: Grid,
+  answers: Answers,
+  { node = -1, index }: Subject,
+): Answer {
+  const found =
+    index === undefined
+      ? answers.elections[node]
+      : answers.entries.find(
+          (each) => each.index === index && each.term === logs[node]?.[index - 1],
+        );
+  return found ?? answers.possible;
 }
 
 export const proofsIn = ({ possible, elections, entries }: Answers): Proof[] =>
   [possible, ...elections, ...entries].flatMap(({ proof }) => proof ?? []);
-
-/** The three questions, each with its answers. */
-export const questionsIn = ({ possible, winners, elections, safety, groups }: Answers) => [
-  { asks: questions.possible, summary: '', parts: [possible], remark: '' },
-  { asks: questions.winners, summary: winners, parts: elections, remark: '' },
-  {
-    asks: questions.safety,
-    summary: safety,
-    parts: groups,
-    remark: groups.length > 0 ? safeVersusCommitted : '',
-  },
-];

@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { logsIn } from '../../apps/website/browser/logs/link.tsx';
+import { gridOf } from '../../lib/logs/grid.ts';
 import { problemFrom } from '../../lib/logs/practice.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
 import { holding } from '../apps/grader/handed-in.ts';
@@ -12,7 +13,8 @@ const { pathOf, stored, storedJson } = filesOf('957ba086');
 const { grids, problems } = storedJson('links/logs.json');
 
 test('a link to a grid leads to the same logs', (t) => {
-  for (const { hash, logs } of grids) t.deepEqual(logsIn(new URLSearchParams(hash)), logs, hash);
+  for (const { hash, logs } of grids)
+    t.deepEqual(logsIn(new URLSearchParams(hash)), gridOf(logs), hash);
   t.end();
 });
 

@@ -16,12 +16,12 @@ import { contradictionLines } from './contradiction.ts';
 import { experimentPicture } from './experiment.ts';
 import { figureMarker } from '../browser/figure/marker.ts';
 import { experimentFile, safetyPage } from './links.ts';
-import { majoritiesPicture } from './majorities.ts';
 import { solutionLines } from './one-file.ts';
 import { exerciseLines } from './exercise.ts';
 import { lessonFile } from '../../../lib/chapter/files.ts';
 import type { Picture } from './pictures.ts';
 import { logsPictures, mainPicture } from './pictures.ts';
+import { proofFigure } from './proof-figure.ts';
 import type { Filler } from './regions.ts';
 import { fillRegions } from './regions.ts';
 import type { Declaration } from './source-files.ts';
@@ -109,7 +109,7 @@ function fillersOf(
       const [name = '', ...words] = argument.split(' ');
       return shown(logsPictures(file, runNamed(name), words));
     },
-    majorities: () => shown([majoritiesPicture(file)]),
+    proof: (step) => shown([proofFigure(file, Number(step))]),
     experiment: () => {
       const { svg, line } = experimentPicture(file);
       pictures.set(experimentFile, svg);

@@ -1,9 +1,10 @@
 // Plays a history of lib/logs in a real run, message by message, and names its turning points.
 
 import type { Run } from '../../../lib/cluster/run.ts';
+import type { Grid } from '../../../lib/logs/grid.ts';
+import { nameIn, nodesDo, sayNodes } from '../../../lib/logs/grid.ts';
 import type { History, Logs, Move } from '../../../lib/logs/logs.ts';
-import { afterMove, nameOf, nodesWhere, sharedLength } from '../../../lib/logs/logs.ts';
-import { nodesDo, sayNodes } from '../../../lib/logs/words.ts';
+import { afterMove, nodesWhere, sharedLength } from '../../../lib/logs/logs.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { logOf } from '../../../lib/node/log.ts';
 
@@ -21,8 +22,9 @@ function endTerm(run: Run): string {
   return `${leader} crashes, and restarts as a follower. `;
 }
 
-function elect(run: Run, logs: Logs, { node, term, voters }: Election): void {
-  const id = nameOf(node);
+function elect(run: Run, grid: Grid, { node, term, voters }: Election): void {
+  const { logs } = grid;
+  const id = nameIn(grid, node);
   const ended = endTerm(run);
   const timeouts = term - (run.stateOf(id).currentTerm ?? 0);
   for (let count = 0; count < timeouts; count++) {
@@ -33,8 +35,8 @@ function elect(run: Run, logs: Logs, { node, term, voters }: Election): void {
   }
   const others = voters.filter((voter) => voter !== node);
   for (const other of nodesWhere(logs, (_, each) => !voters.includes(each)))
-    run.drop('RequestVote', id, nameOf(other));
-  for (const voter of others) run.roundTrip('RequestVote', id, nameOf(voter));
+    run.drop('RequestVote', id, nameIn(grid, other));
+  for (const voter of others) run.roundTrip('RequestVote', id, nameIn(grid, voter));
   const how =
     others.length > 0
       ? 'and only its last requests get through'
@@ -42,7 +44,7 @@ function elect(run: Run, logs: Logs, { node, term, voters }: Election): void {
   const retries = timeouts > 1 ? ` until it reaches term ${term}, ${how}` : '';
   const votes =
     others.length > 0
-      ? `${nodesDo(others, 'votes', 'vote')} for it, because ${id}'s log is at least as up to date. With its own vote, that is ${voters.length} of ${logs.length}.`
+      ? `${nodesDo(grid, others, 'votes', 'vote')} for it, because ${id}'s log is at least as up to date. With its own vote, that is ${voters.length} of ${logs.length}.`
       : 'Its own vote is a majority.';
   run.turningPoint(`${id} wins term ${term}`, `${ended}${id} times out${retries}. ${votes}`);
 }
@@ -59,19 +61,24 @@ const sayIndexes = (from: number, to: number) =>
   from === to ? `entry ${to}` : `entries ${from} ${to === from + 1 ? 'and' : 'to'} ${to}`;
 
 /** What a leader's moves have done to the logs. */
-function tellWork(leader: number, before: Logs, after: Logs): { title: string; says: string } {
-  const id = nameOf(leader);
+function tellWork(
+  grid: Grid,
+  leader: number,
+  before: Logs,
+  after: Logs,
+): { title: string; says: string } {
+  const id = nameIn(grid, leader);
   const [had = 0, has = 0] = [before, after].map((logs) => logs[leader]?.length);
   const keptBy = (node: number) => sharedLength(before[node] ?? [], after[node] ?? []);
   const reached = nodesWhere(after, (log, node) => node !== leader && keptBy(node) < log.length);
   const copies = [...new Set(reached.map((node) => after[node]?.length))].map((upTo) => {
     const nodes = reached.filter((node) => after[node]?.length === upTo);
-    return `${nodesDo(nodes, 'gets', 'get')} ${id}'s log up to index ${upTo}.`;
+    return `${nodesDo(grid, nodes, 'gets', 'get')} ${id}'s log up to index ${upTo}.`;
   });
   const overwritten = reached.filter((node) => keptBy(node) < (before[node]?.length ?? 0));
   const deletions = [...new Set(overwritten.map(keptBy))].map((kept) => {
     const nodes = overwritten.filter((node) => keptBy(node) === kept);
-    return `${nodesDo(nodes, 'finds', 'find')} a conflict at index ${kept + 1}, so the old entries from there on are deleted.`;
+    return `${nodesDo(grid, nodes, 'finds', 'find')} a conflict at index ${kept + 1}, so the old entries from there on are deleted.`;
   });
   const appended = sayIndexes(had + 1, has);
   const says = [
@@ -80,34 +87,36 @@ function tellWork(leader: number, before: Logs, after: Logs): { title: string; s
     ...deletions,
   ].join(' ');
   if (overwritten.length > 0)
-    return { title: `${id} overwrites entries on ${sayNodes(overwritten)}`, says };
+    return { title: `${id} overwrites entries on ${sayNodes(grid, overwritten)}`, says };
   return {
     title:
-      reached.length > 0 ? `${id} replicates to ${sayNodes(reached)}` : `${id} appends ${appended}`,
+      reached.length > 0
+        ? `${id} replicates to ${sayNodes(grid, reached)}`
+        : `${id} appends ${appended}`,
     says,
   };
 }
 
-/** The run must have these logs. The `conclusion` ends the last turning point, which is the main one. */
-export function playHistory(run: Run, start: Logs, history: History, conclusion: string): void {
-  let logs = start;
-  let whenElected = start;
+/** The run must have the logs of this grid. The `conclusion` ends the last turning point, which is the main one. */
+export function playHistory(run: Run, grid: Grid, history: History, conclusion: string): void {
+  let { logs } = grid;
+  let whenElected = logs;
   for (const [at, move] of history.entries()) {
     logs = afterMove(logs, move);
     if (move.type === 'elect') {
-      elect(run, logs, move);
+      elect(run, grid, move);
       whenElected = logs;
       continue;
     }
-    const leader = nameOf(move.node);
-    if (move.type === 'copy') copy(run, leader, nameOf(move.to), move.upTo);
+    const leader = nameIn(grid, move.node);
+    if (move.type === 'copy') copy(run, leader, nameIn(grid, move.to), move.upTo);
     else {
       run.dropAll();
       run.request(leader, commandAt(logs[move.node]?.length ?? 0, move.term));
     }
     const next = history[at + 1];
     if (next && next.type !== 'elect') continue;
-    const { title, says } = tellWork(move.node, whenElected, logs);
+    const { title, says } = tellWork(grid, move.node, whenElected, logs);
     const lost = run.cluster.inFlight.length > 0 ? ' All remaining messages are lost.' : '';
     run.dropAll();
     if (next) run.turningPoint(title, says + lost);

@@ -2,37 +2,32 @@
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { History, Logs, Terms } from '../../../lib/logs/logs.ts';
-import {
-  afterMove,
-  canWin,
-  highestTerm,
-  nameOf,
-  nodesWhere,
-  votersFor,
-} from '../../../lib/logs/logs.ts';
+import type { Grid } from '../../../lib/logs/grid.ts';
+import { hasOwnNames, nameIn, nodesDo } from '../../../lib/logs/grid.ts';
+import type { History, Terms } from '../../../lib/logs/logs.ts';
+import { afterMove, canWin, highestTerm, nodesWhere, votersFor } from '../../../lib/logs/logs.ts';
 import type { EntryId, Proof } from '../../../lib/logs/words.ts';
-import { nodesDo, sayEntry, sayVotes } from '../../../lib/logs/words.ts';
+import { sayEntry, sayVotes } from '../../../lib/logs/words.ts';
 import { Log } from '../../../lib/node/log.ts';
 import { variant } from '../teaching/without-no-op.ts';
 import { commandAt, playHistory } from './history.ts';
 
-type Story = Pick<Scenario, 'title' | 'about' | 'start' | 'script' | 'outcome'>;
+type Story = Pick<Scenario, 'title' | 'about' | 'start' | 'script' | 'outcome' | 'shows'>;
 
 const entriesFor = (log: Terms) =>
   log.map((term, at) => ({ term, command: commandAt(at + 1, term) }));
 
-const byName = <T>(logs: Logs, of: (log: Terms) => T) =>
-  Object.fromEntries(logs.map((log, node) => [nameOf(node), of(log)]));
+const byName = <T>(grid: Grid, of: (log: Terms) => T) =>
+  Object.fromEntries(grid.logs.map((log, node) => [nameIn(grid, node), of(log)]));
 
-const endingWith = (logs: Logs, says: string) => ({
+const endingWith = (grid: Grid, says: string) => ({
   says,
-  nodes: byName(logs, (log) => ({ log: entriesFor(log) })),
+  nodes: byName(grid, (log) => ({ log: entriesFor(log) })),
 });
 
 /** Failed elections can bring every node to the same term without changing a log. */
-const restartedIn = (currentTerm: number, logs: Logs) =>
-  byName(logs, (log) => ({ currentTerm, log: Log.of(entriesFor(log)) }));
+const restartedIn = (currentTerm: number, grid: Grid) =>
+  byName(grid, (log) => ({ currentTerm, log: Log.of(entriesFor(log)) }));
 
 const madeUp =
   'The commands are made up. For example, an entry at index 2 from term 3 would be x2=3.';
@@ -43,7 +38,7 @@ const begin = (run: Run, ...more: string[]) =>
     ['Nobody leads, and nothing is in flight.', ...more, madeUp].join(' '),
   );
 
-function origin(logs: Logs, history: History): Story {
+function origin(grid: Grid, history: History): Story {
   const says = 'These are the logs in question.';
   return {
     title: 'How these logs can come about',
@@ -53,32 +48,30 @@ function origin(logs: Logs, history: History): Story {
         'All logs are empty',
         `In this run, a new leader adds no no-op, and a message carries at most one entry. ${madeUp}`,
       );
-      playHistory(
-        run,
-        logs.map(() => []),
-        history,
-        says,
-      );
+      playHistory(run, { ...grid, logs: grid.logs.map(() => []) }, history, says);
     },
-    outcome: endingWith(logs, says),
+    outcome: endingWith(grid, says),
   };
 }
 
-function election(logs: Logs, node: number, term: number): Story {
-  const id = nameOf(node);
+function election(grid: Grid, node: number, term: number): Story {
+  const { logs } = grid;
+  const id = nameIn(grid, node);
   const log = logs[node] ?? [];
   const wins = canWin(logs, log);
   const result = `${id} ${wins ? 'wins' : "doesn't win"} term ${term}`;
   const voters = votersFor(logs, log);
   const refusers = nodesWhere(logs, (_, other) => !voters.includes(other));
   // The refusals come first, while they still matter.
-  const others = [...refusers, ...voters].filter((other) => other !== node).map(nameOf);
+  const others = [...refusers, ...voters]
+    .filter((other) => other !== node)
+    .map((other) => nameIn(grid, other));
   const last = log.at(-1);
   const claim = last === undefined ? 'is empty' : `ends at index ${log.length}, in term ${last}`;
   return {
     title: `${id} runs for election`,
     about: `${id} times out first, and its requests reach every node.`,
-    start: restartedIn(term - 1, logs),
+    start: restartedIn(term - 1, grid),
     script(run) {
       begin(run);
       run.timeout(id);
@@ -88,7 +81,7 @@ function election(logs: Logs, node: number, term: number): Story {
           `Its log ${claim}. Each voter compares that with its own log: first the last terms, and if those are equal, the lengths.`,
         );
       for (const other of others) run.deliver('RequestVote', id, other);
-      if (others.length > 0) run.turningPoint('The others answer', sayVotes(logs, node));
+      if (others.length > 0) run.turningPoint('The others answer', sayVotes(grid, node));
       for (const other of others)
         if (run.stateOf(id).role !== 'leader') run.deliver('RequestVoteReply', other, id);
       run.mainPoint(
@@ -105,7 +98,8 @@ function election(logs: Logs, node: number, term: number): Story {
   };
 }
 
-function loss(logs: Logs, entry: EntryId, history: History): Story {
+function loss(grid: Grid, entry: EntryId, history: History): Story {
+  const { logs } = grid;
   const [first] = history;
   if (first?.type !== 'elect') throw new Error('expected a history that starts with an election');
   const name = sayEntry(entry);
@@ -114,19 +108,22 @@ function loss(logs: Logs, entry: EntryId, history: History): Story {
   return {
     title: `How ${name} can be lost`,
     about: 'A node without the entry is elected, and overwrites every copy.',
-    start: restartedIn(first.term - 1, logs),
+    start: restartedIn(first.term - 1, grid),
     script(run) {
-      begin(run, `${nodesDo(holders, 'has', 'have')} ${name}.`);
-      playHistory(run, logs, history, says);
+      begin(run, `${nodesDo(grid, holders, 'has', 'have')} ${name}.`);
+      playHistory(run, grid, history, says);
     },
-    outcome: endingWith(history.reduce(afterMove, logs), says),
+    outcome: endingWith({ ...grid, logs: history.reduce(afterMove, logs) }, says),
+    // The leader would count the copies of its first entry, which draws the eye away from the one in question.
+    shows: { majorities: false },
   };
 }
 
-const scenarioOf = (logs: Logs, name: string, story: Story): Scenario => ({
+const scenarioOf = (grid: Grid, name: string, story: Story): Scenario => ({
   name,
   variant,
-  nodes: [...logs.keys()].map(nameOf),
+  nodes: grid.names,
+  ...story,
   shows: {
     logs: true,
     clients: false,
@@ -134,31 +131,33 @@ const scenarioOf = (logs: Logs, name: string, story: Story): Scenario => ({
     disks: false,
     nextIndex: false,
     consistencyCheck: false,
+    ...story.shows,
   },
-  ...story,
 });
 
-export function nameOfProof(proof: Proof): string {
+/** `elect-a` always means the first row, so a node with a name of its own has another word. */
+export function nameOfProof(grid: Grid, proof: Proof): string {
   if (proof.kind === 'origin') return 'origin';
-  if (proof.kind === 'election') return `elect-${nameOf(proof.node).toLowerCase()}`;
+  if (proof.kind === 'election')
+    return `${hasOwnNames(grid) ? 'candidate' : 'elect'}-${nameIn(grid, proof.node).toLowerCase()}`;
   return `lose-${proof.entry.index}-term-${proof.entry.term}`;
 }
 
-function storyOf(logs: Logs, proof: Proof): Story {
-  if (proof.kind === 'origin') return origin(logs, proof.history);
-  if (proof.kind === 'election') return election(logs, proof.node, proof.term);
-  return loss(logs, proof.entry, proof.history);
+function storyOf(grid: Grid, proof: Proof): Story {
+  if (proof.kind === 'origin') return origin(grid, proof.history);
+  if (proof.kind === 'election') return election(grid, proof.node, proof.term);
+  return loss(grid, proof.entry, proof.history);
 }
 
-export const proofOf = (logs: Logs, proof: Proof): Scenario =>
-  scenarioOf(logs, nameOfProof(proof), storyOf(logs, proof));
+export const proofOf = (grid: Grid, proof: Proof): Scenario =>
+  scenarioOf(grid, nameOfProof(grid, proof), storyOf(grid, proof));
 
 /** A run without steps, for a picture of the logs. */
-export const standstill = (logs: Logs): Scenario =>
-  scenarioOf(logs, 'logs', {
+export const standstill = (grid: Grid): Scenario =>
+  scenarioOf(grid, 'logs', {
     title: 'The logs',
     about: 'Nothing happens.',
-    start: restartedIn(highestTerm(logs), logs),
+    start: restartedIn(highestTerm(grid.logs), grid),
     script: (run) => run.turningPoint('The logs', madeUp),
-    outcome: endingWith(logs, 'The logs stay as they are.'),
+    outcome: endingWith(grid, 'The logs stay as they are.'),
   });

@@ -3,10 +3,10 @@
 import { basename } from 'node:path';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { record } from '../../../lib/chapter/scenario.ts';
-import type { Logs } from '../../../lib/logs/logs.ts';
-import { nameOf } from '../../../lib/logs/logs.ts';
+import type { Grid } from '../../../lib/logs/grid.ts';
+import { indexesIn, nameIn, sayAssumed } from '../../../lib/logs/grid.ts';
 import type { Answer, Answers } from '../../../lib/logs/words.ts';
-import { assumptions, questions, questionsIn } from '../../../lib/logs/words.ts';
+import { assumptions, questions, safeVersusCommitted } from '../../../lib/logs/words.ts';
 import { momentsOf } from '../../../lib/story/moment/moment.ts';
 import { svgOf } from '../../../lib/story/picture/file.ts';
 import { sceneAt, settingOf } from '../../../lib/story/picture/recorded.ts';
@@ -22,7 +22,7 @@ import { chapter } from './chapter.ts';
 import { withoutNoOp } from './without-no-op.ts';
 
 /** Returns the number of pictures. */
-export function writeWorksheet(logs: Logs, answers: Answers, file: string): number {
+export function writeWorksheet(grid: Grid, answers: Answers, file: string): number {
   mustBeReplaceable(file, 'worksheet');
   const pictures = new Map<string, string>();
   const illustrated = (scenario: Scenario, firstPoint: number) => {
@@ -42,7 +42,7 @@ export function writeWorksheet(logs: Logs, answers: Answers, file: string): numb
   const worked = ({ verdict, reason, proof }: Answer) => {
     const answer = [`**${markdown(verdict)}** ${markdown(reason)}`];
     if (!proof) return answer;
-    const scenario = proofOf(logs, proof);
+    const scenario = proofOf(grid, proof);
     // The reason has told all of an election. The other runs start with empty logs, or with those that the page has shown.
     const shown =
       proof.kind === 'election'
@@ -53,33 +53,35 @@ export function writeWorksheet(logs: Logs, answers: Answers, file: string): numb
   const lines = blocks(
     ['# Questions about Raft logs'],
     ['Each row is the log of one node, and each cell gives the term of an entry.'],
-    tableOf(logs),
-    [markdown(assumptions)],
+    tableOf(grid),
+    [markdown(`${sayAssumed(grid)} ${assumptions}`.trim())],
     [
       `1. ${questions.possible} Give a sequence of events, or say why there is none, and stop there.`,
       `2. ${questions.winners} Name the voters.`,
       `3. ${questions.safety} An entry is safe if every future leader has it.`,
     ],
     ['## Solution'],
-    told(standstill(logs), 0),
-    ...questionsIn(answers).map(({ asks, summary, parts, remark }, at) =>
-      blocks(
-        [`### ${at + 1}. ${asks}`],
-        summary ? [markdown(summary)] : [],
-        ...parts.map(worked),
-        remark ? [markdown(remark)] : [],
-      ),
-    ),
+    told(standstill(grid), 0),
+    [`### 1. ${questions.possible}`],
+    worked(answers.possible),
+    [`### 2. ${questions.winners}`, '', markdown(answers.winners)],
+    ...answers.elections.map(worked),
+    [`### 3. ${questions.safety}`, '', markdown(answers.safety)],
+    ...answers.groups.map(worked),
+    answers.groups.length > 0 ? [markdown(safeVersusCommitted)] : [],
     [markOf('worksheet')],
   );
   writeWithPictures(file, lines, pictures);
   return pictures.size;
 }
 
-function tableOf(logs: Logs): readonly string[] {
-  const places = [...Array(Math.max(1, ...logs.map(({ length }) => length))).keys()];
+function tableOf(grid: Grid): readonly string[] {
+  const indexes = indexesIn(grid);
   return table(
-    ['index', ...places.map((at) => String(at + 1))],
-    logs.map((log, node) => [`**${nameOf(node)}**`, ...places.map((at) => String(log[at] ?? ''))]),
+    ['index', ...indexes.map(String)],
+    grid.logs.map((log, node) => [
+      `**${nameIn(grid, node)}**`,
+      ...indexes.map((index) => String(log[index - 1] ?? '')),
+    ]),
   );
 }

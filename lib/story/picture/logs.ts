@@ -73,6 +73,7 @@ export function drawLogs(
   const doubled = [...new Set(replaced)]
     .sort((a, b) => a - b)
     .slice(0, room.width / (topics.lastIndex ?? 1) > 45 ? 2 : 1);
+  const focus = counted[0] ?? doubled[0];
   const roomPx = room.width - besidePxOf(scene);
   const next = topics.nextIndex ? rows.flatMap(({ nextIndex }) => nextIndex ?? []) : [];
   const wanted = [...marked, ...counted, ...doubled, ...next];
@@ -95,7 +96,7 @@ export function drawLogs(
   const yOf = (place: number) => top + headPx + place * rowPx + entryPx / 2 + 2;
   const heads = columns.map(({ first, isGap, left: x, widthPx }) => {
     const paint =
-      !isGap && (marked.includes(first) ? color('bad') : counted.includes(first) && color('text'));
+      !isGap && (marked.includes(first) ? color('bad') : first === focus && color('text'));
     const band = boxFrom(x - 1, top, widthPx + 2, headPx + rows.length * rowPx + 2);
     return [
       paint && rect(band, 7, tint(paint, paint === color('bad') ? 0.12 : 0.07)),

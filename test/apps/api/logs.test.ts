@@ -17,7 +17,7 @@ test('analyzeLogs answers for Figures 7 and 8, and where counting copies mislead
     ['1 2, 1 3, 1 4', false, 'BC', undefined],
   ] as const)
     t.deepEqual(
-      analyzeLogs(parseLogs(text)),
+      analyzeLogs(parseLogs(text).logs),
       { possible, canWin: winners.split(''), safeUpTo },
       text,
     );

@@ -24,7 +24,7 @@ test('both commands print the answers, and the run that they suggest replays', (
   t.equal(status, 0);
   t.match(
     stdout,
-    /can occur[^]*A, B, C, and E can win[^]*safe up to index 1[^]*committed[^]*restarted/,
+    /^These logs can occur\.\nA, B, C, and E can win\.\nA's log is safe up to index 1\.\n[^]*^E +1\* +3 +wins with B C D E$[^]*restarted/m,
   );
   t.equal(ask(figure8).stdout, stdout);
   const [, logs, name] = /--logs "(.*)" --scenario (\S+)/.exec(stdout);
@@ -33,6 +33,16 @@ test('both commands print the answers, and the run that they suggest replays', (
   t.match(notebook('test', file).stdout, /^ok 1 .* in the variant without-no-op/m);
   t.match(notebook('run', file).stdout, /How entry 2 \(term 2\) can be lost/);
   t.match(ask('-, 1, 1', '--list').stdout, /^origin .*\nelect-a /);
+  t.end();
+});
+
+test("the suggested command keeps the reader's names and indexes, and elect-a is still the first row", (t) => {
+  const { stdout } = ask('index 10 11\nL: 2 3\nA: 2\nB: 2');
+  t.match(stdout, /The first 9 entries aren't shown/);
+  const [, logs, name] = /--logs "(.*)" --scenario (\S+)/.exec(stdout);
+  t.match(ask(logs, '--scenario', name, '--print').stdout, /L has entry 11 \(term 3\)/);
+  t.match(ask(logs, '--list').stdout, /^candidate-a +A /m);
+  t.match(ask(logs, '--scenario', 'elect-a', '--print').stdout, /L wins term/);
   t.end();
 });
 

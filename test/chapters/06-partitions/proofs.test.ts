@@ -10,7 +10,8 @@ import { randomFrom } from '../../../lib/cluster/random.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { analyze } from '../../../lib/logs/analyze.ts';
 import { afterMove, canWin, nodesWhere, startsWith } from '../../../lib/logs/logs.ts';
-import { formatLogs, parseLogs } from '../../../lib/logs/parse.ts';
+import { formatLogs, gridOf } from '../../../lib/logs/grid.ts';
+import { parseLogs } from '../../../lib/logs/parse.ts';
 import { answersOf, proofsIn } from '../../../lib/logs/words.ts';
 import { differences, sameContent } from '../../../lib/node/canonical.ts';
 
@@ -32,8 +33,8 @@ function logsFrom(seed: number) {
   return logs;
 }
 
-function faultsIn(analysis, proof): string[] {
-  const scenario = proofOf(analysis.logs, proof);
+function faultsIn(grid, analysis, proof): string[] {
+  const scenario = proofOf(grid, proof);
   const about = aboutOf(chapter, scenario);
   const { run, trace } = recordRun(
     about,
@@ -73,17 +74,22 @@ test('each run ends as claimed, keeps the five guarantees, and replays', (t) => 
     '-, -, -',
     '20, -',
     '3 3 7',
+    'L: 1 2; A: 1; B: 1 2',
+    'index 10 11 12; S1: 3; S2: 3 3 4; Leader: 2',
     '1 3 6 6, 2, 2 2, 2 2, 2 5 5, 2 5 7 7 7 8 8',
   ].map(parseLogs);
   const kinds = new Set();
-  for (const logs of [...known, ...Array.from({ length: 70 }, (_, seed) => logsFrom(seed))]) {
-    const analysis = analyze(logs);
-    const proofs = proofsIn(answersOf(logs, analysis));
+  for (const grid of [
+    ...known,
+    ...Array.from({ length: 70 }, (_, seed) => gridOf(logsFrom(seed))),
+  ]) {
+    const analysis = analyze(grid.logs);
+    const proofs = proofsIn(answersOf(grid, analysis));
     for (const { kind } of proofs) kinds.add(kind);
     t.deepEqual(
-      proofs.flatMap((proof) => faultsIn(analysis, proof)),
+      proofs.flatMap((proof) => faultsIn(grid, analysis, proof)),
       [],
-      formatLogs(logs),
+      formatLogs(grid),
     );
   }
   t.equal(kinds.size, 3);

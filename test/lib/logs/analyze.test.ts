@@ -15,11 +15,11 @@ test('impossible logs get the simplest reason', async (t) => {
     ['1, 2, 3', { kind: 'no-majority', term: 3, candidate: [], rivals: [[1], [2]] }],
     ['1, 1, 2 2, 2 3', { kind: 'no-history', term: 2, candidate: [] }],
   ] as const)
-    t.deepEqual(analyze(parseLogs(text)).possible, { answer: 'impossible', reason }, text);
+    t.deepEqual(analyze(parseLogs(text).logs).possible, { answer: 'impossible', reason }, text);
 });
 
 test('a safe entry names the nodes that keep it', async (t) => {
-  const [first] = analyze(parseLogs('1 2 4, 1 2, 1 2, 1, 1 3')).entries;
+  const [first] = analyze(parseLogs('1 2 4, 1 2, 1 2, 1, 1 3').logs).entries;
   t.deepEqual(first?.safety, {
     answer: 'safe',
     reason: { keepers: [0, 1, 2, 4], upTo: 1, floor: [1, 2] },
@@ -27,7 +27,7 @@ test('a safe entry names the nodes that keep it', async (t) => {
 });
 
 test('a search that runs out of steps decides nothing', async (t) => {
-  const { possible, safeUpTo } = analyze(parseLogs('1 1 4, 1 3, 1 3, 2, -'), 0);
+  const { possible, safeUpTo } = analyze(parseLogs('1 1 4, 1 3, 1 3, 2, -').logs, 0);
   t.deepEqual([possible.answer, safeUpTo], ['undecided', undefined]);
 });
 

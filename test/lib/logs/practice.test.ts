@@ -42,19 +42,21 @@ test('the right answer has no mistake, and no answer is never right', (t) => {
 
 test('each wrong index gets its own reason', (t) => {
   for (const problem of ofKind('safe')) {
-    const reasons = problem.choices.flatMap((_, index) => mistakesIn(problem, [index]));
+    const reasons = problem.choices.flatMap((_, index) =>
+      mistakesIn(problem, [index]).map(({ subject }) => subject.index),
+    );
     t.deepEqual(rightOf(problem), [problem.analysis.safeUpTo]);
     t.equal(new Set(reasons).size, problem.choices.length - 1);
   }
   t.end();
 });
 
-test('a node that is wrongly picked or left out gets a reason about that node', (t) => {
+test('a node that is wrongly picked gets a reason about that node, and then one that is left out', (t) => {
   for (const problem of ofKind('winners')) {
     const losers = [0, 1, 2, 3, 4].filter((node) => !problem.analysis.votes[node].canWin);
     t.deepEqual(
-      mistakesIn(problem, losers).map(([name]) => name),
-      [...'ABCDE'],
+      mistakesIn(problem, losers).map(({ subject }) => subject.node),
+      [...losers, ...rightOf(problem)],
     );
   }
   t.end();

@@ -6,8 +6,8 @@ import { parseLogs } from '../../../lib/logs/parse.ts';
 import { answersOf, proofsIn } from '../../../lib/logs/words.ts';
 
 function answersTo(text: string, budgetSteps?: number) {
-  const logs = parseLogs(text);
-  return answersOf(logs, analyze(logs, budgetSteps));
+  const grid = parseLogs(text);
+  return answersOf(grid, analyze(grid.logs, budgetSteps));
 }
 
 test('impossible logs get their own reason, and no run', (t) => {
@@ -53,5 +53,24 @@ test('a search that gives up claims nothing', (t) => {
   const { possible, entries, safety } = answersTo('1 1 4, 1 3, 1 3, 2, -', 0);
   for (const says of [possible.verdict, entries[0].verdict, safety]) t.match(says, /not decided/);
   t.notOk(possible.proof ?? entries[0].proof);
+  t.end();
+});
+
+test("answers use the reader's names and indexes", (t) => {
+  t.equal(answersTo('L: 1 2\nA: 1\nB: 1 2').winners, 'L and B can win.');
+  const { safety, entries } = answersTo('index 10 11 12\nS1: 3\nS2: 3 3 4\nS3: 3 3');
+  t.equal(safety, "S2's log is safe up to index 11.");
+  t.equal(entries.at(-1).verdict, 'Entry 12 (term 4) can be lost.');
+  t.match(entries.at(-2).reason, /^S2 and S3 have it.* as \[… 3 3\]/);
+  t.end();
+});
+
+test('a run that leads to the logs names the voters of each leader', (t) => {
+  t.equal(
+    answersTo('1, 1 1, 1, 1 4, 1 1 3 3 3').possible.reason.match(
+      /leads term \d, elected by . and .\./g,
+    ).length,
+    3,
+  );
   t.end();
 });

@@ -1,24 +1,61 @@
-// Answers about logs, each with its reason. "Show me" plays the run that proves one.
+// The three answers about logs, which are also the key to the grid's marks, and the reason for the one that the reader picks.
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { proofOf } from '../../../../chapters/06-partitions/scenarios/proofs.ts';
 import { chapter } from '../../../../chapters/06-partitions/teaching/chapter.ts';
-import type { Logs } from '../../../../lib/logs/logs.ts';
-import type { Problem } from '../../../../lib/logs/practice.ts';
-import type { Answer, Proof } from '../../../../lib/logs/words.ts';
-import { questions } from '../../../../lib/logs/words.ts';
+import type { Grid } from '../../../../lib/logs/grid.ts';
+import type { Proof, Subject } from '../../../../lib/logs/words.ts';
+import { answerAbout } from '../../../../lib/logs/words.ts';
 import { asRecorded, play } from '../live-run.ts';
 import { Live } from '../live.tsx';
+import { Crown } from './table.tsx';
 import type { Solution } from './worker.ts';
 
-function ProofRun({ logs, proof }: { readonly logs: Logs; readonly proof: Proof }) {
+export function Summary({
+  analysis,
+  answers,
+  pick,
+}: Solution & { readonly pick: (subject: Subject) => void }) {
+  const isImpossible = analysis.possible.answer === 'impossible';
+  return (
+    <ul class="log-summary">
+      <li>
+        <span class="sign" data-mark={isImpossible ? 'contradiction' : undefined} />
+        <button type="button" onClick={() => pick({})}>
+          {answers.possible.verdict}
+        </button>
+      </li>
+      {!isImpossible && (
+        <>
+          <li>
+            <Crown /> {answers.winners}
+          </li>
+          <li>
+            <span class="sign" data-mark={analysis.safeUpTo ? 'safe' : undefined} />{' '}
+            {answers.safety}
+          </li>
+        </>
+      )}
+    </ul>
+  );
+}
+
+/** A figure measures itself and grows for this long. */
+const settlingMs = 500;
+
+function ProofRun({ grid, proof }: { readonly grid: Grid; readonly proof: Proof }) {
   const original = useMemo(() => {
-    const live = asRecorded(chapter, proofOf(logs, proof));
+    const live = asRecorded(chapter, proofOf(grid, proof));
     return { live, step: play(live).points[0]?.step ?? 0 };
   }, []);
   const box = useRef<HTMLDivElement>(null);
+  // Of a figure that is taller than the screen, the reader needs the bottom: the logs, the caption, and Next.
   useEffect(() => {
-    box.current?.scrollIntoView({ block: 'nearest' });
+    const observer = new ResizeObserver(() =>
+      box.current?.querySelector('footer')?.scrollIntoView({ block: 'nearest' }),
+    );
+    if (box.current) observer.observe(box.current);
+    setTimeout(() => observer.disconnect(), settlingMs);
   }, []);
   return (
     <div ref={box}>
@@ -27,39 +64,29 @@ function ProofRun({ logs, proof }: { readonly logs: Logs; readonly proof: Proof 
   );
 }
 
-/** With `only`, just the answers to that question. */
-export function Answers({ logs, answers, only }: Solution & { readonly only?: Problem['kind'] }) {
-  // One at a time, because the page would get too long.
-  const [shown, show] = useState<Answer>();
-  const sections = [
-    { kind: 'possible', title: questions.possible, list: [answers.possible] },
-    { kind: 'winners', title: questions.winners, list: answers.elections },
-    { kind: 'safe', title: questions.safety, list: answers.groups },
-  ].filter(({ kind, list }) => list.length > 0 && kind === (only ?? kind));
-  return sections.map(({ kind, title, list }) => (
-    <div key={kind}>
-      {!only && <h3>{title}</h3>}
-      {only === 'safe' && <p>{answers.safety}</p>}
-      {list.map((answer) => (
-        <>
-          <div class="log-answer">
-            <p>
-              <strong>{answer.verdict}</strong> {answer.reason}
-            </p>
-            {answer.proof && (
-              <button
-                type="button"
-                aria-description={answer.verdict}
-                aria-expanded={answer === shown}
-                onClick={() => show(answer === shown ? undefined : answer)}
-              >
-                {answer === shown ? 'Hide' : 'Show me'}
-              </button>
-            )}
-          </div>
-          {answer === shown && answer.proof && <ProofRun logs={logs} proof={answer.proof} />}
-        </>
-      ))}
-    </div>
-  ));
+/** "Show me" plays the run that proves the answer. */
+export function Explanation({ grid, answers, picked }: Solution & { readonly picked: Subject }) {
+  const answer = answerAbout(grid, answers, picked);
+  const [shown, show] = useState<Proof>();
+  const { verdict, reason, proof } = answer;
+  const isShown = proof !== undefined && proof === shown;
+  return (
+    <>
+      <div class="log-answer">
+        <p aria-live="polite">
+          {answer !== answers.possible && <strong>{verdict}</strong>} {reason}
+        </p>
+        {proof && (
+          <button
+            type="button"
+            aria-expanded={isShown}
+            onClick={() => show(isShown ? undefined : proof)}
+          >
+            {isShown ? 'Hide' : 'Show me'}
+          </button>
+        )}
+      </div>
+      {isShown && <ProofRun grid={grid} proof={proof} />}
+    </>
+  );
 }

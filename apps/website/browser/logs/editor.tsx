@@ -1,16 +1,26 @@
-// A grid that the reader edits: one cell is selected, and buttons or keys change it.
+// A grid that the reader edits: one entry is picked, and buttons or keys change it.
 
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Logs } from '../../../../lib/logs/logs.ts';
-import { nameOf } from '../../../../lib/logs/logs.ts';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Analysis } from '../../../../lib/logs/analyze.ts';
+import type { Grid } from '../../../../lib/logs/grid.ts';
+import { nameIn } from '../../../../lib/logs/grid.ts';
+import type { Terms } from '../../../../lib/logs/logs.ts';
+import { letterOf } from '../../../../lib/logs/logs.ts';
 import { limits } from '../../../../lib/logs/parse.ts';
-import { Entry, Grid, longestIn } from './grid.tsx';
+import type { Subject } from '../../../../lib/logs/words.ts';
+import { LogTable } from './table.tsx';
 
 interface Props {
-  readonly logs: Logs;
+  readonly grid: Grid;
+  readonly analysis: Analysis | undefined;
+  readonly picked: Subject;
+  readonly pick: (subject: Subject) => void;
   /** Refuses logs that exceed a limit, and tells the reader why. */
-  readonly change: (logs: Logs) => void;
+  readonly change: (grid: Grid) => void;
   readonly paste: (text: string) => void;
+  /** What stands beside the grid. */
+  readonly children: ComponentChildren;
 }
 
 /** A disabled button would lose the focus. */
@@ -20,15 +30,21 @@ const tool = (label: string, isPossible: boolean, act: () => void) => (
   </button>
 );
 
-export function Editor({ logs, change, paste }: Props) {
-  const [wanted, select] = useState<{ node: number; index: number; digit?: string }>({
-    node: 0,
-    index: 1,
-  });
-  const node = Math.max(0, Math.min(wanted.node, logs.length - 1));
+/** The first name that is free, and like the last one: S4 after S3, and else a letter. */
+function nextName({ names }: Grid): string {
+  const [, prefix] = /^(\D+)\d+$/.exec(names.at(-1) ?? '') ?? [];
+  const all = [...names, ''].map((_, place) =>
+    prefix ? `${prefix}${place + 1}` : letterOf(place),
+  );
+  return all.find((name) => !names.includes(name)) ?? '';
+}
+
+export function Editor({ grid, analysis, picked, pick, change, paste, children }: Props) {
+  const { logs, names, skipped } = grid;
+  // The name of a node counts as the column before its first entry.
+  const { node = 0, index = skipped } = picked;
   const log = logs[node] ?? [];
-  const index = Math.max(1, Math.min(wanted.index, log.length + 1, limits.entries));
-  const term = log[index - 1];
+  const term = index > skipped ? log[index - 1] : undefined;
   const box = useRef<HTMLDivElement>(null);
   const hasFocus = () => box.current?.contains(document.activeElement);
   // Read before the grid changes, because the cell with the focus may disappear.
@@ -45,62 +61,51 @@ export function Editor({ logs, change, paste }: Props) {
     return () => document.removeEventListener('paste', onPaste);
   }, [paste]);
 
-  const setTerm = (to: number) => change(logs.with(node, log.toSpliced(index - 1, 1, to)));
+  const moveTo = (row: number, column: number, entries = logs[row]) => {
+    if (!entries) return;
+    const nearest = Math.min(column, entries.length + 1, skipped + limits.entries);
+    pick(nearest > skipped ? { node: row, index: nearest } : { node: row });
+  };
+  const setLog = (row: number, to: Terms) => change({ ...grid, logs: logs.with(row, to) });
+  const setTerm = (to: number) => setLog(node, log.toSpliced(index - 1, 1, to));
   const remove = () => {
-    if (log.length === 0) return;
-    change(logs.with(node, log.toSpliced(Math.min(index, log.length) - 1, 1)));
-    select({ node, index: Math.min(index, log.length - 1) });
+    const at = Math.min(index, log.length);
+    if (at <= skipped) return;
+    setLog(node, log.toSpliced(at - 1, 1));
+    moveTo(node, Math.min(index, log.length));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const { key } = event;
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    if (/^\d$/.test(key)) {
-      setTerm(Number((wanted.digit ?? '') + key));
-      // The next digit may complete a term such as 12.
-      select({
-        node,
-        index,
-        ...(!wanted.digit && Number(key) * 10 <= limits.term && { digit: key }),
-      });
-    } else if (key === 'ArrowRight' || (key === ' ' && term)) select({ node, index: index + 1 });
-    else if (key === 'ArrowLeft') select({ node, index: index - 1 });
-    else if (key === 'ArrowDown') select({ node: node + 1, index });
-    else if (key === 'ArrowUp') select({ node: node - 1, index });
+    if (/^[1-9]$/.test(key)) {
+      const at = Math.max(index, skipped + 1);
+      const typed = log.toSpliced(at - 1, 1, Number(key));
+      setLog(node, typed);
+      moveTo(node, at + 1, typed);
+    } else if (key === 'ArrowRight') moveTo(node, index + 1);
+    else if (key === 'ArrowLeft') moveTo(node, index - 1);
+    else if (key === 'ArrowDown') moveTo(node + 1, index);
+    else if (key === 'ArrowUp') moveTo(node - 1, index);
     else if (key === 'Backspace' || (key === 'Delete' && term)) remove();
-    else return;
+    // A space between two typed terms would press the button that adds an entry.
+    else if (key !== ' ') return;
     event.preventDefault();
   };
-  const cell = (row: number, column: number) => {
-    const entries = logs[row] ?? [];
-    if (column > entries.length + 1) return null;
-    const shown = entries[column - 1];
-    const isSelected = row === node && column === index;
-    return (
-      <button
-        type="button"
-        aria-label={
-          shown
-            ? `${nameOf(row)}, index ${column}: term ${shown}`
-            : `Add an entry to ${nameOf(row)}`
-        }
-        aria-current={isSelected}
-        tabIndex={isSelected ? 0 : -1}
-        onFocus={() => select({ node: row, index: column })}
-        onClick={({ currentTarget }) => {
-          // Safari gives no focus to a button that is clicked.
-          currentTarget.focus();
-          select({ node: row, index: column });
-          if (!shown) change(logs.with(row, [...entries, entries.at(-1) ?? 1]));
-        }}
-      >
-        {shown ? <Entry term={shown} /> : <span class="term new">+</span>}
-      </button>
-    );
+  const append = (row: number) => setLog(row, [...(logs[row] ?? []), logs[row]?.at(-1) ?? 1]);
+  const removeNode = () => {
+    change({ ...grid, logs: logs.slice(0, -1), names: names.slice(0, -1) });
+    pick({});
   };
   return (
     <>
-      <div ref={box} onKeyDown={onKeyDown}>
-        <Grid {...{ logs, cell }} columns={Math.min(longestIn(logs) + 1, limits.entries)} />
+      <div class="log-board">
+        <div ref={box} onKeyDown={onKeyDown}>
+          <LogTable
+            {...{ grid, analysis, picked, pick }}
+            append={{ to: append, most: limits.entries }}
+          />
+        </div>
+        {children}
       </div>
       <div class="log-tools">
         {tool('Lower term', term !== undefined && term > 1, () => setTerm((term ?? 0) - 1))}
@@ -108,17 +113,15 @@ export function Editor({ logs, change, paste }: Props) {
           setTerm((term ?? 0) + 1),
         )}
         {tool('Remove entry', term !== undefined, remove)}
-        {tool('Add a node', logs.length < limits.nodes, () => change([...logs, []]))}
-        {tool(`Remove node ${nameOf(logs.length - 1)}`, logs.length > 1, () =>
-          change(logs.slice(0, -1)),
+        {tool('Add a node', logs.length < limits.nodes, () =>
+          change({
+            ...grid,
+            logs: [...logs, log.slice(0, skipped)],
+            names: [...names, nextName(grid)],
+          }),
         )}
+        {tool(`Remove node ${nameIn(grid, logs.length - 1)}`, logs.length > 1, removeNode)}
       </div>
-      <p class="log-note">
-        Each box is an entry, and shows its term. Select one to change it.{' '}
-        <span class="for-keys">
-          You can also type a term, move with the arrow keys, and remove with Delete.
-        </span>
-      </p>
     </>
   );
 }

@@ -1,21 +1,34 @@
-// Links to a grid, `#logs=1.2.4_1.2_-&nodes=3`, and to a practice problem, `#problem=7`.
+// Links to a grid, such as `#logs=1.2.4_1.2_-&nodes=3` or `#logs=3_3.4&names=S1.S2&first=10&nodes=2`, and to a practice problem, `#problem=7`.
 
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { Logs } from '../../../../lib/logs/logs.ts';
+import type { Grid } from '../../../../lib/logs/grid.ts';
+import { hasOwnNames, shownIn } from '../../../../lib/logs/grid.ts';
+import { letterOf } from '../../../../lib/logs/logs.ts';
 import { parseLogs, UnclearLogs } from '../../../../lib/logs/parse.ts';
 import { linkTo } from '../lecture/embed.ts';
 
 export const damagedLink = 'This link is incomplete or damaged. Ask for the whole link.';
 
 /** The number of nodes comes last. Without it, a link that was cut off would pass for other logs. */
-export const addressOfLogs = (logs: Logs): string =>
-  `logs=${logs.map((log) => log.join('.') || '-').join('_')}&nodes=${logs.length}`;
+export const addressOfLogs = (grid: Grid): string =>
+  [
+    `logs=${shownIn(grid)
+      .map((log) => log.join('.') || '-')
+      .join('_')}`,
+    ...(hasOwnNames(grid) ? [`names=${grid.names.join('.')}`] : []),
+    ...(grid.skipped > 0 ? [`first=${grid.skipped + 1}`] : []),
+    `nodes=${grid.logs.length}`,
+  ].join('&');
 
 /** Undefined if the link is damaged. */
-export function logsIn(fields: URLSearchParams): Logs | undefined {
+export function logsIn(fields: URLSearchParams): Grid | undefined {
+  const logs = (fields.get('logs') ?? '').replaceAll('.', ' ').split('_');
+  const names = fields.get('names')?.split('.') ?? logs.map((_, node) => letterOf(node));
+  if (names.length !== logs.length || logs.includes('')) return undefined;
+  const rows = logs.map((log, node) => `${names[node]}: ${log}`);
   try {
-    const logs = parseLogs((fields.get('logs') ?? '').replaceAll('.', ' ').replaceAll('_', ','));
-    return String(logs.length) === fields.get('nodes') ? logs : undefined;
+    const grid = parseLogs([`index ${fields.get('first') ?? 1}`, ...rows].join('\n'));
+    return String(grid.logs.length) === fields.get('nodes') ? grid : undefined;
   } catch (error) {
     if (error instanceof UnclearLogs) return undefined;
     throw error;

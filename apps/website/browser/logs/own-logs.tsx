@@ -1,76 +1,90 @@
 // The reader's own logs, as a grid and as text, and the answers about them.
 
 import { useState } from 'preact/hooks';
-import type { Logs } from '../../../../lib/logs/logs.ts';
-import { formatLogs, parseLogs, UnclearLogs } from '../../../../lib/logs/parse.ts';
-import { Answers } from './answers.tsx';
+import type { Grid } from '../../../../lib/logs/grid.ts';
+import { formatLogs, sayAssumed } from '../../../../lib/logs/grid.ts';
+import { parseLogs, UnclearLogs } from '../../../../lib/logs/parse.ts';
+import type { Subject } from '../../../../lib/logs/words.ts';
+import { Explanation, Summary } from './answers.tsx';
 import { Editor } from './editor.tsx';
 import { addressOfLogs, CopyLink, damagedLink, logsIn, useLink } from './link.tsx';
 import { firstPreset, presets } from './presets.ts';
 import { useSolution } from './solution.ts';
-import type { Solution } from './worker.ts';
-
-const summaryOf = ({ answers: { possible, elections, winners, safety } }: Solution) =>
-  elections.length > 0 ? `${possible.verdict} ${winners} ${safety}` : possible.verdict;
 
 export function OwnLogs({ place }: { readonly place: Element }) {
   const [text, setText] = useState(firstPreset.text);
-  const [logs, setLogs] = useState<Logs>(() => parseLogs(text));
+  const [grid, setGrid] = useState(() => parseLogs(text));
+  const [picked, pick] = useState<Subject>({});
   const [error, setError] = useState<string>();
   const read = (typed: string) => {
     setText(typed);
     try {
-      setLogs(parseLogs(typed));
+      setGrid(parseLogs(typed));
       setError(undefined);
     } catch (thrown) {
       if (!(thrown instanceof UnclearLogs)) throw thrown;
       setError(`${thrown.message} The grid has not changed.`);
     }
   };
-  const change = (to: Logs) => read(formatLogs(to));
+  const replace = (typed: string) => {
+    read(typed);
+    pick({});
+  };
+  const change = (to: Grid) => read(formatLogs(to));
   useLink('logs', place, (fields) => {
     const linked = logsIn(fields);
-    if (linked) change(linked);
+    if (linked) replace(formatLogs(linked));
     else setError(damagedLink);
   });
-  const { solution, isWorking } = useSolution({ logs });
-  const preset = presets.find((each) => each.text === formatLogs(logs));
-  const summary = solution ? summaryOf(solution) : 'This browser could not work out the answers.';
+  const { solution, isWorking } = useSolution({ grid });
+  const isStale = isWorking || error !== undefined;
   return (
     <section class="log-panel" aria-label="Your own logs">
       <div class="log-tools" role="group" aria-label="Logs from the paper">
         {presets.map((each) => (
-          <button type="button" aria-pressed={each === preset} onClick={() => read(each.text)}>
+          <button
+            type="button"
+            aria-pressed={each.text === formatLogs(grid)}
+            onClick={() => replace(each.text)}
+          >
             {each.name}
           </button>
         ))}
       </div>
-      <Editor {...{ logs, change }} paste={read} />
-      <p class="log-result" role="status">
-        {isWorking
-          ? 'Working out the answers…'
-          : error
-            ? 'No answers yet. See the message below.'
-            : summary}
+      <p class="log-note">
+        Pick a node or an entry to see why.{' '}
+        <span class="for-keys">You can also type terms into the grid.</span> {sayAssumed(grid)}
       </p>
+      <Editor
+        {...{ grid, picked, pick, change }}
+        analysis={isWorking ? undefined : solution?.analysis}
+        paste={replace}
+      >
+        <div class="log-answers" role="status" inert={isStale}>
+          {solution ? (
+            <Summary {...solution} pick={pick} />
+          ) : (
+            !isWorking && 'This browser could not work out the answers.'
+          )}
+        </div>
+      </Editor>
+      <div class="log-answers log-reason" inert={isStale}>
+        {solution && <Explanation {...solution} picked={picked} />}
+      </div>
       <label>
         <span class="log-note">Or type or paste logs, with - for an empty one</span>
         <textarea
           value={text}
           spellcheck={false}
           autocapitalize="off"
-          onInput={({ currentTarget }) => read(currentTarget.value)}
+          onInput={({ currentTarget }) => replace(currentTarget.value)}
         />
       </label>
       <p class="log-error" role="alert">
         {error}
       </p>
       <div class="log-tools">
-        <CopyLink address={addressOfLogs(logs)} />
-        <span class="log-note">{preset?.note}</span>
-      </div>
-      <div class="log-answers" inert={isWorking || error !== undefined}>
-        {solution && <Answers {...solution} />}
+        <CopyLink address={addressOfLogs(grid)} />
       </div>
     </section>
   );

@@ -1,74 +1,81 @@
-// One practice problem after another. The reader answers first, and then sees the reasons and the runs.
+// One practice problem after another. The reader answers first, and then sees the answers on the grid.
 
 import { useState } from 'preact/hooks';
 import type { Problem } from '../../../../lib/logs/practice.ts';
 import { mistakesIn } from '../../../../lib/logs/practice.ts';
+import type { Subject } from '../../../../lib/logs/words.ts';
+import { restarted } from '../../../../lib/logs/words.ts';
+import { list } from '../../../../lib/trace/words.ts';
 import { countIn } from '../address.ts';
-import { Answers } from './answers.tsx';
-import { Grid } from './grid.tsx';
+import { Explanation, Summary } from './answers.tsx';
 import { addressOfLogs, CopyLink, damagedLink, useLink } from './link.tsx';
 import { useSolution } from './solution.ts';
+import { LogTable } from './table.tsx';
 import type { Solution } from './worker.ts';
 
 function Attempt({ problem, ...solution }: Solution & { readonly problem: Problem }) {
-  const { logs, question, choices, isMultiple, kind } = problem;
-  const [picked, setPicked] = useState<number[]>([]);
+  const { question, choices, isMultiple } = problem;
+  const { grid, analysis } = solution;
+  const [chosen, setChosen] = useState<number[]>([]);
   const [wantsCheck, setWantsCheck] = useState(false);
-  const mistakes = wantsCheck && picked.length > 0 ? mistakesIn(problem, picked) : undefined;
-  const pick = (at: number) => {
-    const others = isMultiple ? picked.filter((each) => each !== at) : [];
-    setPicked(picked.includes(at) ? others : [...others, at]);
+  const [picked, pick] = useState<Subject>({});
+  const mistakes = wantsCheck && chosen.length > 0 ? mistakesIn(problem, chosen) : undefined;
+  const choose = (at: number) => {
+    const others = isMultiple ? chosen.filter((each) => each !== at) : [];
+    setChosen(chosen.includes(at) ? others : [...others, at]);
     setWantsCheck(false);
   };
+  const check = () => {
+    setWantsCheck(true);
+    pick((mistakesIn(problem, chosen)[0] ?? choices.find(({ isRight }) => isRight))?.subject ?? {});
+  };
+  const rightOnes = list(choices.filter(({ isRight }) => isRight).map(({ label }) => label));
   return (
     <>
-      <Grid logs={logs} />
-      <p class="log-note">
-        Each box is an entry, and shows its term. Every node has just restarted: nobody leads, and
-        no message is in flight.
-      </p>
+      <p class="log-note">Each box is an entry, and shows its term. {restarted}</p>
+      <div class="log-board">
+        <LogTable grid={grid} {...(mistakes && { analysis, picked, pick })} />
+        {mistakes && <Summary {...solution} pick={pick} />}
+      </div>
       <fieldset>
         <legend>{question}</legend>
         <div class="log-tools">
-          {choices.map(({ label }, at) => (
-            <label>
+          {choices.map((choice, at) => (
+            <label
+              class={mistakes && (choice.isRight ? 'right' : chosen.includes(at) ? 'wrong' : '')}
+            >
               <input
                 type={isMultiple ? 'checkbox' : 'radio'}
                 name="choice"
-                checked={picked.includes(at)}
-                onChange={() => pick(at)}
+                checked={chosen.includes(at)}
+                onChange={() => choose(at)}
               />
-              {label}
+              {choice.label}
             </label>
           ))}
         </div>
       </fieldset>
       <div class="log-tools">
-        <button type="button" class="main" onClick={() => setWantsCheck(true)}>
+        <button type="button" class="main" onClick={check}>
           Check my answer
         </button>
-      </div>
-      <div class="log-result" role="status">
-        {wantsCheck && !mistakes && <p>Choose an answer first.</p>}
-        {mistakes && (
-          <p>
-            <strong>{mistakes.length === 0 ? '✓ That’s right.' : '✗ Not quite.'}</strong>
-          </p>
-        )}
-        {mistakes?.map((mistake) => (
-          <p>{mistake}</p>
-        ))}
+        <span role="status" class={mistakes && (mistakes.length === 0 ? 'right' : 'wrong')}>
+          {wantsCheck && !mistakes && 'Choose an answer first.'}
+          {mistakes?.length === 0 && '✓ That’s right.'}
+          {mistakes?.[0] && `✗ Not quite. The answer: ${rightOnes}. ${mistakes[0].trap ?? ''}`}
+        </span>
       </div>
       {mistakes && (
-        <details open={mistakes.length === 0}>
-          <summary>The solution</summary>
-          <Answers {...solution} only={kind} />
-          <p>
-            <a href={`#${addressOfLogs(logs)}`} onClick={forgetLink}>
-              Edit these logs in the grid
+        <>
+          <Explanation {...solution} picked={picked} />
+          <p class="log-note">
+            Pick a node or an entry to see why, or{' '}
+            <a href={`#${addressOfLogs(grid)}`} onClick={forgetLink}>
+              edit these logs in the grid
             </a>
+            .
           </p>
-        </details>
+        </>
       )}
     </>
   );

@@ -1,19 +1,24 @@
-// The logs in Figures 7 and 8 of the paper, from the top row down.
+// The logs in Figures 7 and 8 of the paper, from the top row down, with the paper's names. L is its leader.
 
-const figure8 = (part: string, text: string) => ({
-  name: `Figure 8 (${part})`,
-  note: 'A to E are the paper’s S1 to S5.',
-  text,
+import { formatLogs } from '../../../../lib/logs/grid.ts';
+import { parseLogs } from '../../../../lib/logs/parse.ts';
+
+const preset = (name: string, names: string, logs: string) => ({
+  name,
+  text: formatLogs({ ...parseLogs(logs), names: names.split(' ') }),
 });
+
+const figure8 = (part: string, logs: string) =>
+  preset(`Figure 8 (${part})`, 'S1 S2 S3 S4 S5', logs);
 
 /** A majority stores entry 2, and yet it can be lost. */
 export const firstPreset = figure8('c', '1 2 4, 1 2, 1 2, 1, 1 3');
 
 export const presets = [
-  {
-    name: 'Figure 7',
-    note: 'A has the log of the paper’s leader, and B to G are its followers (a) to (f).',
-    text: [
+  preset(
+    'Figure 7',
+    'L A B C D E F',
+    [
       '1 1 1 4 4 5 5 6 6 6',
       '1 1 1 4 4 5 5 6 6',
       '1 1 1 4',
@@ -22,7 +27,7 @@ export const presets = [
       '1 1 1 4 4 4 4',
       '1 1 1 2 2 2 3 3 3 3 3',
     ].join(', '),
-  },
+  ),
   figure8('a', '1 2, 1 2, 1, 1, 1'),
   figure8('b', '1 2, 1 2, 1, 1, 1 3'),
   firstPreset,

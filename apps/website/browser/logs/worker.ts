@@ -1,25 +1,31 @@
 // Analyzes logs and makes practice problems away from the page, because either may search for seconds.
 
+import type { Analysis } from '../../../../lib/logs/analyze.ts';
 import { analyze } from '../../../../lib/logs/analyze.ts';
-import type { Logs } from '../../../../lib/logs/logs.ts';
+import type { Grid } from '../../../../lib/logs/grid.ts';
+import { gridOf } from '../../../../lib/logs/grid.ts';
 import type { Problem } from '../../../../lib/logs/practice.ts';
 import { problemFrom } from '../../../../lib/logs/practice.ts';
 import type { Answers } from '../../../../lib/logs/words.ts';
 import { answersOf } from '../../../../lib/logs/words.ts';
 
-export type Question = { readonly logs: Logs } | { readonly seed: number };
+export type Question = { readonly grid: Grid } | { readonly seed: number };
 
 export interface Solution {
-  readonly logs: Logs;
+  readonly grid: Grid;
+  readonly analysis: Analysis;
   readonly answers: Answers;
   readonly problem?: Problem;
 }
 
 function solve(question: Question): Solution {
-  if ('logs' in question)
-    return { ...question, answers: answersOf(question.logs, analyze(question.logs)) };
-  const problem = problemFrom(question.seed);
-  return { logs: problem.logs, answers: answersOf(problem.logs, problem.analysis), problem };
+  if ('seed' in question) {
+    const problem = problemFrom(question.seed);
+    return { ...solve({ grid: gridOf(problem.logs) }), problem };
+  }
+  const { grid } = question;
+  const analysis = analyze(grid.logs);
+  return { grid, analysis, answers: answersOf(grid, analysis) };
 }
 
 onmessage = ({ data }: MessageEvent<Question>) => postMessage(solve(data));

@@ -8,7 +8,7 @@ import { safetyPage } from '../../../../apps/website/markdown/links.ts';
 import { committedTrace } from '../../../../apps/website/markdown/myth-pages.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { analyze } from '../../../../lib/logs/analyze.ts';
-import { nameOf } from '../../../../lib/logs/logs.ts';
+import { letterOf } from '../../../../lib/logs/logs.ts';
 import { parseLogs } from '../../../../lib/logs/parse.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { nodesFor } from '../../../../lib/search/missing-part.ts';
@@ -69,8 +69,8 @@ test('without refuse-stale-leader, a node takes an old entry, and two apply diff
 
 test('the worked examples have the winners and the safe entries that the page gives', (t) => {
   const answers = page.match(/(?<=`)\d[\d ]*,[-\d, ]+(?=`)/g).map((text) => {
-    const { possible, votes, safeUpTo } = analyze(parseLogs(text));
-    const winners = votes.map(({ canWin }, node) => (canWin ? nameOf(node) : '')).join('');
+    const { possible, votes, safeUpTo } = analyze(parseLogs(text).logs);
+    const winners = votes.map(({ canWin }, node) => (canWin ? letterOf(node) : '')).join('');
     return possible.answer === 'possible' ? `${winners} ${safeUpTo}` : possible.reason.kind;
   });
   t.deepEqual(answers, ['ABCE 1', 'AB 1', 'ABC 1', 'log-matching', 'BC 2', 'ABC 0']);
