@@ -4,7 +4,7 @@ import { exercisePlans } from '../../chapters/exercise-plans.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { rulesWrittenIn } from '../../lib/exercise/gaps.ts';
 import type { Excerpt } from '../../lib/exercise/rule-source.ts';
-import { ruleNamed } from '../../lib/exercise/rule-source.ts';
+import { actionsOf, ruleNamed } from '../../lib/exercise/rule-source.ts';
 import { topicFile } from '../../lib/chapter/files.ts';
 import { ourModule } from '../../lib/stepper/sources.ts';
 
@@ -26,11 +26,11 @@ export function inheritedIn(chapter: Chapter): Readonly<Record<string, Inherited
     refined.map(({ rule: { name } }) => {
       const source = module && ruleNamed(name, module);
       if (!source) throw new Error(`the source of ${name} in ${chapter.name} was not found`);
-      const { conditions, actions, otherwise } = source;
+      const { conditions, actions } = source;
       const when = linesOf([...conditions.values()]).map((line) => `  ${line}`);
       const lines = [
         ...(when.length > 0 ? ['when: {', ...when, '},'] : []),
-        ...linesOf([...actions, ...(otherwise ? [otherwise] : [])]),
+        ...linesOf(actionsOf(source)),
       ];
       const adds = exercisePlans[chapter.name]?.adds?.[name];
       const task = actions.every(isEarlier)

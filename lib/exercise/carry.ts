@@ -7,7 +7,7 @@ import { gapsOf, rulesWrittenIn, todosIn } from './gaps.ts';
 import type { Carried, NamedText } from './imports.ts';
 import { carriedAt, placeMeant } from './imports.ts';
 import type { Excerpt, Module, RuleSource } from './rule-source.ts';
-import { declarationsIn, ruleNamed } from './rule-source.ts';
+import { alone, declarationsIn, hasTodo, partsOf, ruleNamed } from './rule-source.ts';
 
 const versionsOf = (rule: RuleInfo | undefined): RuleInfo[] =>
   rule ? [rule, ...versionsOf(rule.refines ?? rule.earlier)] : [];
@@ -43,12 +43,10 @@ export async function fitting<Exercise extends Carried>(
 
 type FileAt = (place: string) => NamedText | undefined;
 
-const hasTodo = ({ lines }: Excerpt) => todosIn(lines.join('\n')).size > 0;
-
 /** The text of an exercise in which each line keeps its number, and a name with a todo leads to our solution. */
 function asItRuns({ chapter, name, written }: Carried): string {
   const lines = written.split('\n');
-  const all = declarationsIn({ file: name, text: written, imported: () => undefined });
+  const all = declarationsIn(alone({ file: name, text: written }));
   for (const each of all.filter(hasTodo))
     lines.fill('', each.line - 1, each.line - 1 + each.lines.length);
   return `${lines.join('\n')}\nexport * from '../../${topicFile(chapter)}';\n`;
@@ -130,7 +128,7 @@ interface Choice {
 export function shareOf({ node }: Chapter, source: OwnSource, choice: Choice): Share {
   const own = node.rules.filter(({ name }) => {
     const rule = ownRule(name, source);
-    return rule && (rule.conditions.size + rule.actions.length > 0 || rule.otherwise);
+    return rule && partsOf(rule).length > 0;
   });
   const standIns = choice.below.flatMap(({ name: chapter }): StandIn[] => {
     const isIt = (each: Carried) => each.chapter === chapter;

@@ -71,9 +71,13 @@ export function todosIn(text: string, chapter?: Chapter): ReadonlyMap<string, nu
 /** The line with the declaration of a rule, or else the first one. */
 export const lineOf = (rule: string, text: string): number => declarationOf(rule, text) ?? 1;
 
-/** The line on which a text declares a rule, or one of its conditions: `grant-vote` is `grantVote`. */
+/** What the code calls a rule: `grant-vote` is `grantVote`. */
+export const identifierOf = (rule: string): string =>
+  rule.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+
+/** The line on which a text declares a rule, or one of its conditions. */
 export function declarationOf(rule: string, text: string, condition?: string): number | undefined {
-  const name = rule.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+  const name = identifierOf(rule);
   const forms = rule === 'init' ? ['init:', 'init('] : [`const ${name} `, `name: '${rule}'`];
   const start = forms.map((form) => text.indexOf(form)).find((index) => index >= 0);
   if (start === undefined) return undefined;

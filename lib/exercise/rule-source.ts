@@ -1,6 +1,8 @@
 // Finds the source lines of a rule's conditions and actions, including those that it inherits. It only matches brackets, because
 // loading TypeScript takes too long for a key press.
 
+import { identifierOf, todosIn } from './gaps.ts';
+
 export interface Module {
   /** The path that its reader knows. */
   readonly file: string;
@@ -8,6 +10,13 @@ export interface Module {
   /** The module that an import in this one means, if its text is at hand. */
   readonly imported: (path: string) => Module | undefined;
 }
+
+/** A file whose imports lead nowhere. */
+export const alone = ({ file, text }: Pick<Module, 'file' | 'text'>): Module => ({
+  file,
+  text,
+  imported: () => undefined,
+});
 
 /** A condition or an action, as it is written. */
 export interface Excerpt {
@@ -18,6 +27,8 @@ export interface Excerpt {
   readonly lines: readonly string[];
 }
 
+export const hasTodo = ({ lines }: Excerpt): boolean => todosIn(lines.join('\n')).size > 0;
+
 export interface RuleSource {
   readonly name: string;
   readonly file: string;
@@ -27,6 +38,14 @@ export interface RuleSource {
   readonly actions: readonly Excerpt[];
   readonly otherwise: Excerpt | undefined;
 }
+
+export const actionsOf = ({ actions, otherwise }: RuleSource): Excerpt[] =>
+  [...actions, otherwise ?? []].flat();
+
+export const partsOf = (rule: RuleSource): Excerpt[] => [
+  ...rule.conditions.values(),
+  ...actionsOf(rule),
+];
 
 const rulesOf = new WeakMap<Module, readonly RuleSource[]>();
 
@@ -39,8 +58,7 @@ export function ruleNamed(name: string, module: Module): RuleSource | undefined 
 
 /** The same, also if the rule refines one whose text is not at hand. Then it has only what this module adds. */
 export function ownPartOf(name: string, module: Module): RuleSource | undefined {
-  const constant = name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
-  const start = valueOfConstant(constant, codeOf(module));
+  const start = valueOfConstant(identifierOf(name), codeOf(module));
   return (
     ruleNamed(name, module) ?? (start === undefined ? undefined : ruleFrom(start, module, 0, name))
   );
@@ -73,9 +91,7 @@ export function declarationsIn(module: Module): Declaration[] {
 
 /** The identifiers that a piece of code uses, without those of properties. */
 export const namesIn = ({ file, lines }: Excerpt): string[] =>
-  codeOf({ file, text: lines.join('\n'), imported: () => undefined }).match(
-    /(?<![\w$]|[^.]\.)[\w$]+(?![\w$:])/g,
-  ) ?? [];
+  codeOf(alone({ file, text: lines.join('\n') })).match(/(?<![\w$]|[^.]\.)[\w$]+(?![\w$:])/g) ?? [];
 
 function rulesIn(module: Module): RuleSource[] {
   const code = codeOf(module);

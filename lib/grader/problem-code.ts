@@ -3,9 +3,17 @@
 import { chapterNumber } from '../chapter/files.ts';
 import type { OwnSource } from '../exercise/carry.ts';
 import { ownRule, ruleIn } from '../exercise/carry.ts';
-import { declarationOf, todosIn } from '../exercise/gaps.ts';
-import type { Declaration, Excerpt, Module, RuleSource } from '../exercise/rule-source.ts';
-import { declarationsIn, namesIn, ownPartOf } from '../exercise/rule-source.ts';
+import { declarationOf } from '../exercise/gaps.ts';
+import type { Declaration, Excerpt, RuleSource } from '../exercise/rule-source.ts';
+import {
+  actionsOf,
+  alone,
+  declarationsIn,
+  hasTodo,
+  namesIn,
+  ownPartOf,
+  partsOf,
+} from '../exercise/rule-source.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import { listenersTo } from '../rules/step.ts';
 import type { Cause } from './blame/evidence.ts';
@@ -14,11 +22,9 @@ import type { Place } from './sandbox/errors.ts';
 import type { Source } from './words.ts';
 import { buildsOnEarlier } from './words.ts';
 
-const alone = (source: Source): Module => ({ ...source, imported: () => undefined });
-
 const holds = ({ line, lines }: Excerpt, at = 0) => at >= line && at < line + lines.length;
 
-const isWritten = ({ lines }: Excerpt) => todosIn(lines.join('\n')).size === 0;
+const isWritten = (code: Excerpt) => !hasTodo(code);
 
 const labeled = ({ file, line, lines }: Excerpt, label: string | undefined): ShownCode => ({
   file,
@@ -37,7 +43,7 @@ export const withoutRepeats = (code: readonly ShownCode[]): ShownCode[] =>
 /** Whether the rule still has a todo, so that ours has run in its place. */
 export function isStoodInFor(rule: string, source: Source): boolean {
   const line = declarationOf(rule, source.text);
-  return declarationsIn(alone(source)).some((each) => holds(each, line) && !isWritten(each));
+  return declarationsIn(alone(source)).some((each) => holds(each, line) && hasTodo(each));
 }
 
 /** The code of each rule that is blamed. If the student wrote none of that, those of the student's rules that see the event. */
@@ -71,7 +77,7 @@ function codeOfCause(cause: Cause, source: Source): ShownCode[] {
     return withHelpers(handler, all);
   }
   if (!whole) return [];
-  if (!isWritten(whole)) {
+  if (hasTodo(whole)) {
     // Our rule calls the student's helpers, which an exercise declares right above it.
     const above = all.slice(0, all.indexOf(whole));
     const helpers = above.slice(above.findLastIndex(({ isRule }) => isRule) + 1).filter(isWritten);
@@ -117,10 +123,6 @@ const withChapters = (code: readonly ShownCode[], { earlier }: OwnSource): Shown
     const from = `from chapter ${chapterNumber(chapter)}`;
     return { ...each, label: each.label === undefined ? from : `${each.label}, ${from}` };
   });
-
-const actionsOf = ({ actions, otherwise }: RuleSource) => [...actions, otherwise ?? []].flat();
-
-const partsOf = (rule: RuleSource) => [...rule.conditions.values(), ...actionsOf(rule)];
 
 /** None if the fault is in what surrounds them, such as the event that the rule listens to. */
 function partsAtFault(cause: Cause, rule: RuleSource): Excerpt[] {

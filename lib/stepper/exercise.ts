@@ -3,7 +3,7 @@
 import { exerciseFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { gapsOf } from '../exercise/gaps.ts';
-import type { Module, RuleSource } from '../exercise/rule-source.ts';
+import type { Module } from '../exercise/rule-source.ts';
 import { ruleNamed } from '../exercise/rule-source.ts';
 import type { NodeEvent, NodeState, RaftNode } from '../node/contract.ts';
 import type { ByRule } from '../rules/by-rule.ts';
@@ -116,12 +116,8 @@ type IsSecret = (rule: string, condition: string) => boolean;
 
 /** A condition of ours is secret if the exercise does not name it. */
 function secretsOf({ module, hidden }: Exercise): IsSecret {
-  const given = new Map<string, RuleSource | undefined>();
-  return (rule, condition) => {
-    if (!hidden.includes(rule)) return false;
-    if (!given.has(rule)) given.set(rule, module && ruleNamed(rule, module));
-    return !given.get(rule)?.conditions.has(condition);
-  };
+  return (rule, condition) =>
+    hidden.includes(rule) && !(module && ruleNamed(rule, module)?.conditions.has(condition));
 }
 
 const unnamed = { name: 'a condition that is yours to find', held: false, values: [] };

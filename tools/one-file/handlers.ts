@@ -2,6 +2,7 @@
 
 import ts from 'typescript';
 import type { FinalRule } from '../../apps/website/markdown/final-rule.ts';
+import { identifierOf } from '../../lib/exercise/gaps.ts';
 import type { RuleInfo } from '../../lib/rules/rule.ts';
 import type { Copier } from './copier.ts';
 
@@ -53,7 +54,7 @@ export function handler(
 /** `become-leader` as the function `maybeBecomeLeader`. */
 export function sharedRule(copier: Copier, rule: WrittenRule, argument = 'event'): Callable {
   if (rule.last) throw new Error(`${rule.name} becomes a function, which cannot end its caller`);
-  const name = `maybe-${rule.name}`.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+  const name = identifierOf(`maybe-${rule.name}`);
   const event = { name: 'message', type: '{ term: number }', argument };
   const { text, call } = callable(name, event, statementsOf(copier, rule, event.name));
   return { text: heading(rule) + text, call };
