@@ -69,7 +69,7 @@ export async function triedOnOwn(
   regrade: Regrade,
 ): Promise<Finding | undefined> {
   const share = sayShare(own.share);
-  if (!own.isCarried) {
+  if (own.carried.length === 0) {
     const isBegun = own.share.standIns.some(({ why }) => why !== 'unwritten');
     return isBegun ? { kind: 'solved', problem: saying(share.join(' ')) } : undefined;
   }

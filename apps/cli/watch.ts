@@ -111,7 +111,9 @@ async function watchedExercise(
       workers,
       seed: randomInt(1_000_000),
       // The debugger loads a file on our chapters, where it would take another step.
-      runs: own?.isCarried ? runs : { ...runs, program: singleFileAt(file, submission, flags) },
+      runs: own?.carried.length
+        ? runs
+        : { ...runs, program: singleFileAt(file, submission, flags) },
       skipsSandbox: true,
       skipTypes: false,
     };

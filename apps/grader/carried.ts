@@ -19,8 +19,7 @@ import { submissionAt } from './submissions.ts';
 export interface OwnRaft {
   readonly submission: Submission;
   readonly share: Share;
-  /** Whether any earlier exercise is part of it. */
-  readonly isCarried: boolean;
+  /** The earlier exercises that are part of it. */
   readonly carried: readonly EarlierExercise[];
   /** The submission on only the first few of them. */
   readonly onFirst: (count: number) => Submission;
@@ -49,7 +48,6 @@ export async function withEarlierWork(
     share: shareOf(chapter, sourceIn({ ...alone, carried }), { below, candidates, carried }),
     carried,
     onFirst,
-    isCarried: carried.length > 0,
   };
 }
 

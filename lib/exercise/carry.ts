@@ -53,11 +53,11 @@ function asItRuns({ chapter, name, written }: Carried): string {
 }
 
 /** The source at a place, whose imports lead where they do when it runs. `fileAt` gives whatever is not carried. */
-export function moduleAt(
+function moduleAt(
   place: string,
   carried: readonly Carried[],
   fileAt: FileAt,
-  known = new Map<string, Module>(),
+  known: Map<string, Module>,
 ): Module | undefined {
   if (known.has(place)) return known.get(place);
   const file = carriedAt(place, carried) ?? fileAt(place);
@@ -77,13 +77,19 @@ export interface OwnSource extends Module {
   readonly earlier: readonly (Module & { readonly chapter: string })[];
 }
 
-export function ownSource(module: Module, carried: readonly Carried[], fileAt: FileAt): OwnSource {
+/** Undefined if there is no file at that place. */
+export function ownSource(
+  place: string,
+  carried: readonly Carried[],
+  fileAt: FileAt,
+): OwnSource | undefined {
   const known = new Map<string, Module>();
+  const module = moduleAt(place, carried, fileAt, known);
   const earlier = carried.toReversed().flatMap(({ chapter }) => {
     const exercise = moduleAt(`chapters/${chapter}/exercise`, carried, fileAt, known);
     return exercise ? { ...exercise, chapter } : [];
   });
-  return { ...module, earlier };
+  return module && { ...module, earlier };
 }
 
 /** A rule as it runs. An exercise that only changes the node before it doesn't list the other rules. */

@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OwnSource } from '../../exercise/carry.ts';
-import { moduleAt, ownSource } from '../../exercise/carry.ts';
+import { ownSource } from '../../exercise/carry.ts';
 import type { Carried, NamedText } from '../../exercise/imports.ts';
 import { carriedAt, placeMeant } from '../../exercise/imports.ts';
 import { sourceMeant, textOf } from '../../root.ts';
@@ -60,9 +60,9 @@ export function fileAt(submitted: Submitted, place: string): OwnFile {
 export function sourceIn(submitted: Submitted): OwnSource {
   const { place, carried = [] } = submitted;
   const find = (at: string) => anyFileAt(submitted, at) ?? ownFileAt(submitted, `${at}/index`);
-  const module = moduleAt(place, carried, find);
-  if (!module) throw new ProgramError('it is missing');
-  return ownSource(module, carried, find);
+  const source = ownSource(place, carried, find);
+  if (!source) throw new ProgramError('it is missing');
+  return source;
 }
 
 /** What stands in for the modules of Node.js that people debug with. */

@@ -4,7 +4,7 @@ import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { OwnSource } from '../../../../lib/exercise/carry.ts';
-import { chaptersBelow, moduleAt, ownSource } from '../../../../lib/exercise/carry.ts';
+import { chaptersBelow, ownSource } from '../../../../lib/exercise/carry.ts';
 import type { Carried } from '../../../../lib/exercise/imports.ts';
 import type { Texts } from '../../../../lib/exercise/rule-code.ts';
 
@@ -33,7 +33,7 @@ export function sourceOn(
     const ours = files[name];
     return ours === undefined ? undefined : { name, text: ours };
   };
-  const module = moduleAt(open.replace(/\.ts$/, ''), carried, fileAt);
-  if (!module) throw new Error('the exercise is not open');
-  return ownSource(module, carried, fileAt);
+  const source = ownSource(open.replace(/\.ts$/, ''), carried, fileAt);
+  if (!source) throw new Error('the exercise is not open');
+  return source;
 }
