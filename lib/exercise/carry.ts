@@ -3,6 +3,7 @@
 import { chapterNumber, topicFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleInfo } from '../rules/rule.ts';
+import { list } from '../trace/words.ts';
 import { gapsOf, rulesWrittenIn, todosIn } from './gaps.ts';
 import type { Carried, NamedText } from './imports.ts';
 import { carriedAt, placeMeant } from './imports.ts';
@@ -151,8 +152,9 @@ export function sayShare({ ownRules, allRules, standIns }: Share): string[] {
     const numbers = standIns
       .filter(({ why }) => why === reason)
       .map(({ chapter }) => String(chapterNumber(chapter)));
-    const list = new Intl.ListFormat('en-US').format(numbers);
-    return numbers.length > 0 ? [sentence(`chapter${numbers.length > 1 ? 's' : ''} ${list}`)] : [];
+    return numbers.length > 0
+      ? [sentence(`chapter${numbers.length > 1 ? 's' : ''} ${list(numbers)}`)]
+      : [];
   };
   return [
     `Your code is in ${ownRules} of this node's ${allRules} rules.`,

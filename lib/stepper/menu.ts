@@ -9,8 +9,6 @@ import type { Choice } from './move-search.ts';
 import { groupsOf, search, wordsForCommand, wordsForCut, wordsOf } from './move-search.ts';
 import type { Turn } from './stage.ts';
 
-export type { Choice };
-
 export interface Menu {
   readonly turn: Turn;
   readonly typed: string;

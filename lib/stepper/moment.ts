@@ -155,10 +155,11 @@ function ruleLines(rules: readonly RuleDescription[], width: number): string[] {
   ];
 }
 
-const workOf = ({ changes, effects }: RuleDescription): string =>
+export const workOf = ({ changes, effects }: RuleDescription): string =>
   [...(changes.length > 0 ? [changes.map(sayChange).join(', ')] : []), ...effects].join('; ');
 
-const namesOf = (rules: readonly RuleDescription[]) => rules.map(({ name }) => name).join(', ');
+export const namesOf = (rules: readonly RuleDescription[]) =>
+  rules.map(({ name }) => name).join(', ');
 
 export const everything = (scene: Scene, moment: Moment, width: number): string[] =>
   blocks(

@@ -6,10 +6,11 @@ import { partsOf } from '../exercise/rule-source.ts';
 import { ruleIn } from '../exercise/carry.ts';
 import { beside, styled, widthOf, wrap } from '../terminal/text.ts';
 import type { RuleDescription, RuleOutcome } from '../trace/describe.ts';
-import { describeStep, sayChange, sayReason } from '../trace/describe.ts';
+import { describeStep, sayReason } from '../trace/describe.ts';
 import { statesOf } from '../trace/trace.ts';
 import { blocks } from '../trace/words.ts';
 import { RuleError } from './exercise.ts';
+import { namesOf, workOf } from './moment.ts';
 import type { Moment, Scene } from './scene.ts';
 import { ourSource } from './sources.ts';
 
@@ -42,12 +43,10 @@ export function whyLines(scene: Scene, moment: Moment, width: number): string[] 
     );
   const those = (...outcomes: RuleOutcome[]) =>
     rules.filter(({ outcome }) => outcomes.includes(outcome));
-  const notChecked = those('not checked')
-    .map(({ name }) => name)
-    .join(', ');
-  const fired = those('fired').map(({ name }) => name);
+  const notChecked = namesOf(those('not checked'));
+  const fired = those('fired');
   return blocks(
-    fired.length > 1 ? wrap(`These rules fired, in this order: ${fired.join(', ')}.`, width) : [],
+    fired.length > 1 ? wrap(`These rules fired, in this order: ${namesOf(fired)}.`, width) : [],
     ...those('fired', 'refused').map((each) => ruleLines(scene, each, width)),
     prevented.length > 0
       ? wrap(`The node crashed before this: ${prevented.join('; ')}.`, width)
@@ -71,11 +70,11 @@ function sourceOf({ chapter, node, exercise }: Scene, name: string): RuleSource 
 }
 
 function ruleLines(scene: Scene, described: RuleDescription, width: number): string[] {
-  const { name, rule, outcome, conditions, changes, effects } = described;
+  const { name, rule, outcome, conditions } = described;
   const source = sourceOf(scene, name);
   const fired = outcome === 'fired';
   const verdict = fired ? styled('good', `✓ ${name} fired`) : `– ${name} did not fire`;
-  const work = [changes.map(sayChange).join(', '), ...effects].filter(Boolean).join('; ');
+  const work = workOf(described);
   const actions = [(fired ? source?.actions : source?.otherwise) ?? []].flat();
   const list = listing(width);
   return [

@@ -1,5 +1,6 @@
 // Reads what an AppendEntries request says about its sender's log, even if its fields have names of their own.
 
+import { isRecord } from '../../node/canonical.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { Message, NodeEvent, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
@@ -20,9 +21,7 @@ export interface Request {
 /** A 0 beside a nested record may be an unused default, with the real position in that record. */
 export function prevLogIndexIn(message: Message): number | undefined {
   const index = field(message, 'prevLogIndex');
-  const isNested = Object.values(message).some(
-    (each) => each && typeof each === 'object' && !Array.isArray(each),
-  );
+  const isNested = Object.values(message).some(isRecord);
   return typeof index === 'number' && !(index === 0 && isNested) ? index : undefined;
 }
 

@@ -1,5 +1,6 @@
 // The manifest: how many points each test is worth, and which tests must have run.
 
+import { isRecord } from '../../node/canonical.ts';
 import { UsageError } from '../../terminal/flags.ts';
 import type { TestResult } from './report.ts';
 import { counts } from './report.ts';
@@ -17,8 +18,7 @@ export type Unscored = Omit<TestResult, 'points' | 'maxPoints'>;
 /** Reads `{ "03-voting": { "one-vote-a-term": 2 } }`: chapter, test, points. Throws UsageError if it is anything else. */
 export function readManifest(value: unknown, file: string): Manifest {
   const entriesOf = (each: unknown, what: string) => {
-    if (typeof each === 'object' && each !== null && !Array.isArray(each))
-      return Object.entries(each) as [string, unknown][];
+    if (isRecord(each)) return Object.entries(each);
     throw new UsageError(`${file}: expected ${what}`);
   };
   const chapters = new Map<string, ReadonlyMap<string, number>>();
