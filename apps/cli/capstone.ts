@@ -77,6 +77,15 @@ const titleOf = (stage: Assignment) =>
     ? `Milestone ${milestones.indexOf(stage) + 1}, ${stage.title}`
     : stage.title;
 
+const sayLesson = () => `The lesson: ${pageCommand(capstone)}`;
+
+/** What a stage asks for, and where to read about it. */
+const taskOf = (stage: Assignment) => [
+  `${titleOf(stage)}: ${stage.adds}`,
+  `The names to use: ${pageCommand('figure-2')}`,
+  sayLesson(),
+];
+
 const sayDone = (stages: readonly Assignment[], { submission }: Report) =>
   milestones.every((each) => stages.includes(each))
     ? `${submission} passes every milestone. Now run it as a database.`
@@ -87,10 +96,11 @@ function sayVerdict(stages: readonly Assignment[], report: Report, color: boolea
   const { tests } = forStudent(report);
   const next = nextOf(stages, report.tests);
   const notes = [...new Set(tests.flatMap((test) => test.notes ?? []))];
-  const lesson = `The lesson: ${pageCommand(capstone)}`;
   if (!next) {
     const done = sayDone(stages, report);
-    return ['', ...notes.flatMap((note) => wrap(`Note: ${note}`, 80)), done, lesson, ''].join('\n');
+    return ['', ...notes.flatMap((note) => wrap(`Note: ${note}`, 80)), done, sayLesson(), ''].join(
+      '\n',
+    );
   }
   const own = tests.filter(({ chapter }) => chapter === next.name);
   const noted = own.find(({ status }) => status === 'failed') ?? own[0];
@@ -99,14 +109,14 @@ function sayVerdict(stages: readonly Assignment[], report: Report, color: boolea
     notes: test === noted ? notes : [],
   }));
   const about = isReached(next, report.tests) ? 'the first test that fails, in' : 'the next step,';
+  const [task = '', ...pages] = taskOf(next);
   const isFirstLine = !stages.some((stage) => isReached(stage, report.tests));
   return [
     ...sayEarlier(stages, report, color),
     ...(isFirstLine ? [] : ['', `What follows is about ${about} ${next.title}.`, '']),
     // The failure fills a small screen, so it comes last.
-    ...wrap(`${titleOf(next)}: ${next.adds}`, 80),
-    `The names to use: ${pageCommand('figure-2')}`,
-    lesson,
+    ...wrap(task, 80),
+    ...pages,
     '',
     writeText({ ...report, tests: shown }, { color, only: next.name }).trimEnd(),
     '',
@@ -144,14 +154,12 @@ const ownGrading = async (stages: readonly Assignment[], workers: Workers) => ({
 function findingIn(stages: readonly Assignment[], report: Report): Finding {
   const next = nextOf(stages, report.tests);
   const test = next && mainFailureOf(testsIn(next, report));
-  const lesson = `The lesson: ${pageCommand(capstone)}`;
   if (!test)
-    return withSample({ kind: 'solved', problem: saying(sayDone(stages, report), lesson) }, report);
-  const task = [
-    `${titleOf(next)}: ${next.adds}`,
-    `The names to use: ${pageCommand('figure-2')}`,
-    lesson,
-  ];
+    return withSample(
+      { kind: 'solved', problem: saying(sayDone(stages, report), sayLesson()) },
+      report,
+    );
+  const task = taskOf(next);
   const failure = { ...aboutFailure(test), hints: [task.join('\n')] };
   // A node without a failing run or a faulty line has hardly begun this stage, so its author needs the task.
   return test.isMain || test.line !== undefined

@@ -84,8 +84,8 @@ function submissionsOf({ path, ...flags }: Work) {
   return { submissionFor, program: isGiven ? fileStartedBy(flags, dirname(file)) : file };
 }
 
-/** Hears of each stage that is reached, with the report on it alone. */
-type OnReached = (stage: Assignment, report: Report) => void;
+/** Hears of each stage that is reached. */
+type OnReached = (stage: Assignment) => void;
 
 /** A student's own work. */
 export async function gradeStages(
@@ -138,7 +138,7 @@ async function inOrder(
     const report = await grade(await submissionFor(stage), { ...grading, skipTypes, runs });
     reports.push(report);
     if (!isReached(stage, report.tests)) break;
-    onReached?.(stage, report);
+    onReached?.(stage);
   }
   const rest = { title: '', chapters: stages.slice(reports.length), exercises: new Map() };
   const tests = [...reports, await grade(rest, grading)].flatMap((report) => report.tests);
