@@ -52,13 +52,7 @@ export const progressBar = (done: number, all: number): string =>
   `${styled('good', '●'.repeat(done))}${'○'.repeat(all - done)} ${done} of ${all}`;
 
 /** A failure without a short form, such as a program that does not start, is told in full. */
-export function problemOf({
-  problem,
-  verdict,
-  details,
-  file,
-  line,
-}: Pick<TestResult, 'problem' | 'verdict' | 'details' | 'file' | 'line'>): Problem {
+export function problemOf({ problem, verdict, details, file, line }: TestResult): Problem {
   const says = verdict.replace(/^./, (first) => first.toUpperCase());
   const code = file === undefined || line === undefined ? [] : [{ file, line, lines: [] }];
   return problem ?? { says, facts: details.split('\n').filter(Boolean), code };

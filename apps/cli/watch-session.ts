@@ -7,11 +7,11 @@ import type { FullScreen, Size } from '../../lib/terminal/full-screen.ts';
 import { fullScreen, hasTerminal } from '../../lib/terminal/full-screen.ts';
 import { checkEachSave } from './saves.ts';
 import type { Answer, Finding, Listener, Watched } from './watch-answer.ts';
-import { problemOf, saying } from './watch-answer.ts';
+import { saying } from './watch-answer.ts';
 import type { View } from './watch-screen.ts';
 import { answerText, screenOf } from './watch-screen.ts';
 
-const textOf = (answer: Answer | Finding) =>
+const textOf = (answer: Finding) =>
   answerText({ progress: '', ...answer }, process.stdout.isTTY && process.stdout.hasColors());
 
 export async function watchOnce(watched: Watched): Promise<void> {
@@ -43,7 +43,7 @@ export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 
   tell('waiting');
   return {
     onFirstLook({ failure }) {
-      if (failure) tell('wrong', problemOf(failure));
+      if (failure) tell('wrong', failure);
       else tell('waiting', saying('Nothing wrong so far, in the shortest runs.'));
     },
     onTypeError(problem) {

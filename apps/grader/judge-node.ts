@@ -58,7 +58,7 @@ export async function lookFirst(
   if (!found) return;
   tell(firstLookIn(found.results));
   const look = firstLookIn(await withPrints(runner, found));
-  if (look.failure?.problem?.printed) tell(look);
+  if (look.failure?.printed) tell(look);
 }
 
 /** If there is a failure to explain, `onPoints` hears the results before that. */

@@ -3,6 +3,7 @@
 
 import type { Unscored } from './report/manifest.ts';
 import type { Assignment } from '../chapter/assignment.ts';
+import type { Problem } from '../exercise/problem.ts';
 import type { Verdict } from './verdict.ts';
 import type { Plan } from './plans.ts';
 import { plansOf } from './plans.ts';
@@ -13,7 +14,7 @@ const maxSteps = 3000;
 
 export interface FirstLook {
   /** Nothing if all went well so far. */
-  readonly failure: Pick<Unscored, 'verdict' | 'details' | 'finding' | 'problem'> | undefined;
+  readonly failure: Problem | undefined;
 }
 
 /** The options with which `assess` takes a first look. */
@@ -27,14 +28,9 @@ export const isTelling = ({ contract, gap, exhausted }: Verdict): boolean =>
   contract === undefined && gap === undefined && exhausted === undefined;
 
 /** Only the explained failure is kept: the other results would take runs that were not played for passed. */
-export function firstLookIn(results: readonly Unscored[]): FirstLook {
-  const main = results.find(({ isMain }) => isMain);
-  if (!main) return { failure: undefined };
-  const { verdict, details, finding, problem } = main;
-  return {
-    failure: { verdict, details, ...(finding && { finding }), ...(problem && { problem }) },
-  };
-}
+export const firstLookIn = (results: readonly Unscored[]): FirstLook => ({
+  failure: results.find(({ isMain }) => isMain)?.problem,
+});
 
 /** By the name of the assignment. Each save asks for them again. */
 const shortest = new Map<string, readonly Plan[]>();

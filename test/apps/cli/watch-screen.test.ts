@@ -9,7 +9,7 @@ import { plainText } from '../../../lib/terminal/text.ts';
 test('a type error replaces an early failure, and no failure replaces it', (t) => {
   const said = [];
   const early = earlyAnswers('raft.ts', (answer) => said.push(answerText(answer, false)));
-  const failure = { verdict: 'Two leaders.', details: 'Why.' };
+  const failure = saying('Two leaders.', 'Why.');
   early.onFirstLook({ failure });
   early.onTypeError(saying('No such field.'));
   early.onFirstLook({ failure });

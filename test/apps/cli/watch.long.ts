@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { answerText } from '../../../apps/cli/watch-screen.ts';
 import { chapter as roles } from '../../../chapters/01-roles/teaching/chapter.ts';
 import { chapter as voting } from '../../../chapters/03-voting/teaching/chapter.ts';
 import { courseAt } from '../../../apps/grader/course.ts';
@@ -43,14 +44,14 @@ const leader = (code: string) => solutionText(roles).replace(lead, code);
 for (const [what, chapter, text, firstSays] of [
   ['a correct node', voting, voter(vote), /^$/],
   ['a mistake', voting, voter(''), /The cause is in grant-vote/],
-  ['an exception', voting, voter("throw new Error('no');"), /It throws at \S*exercise\.ts:\d+/],
+  ['an exception', voting, voter("throw new Error('no');"), /exercise\.ts:\d+.*\n> *\d+ │ +throw/s],
   ['an unfinished exercise', voting, voter("todo('grant-vote');"), /^$/],
   ['an endless loop', roles, leader('for (;;);'), /it takes too long/],
 ] as const) {
   test(`${what} gets a first look, and then the result that grade gives`, async (t) => {
     const looks = [];
     const onFirstLook = ({ failure }) =>
-      looks.push(failure ? failure.verdict + failure.details : '');
+      looks.push(answerText({ kind: 'wrong', problem: failure }, false));
     const watched = await graded(chapter, text, { skipsSandbox: true, onFirstLook });
     t.deepEqual(watched, await graded(chapter, text));
     t.match(looks.at(-1), firstSays);

@@ -31,7 +31,7 @@ test('it stops at the first unsafe run, and tells its cause but no points', (t) 
   const options = { ...firstLookAt(voting), beforeRun: () => runs++ };
   const { failure } = firstLookIn(assess(voting, bug.node, 1, options).explained().results);
   t.ok(runs < options.plans.length);
-  t.deepEqual(Object.keys(failure), ['verdict', 'details', 'finding', 'problem']);
-  t.ok(bug.damages.includes(failure.finding.rule));
+  t.deepEqual(Object.keys(failure), ['says', 'facts', 'code', 'rules', 'background']);
+  t.ok(bug.damages.includes(failure.rules[0]));
   t.end();
 });

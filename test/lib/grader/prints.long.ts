@@ -21,9 +21,11 @@ async function judged(code: string) {
 
 test('a failure has the prints of its step, but the first answer does not wait for them', async (t) => {
   const { looks, main } = await judged("console.log('votes', new Set([1]));");
-  t.equal(looks[0].problem.printed, undefined);
-  for (const { problem, finding } of [looks[1], main])
-    t.match(problem.printed.join('\n'), new RegExp(`^step ${finding.step}, \\w: votes \\[1\\]$`));
+  t.equal(looks[0].printed, undefined);
+  for (const { facts, printed } of [looks[1], main.problem]) {
+    const [step] = /^step \d+/m.exec(facts.join('\n'));
+    t.match(printed.join('\n'), new RegExp(`^${step}, \\w: votes \\[1\\]$`));
+  }
 });
 
 test('a correct node that floods the terminal passes, and gets a harmless sample', async (t) => {
