@@ -20,10 +20,8 @@ const marks = {
   solved: styled('good', '✓'),
 };
 
-function problemLines({ problem, kind }: Answer, size: Size): string[] {
-  const [first, ...rest] = problem ? layOutProblem(problem, { ...size, color: true }) : [];
-  return first === undefined ? [] : [first.replace(marks.wrong, marks[kind]), ...rest];
-}
+const problemLines = ({ problem, kind }: Answer, size: Size): string[] =>
+  problem ? layOutProblem(marks[kind], problem, size) : [];
 
 const noteLines = ({ note }: Answer, columns: number) => (note ? wrap(note, columns) : []);
 

@@ -7,7 +7,6 @@ interface Room {
   readonly columns: number;
   /** May be Infinity. */
   readonly rows: number;
-  readonly color?: boolean;
 }
 
 /** The rows that each part gets before any part gets more. Those of code include its heading. */
@@ -16,9 +15,9 @@ const firstRows = { says: 4, code: 4, facts: 5, printed: 3 };
 /** A part of the screen, in at most so many rows. */
 type Part = (rows: number) => string[];
 
-/** At most `rows` lines of at most `columns` each. Nothing in the problem can control the terminal. */
-export function layOutProblem(problem: Problem, { columns, rows, color = false }: Room): string[] {
-  const opening = hanging(`${styled('bad', '✗')} `, problem.says, columns);
+/** At most `rows` lines of at most `columns` each, after a mark such as ✗. Nothing in the problem can control the terminal. */
+export function layOutProblem(mark: string, problem: Problem, { columns, rows }: Room): string[] {
+  const opening = hanging(`${mark} `, problem.says, columns);
   const says: Part = (room) => cut(opening, room);
   const facts = sentences(problem.facts, columns);
   const code = problem.code.map((each) => listing(each, columns));
@@ -48,7 +47,7 @@ export function layOutProblem(problem: Problem, { columns, rows, color = false }
     .filter((block) => block.length > 0);
   return blocks
     .flatMap((block, index) => (index > 0 && index <= free() ? ['', ...block] : block))
-    .map((line) => fitted(color ? line : plainText(line), columns));
+    .map((line) => fitted(line, columns));
 }
 
 const clean = (text: string) => plainText(text.replaceAll('\t', '  '));

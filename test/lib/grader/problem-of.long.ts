@@ -8,6 +8,7 @@ import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { problemOf } from '../../../lib/grader/problem-of.ts';
 import { layOutProblem } from '../../../lib/grader/problem-text.ts';
+import { plainText } from '../../../lib/terminal/text.ts';
 import { solutionText } from '../../apps/cli/solutions.ts';
 import { loaded, nodeAfter } from '../../chapters/capstone/partial.ts';
 
@@ -22,7 +23,7 @@ function screenOf(t, problem, text: string): string {
       lines.every((each, at) => written[line - 1 + at].includes(each)),
       `line ${line} is the student's`,
     );
-  return layOutProblem(problem, { columns: 80, rows: 19 }).join('\n');
+  return layOutProblem('✗', problem, { columns: 80, rows: 19 }).map(plainText).join('\n');
 }
 
 async function judged(t, text: string, chapter = voting): Promise<string> {

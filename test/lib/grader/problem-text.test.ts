@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { layOutProblem } from '../../../lib/grader/problem-text.ts';
-import { widthOf } from '../../../lib/terminal/text.ts';
+import { plainText, widthOf } from '../../../lib/terminal/text.ts';
 
 const lines = Array.from({ length: 60 }, (_, at) => `call(${at + 10});`);
 const problem = {
@@ -24,15 +24,15 @@ test('a problem fits its room, and cannot control the terminal', (t) => {
     [80, 0],
     [200, Infinity],
   ]) {
-    const shown = layOutProblem(problem, { columns, rows });
+    const shown = layOutProblem('✗', problem, { columns, rows });
     t.ok(shown.length <= rows && shown.every((line) => widthOf(line) <= columns));
-    t.doesNotMatch(shown.join(''), /\p{Cc}/u);
+    t.doesNotMatch(shown.join(''), /\p{Cc}(?!\[\d+m)|\[31mhello/u, 'only our own styles');
   }
   t.end();
 });
 
 test('long code is folded around its marked line, and leaves room for helpers and prints', (t) => {
-  const shown = layOutProblem(problem, { columns: 80, rows: 19 }).join('\n');
+  const shown = layOutProblem('✗', problem, { columns: 80, rows: 19 }).map(plainText).join('\n');
   t.match(shown, /with ours, 1\na\.ts:50\n.*> 50 │ call\(50\).*more lines.*n \/ 2.*hello/s);
   t.doesNotMatch(shown, /can be lost/);
   t.end();
