@@ -48,8 +48,6 @@ export interface FailingRun extends Schedule {
 /** The worst that has gone wrong. */
 export interface Failed {
   readonly problem: Problem;
-  /** The rules that may be at fault. */
-  readonly blamed: readonly string[];
   /** The page of a stored run in which this mistake does harm. */
   readonly harm: string | undefined;
   readonly run: FailingRun | undefined;
@@ -80,7 +78,6 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const failures = results.filter(({ status }) => status !== 'passed');
   const main = failures.find(({ isMain }) => isMain) ?? failures[0];
   const run = explanation && runOf(explanation);
-  const cause = explanation?.cause;
   const check = main?.isMain ? explanation?.shortest.check : undefined;
   return {
     failed: main && {
@@ -89,7 +86,6 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
         facts: main.details ? [main.details] : [],
         code: [],
       },
-      blamed: [cause?.rule ?? [], cause?.alternative?.rule ?? []].flat(),
       harm:
         check && hasHarmRun(chapter, check)
           ? harmPageOf(check.property).replace(/md$/, 'html')

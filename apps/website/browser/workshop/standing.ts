@@ -43,7 +43,7 @@ export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefi
 export function moodOfRule(tried: Facts, rule: string): Standing['mood'] {
   const { text, steps, failed, isFirstLook } = tried;
   if (todosIn(text).has(rule)) return 'open';
-  const blamed = failed?.blamed ?? brokenIn(steps)?.step.rules;
+  const blamed = failed ? failed.problem.rules : brokenIn(steps)?.step.rules;
   if (blamed?.includes(rule)) return 'fails';
   if (isFirstLook) return 'open';
   return !failed || steps.some(({ step, works }) => works && step.rules.includes(rule))
