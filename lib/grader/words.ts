@@ -134,11 +134,18 @@ export function sayRule(cause: Cause, source: Source | undefined): string {
 }
 
 /** The other rule that may be at fault, if there is one. */
-export function sayAlternative({ alternative }: Cause, source: Source | undefined): string[] {
+export function sayAlternative(cause: Cause, source: Source | undefined): string[] {
+  const { alternative } = cause;
   if (!alternative) return [];
   const line = sayPlace(alternative, source);
+  const sayCure = ({ rule, isAdded }: Cause) =>
+    `${isAdded ? 'without' : 'with our version of'} ${rule}`;
+  const cures =
+    cause.isAdded || alternative.isAdded
+      ? `${sayCure(cause)}, or ${sayCure(alternative)}`
+      : 'with our version of either rule';
   return [
-    `Or it is in ${alternative.rule}${line}, in step ${alternative.step}: the run passes with our version of either rule.`,
+    `Or it is in ${alternative.rule}${line}, in step ${alternative.step}: the run passes ${cures}.`,
   ];
 }
 

@@ -65,6 +65,7 @@ export interface CauseByLine extends BlamedStep {
   readonly line: BrokenLine;
   readonly says?: never;
   readonly condition?: never;
+  readonly isAdded?: never;
   readonly alternative?: never;
 }
 
@@ -78,6 +79,8 @@ export interface CauseBySwapping extends BlamedStep {
   readonly condition?: string;
   /** True if the rule fires because it does not have that condition of ours at all. */
   readonly lacksCondition?: true;
+  /** Whether we have no such rule, so that swapping has removed it. */
+  readonly isAdded?: true;
   /** The conditions of the submission's own rule in this step. */
   readonly conditions?: readonly ConditionExplanation[];
   /** The fields that it leaves with another value than ours would. */

@@ -178,7 +178,12 @@ function about(
     );
     return hasOthers ? place : { ...place, says: 'The list of rules lacks it.' };
   }
-  if (!known) return { ...place, says: 'We have no such rule, and the run passes without it.' };
+  if (!known)
+    return {
+      ...place,
+      isAdded: true as const,
+      says: 'We have no such rule, and the run passes without it.',
+    };
   if (listenersTo(event, [own]).length === 0)
     return { ...place, says: `It does not listen to ${event.type}.` };
   // A condition that loops would be stopped again.

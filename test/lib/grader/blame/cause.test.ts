@@ -5,6 +5,7 @@ import { leadersTellTheTruth } from '../../../../lib/checks/explaining/servers.t
 import { FirstIndex } from '../../../../lib/grader/first-index.ts';
 import { explain } from '../../../../lib/grader/explain.ts';
 import { judge } from '../../../../lib/grader/judge-by-rubric.ts';
+import { sayAlternative } from '../../../../lib/grader/words.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import type { RuleNode } from '../../../../lib/rules/node.ts';
@@ -33,6 +34,18 @@ test('a missing condition is named; if the rules cannot be seen, the line that i
     [unseen.rule, unseen.line.name, unseen.isInSubmission],
     ['grant-vote', 'One vote per term', false],
   );
+  t.end();
+});
+
+test('of two blamed rules, one that we lack is said to be removed, not replaced', (t) => {
+  const { chapter, node } = bugs.find(({ name }) => name === 'command-stamped-with-new-term');
+  const cause = causeIn(chapter, node);
+  t.match(
+    sayAlternative(cause, undefined)[0],
+    /passes with our version of append-command, or without append-waiting\.$/,
+  );
+  const replaced = { ...cause, alternative: { ...cause.alternative, isAdded: undefined } };
+  t.match(sayAlternative(replaced, undefined)[0], /with our version of either rule/);
   t.end();
 });
 
