@@ -143,7 +143,7 @@ function footer({ typed, notice }: View, width: number, { hints }: Additions): s
 const marks: readonly Named[] = [
   ['★', 'a turning point; its drawing marks what has changed since the one before'],
   ['└─▶', 'the node that acts, and where its message comes from'],
-  ['◁╌ ok ╌ B', 'a message from B that is on its way to this node'],
+  ['◁╌ ✗╌', 'a message that is on its way to this node, and one that was just lost'],
   ['2:x=1', 'an entry of term 2, under its index; in a long log, only the term'],
   ['[ ]', 'the entries that the node knows are committed'],
   ['+2 -2', 'an entry that was added, and one that was deleted'],

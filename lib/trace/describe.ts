@@ -57,8 +57,7 @@ export interface RuleDescription extends Work {
 }
 
 /**
- * - `refused`: this rule came closest to handling the event, or did something else instead of firing. This is what
- *   "why not?" is about.
+ * - `refused`: this rule came closest to handling the event, or did something else instead of firing.
  * - `did not apply`: there was nothing to do for this rule.
  * - `not checked`: an earlier rule ended the event.
  */
