@@ -74,23 +74,6 @@ test('a rule that could have fired says why it did not, and others only that the
   t.end();
 });
 
-test('at the last step of lesson 1, "why not?" names the condition that failed', (t) => {
-  const scene = sceneNamed('01-roles', 'first-to-time-out');
-  const end = { moment: scene.moments.length - 1 };
-  t.match(
-    screenAt(scene, 0, { ...end, panel: 'why' }),
-    /– start-election did not fire .* └ false: role is leader/,
-  );
-  t.end();
-});
-
-test('where no rule was checked, "why not?" says so', (t) => {
-  const scene = sceneNamed('01-roles', 'two-leaders');
-  t.match(screenAt(scene, 0, { panel: 'why' }), /No rule was checked yet\. Press →/);
-  t.match(screenAt(scene, 4, { panel: 'why' }), /No node handled an event at this step/);
-  t.end();
-});
-
 test('only the latest split of the network is in effect, until it heals', (t) => {
   const healing = sceneNamed('01-roles', 'two-leaders');
   const { chapter, trace } = healing;

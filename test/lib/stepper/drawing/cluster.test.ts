@@ -9,6 +9,7 @@ import { sceneOf } from '../../../../lib/stepper/scene.ts';
 import { screenOf } from '../../../../lib/stepper/screen.ts';
 import { plainText } from '../../../../lib/terminal/text.ts';
 import { shownRuns } from '../../../support.ts';
+import { longTest } from '../../../tiers.ts';
 import { sceneNamed, screenAt } from '../scenes.ts';
 
 const squeezed = (text) => text.replace(/\s/g, '');
@@ -40,7 +41,7 @@ function lacking(scene, { point, step, record }, text) {
   ];
 }
 
-test('every turning point shows its text, every node, who acts, and what changed', (t) => {
+longTest('every turning point shows its text, every node, who acts, and what changed', (t) => {
   const wrong = [];
   const scrolls = [];
   for (const chapter of chapters) {
