@@ -161,6 +161,13 @@ visit(
   },
 );
 
+visit('a rule that breaks the contract has its dot marked', third, async (t, _, page) => {
+  const breach = `$& me.role = JSON.parse('"voter"');`;
+  await write(page, solutionText(voting).replace('me.votedFor = request.from;', breach));
+  await says(page, 'does not keep the contract');
+  t.equal(await page.locator('.dots .fails').getAttribute('title'), 'grant-vote');
+});
+
 visit('an exception has its line, also while our rules stand in', third, async (t, _, page) => {
   const solution = solutionText(voting);
   const throwing = solution.replace('me.votedFor = me.id;', "throw new Error('no');");
