@@ -3,11 +3,12 @@
 import { chapterNumber, topicFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleInfo } from '../rules/rule.ts';
+import { list } from '../trace/words.ts';
 import { gapsOf, rulesWrittenIn, todosIn } from './gaps.ts';
 import type { Carried, NamedText } from './imports.ts';
 import { carriedAt, placeMeant } from './imports.ts';
 import type { Excerpt, Module, RuleSource } from './rule-source.ts';
-import { declarationsIn, ruleNamed } from './rule-source.ts';
+import { alone, declarationsIn, hasTodo, partsOf, ruleNamed } from './rule-source.ts';
 
 const versionsOf = (rule: RuleInfo | undefined): RuleInfo[] =>
   rule ? [rule, ...versionsOf(rule.refines ?? rule.earlier)] : [];
@@ -43,23 +44,21 @@ export async function fitting<Exercise extends Carried>(
 
 type FileAt = (place: string) => NamedText | undefined;
 
-const hasTodo = ({ lines }: Excerpt) => todosIn(lines.join('\n')).size > 0;
-
 /** The text of an exercise in which each line keeps its number, and a name with a todo leads to our solution. */
 function asItRuns({ chapter, name, written }: Carried): string {
   const lines = written.split('\n');
-  const all = declarationsIn({ file: name, text: written, imported: () => undefined });
+  const all = declarationsIn(alone({ file: name, text: written }));
   for (const each of all.filter(hasTodo))
     lines.fill('', each.line - 1, each.line - 1 + each.lines.length);
   return `${lines.join('\n')}\nexport * from '../../${topicFile(chapter)}';\n`;
 }
 
 /** The source at a place, whose imports lead where they do when it runs. `fileAt` gives whatever is not carried. */
-export function moduleAt(
+function moduleAt(
   place: string,
   carried: readonly Carried[],
   fileAt: FileAt,
-  known = new Map<string, Module>(),
+  known: Map<string, Module>,
 ): Module | undefined {
   if (known.has(place)) return known.get(place);
   const file = carriedAt(place, carried) ?? fileAt(place);
@@ -79,13 +78,19 @@ export interface OwnSource extends Module {
   readonly earlier: readonly (Module & { readonly chapter: string })[];
 }
 
-export function ownSource(module: Module, carried: readonly Carried[], fileAt: FileAt): OwnSource {
+/** Undefined if there is no file at that place. */
+export function ownSource(
+  place: string,
+  carried: readonly Carried[],
+  fileAt: FileAt,
+): OwnSource | undefined {
   const known = new Map<string, Module>();
+  const module = moduleAt(place, carried, fileAt, known);
   const earlier = carried.toReversed().flatMap(({ chapter }) => {
     const exercise = moduleAt(`chapters/${chapter}/exercise`, carried, fileAt, known);
     return exercise ? { ...exercise, chapter } : [];
   });
-  return { ...module, earlier };
+  return module && { ...module, earlier };
 }
 
 /** A rule as it runs. An exercise that only changes the node before it doesn't list the other rules. */
@@ -130,7 +135,7 @@ interface Choice {
 export function shareOf({ node }: Chapter, source: OwnSource, choice: Choice): Share {
   const own = node.rules.filter(({ name }) => {
     const rule = ownRule(name, source);
-    return rule && (rule.conditions.size + rule.actions.length > 0 || rule.otherwise);
+    return rule && partsOf(rule).length > 0;
   });
   const standIns = choice.below.flatMap(({ name: chapter }): StandIn[] => {
     const isIt = (each: Carried) => each.chapter === chapter;
@@ -147,8 +152,9 @@ export function sayShare({ ownRules, allRules, standIns }: Share): string[] {
     const numbers = standIns
       .filter(({ why }) => why === reason)
       .map(({ chapter }) => String(chapterNumber(chapter)));
-    const list = new Intl.ListFormat('en-US').format(numbers);
-    return numbers.length > 0 ? [sentence(`chapter${numbers.length > 1 ? 's' : ''} ${list}`)] : [];
+    return numbers.length > 0
+      ? [sentence(`chapter${numbers.length > 1 ? 's' : ''} ${list(numbers)}`)]
+      : [];
   };
   return [
     `Your code is in ${ownRules} of this node's ${allRules} rules.`,
