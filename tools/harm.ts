@@ -78,7 +78,7 @@ function show(harm: Harm): HarmRun {
     const { prologue: _prologue, ...unfolded } = step;
     return breaks(step) ? unfolded : step;
   });
-  const says = `${sayWhen({ check, guarantee }, (step) => `Step ${step}`)} The repair: ${sayRepair(harm)}`;
+  const says = `${sayWhen(check, guarantee)} The repair: ${sayRepair(harm)}`;
   const outcome = { says, nodes: {}, violates: guarantee.property.name };
   const trace = { header: { ...header, outcome, steps: told.length }, steps: told };
   return { harm, trace, check, guarantee };
@@ -116,8 +116,8 @@ function opened({ check, trace: recorded }: HarmRun, trace: Trace): Trace {
   const { header, steps } = trace;
   const { turningPoints: points = [] } = header;
   const isFromLesson = recorded.header.turningPoints !== undefined;
-  if (isFromLesson && (points[0]?.step ?? 0) < stepOf(check)) return trace;
-  const step = isFromLesson ? prologueOf(trace) : (points[0]?.step ?? 0);
+  if (!isFromLesson || (points[0]?.step ?? 0) < stepOf(check)) return trace;
+  const step = prologueOf(trace);
   const later = points.filter((point) => point.step > step);
   const turningPoints = [{ step, title: 'How things stand', says: '' }, ...later];
   return { header: { ...header, turningPoints }, steps };
@@ -145,23 +145,21 @@ function repairOf({ property, chapter, repair }: Harm): string[] {
   );
 }
 
-function sayWhen(
-  { check, guarantee }: Pick<HarmRun, 'check' | 'guarantee'>,
-  sayStep: (step: number) => string,
-): string {
-  const first = stepOf(check);
-  const then = stepOf(guarantee);
+function sayWhen(check: Breach, guarantee: Breach): string {
+  const [first, then] = [check, guarantee].map(stepOf);
   const { name } = guarantee.property;
   return first === then
-    ? `${sayStep(first)} breaks both the check and the guarantee “${name}”.`
-    : `${sayStep(first)} breaks the check. ${sayStep(then)} breaks the guarantee “${name}”.`;
+    ? `Step ${first} breaks both the check and the guarantee “${name}”.`
+    : `Step ${first} breaks the check. Step ${then} breaks the guarantee “${name}”.`;
 }
+
+const stepLink = (breach: Breach) => `[step ${stepOf(breach)}](#${stepAnchor(stepOf(breach))})`;
 
 const sayProperty = ({ paper, says }: Property): string => `${markdown(says)} (${markdown(paper)})`;
 
 function pageOf(shown: HarmRun, trace: Trace): PageFiles {
   const { property, chapter, mistake } = shown.harm;
-  const { guarantee } = shown;
+  const { check, guarantee } = shown;
   const page = harmPageOf(property);
   const told = walkthroughOf(trace, {
     node: nodeOf(chapter, trace.header),
@@ -176,8 +174,14 @@ function pageOf(shown: HarmRun, trace: Trace): PageFiles {
     [`**The nodes in this run make a mistake:** ${markdown(mistake)}`],
     told.story,
     ['## What went wrong'],
-    [sayWhen(shown, (step) => `[Step ${step}](#${stepAnchor(step)})`)],
-    [`> **${markdown(guarantee.property.name)}:** ${sayProperty(guarantee.property)}`],
+    [
+      `Raft guarantees **${markdown(guarantee.property.name)}**: ${sayProperty(guarantee.property)}`,
+    ],
+    [
+      stepOf(check) === stepOf(guarantee)
+        ? `The mistake breaks that at once, in ${stepLink(check)}.`
+        : `That holds until ${stepLink(guarantee)}, but the grader already objects to the mistake, in ${stepLink(check)}.`,
+    ],
     repairOf(shown.harm),
     told.messages,
     terminalLines(

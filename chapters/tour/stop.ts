@@ -3,6 +3,7 @@
 import type { Act } from '../../lib/cluster/step.ts';
 import type { World } from '../../lib/cluster/world.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
+import type { TwoMajorities } from '../../lib/story/picture/scene.ts';
 import type { Topics } from '../../lib/story/picture/topics.ts';
 import type { Setup } from './play.ts';
 import { Play } from './play.ts';
@@ -45,6 +46,8 @@ export interface Step {
   readonly planned?: Readonly<Record<string, string>>;
   /** Starts from here, and not from where the step before has ended. */
   readonly setup?: Setup;
+  /** Two majorities to draw below the logs. */
+  readonly twoMajorities?: (world: World) => TwoMajorities;
   /** From this step on. */
   readonly shows?: Shown;
 }

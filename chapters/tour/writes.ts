@@ -1,5 +1,8 @@
 // The later stops of the tour: when a write is safe, and the three ways in which it could still get lost.
 
+import type { World } from '../../lib/cluster/world.ts';
+import { fieldOf } from '../../lib/story/moment/happened.ts';
+import type { TwoMajorities } from '../../lib/story/picture/scene.ts';
 import { carriesOnly } from '../../lib/story/narrator/messages.ts';
 import type { Message, RaftNode } from '../../lib/node/contract.ts';
 import { list } from '../../lib/trace/words.ts';
@@ -240,6 +243,23 @@ const refusing = (what: string, node: RaftNode): Choice => ({
   },
 });
 
+/** Those who had Ann's write when A committed it, and those whose votes B has counted. */
+function storersAndVoters({ states }: World): TwoMajorities {
+  const storers = five.slice(0, 3);
+  const votes = fieldOf(states.B, 'votesGranted');
+  const voters = five.filter((node) => Array.isArray(votes) && votes.includes(node));
+  const shared = storers.filter((node) => voters.includes(node));
+  return {
+    ...{ nodes: five, shared },
+    question: 'Could B have won without the write?',
+    majorities: [
+      { label: 'stored Ann’s write', voters: five, chosen: storers },
+      { label: 'elected B', voters: five, chosen: voters },
+    ],
+    answer: `No: ${list(shared)} ${shared.length > 1 ? 'are' : 'is'} in both`,
+  };
+}
+
 export const restriction: Stop = {
   name: 'restriction',
   title: 'Who may lead?',
@@ -288,6 +308,7 @@ export const restriction: Stop = {
     },
     {
       says: 'A committed write is on a majority, and a winner needs a majority. The two always share a server, and it refuses anybody who lacks the write.',
+      twoMajorities: storersAndVoters,
     },
   ],
 };

@@ -180,8 +180,13 @@ function withoutHeader(pieces: readonly string[]): { indexes: number[]; rows: Ro
     throw new UnclearLogs(`"${second.trim()}" is a second row of indexes. Keep only one.`);
   const indexes = numbersIn(header);
   const [firstIndex = 1] = indexes;
-  if (!countsFrom(firstIndex, indexes))
-    throw new UnclearLogs(`The indexes in "${header.trim()}" must count up by one.`);
+  if (
+    !countsFrom(firstIndex, indexes) ||
+    /[a-z]|^[^,\t]*(,,|\t\t)/i.test(header.replace(label, ''))
+  )
+    throw new UnclearLogs(
+      `The indexes in "${header.trim()}" must be whole numbers that count up by one.`,
+    );
   if (firstIndex === 0)
     throw new UnclearLogs(
       'The indexes start at 0, but in Raft, the first entry has index 1. Leave out the dummy entry, or number the entries from 1.',

@@ -3,14 +3,18 @@
 import type { World } from '../../../lib/cluster/world.ts';
 import { reachesMajority, reachOf, runningIn } from '../../../lib/story/moment/reach.ts';
 import { carriesOnly, entriesIn, gistOf, isRoutine } from '../../../lib/story/narrator/messages.ts';
-import type { Message, NodeState } from '../../../lib/node/contract.ts';
+import type { Message, NodeId, NodeState } from '../../../lib/node/contract.ts';
 import { noOp } from '../../../lib/node/key-value.ts';
 import type { Scene } from '../../../lib/story/picture/scene.ts';
 
 /** The picture draws no terms for nodes that have none, and no role above a follower. */
 export function withoutTerms(world: World): World {
-  const states = Object.values(world.states).map(({ currentTerm: _term, ...state }): NodeState => ({
+  const newestNear = (id: NodeId) =>
+    Math.max(...[...reachOf(world, id)].map((other) => world.states[other]?.currentTerm ?? 0));
+  const states = Object.values(world.states).map(({ currentTerm = 0, ...state }): NodeState => ({
     ...state,
+    // Without its term, a vote from an earlier election would pass for one in this election.
+    ...(currentTerm < newestNear(state.id) && { votedFor: null }),
     role: state.role === 'pre-candidate' ? 'follower' : state.role,
   }));
   // A message has the color of its term.

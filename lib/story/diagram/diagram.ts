@@ -77,8 +77,7 @@ export function diagramOf(
   return picture(about, [drawn]);
 }
 
-const leftOut =
-  'Messages that change nothing or never arrive are left out, unless they are the point.';
+const leftOut = 'Routine messages, and most that never arrive, are left out.';
 const inFlight = 'An arrow that stops short is a message that is still on its way.';
 const onlyVotes =
   'Of the messages, only requests that got a vote and the deciding votes are drawn.';

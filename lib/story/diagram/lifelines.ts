@@ -107,11 +107,14 @@ export function drawCuts(worlds: readonly World[], layout: Layout): string[] {
     const place = { x: left, y: top, width: right - left - 8, height: bottom - top };
     return element('rect', { class: 'band', ...place });
   });
+  // A wall stands only where no message can pass.
   const walls = nodes.slice(1).flatMap((node, place) => {
-    const other = nodes[place] ?? node;
-    return where((cut) => cut.has(link(node, other)) && cut.has(link(other, node))).map(
-      ({ top, bottom }) =>
-        element('path', { class: 'wall', d: `M${layout.x(node) - column / 2},${top} V${bottom}` }),
+    const [west, east] = [nodes.slice(0, place + 1), nodes.slice(place + 1)];
+    const links = west.flatMap((one) =>
+      east.flatMap((other) => [link(one, other), link(other, one)]),
+    );
+    return where((cut) => links.every((each) => cut.has(each))).map(({ top, bottom }) =>
+      element('path', { class: 'wall', d: `M${layout.x(node) - column / 2},${top} V${bottom}` }),
     );
   });
   return [...bands, ...walls];

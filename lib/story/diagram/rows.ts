@@ -91,13 +91,14 @@ function sayRow(trace: Trace, steps: readonly TraceStep[]): string {
       ([verb], _, all) => verb !== 'move' || all.length === 1,
     );
     const key = sayPhrases(phrases);
-    if (act.type !== 'deliver' && phrases.length > 0) sentences.push(`${node} ${key}.`);
+    if (act.type === 'timeout' && phrases.length > 0) sentences.push(sayOutcome(happened, was, is));
+    else if (act.type !== 'deliver' && phrases.length > 0) sentences.push(`${node} ${key}.`);
     else if (refusal?.why && latest.size === 1) sentences.push(`${node} ${key}: ${refusal.why}.`);
     else if (phrases.length > 0)
       doers.set(key, { phrases, nodes: [...(doers.get(key)?.nodes ?? []), node] });
     else if (latest.size === 1) sentences.push(sayOutcome(happened, was, is));
     if (act.type === 'deliver' && crashesWithin(happened))
-      sentences.push(`${node} crashes midway.`);
+      sentences.push(`Then ${node} crashes, before the step is over.`);
     if (happened.disk) sentences.push(sayDisk(happened));
   }
   const done = [...doers.values()].map(

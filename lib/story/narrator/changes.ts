@@ -69,8 +69,11 @@ function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
   // Two entries may go by the same words.
   const what = committed === appended && first !== from ? `entry ${first}` : committed;
   // Only a leader commits. A follower takes note of that, rightly or not.
-  if (before.role === 'leader' || after.role === 'leader') phrases.push(['commit', what]);
-  else if (what !== appended) phrases.push(['mark', `${what} as committed`]);
+  if (before.role === 'leader' || after.role === 'leader') {
+    // A commit lets a leader go on with a change of the voters, so it comes before the entry for that.
+    const isFirst = before.role === 'leader' && last < from && log.entryAt(from)?.configuration;
+    phrases.splice(isFirst ? 0 : phrases.length, 0, ['commit', what]);
+  } else if (what !== appended) phrases.push(['mark', `${what} as committed`]);
   else phrases.push(['mark', `${first === last ? 'it' : 'them'} as committed`]);
   return phrases;
 }

@@ -133,7 +133,7 @@ function sayCommitted({ was, is, isTold }: Change, { states }: World): string {
   const what = sayEntries(commitIndex, commitIndex, log);
   // Committing a joint configuration makes a leader append the next one, by which it has not counted.
   const counted = [was, is].find((state) => isMajority(groupsOf(state), holders));
-  const on = `${sayCount(counted ?? is, holders)} ${membersOf(is)}`;
+  const on = `${sayCount(counted ?? (commitIndex <= logOf(was).lastIndex ? was : is), holders)} ${membersOf(is)}`;
   if (!counted)
     return isTold
       ? `But ${what} is on only ${on}, which is no majority.`
@@ -149,7 +149,7 @@ function sayCommitted({ was, is, isTold }: Change, { states }: World): string {
       : `Now ${what} is on ${on}`;
   if (entry.term !== currentTerm)
     return isTold
-      ? `${fact}, but it is from an earlier term.`
+      ? `${fact}. But it is from an earlier term, so real Raft would not commit it yet.`
       : `${fact}, so ${id} counts it as committed, although it is from an earlier term.`;
   const majority = groupsOf(counted).length > 1 ? 'a majority of each group' : 'a majority';
   return `${fact}, ${majority}${isTold ? '' : `, so ${id} commits it`}.`;

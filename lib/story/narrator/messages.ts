@@ -44,8 +44,8 @@ export function gistOf(message: Message): string {
     InstallSnapshotReply: fieldOf(message, 'installed')
       ? 'installed'
       : isFirst
-        ? 'from the start'
-        : 'next chunk',
+        ? 'start over'
+        : 'send more',
     TimeoutNow: 'take over',
     Prepare: 'promise?',
     PrepareReply: isEntry(accepted) ? `promise, has ${accepted.command}` : 'promise',

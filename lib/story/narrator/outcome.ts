@@ -1,12 +1,16 @@
 // Says what has come of a step: what its node has changed, answered, or refused.
 
+import { groupsOf, isMajority } from '../../checks/quorums.ts';
+import { sameContent } from '../../node/canonical.ts';
 import type { ClientAnswer, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
 import { list, sayResult } from '../../trace/words.ts';
 import type { Happened } from '../moment/happened.ts';
 import { fieldOf, isNo } from '../moment/happened.ts';
 import type { VerbPhrase } from './changes.ts';
 import { changesOf, sayPhrases } from './changes.ts';
+import { entriesIn } from './messages.ts';
 import { refusalIn } from './refusals.ts';
 
 /** `B moves to term 2 and votes for A.` Empty if there is nothing to tell. */
@@ -27,13 +31,42 @@ export function phrasesIn(step: Happened, before: NodeState, after: NodeState): 
   const waits: VerbPhrase[] = hasGrown('waitingReads', before, after)
     ? [['wait', 'for a quorum to confirm that it still leads']]
     : [];
+  const stores: VerbPhrase[] =
+    event?.type === 'InstallSnapshot' &&
+    fieldOf(after, 'receiving') &&
+    !sameContent(fieldOf(before, 'receiving'), fieldOf(after, 'receiving'))
+      ? [['store', 'a chunk of the snapshot']]
+      : [];
   // A refusal of a request already says no.
   const isRefused = event && !isMessage(event) && refusalIn(step, after);
   const answers = effects.filter(
     (each): each is ClientAnswer =>
       each.type === 'answer' && !(isRefused && each.leaderId === after.id),
   );
-  return [...changesOf(before, after, event), ...grants, ...waits, ...answersOf(answers, after)];
+  return [
+    ...changesOf(before, after, event),
+    ...stores,
+    ...checkedQuorum(step, before, after),
+    ...grants,
+    ...waits,
+    ...answersOf(answers, after),
+  ];
+}
+
+/** To a leader with CheckQuorum, an election timeout means something else than to other nodes. */
+function checkedQuorum({ act }: Happened, before: NodeState, after: NodeState): VerbPhrase[] {
+  const heard = fieldOf(before, 'heardFrom');
+  const stays =
+    act.type === 'timeout' &&
+    act.timer === 'election' &&
+    before.role === 'leader' &&
+    after.role === 'leader';
+  return stays &&
+    Array.isArray(heard) &&
+    heard.length > 0 &&
+    isMajority(groupsOf(before), new Set([before.id, ...heard.map(String)]))
+    ? [['stay', 'leader, because it has heard from a quorum']]
+    : [];
 }
 
 function restartOf(before: NodeState, after: NodeState, disk?: 'lost' | 'forced'): VerbPhrase[] {
@@ -77,7 +110,11 @@ export function sayOutcome(step: Happened, before?: NodeState, after?: NodeState
   const heard = sayHeard(step, before, after);
   const isReset = effects.some((each) => each.type === 'restartTimer' && each.timer === 'election');
   if (did.length === 0 && !refusal && !heard.says && act.type === 'deliver' && isReset)
-    did.push(['reset', 'its election timer']);
+    did.push(
+      hasAll(step, after)
+        ? ['have', 'these entries already, and keeps its log']
+        : ['reset', 'its election timer'],
+    );
   const isAlone = before.role !== after.role && fired.some(({ rule }) => rule === 'step-down');
   const because = isAlone ? ', because it has not heard from a quorum' : '';
   const done = did.length > 0 && `${sayPhrases(did)}${because}.`;
@@ -87,6 +124,17 @@ export function sayOutcome(step: Happened, before?: NodeState, after?: NodeState
     (says, place) => `${place > 0 || heard.subject === id ? 'It' : id} ${says}`,
   );
   return [heard.says, ...sentences].filter(Boolean).join(' ');
+}
+
+/** True for a message with entries, all of which are in the node's log. */
+function hasAll({ event }: Happened, state: NodeState): boolean {
+  const entries = event && isMessage(event) ? entriesIn(event) : [];
+  const first = Number(fieldOf(event, 'prevLogIndex')) + 1;
+  return (
+    entries.length > 0 &&
+    first > 0 &&
+    entries.every(({ term }, place) => logOf(state).termAt(first + place) === term)
+  );
 }
 
 /** The number of nodes, or of reads, in a field. */

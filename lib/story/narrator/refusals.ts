@@ -3,7 +3,7 @@
 import type { NodeEvent, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { Happened } from '../moment/happened.ts';
-import { isNo } from '../moment/happened.ts';
+import { fieldOf, isNo } from '../moment/happened.ts';
 import type { VerbPhrase } from './changes.ts';
 
 type Reason = (me: NodeState, field: (name: string) => string) => string;
@@ -23,8 +23,13 @@ export const reasons: Readonly<Record<string, Reason>> = {
     `it has already voted for ${votedFor === id ? 'itself' : votedFor} in term ${currentTerm}`,
   "the candidate's log is at least as up to date": (_, field) =>
     `its own log is more up to date than ${field('from')}'s`,
-  'does not hear from a leader': ({ role }) =>
-    role === 'leader' ? 'it is the leader itself' : 'it has recently heard from a leader',
+  'does not hear from a leader': (me) => {
+    if (me.role === 'leader') return 'it is the leader itself';
+    // A node that restarts has heard from nobody, and waits in case it had before.
+    return fieldOf(me, 'leaderId') === null
+      ? 'it waits out a timeout first, in case there is a leader'
+      : 'it has recently heard from a leader';
+  },
   "the candidate's next term is newer than mine": ({ currentTerm }) =>
     `it is already in term ${currentTerm}`,
   'no newer term was promised': ({ currentTerm }) => `it has promised term ${currentTerm}`,

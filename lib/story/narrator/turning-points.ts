@@ -59,17 +59,13 @@ export function foundPointsOf(
     const { kind, moment } = turn;
     const since = steps.slice(all[place - 1]?.moment.step ?? start, moment.step);
     const folded = since.slice(since.findLastIndex(({ prologue }) => !prologue) + 1);
-    // An author's note on the step says it better, and so does one on a prologue of commits.
+    // An author's note on the step says it better, and so does one on the prologue that ends in a commit or an election.
     const isTold =
-      kind === 'commit'
+      kind === 'commit' || kind === 'election'
         ? [...folded, moment].some(({ step }) => hasNote(step))
         : hasNote(moment.step);
     if (!isTold || kind === 'violation') return pointOf(turn);
-    // No note needs to count the votes.
-    return {
-      ...pointOf(turn),
-      says: kind === 'election' ? sayConsequence(moment.before, moment.world) : '',
-    };
+    return { ...pointOf(turn), says: '' };
   });
   const later = [...findings, ...chosen]
     .filter(({ step }) => step > 0)
@@ -214,7 +210,7 @@ function sayPassed(steps: readonly TraceStep[], turns: readonly Turn[]): string 
     if (notes.length > 0 || isTold || !turn) continue;
     const { title } = turn;
     // The reader has just read the title of a later event.
-    if (told.length === 0) told.push(`Before that, ${inSentence(turn)}.`);
+    if (told.length === 0) told.push(`First, ${inSentence(turn)}.`);
     else told.push(titles.has(title) ? `Once more, ${inSentence(turn)}.` : `${title}.`);
     titles.add(title);
   }

@@ -130,6 +130,13 @@ const catchingUp: Finder = ({ id }, { moment: { world } }) =>
     return isAdded && !groupsOf(leader).flat().includes(id);
   }) && { says: 'catching up', paint: color('slow') };
 
+/** Without a partition, an outline shows who has no vote. */
+const nonVoter: Finder = ({ id }, { topics, moment: { world } }) => {
+  const sides = topics.members ? islandsOf(world) : [];
+  const side = sides.find((each) => each.includes(id));
+  return sides.length > 1 && !votersIn(world, side).flat().includes(id) && quiet('no vote');
+};
+
 const ownVoters: Finder = ({ configuration, id }, { topics, moment: { world } }) => {
   if (!topics.members || !configuration) return undefined;
   // The outline of each side of a partition names its voters.
@@ -210,7 +217,7 @@ export function notesOf(state: NodeState, scene: Scene, tallies: readonly Tally[
         [lease],
         [wrongClock],
         [transfer],
-        [catchingUp],
+        [catchingUp, nonVoter],
         [ownVoters],
         [vote, contact],
         [round],

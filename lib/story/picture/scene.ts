@@ -3,6 +3,7 @@
 import type { Flying, World } from '../../cluster/world.ts';
 import type { Mark } from '../moment/contradictions.ts';
 import type { Moment } from '../moment/moment.ts';
+import type { Majority } from '../moment/overlap.ts';
 import type { Message, NodeId, RaftNode } from '../../node/contract.ts';
 import type { TraceHeader } from '../../trace/trace.ts';
 import type { Topics } from './topics.ts';
@@ -18,12 +19,22 @@ export interface Setting extends Pick<TraceHeader, 'sites' | 'clockRates'> {
   readonly node?: RaftNode | undefined;
 }
 
+/** A panel below the logs, in which the nodes that are `shared` have a frame. */
+export interface TwoMajorities {
+  readonly question: string;
+  readonly majorities: readonly (Majority & { readonly label: string })[];
+  readonly nodes: readonly NodeId[];
+  readonly shared: readonly NodeId[];
+  readonly answer: string;
+}
+
 export interface Scene extends Setting {
   readonly moment: Moment;
   /** The picture shows what has changed since this world; without it, what the last step has changed. */
   readonly since?: World | undefined;
   /** What else the reader must look at, besides a contradiction. */
   readonly marks?: readonly Mark[] | undefined;
+  readonly twoMajorities?: TwoMajorities | undefined;
   /** How far each message has come, from 0 to 1, if time is running. */
   readonly wayOf?: ((flying: Flying) => number) | undefined;
   /** The words on a message that moves, if not the usual ones. Without words, it is a mere arrow. */

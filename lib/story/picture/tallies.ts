@@ -43,7 +43,7 @@ function sayWhat({ state, of, index = 0, round }: Tally, { topics }: Scene): str
   return {
     votes: `votes for ${id}`,
     'pre-votes': `pre-votes for ${id}`,
-    copies: `${id} knows ${what} is on`,
+    copies: `${id} counts copies of ${what}`,
     read: topics.rounds ? `confirm ${id} in round ${round}` : `confirm that ${id} leads`,
     reach: `${id} can reach`,
     promises: `promises to ${id}`,

@@ -2,7 +2,7 @@
 
 export const glossaryFile = 'docs/glossary.md';
 
-/** By the anchor of the entry. A phrase comes before the words in it. */
+/** By the anchor of the entry. No two match the same word. */
 export const terms: Readonly<Record<string, RegExp>> = {
   'joint-consensus': /\bjoint (consensus|configuration)\b/i,
   'replicated-state-machine': /\bstate machines?\b(?! Safety)/i,
@@ -25,9 +25,12 @@ export const terms: Readonly<Record<string, RegExp>> = {
 };
 
 const sources: readonly (readonly [address: string, cited: RegExp])[] = [
-  ['https://github.com/ongardie/dissertation', /\bthesis §[\d.]*\d(, §[\d.]*\d)*/],
-  // In a citation, the sections of the paper come before those of the dissertation.
-  ['https://raft.github.io/raft.pdf', /(?<!thesis[^()]*)(§\d+(\.\d+)*|\bFig(ure|\.) \d+)/],
+  ['https://github.com/ongardie/dissertation', /\b(thesis|dissertation)\b/i],
+  // A section or a figure that comes after a mention of the dissertation may be one of its own.
+  [
+    'https://raft.github.io/raft.pdf',
+    /(?<!(thesis|dissertation).*)(§\d+(\.\d+)*|\bFig(ure|\.) \d+)/i,
+  ],
 ];
 
 /** What can't have a link in it: a link, code, a tag, or a quoted name. */
@@ -46,13 +49,19 @@ export function withGlossary(lines: readonly string[], glossary: string): string
     if (line === '</details>') folds--;
     if (line.startsWith('```')) isCode = !isCode;
     if (folds > 0 || isCode || /^(#|!\[)/.test(line)) return line;
-    for (const [address, word] of unused) {
-      const found = word.exec(line.replace(closed, ({ length }) => ' '.repeat(length)));
-      if (!found) continue;
-      const { 0: text, index } = found;
-      line = `${line.slice(0, index)}[${text}](${address})${line.slice(index + text.length)}`;
-      unused.delete(address);
-    }
-    return line;
+    const open = line.replace(closed, ({ length }) => ' '.repeat(length));
+    const links = [...unused].flatMap(([address, word]) => {
+      const found = word.exec(open);
+      if (found) unused.delete(address);
+      return found ? { address, text: found[0], index: found.index } : [];
+    });
+    // From the end of the line, so that the other indexes stay valid.
+    return links
+      .sort((one, other) => other.index - one.index)
+      .reduce(
+        (linked, { address, text, index }) =>
+          `${linked.slice(0, index)}[${text}](${address})${linked.slice(index + text.length)}`,
+        line,
+      );
   });
 }

@@ -1,5 +1,7 @@
 // Tells the steps of a run in folds: each message, which rules fired, and what each of them changed.
+// An author's notes are left out, because the scenes tell the same story.
 
+import { isNo } from '../moment/happened.ts';
 import { momentsOf } from '../moment/moment.ts';
 import { tell } from '../narrator/narrator.ts';
 import type { RuleNode } from '../../rules/node.ts';
@@ -34,10 +36,7 @@ export const anchorsOf = (trace: Trace, from: number, to: number): string =>
     .map((step) => `<a id="${stepAnchor(step)}"></a>`)
     .join('');
 
-/**
- * Gives the fold of the steps after `from`, and up to `to`. It leaves out the notes that their scene has `told`. The first fold that
- * names a rule also says where the paper has it.
- */
+/** Gives the fold of the steps after `from`, and up to `to`. The first one that names a rule also says where the paper has it. */
 export function stepFolds(trace: Trace, node: RuleNode, linkTo: Link = ({ name }) => code(name)) {
   const states = statesOf(trace);
   const moments = momentsOf(trace);
@@ -48,30 +47,28 @@ export function stepFolds(trace: Trace, node: RuleNode, linkTo: Link = ({ name }
     named.add(rule);
     return linkTo(rule) + paper;
   };
-  const inFull = (step: TraceStep, told: string): string[] => {
-    const { note = '', question, node: id = '' } = step;
+  const inFull = (step: TraceStep): string[] => {
+    const { node: id = '' } = step;
     const moment = moments[step.step];
     if (!moment) return [];
     const disk = writes && crashesIn(step) && !step.disk ? moment.world.disks?.[id] : undefined;
-    const { what, outcome } = tell(moment);
-    // An author's note takes the place of the narrator's sentence. The note on a question stands with that question.
-    const says = question || told.includes(note) ? outcome : note;
+    const { what, outcome, isRoutine } = tell(moment);
     const facts = [sayTime(trace.header, step.time), ...messageWords(step)].join(' · ');
     return blocks(
       [`**${step.step}. ${markdown(what)}** *${facts}*`],
-      told.includes(says) ? [] : [markdown(says)],
+      isRoutine ? [] : [markdown(outcome)],
       workLines(step, describeStep(step, states[step.step - 1]?.[id], node), link),
       disk ? [`On ${markdown(id)}'s disk: ${markdown(sayFields(disk, true))}.`] : [],
     );
   };
-  return (from: number, to: number, told = ''): readonly string[] => {
+  return (from: number, to: number): readonly string[] => {
     if (from === to) return [];
     const after = toldAfter(trace, from, to);
     return details(
       `${to - from > 1 ? 'Steps' : 'Step'} ${sayNumbers(stepsAfter(from, to))} in detail`,
       blocks(
         after > from ? [`*These are the last ${to - after} of them. The stepper shows all.*`] : [],
-        ...trace.steps.slice(after, to).map((step) => inFull(step, told)),
+        ...trace.steps.slice(after, to).map(inFull),
       ),
     );
   };
@@ -82,7 +79,11 @@ function messageWords({ message, copy, event }: TraceStep): string[] {
   if (message === undefined) return [];
   if (copy !== undefined) return [`${sayId(message)}, the copy is ${sayId(copy)}`];
   if (!event || !('from' in event)) return [sayId(message)];
-  const says = sayFields(contentOf(event));
+  // Only a rejection has a conflict to describe.
+  const fields = Object.entries(contentOf(event)).filter(
+    ([field]) => isNo(event) || !field.startsWith('conflict'),
+  );
+  const says = sayFields(Object.fromEntries(fields));
   return [says === '' ? sayId(message) : `${sayId(message)}: ${markdown(says)}`];
 }
 

@@ -50,7 +50,7 @@ export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {
       [`## ${anchors}${markdown(title)}`],
       says ? [markdown(says)] : [],
       [image(sayPicture(scene), pictureName(name, step))],
-      fold(from, step, says),
+      fold(from, step),
     );
   });
   const last = points.at(-1)?.step ?? 0;

@@ -111,6 +111,8 @@ test('the message names what is unclear or too large', (t) => {
     '112, 11, 1': /write "1 1 2"/,
     'index 0 1\nA: 1': /start at 0/,
     'index 1 3\nA: 1': /count up by one/,
+    'node,n/a,11\nA,1,1': /whole numbers/,
+    'node,,11\nA,1,1': /whole numbers/,
     'index 81\nA: 1': /limit is 80/,
     'index 1\nA: 1\nindex 2\nB: 1': /second row of indexes/,
     'index,5,6\nA,,3\nB,3,3': /gap/,

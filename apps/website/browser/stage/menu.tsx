@@ -31,6 +31,14 @@ export function Menu({ at, stage, offers, make, close }: Props) {
     style.top = `${clamp(top, 0, stage.height - height)}px`;
   });
   useLayoutEffect(() => box.current?.querySelector('button')?.focus({ preventScroll: true }), []);
+  // A button elsewhere may change the run, and leave the menu with nothing to offer.
+  useLayoutEffect(() => {
+    const onClick = ({ target }: MouseEvent) => {
+      if (target instanceof Node && !box.current?.parentElement?.contains(target)) close();
+    };
+    document.addEventListener('click', onClick, true);
+    return () => document.removeEventListener('click', onClick, true);
+  });
   return (
     <div
       class="menu"

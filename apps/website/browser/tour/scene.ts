@@ -67,6 +67,7 @@ export function sceneOf({ shown, since, step }: Visit, moment: Moment): Scene {
       exchanges,
     },
     marks: disorderIn(world),
+    twoMajorities: step.twoMajorities?.(world),
     wordsOn(message) {
       if (world.down.has(message.to)) return '';
       // Beside writes, heartbeats are only arrows.

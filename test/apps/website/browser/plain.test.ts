@@ -62,3 +62,18 @@ test('the cluster of the first page is calm: nodes stay, labels cover nothing, a
   t.ok(values.every((value, place) => value >= (values[place - 1] ?? 1)));
   t.end();
 });
+
+test('once the leader has crashed, no server is said to have voted for it', (t) => {
+  const simulation = new Simulation({ node: persistence, rules: persistence.rules, size: 5 });
+  simulation.advance(840);
+  const [leader] = sayPlainly(simulation.scene.moment.world);
+  simulation.make(`crash ${leader}`);
+  const votes = new Set();
+  for (let count = 0; count < 120; count++) {
+    simulation.advance(7);
+    const drawn = JSON.stringify(pictureOf(plainScene(simulation.scene), 640).shape);
+    for (const [, node] of drawn.matchAll(/voted for (\w)/g)) votes.add(node);
+  }
+  t.ok(votes.size > 0 && !votes.has(leader), [...votes].join());
+  t.end();
+});

@@ -65,3 +65,60 @@ visit(
     t.equal(await live.locator('.picture').innerHTML(), before);
   },
 );
+
+visit(
+  'a menu closes when the reader presses a button outside of the picture',
+  'tour.html#election',
+  async (t, live, page) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    for (const { task } of stops[1].steps) {
+      if (task) {
+        await live.locator('.node[data-target="A"]').click();
+        if ((await live.locator('.menu').count()) > 0) break;
+        if ((await live.getAttribute('data-state')) !== 'won') await press(live, 'Show me');
+      }
+      await press(live, 'Continue');
+    }
+    t.equal(await live.locator('.menu').count(), 1);
+    await press(live, 'Show me');
+    t.equal(await live.locator('.menu').count(), 0);
+  },
+);
+
+visit(
+  'the stop about who may lead ends by drawing its two majorities',
+  'tour.html#restriction',
+  async (t, live, page) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    for (const name of ['Show me', 'Continue', 'Show me', 'Continue', 'Continue'])
+      await press(live, name);
+    t.match(
+      await live.locator('.part.overlap').textContent(),
+      /stored Ann’s write.*elected B.*No: B.* in both/,
+    );
+  },
+);
+
+visit('the card of a chapter cuts no text of its picture', 'index.html', async (t, _, page) => {
+  const cut = await page.locator('.cover img').evaluateAll(async (images) => {
+    const found = [];
+    for (const image of images) {
+      const { left, width } = image.getBoundingClientRect();
+      const room = image.parentElement.getBoundingClientRect();
+      const svg = new DOMParser().parseFromString(
+        await (await fetch(image.src)).text(),
+        'image/svg+xml',
+      ).documentElement;
+      svg.style.cssText = `position: fixed; left: ${left}px; top: 0; width: ${width}px; height: auto`;
+      document.body.append(svg);
+      for (const text of svg.querySelectorAll('text')) {
+        const box = text.getBoundingClientRect();
+        if ([room.left, room.right].some((edge) => box.left + 1 < edge && edge < box.right - 1))
+          found.push(`${image.src}: ${text.textContent}`);
+      }
+      svg.remove();
+    }
+    return found;
+  });
+  t.deepEqual(cut, []);
+});

@@ -36,7 +36,7 @@ test('heartbeats and replies that change nothing are left out, and the key says 
   });
   t.same(drawn, ['AB vote for me', 'AC vote for me', 'BA my vote', 'AB x=1', 'AC x=1', 'BA ok']);
   t.same(rows.slice(1, 3), ['B and C vote for A.', 'A becomes leader in term 1.']);
-  t.match(diagramOf(trace), /Messages that change nothing or never arrive are left out/);
+  t.match(diagramOf(trace), /Routine messages, and most that never arrive, are left out/);
   t.end();
 });
 

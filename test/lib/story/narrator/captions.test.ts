@@ -78,13 +78,18 @@ test('the figures tell of elections, commits, replaced entries, and old leaders'
 test('a step is told truly, and without saying anything twice', (t) => {
   const all = told.map(({ says }) => says).join('\n');
   const right = {
-    'a joint configuration is committed by both of its groups':
-      /commits the joint configuration\. Now the joint configuration is on \d of 3 old and \d of 3 new/,
+    'a joint configuration is committed by both of its groups, before the next one is appended':
+      /commits the joint configuration and appends the new configuration\. Now the joint configuration is on \d of 3 old and \d of 3 new/,
     'a log that is discarded is no snapshot': /B discards the log up to entry 4\./,
     'an entry keeps its name when a snapshot replaces it': /commits x=3, takes a snapshot/,
     'two configurations are told apart':
       /appends the new configuration and marks entry 2 as committed\./,
     'only a leader commits': /appends x=1 and marks the no-op as committed\./,
+    'a node that has restarted has heard from nobody':
+      /would not vote for .: it waits out a timeout first/,
+    'a leader checks its quorum': /stays leader, because it has heard from a quorum/,
+    'a chunk is stored': /stores a chunk of the snapshot/,
+    'a repeated message changes nothing': /has these entries already, and keeps its log/,
     'a restart tells what is forgotten': /has lost its vote for A\./,
     'Paxos chooses a value': /learns that x=1 is chosen\./,
   };
@@ -177,7 +182,7 @@ test('a crash during a partition is told after the split, and blames both', (t) 
   };
   t.match(
     lastCaption('03-voting', script),
-    /^A crashes\. Before that, C is cut off from A and B\. Then A goes down\. A was the leader\. With the network split, a node can get at most one of three votes\./,
+    /^A crashes\. First, C is cut off from A and B\. Then A goes down\. A was the leader\. With the network split, a node can get at most one of three votes\./,
   );
   t.end();
 });

@@ -30,8 +30,11 @@ test('a term is linked once, at its first use in prose that is in plain view', (
 });
 
 test('a section of the dissertation is not taken for one of the paper', (t) => {
-  const [first, second] = withGlossary(['So (thesis §6.3, §6.4).', 'And (§8).'], 'g');
-  t.match(first, /^So \(\[thesis §6\.3, §6\.4\]\([^ ]*dissertation\)\)\.$/);
+  const [first, second] = withGlossary(
+    ['The thesis has leases (§6.4.1, Fig. 4.7).', 'And (§8).'],
+    'g',
+  );
+  t.match(first, /^The \[thesis\]\([^ ]*dissertation\) has .* \(§6\.4\.1, Fig\. 4\.7\)\.$/);
   t.match(second, /\[§8\]\(.*raft\.pdf\)/);
   t.end();
 });

@@ -168,7 +168,7 @@ test('a run of harm opens with how things stand, and ends with the repair, also 
     const opening = text.split('\n## ')[1];
     return !(
       /^!\[A, (crashed|\S+ in term \d)/m.test(opening) &&
-      !/elects? |mistake/.test(sectionsIn(text)[0].says + sectionsIn(text)[0].title) &&
+      !/mistake/.test(sectionsIn(text)[0].says + sectionsIn(text)[0].title) &&
       headingsIn(text).at(-3) === 'The repair' &&
       readTrace(join(root, file)).header.outcome.says.includes('The repair: ')
     );

@@ -14,7 +14,7 @@ import { chapters } from '../../../../../chapters/chapters.ts';
 import { invitationsIn } from '../../../../../chapters/invitations.ts';
 import { lessonFile } from '../../../../../lib/chapter/files.ts';
 import { textOf } from '../../../../../lib/root.ts';
-import { allFigures, clickIn, mostPresses } from './figures.ts';
+import { allFigures, clickIn, figuresOf, mostPresses } from './figures.ts';
 
 const experiments = async () => (await allFigures()).filter(({ invitation }) => invitation);
 
@@ -151,6 +151,25 @@ test('every figure ends with a turning point or an answer', async (t) => {
     const { live } = figure.original;
     const { step, question } = play(live).trace.steps.at(-1);
     t.ok(question || pointsIn(figure, live).at(-1).step === step, figure.name);
+  }
+  t.end();
+});
+
+test('a lesson names each kind of message before a figure does', async (t) => {
+  let read = '';
+  for (const { name } of chapters) {
+    const texts = textOf(lessonFile(name)).split(/^<!-- picture: .*?<!-- \/picture -->/ms);
+    for (const { original } of await figuresOf(name)) {
+      read += texts.shift();
+      const steps = play(original.live).trace.steps.slice(original.step);
+      const types = steps.flatMap(({ act }) => act.message?.type.replace(/Reply$/, '') ?? []);
+      t.deepEqual(
+        types.filter((type) => !read.includes(type)),
+        [],
+        original.live.scenario.name,
+      );
+    }
+    read += texts.shift();
   }
   t.end();
 });
