@@ -308,6 +308,7 @@ export const restriction: Stop = {
     },
     {
       says: 'A committed write is on a majority, and a winner needs a majority. The two always share a server, and it refuses anybody who lacks the write.',
+      shows: { majorities: false },
       twoMajorities: storersAndVoters,
     },
   ],
