@@ -41,16 +41,16 @@ const firstToTimeOut: Scenario = {
       'A heartbeat resets the election timer of the node that gets it. A sends the next ones long before those timers can run out.',
     );
     run.deliverAll();
-    run.note('A started its own election timer when it was a candidate. Now that timer runs out.');
+    run.note("A's heartbeats reset only the timers of B and C.");
     run.ask(
-      'A is the leader now. Does it start another election?',
+      "A's own election timer runs out. Does it start an election?",
       'A stays leader and starts no election. The rule checks the role first, and a leader has nobody to replace.',
       no,
     );
     run.timeout('A');
     run.turningPoint(
       'A stays leader',
-      "As long as heartbeats keep coming, B and C never time out. A's own election timer has just run out, but a leader has nobody to replace.",
+      'A ignores its own election timer, because a leader has nobody to replace.',
     );
   },
   whyNot: [
@@ -140,7 +140,7 @@ const lostHeartbeat: Scenario = {
     );
     run.deliver('AppendEntries', 'C', 'B');
     run.ask(
-      'A is still the leader, and now it hears from another one. What does it do?',
+      "C's heartbeat reaches A, which still leads. What does A do?",
       'It follows C. In chapter 1, a node follows the last leader that it heard from.',
       ['It follows C', 'It stays leader', 'It starts an election'],
     );

@@ -9,7 +9,7 @@ const newerTermWins: Scenario = {
   about: 'A was cut off, and B took over. A still leads term 1, but B leads term 2.',
   story: {
     stake:
-      'A leader was cut off and replaced, and now it is back. Both leaders send heartbeats, the messages that say "I lead", and all nodes have to believe the same one. They don\'t vote yet, as they would in real Raft, but each takeover has a number: its term.',
+      "A leader was cut off and replaced, and now it is back. Both leaders send heartbeats, and all nodes have to believe the same one. Unlike in real Raft, they don't vote yet, but each takeover has a number: its term.",
     teaches:
       "Terms put leaders in order without a shared clock. Two rules do the work: reject a request from an older term, and adopt any newer term that you see (§5.1). A node's term never decreases, so once it has heard of the new leader, it never follows the old one again, in whatever order the messages arrive.",
   },
@@ -19,7 +19,7 @@ const newerTermWins: Scenario = {
     leaderIsReplaced(run);
     run.turningPoint(
       'A leads term 1, and B leads term 2',
-      'The network has cut A off, so B timed out and took over. Each takeover starts a new term, with the next number. A knows nothing of this.',
+      'The network has cut A off, so B timed out and took over, without A knowing. Each takeover starts a new term, with the next number.',
     );
     oldLeaderReturns(run);
     run.turningPoint(
@@ -91,7 +91,7 @@ const newerTermInReply: Scenario = {
     );
     run.drop('AppendEntries', 'A', 'B');
     run.ask(
-      'C rejected the heartbeat, and its reply carries term 2. What does A do?',
+      "C's reply from term 2 reaches A. What does A do?",
       'It adopts term 2 and becomes a follower. Any message can bring a newer term.',
       ['It becomes a follower', 'It goes on to lead term 2', 'It waits to hear from B'],
     );
@@ -120,7 +120,7 @@ const lateHeartbeat: Scenario = {
     'The network may delay a message for a long time. This heartbeat is still on its way when its sender crashes.',
   story: {
     stake:
-      'A message can outlive its sender. Here, a leader\'s heartbeat, which says "I lead", arrives after that leader has crashed and another node has taken over, which in this chapter takes no vote. If the receiver believed it, it would follow a dead node.',
+      "A message can outlive its sender. Here, a leader's heartbeat arrives after that leader has crashed and another node has taken over, which in this chapter takes no vote. If the receiver believed it, it would follow a dead node.",
     teaches:
       "The message that arrives last isn't always the newest. Raft sets no limit on how long one may take, and judges it by the term that it carries (§5.1). A heartbeat from an older term doesn't even reset the election timer, so a replaced leader can't hold up the next election.",
   },
@@ -144,10 +144,10 @@ const lateHeartbeat: Scenario = {
     run.deliver('AppendEntries', 'B', 'C');
     run.mainPoint(
       'B takes over in term 2',
-      "B heard nothing more from A, so it started a new term, and C has adopted it. A's heartbeat from term 1 still hasn't reached C.",
+      'B heard nothing more from A, so it started a new term, and C has adopted it.',
     );
     run.drop('AppendEntries', 'B', 'A');
-    run.note("A's heartbeat was not lost, only slow.");
+    run.note('The last message from A was not lost, only slow.');
     run.askWhich(
       "A's heartbeat from term 1 reaches C. Whom does C follow afterward?",
       "C still follows B. It is in term 2, so it rejects A's heartbeat and doesn't reset its election timer.",
@@ -156,7 +156,7 @@ const lateHeartbeat: Scenario = {
     run.deliver('AppendEntries', 'A', 'C');
     run.turningPoint(
       'The late heartbeat changes nothing',
-      'It has finally arrived, but it is from term 1, and C is in term 2. So C rejects it, and still follows B.',
+      'C is in term 2, so it rejects a heartbeat from term 1, and still follows B.',
     );
     run.beatUntilTimeout('B', 'B', 'C');
     run.note(

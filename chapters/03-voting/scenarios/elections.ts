@@ -34,7 +34,7 @@ export const cleanElection: Scenario = {
       "Each node has one vote per term, and gives it to the first candidate that asks. B's reply is on its way.",
     );
     run.askWhich(
-      "B's vote reaches A, and C has not answered. Who leads after this step?",
+      "B's vote reaches A, and C has not answered. Who leads afterward?",
       "A leads at once. With its own vote and B's, it has two of three, and that is a majority.",
       'A',
       leaderOfTerm(1),
@@ -96,7 +96,7 @@ export const oneVoteATerm: Scenario = {
     );
     run.deliver('RequestVote', 'A', 'C');
     run.askWhich(
-      "Now B's request reaches C, too. Who has C's vote afterward?",
+      "A's request reaches C, and then B's does. Who has C's vote afterward?",
       "A keeps C's vote. A node has one vote per term, and C has given it to the first candidate that asked.",
       'A',
       fieldOf('C', 'votedFor'),

@@ -109,7 +109,7 @@ const evenCluster: Scenario = {
     run.note('D hears from C first, and votes for it.');
     run.deliver('RequestVote', 'C', 'D');
     run.ask(
-      "B's vote reaches A. How many votes does A need to lead, including its own?",
+      'A and C both run, and B votes for A. How many votes does A need to lead, including its own?',
       'A needs three, and has only two. Two is just half, and the other two nodes may both vote for someone else.',
       ['3', '2', '4'],
     );
@@ -131,7 +131,7 @@ const evenCluster: Scenario = {
     );
     run.deliver('RequestVote', 'A', 'B');
     run.askWhich(
-      "B's vote reaches A, which then has the votes of all running nodes. Who leads after this step?",
+      "B's vote reaches A, which then has the votes of all running nodes. Who leads afterward?",
       'Nobody leads. A needs three of four votes, no matter how many nodes are running.',
       noNode,
       leaderOfTerm(2),
@@ -139,7 +139,7 @@ const evenCluster: Scenario = {
     run.deliver('RequestVoteReply', 'B', 'A');
     run.turningPoint(
       "Two running nodes can't elect a leader",
-      'A has the votes of both running nodes, but it still needs three. There will be no leader until C or D comes back.',
+      'A needs three of the four votes, no matter how many nodes are running. There will be no leader until C or D comes back.',
     );
   },
   outcome: {
@@ -171,7 +171,7 @@ const nothingIsStored: Scenario = {
     run.request('A', 'set x 1');
     run.turningPoint(
       'A client asks the leader to set x',
-      'A has won term 1. But these nodes can only hold elections. Unlike in real Raft, they have no log, so A neither stores the command nor passes it on.',
+      'A has won term 1. But unlike in real Raft, it has no log, so it neither stores the command nor passes it on.',
     );
     run.crash('A');
     run.turningPoint(

@@ -68,14 +68,14 @@ export const duplicateVote: Scenario = {
     );
     run.deliver('RequestVoteReply', 'B', 'A');
     run.ask(
-      "B's vote arrives a second time. How many votes does A count now?",
+      "Both copies of B's vote reach A. How many votes does A count afterward?",
       "A still has two votes, its own and B's. It counts voters, not replies.",
       ['2', '3', '1'],
     );
     run.deliver('RequestVoteReply', 'B', 'A');
     run.mainPoint(
       'A counts B only once',
-      'Both copies have arrived, but A keeps a list of voters, not a count of replies. B is already on it, so A still has two votes.',
+      "A keeps a list of voters, not a count of replies. So it has two votes: its own and B's.",
     );
     run.note('A request may also arrive twice.');
     run.duplicate('RequestVote', 'A', 'C');
@@ -124,7 +124,7 @@ export const lateVote: Scenario = {
       'B voted for A in term 1, but its reply is slow. A has timed out and started term 2, in which it needs two of three votes.',
     );
     run.askWhich(
-      "B's vote from term 1 reaches A. Who leads term 2 after this step?",
+      "B's vote from term 1 reaches A. Who leads term 2 afterward?",
       'Nobody leads yet, because that vote was for term 1. In term 2, B may still vote for someone else.',
       noNode,
       leaderOfTerm(2),
@@ -132,7 +132,7 @@ export const lateVote: Scenario = {
     run.deliver('RequestVoteReply', 'B', 'A');
     run.mainPoint(
       "A doesn't count the old vote",
-      "B's yes has arrived, but it is for term 1. B hasn't voted in term 2, and may still choose somebody else.",
+      "B's yes is for term 1. B hasn't voted in term 2, and may still choose somebody else.",
     );
     run.note('C has heard nothing from A, so it starts term 1.');
     run.timeout('C');
@@ -140,7 +140,7 @@ export const lateVote: Scenario = {
     run.timeout('C');
     run.deliver('RequestVote', 'C', 'B', 2);
     run.askWhich(
-      "Now A's second request reaches B. Who has B's vote in term 2 afterward?",
+      "C runs in term 2 as well. Its request reaches B, and then A's does. Who has B's vote afterward?",
       "C keeps B's vote, because it asked first. If A had counted the late vote, both A and C would win term 2.",
       'C',
       fieldOf('B', 'votedFor'),
@@ -148,7 +148,7 @@ export const lateVote: Scenario = {
     run.deliver('RequestVote', 'A', 'B');
     run.turningPoint(
       'B gives its vote in term 2 to C',
-      'C heard from nobody, timed out twice, and now runs in term 2 as well. Its request reached B first, so B refuses A.',
+      'C heard from nobody and timed out twice, which took it to term 2. It asked first, so B refuses A.',
     );
     run.deliver('RequestVoteReply', 'B', 'C');
     run.deliver('RequestVoteReply', 'B', 'A');

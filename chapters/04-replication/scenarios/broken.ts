@@ -94,7 +94,7 @@ export const conflict: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.mainPoint(
       'B rejects y=1',
-      'B already has an entry from another term at that index. In real Raft, it would delete that one. These nodes lack that rule.',
+      'B already has x=2 at index 2, from another term. In real Raft, it would delete x=2, but these nodes lack that rule.',
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.note('A sends the same entry again.');

@@ -45,7 +45,7 @@ export const entryBefore: Scenario = {
     run.note('A and C store y=1, so A commits it, and all entries before it.');
     run.deliver('AppendEntriesReply', 'C', 'A');
     run.ask(
-      'Now the message reaches B. Index 4, where y=1 belongs, is free in its log. What does B do?',
+      "A's message reaches B. Index 4, where y=1 belongs, is free in B's log. What does B do?",
       "B rejects it. Its entry at index 3 is from term 1, and A's is from term 2.",
       ['It rejects y=1', 'It appends y=1', 'It replaces x=9 with y=1'],
     );
@@ -61,7 +61,7 @@ export const entryBefore: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       'B never applies x=9',
-      'A has announced that four entries are committed, so C applies them. That message fails the check on B, too. B is behind, but it has done nothing wrong.',
+      "A has announced that four entries are committed, so C applies them. B has rejected A's message again. It is behind, but it has done nothing wrong.",
     );
   },
   whyNot: [
@@ -89,7 +89,7 @@ export const countingCopies: Scenario = {
     stake:
       'An entry is committed, or final, once the leader that created it has stored it on a majority. But messages get lost, so each follower may have a different part of the log. The leader has to work out how much of it is safe, and the followers have to find out, too.',
     teaches:
-      'A follower that acknowledges an index has everything before it, so the leader needs only one number for each node. Sorted from the highest down, the third of five is the last index that a quorum has (§5.3, Figure 2). The leader never waits for the slowest nodes. Followers count nothing: they learn what is committed from its next message.',
+      "A follower that acknowledges an index has everything before it, so the leader needs only one number for each node. Sorted from the highest down, the third of five is the last index that a quorum has (§5.3, Figure 2). The leader never waits for the slowest nodes. Followers count nothing: they learn what is committed from the leader's next message.",
   },
   ...startAfter(replication, ['A', 'B', 'C', 'D', 'E'], (run) => {
     electAndSettle(run, 'A', 'B', 'C');
@@ -129,14 +129,14 @@ export const countingCopies: Scenario = {
     run.roundTrip('AppendEntries', 'A', 'D');
     run.turningPoint(
       'With D, x=3 is committed, too',
-      "Now the numbers are 3, 3, 3, 2, and 0. A doesn't wait for C or E. So far, only A knows that anything is committed.",
+      "Now the nodes have 3, 3, 3, 2, and 0 entries. A doesn't wait for C or E. So far, only A knows that anything is committed.",
     );
     run.note("A's next heartbeat has its commitIndex, and the entries that each follower lacks.");
     run.timeout('A', 'heartbeat');
     run.settle();
     run.turningPoint(
       'The next heartbeat spreads the news',
-      'It says that three entries are committed, and brings C and E what they lack. Every node applies the same commands in the same order.',
+      'It says that three entries are committed. Unlike in the paper, a heartbeat here also carries entries, so C and E get what they lack. Every node applies the same commands in the same order.',
     );
   },
   whyNot: [

@@ -32,7 +32,7 @@ export const oneEntry: Scenario = {
       "B appends it to its own log and tells A. It doesn't carry out the command yet, because it doesn't know whether the entry will last.",
     );
     run.ask(
-      'B has stored the entry, and A hears about it. Now two of three nodes have it. What does A do?',
+      "B's acknowledgment of x=1 reaches A, and C has not answered. What does A do?",
       'It commits the entry, applies it, and answers the client. It does not wait for C.',
       ['It commits the entry', 'It waits for C', 'It asks B to commit first'],
     );
@@ -101,8 +101,8 @@ export const overtaken: Scenario = {
       'It has both entries, so B stores them in the right order, and A commits them. Two stale messages with only x=1 are still on their way.',
     );
     run.ask(
-      'Now the first message arrives, with only x=1. What does B do with y=2?',
-      'It keeps it. The message ends before y=2, so it says nothing about it.',
+      'The older message, with only x=1, reaches B. What does B do with y=2?',
+      'B keeps y=2. The message contains only x=1, and says nothing about later entries.',
       ['It keeps it', 'It deletes it', 'It moves it before x=1'],
     );
     run.deliver('AppendEntries', 'A', 'B');
@@ -118,14 +118,14 @@ export const overtaken: Scenario = {
     run.timeout('A', 'heartbeat');
     run.deliver('AppendEntries', 'A', 'B', 2);
     run.ask(
-      'Last comes a copy of the first message, from before anything was committed. What happens to commitIndex on B?',
+      "B learns that both entries are committed. Then it gets a copy of A's first message, sent when nothing was. What happens to B's commitIndex?",
       'commitIndex stays where it is, because it never decreases.',
       ['It stays the same', 'It drops by one', 'It drops to 0'],
     );
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       'What is committed stays committed',
-      'A heartbeat told B that both entries are committed. Then the last copy arrived, from before anything was. B still knows that both are.',
+      "A heartbeat has raised B's commitIndex to 2. The stale copy says 0, but that is only what A knew when it sent the message.",
     );
   },
   whyNot: [
@@ -176,7 +176,7 @@ export const pastNine: Scenario = {
     'A leader sorts indexes to find out what a majority has stored. Here, they grow from one digit to two.',
   story: {
     stake:
-      "A leader commits an entry, which makes it final, once a majority has stored it. To find the last such entry, it sorts the positions that the nodes have reached in the log. JavaScript sorts numbers as text unless told otherwise, a mistake that can't show until a log has ten entries. This run shows where it would strike; these nodes sort correctly.",
+      "A leader commits a new entry, which makes it final, once a majority has stored it. To find the last such entry, it sorts the positions that the nodes have reached in the log. JavaScript sorts numbers as text unless told otherwise, a mistake that can't show until a log has ten entries. This run shows where it would strike; these nodes sort correctly.",
     teaches:
       'A follower that acknowledges an index has everything before it, too (§5.3). So one number per node is enough, and with an odd number of nodes, the middle one is the highest index that a quorum has reached (Figure 2). Sort them as numbers, and test with logs of more than nine entries.',
   },
@@ -210,12 +210,12 @@ export const pastNine: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       'A commits entry 9, but not entry 10',
-      'A is at 10, B has confirmed 9, and C nothing. The middle of 10, 9, and 0 is what a majority has. Sorted as text, 10 would be in the middle, and A would commit an entry that only it has.',
+      'As far as A knows, the nodes are at 10, 9, and 0, and a majority has reached the middle one. Sorted as text, 10 would be in the middle, and A would commit an entry that only it has.',
     );
     run.note('Now the message with both entries arrives. B appends the tenth.');
     run.deliver('AppendEntries', 'A', 'B');
     run.ask(
-      'B acknowledges 10. Which is the last entry that is committed after this step?',
+      'B acknowledges entry 10. Which is the last committed entry afterward?',
       'Entry 10 is committed, too. A and B store it, and that is a quorum.',
       ['10', '9', '8'],
       fieldOf('A', 'commitIndex'),
@@ -223,7 +223,7 @@ export const pastNine: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       'A commits entry 10',
-      'B has confirmed the tenth entry, too. Now the indexes are 10, 10, and 0, so a quorum has all ten.',
+      'As far as A knows, the nodes are now at 10, 10, and 0, so a quorum has all ten.',
     );
     run.settle();
     run.turningPoint(
@@ -266,10 +266,10 @@ export const farBehind: Scenario = {
     run.timeout('A', 'heartbeat');
     run.mainPoint(
       'C is back, four entries behind',
-      'A and B committed them while C was cut off. A remembers which entry each follower needs next, its nextIndex. Here, a message holds at most three entries.',
+      'A committed them with B while C was cut off. A remembers which entry each follower needs next, its nextIndex. Here, a message holds at most three entries.',
     );
     run.ask(
-      'The message has three entries, and says that four are committed. How many does C commit?',
+      "A's message to C has three entries, and says that four are committed. How many does C commit?",
       "C commits three. Only up to there does it know that its log matches the leader's.",
       ['3', '4', '0'],
       fieldOf('C', 'commitIndex'),
@@ -277,7 +277,7 @@ export const farBehind: Scenario = {
     run.deliver('AppendEntries', 'A', 'C');
     run.turningPoint(
       'C stores and commits three entries',
-      "The message said that four are committed. But C commits only as far as it knows that its log matches the leader's.",
+      "A has committed four, but C commits only as far as it knows that its log matches the leader's.",
     );
     run.note('A learns that C has three entries, so nextIndex becomes 4.');
     run.deliver('AppendEntriesReply', 'C', 'A');
@@ -286,7 +286,7 @@ export const farBehind: Scenario = {
     run.timeout('A', 'heartbeat');
     run.turningPoint(
       'A sends the entry that is still missing',
-      "C has confirmed three entries, so A has moved C's nextIndex to 4. The next heartbeat continues from there.",
+      "C has confirmed three entries, so A has moved C's nextIndex to 4. Unlike in the paper, a heartbeat here carries the entries from nextIndex on.",
     );
     run.deliver('AppendEntries', 'A', 'C');
     run.settle();

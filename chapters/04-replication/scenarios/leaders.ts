@@ -162,14 +162,14 @@ export const lostAfterCommit: Scenario = {
     run.note('C times out first, and asks B for its vote.');
     run.timeout('C');
     run.ask(
-      'B has not voted in term 2. Which of the running nodes can win an election?',
+      'C times out, and asks B for its vote in term 2. Which of the running nodes can win an election?',
       'Only B can win. Its last entry is from term 1, and C has none, so B refuses to vote for C. If C led, x=1 would be lost.',
       ['B', 'C', 'Both', 'Neither'],
     );
     run.deliver('RequestVote', 'C', 'B');
     run.mainPoint(
       'B refuses to vote for C',
-      "C timed out first. But a node refuses a candidate whose log is less up to date than its own, and C's is empty. If C led, x=1 would be lost.",
+      "A node refuses a candidate whose log is less up to date than its own, and C's is empty. If C led, x=1 would be lost.",
     );
     run.deliver('RequestVoteReply', 'B', 'C');
     run.note('Then B times out, and asks C.');
@@ -236,7 +236,7 @@ export const olderLog: Scenario = {
       'A has two entries from term 1 that reached nobody else. B, C, and D have just one, y=1, which was committed in term 2. No node knows that now.',
     );
     run.askWhich(
-      'A asks for votes with two entries from term 1. Which other node would vote for it?',
+      'Which of the other nodes would vote for A?',
       'Only E would, because its log is empty. B, C, and D have a last entry with a newer term, so their logs are more up to date, although they are shorter.',
       'E',
     );

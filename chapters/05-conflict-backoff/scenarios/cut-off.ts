@@ -24,7 +24,7 @@ export const cutOffLeader: Scenario = {
   about: 'A leader hears from nobody and keeps its clients waiting.',
   story: {
     stake:
-      'A leader needs a majority to commit a command, that is, to make it final and answer the client. This one is cut off from all other nodes, and has no rule that makes it give up. Its clients wait for as long as the network is split, although the rest of the cluster works.',
+      'A leader needs a majority to commit a command. This one is cut off from all other nodes, and has no rule that makes it give up. Its clients wait for as long as the network is split, although the rest of the cluster works.',
     teaches:
       "The need for a quorum keeps a cut-off leader from doing damage, but not from wasting its clients' time. It steps down only when it sees a newer term, and that news can't reach it. The dissertation adds that a leader also steps down if no quorum has replied for an election timeout (thesis §6.2). Chapter 6 adds that rule, CheckQuorum.",
   },

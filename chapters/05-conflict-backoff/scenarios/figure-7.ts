@@ -79,7 +79,7 @@ function repairUpToE(run: Run): void {
 /** L's first command removes the last differences. */
 function takeCommand(run: Run): void {
   run.ask(
-    'Now L takes its first command. C and D still have extra entries. What happens to them?',
+    'L takes its first command and sends it out. What happens to the extra entries of C and D?',
     'The new entry conflicts with the first extra one, so C and D will delete them all when it arrives.',
     ['They are deleted', 'They move after the new one', 'L copies them to its log'],
   );

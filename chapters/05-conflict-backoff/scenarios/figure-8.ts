@@ -42,7 +42,7 @@ export const figure8: Scenario = {
     'A leads term 4 and copies an entry from term 2. E has another entry at the same index, from term 3.',
   story: {
     stake:
-      'An entry is on three of five nodes, and its leader commits it: it declares the entry final, and applies it to its data. The entry is lost anyway. This is Figure 8 of the Raft paper, played by nodes that lack one rule of real Raft: their leaders commit whatever a majority has stored, even from an earlier term.',
+      'An entry is on three of five nodes, and its leader commits and applies it. The entry is lost anyway. This is Figure 8 of the Raft paper, played by nodes that lack one rule of real Raft: their leaders commit whatever a majority has stored, even from an earlier term.',
     teaches:
       "Three copies didn't protect x=2, because voters look at the term of the last entry, and a copied entry keeps its old term. Had A first put an entry of term 4 on a majority, E could not have won. So a Raft leader counts copies only for entries of its own term, and older ones are committed along with those (§5.4.2). Chapter 6 adds that rule.",
   },
@@ -66,7 +66,7 @@ export const figure8: Scenario = {
     run.deliver('AppendEntriesReply', 'C', 'A');
     run.deliver('AppendEntries', 'A', 'C');
     run.ask(
-      "A, B, and C now store the entry from term 2. With chapter 5's rules, does A commit it?",
+      "C stores x=2, too, and tells A. The entry is from term 2. With chapter 5's rules, does A commit it?",
       'A commits it and applies it, because a majority stores it. But the entry can still be lost.',
       yes,
     );
@@ -76,8 +76,8 @@ export const figure8: Scenario = {
       'Now three of five nodes have x=2, so A applies it. That is the mistake: a real Raft leader counts copies only for entries of its own term.',
     );
     run.ask(
-      'E starts an election. Its last entry is from term 3. Those of B and C are from term 2. Do they vote for E?',
-      "They will vote for E. Term 3 is newer, so E's log is more up to date.",
+      'E, which lacks x=2, starts an election. Do B and C vote for it?',
+      'They will vote for E. Its last entry is from term 3, and theirs are from term 2, so its log is more up to date.',
       yes,
     );
     electE(run);
@@ -102,7 +102,7 @@ export const figure8: Scenario = {
       'E overwrites x=2, and commits x=3',
       "The leader's log wins, so A and B have replaced x=2. But A has already applied it. Two nodes have now applied different commands at index 2.",
     );
-    run.note('C and D store x=3, too.');
+    run.note('Next, E repairs the logs of C and D.');
     run.prologue(() => run.settle());
     run.turningPoint(
       'No log has x=2 anymore',

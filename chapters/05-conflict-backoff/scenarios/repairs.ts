@@ -24,9 +24,9 @@ export const missingRepaired: Scenario = {
   about: "A has just been elected, and doesn't know that B lacks an entry.",
   story: {
     stake:
-      "A new leader knows nothing about the logs of its followers. One of them lacks an entry, and can't store any later one until that gap is filled. The leader has to find the gap from the replies to its routine messages, the heartbeats.",
+      "A new leader knows nothing about the logs of its followers. One of them lacks an entry, and can't store any later one until that gap is filled. The leader has to find the gap from the replies to its heartbeats.",
     teaches:
-      "A leader needs no separate recovery phase: it guesses, and goes back whenever a follower says no (§5.3). The search always ends, because at worst it reaches the start, where all logs match. One thing here isn't real Raft yet: A treats x=1 as committed, or final, although it is from an earlier term. Chapter 6 is stricter (§5.4.2).",
+      "A leader needs no separate recovery phase: it guesses, and goes back whenever a follower says no (§5.3). The search always ends, because at worst it reaches the start, where all logs match. One thing here isn't real Raft yet: A treats x=1 as committed, although it is from an earlier term. Chapter 6 is stricter (§5.4.2).",
   },
   ...ledByA({ A: [entry(1, 'x=1')], B: [], C: [entry(1, 'x=1')] }),
   shows: { nextIndex: true, majorities: false },
@@ -35,7 +35,7 @@ export const missingRepaired: Scenario = {
     run.timeout('A', 'heartbeat');
     run.turningPoint(
       "The new leader doesn't know what B lacks",
-      'A keeps a nextIndex for each follower: the next entry to send it. It has just been elected, and guesses that every log ends where its own does.',
+      'A has just been elected, and guesses that every log ends where its own does. So its nextIndex for B, the next entry to send there, is 2.',
     );
     run.note(
       'B has no entry at index 1, so it rejects the message. conflictIndex tells A which entry B needs first.',
@@ -46,7 +46,7 @@ export const missingRepaired: Scenario = {
       "Each message names the entry just before nextIndex, here x=1. B doesn't have it, and replies that its log is empty.",
     );
     run.ask(
-      'What does A do with this reply?',
+      "B's rejection reaches A. What does A do?",
       'It sets nextIndex for B to 1 and tries again at once, this time with the entry.',
       ['It sends the entry at once', 'It waits for the next heartbeat', 'It deletes its own entry'],
     );
@@ -77,9 +77,9 @@ export const conflictRepaired: Scenario = {
     'B has two entries that were never committed. The new leader has different ones in their place.',
   story: {
     stake:
-      "A follower can have the wrong entries, and not just too few: leftovers from a leader that was replaced before it could commit them (make them final). The new leader has others in their place. It has to find the last point where the two logs agree, without ever seeing the follower's.",
+      "A follower can have the wrong entries, and not just too few: leftovers from a leader that was replaced before it could commit them. The new leader has others in their place. It has to find the last point where the two logs agree, without ever seeing the follower's.",
     teaches:
-      "If two logs have an entry with the same index and term, they are identical up to there, which the paper calls Log Matching (§5.3). So comparing a single entry tells whether the logs agree up to that point. After it, the follower's entries give way to the leader's. Nothing committed is lost, as long as every leader is elected with all committed entries (§5.4).",
+      "If two logs have an entry with the same index and term, they are identical up to there, which the paper calls Log Matching (§5.3). So comparing a single entry tells whether the logs agree up to that point. After it, the follower's entries give way to the leader's. Nothing committed is lost, as long as every leader is elected with all committed entries (§5.4). Unlike in real Raft, A also commits entries of earlier terms just by counting copies, which chapter 6 fixes (§5.4.2).",
   },
   challenge: 'vanishing-write',
   ...ledByA(
@@ -105,17 +105,17 @@ export const conflictRepaired: Scenario = {
       "A's message names its last entry: index 3, term 2. B has term 1 there, and says so in its reply.",
     );
     run.ask(
-      'B says that it has term 1 at index 3. A has an entry from term 1, too, at index 1. Where does A try next?',
-      'A tries right after that entry, from index 2 on. Beyond index 1, it has nothing from term 1 that B could agree with.',
+      "B's rejection reaches A, and names term 1. Where does A try next?",
+      'A tries from index 2 on. Beyond index 1, it has nothing from term 1 that B could agree with.',
       ['From index 2 on', 'From index 1 on', 'From index 3 on'],
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       'A goes back to index 2',
-      "A's only entry from term 1 is at index 1, so that is the last place where the logs can match. A lowers B's nextIndex, and sends everything after it.",
+      "A's only entry from term 1 is at index 1, so that is the last place where the logs can match. A lowers B's nextIndex, and sends everything from index 2 on.",
     );
     run.ask(
-      'The logs match at index 1, but the entries after it conflict. What does B do?',
+      "A's entries 2 and 3 reach B, which has others at those indexes. What does B do?",
       "It deletes its entries from index 2 on and appends A's.",
       [
         "It replaces its own with A's",
@@ -153,9 +153,9 @@ export const onlyConflicts: Scenario = {
   about: 'A copy of an old message arrives late. By then, B has stored and acknowledged more.',
   story: {
     stake:
-      "A follower has to delete entries that conflict with the leader's. The easy way to code that is to truncate the log where a message begins, and append what the message contains. With one late message, that would erase an entry that is committed, one that the cluster has promised to keep.",
+      "A follower has to delete entries that conflict with the leader's. The easy way to code that is to truncate the log where a message begins, and append what the message contains. With one late message, that would erase a committed entry.",
     teaches:
-      "A follower truncates its log only at a real conflict: same index, different term (Figure 2, §5.3). A message that ends early may just be stale, and says nothing about what comes after it. The leader counts on every entry that a follower has acknowledged, so the follower can't give one up because of a delay.",
+      "A follower truncates its log only at a real conflict: same index, different term (Figure 2, §5.3). If its log goes on past the last entry of a message, that message may just be stale. The leader counts on every entry that a follower has acknowledged, so the follower can't give one up because of a delay. Unlike in real Raft, A also commits x=1, from an earlier term, just by counting copies, which chapter 6 fixes (§5.4.2).",
   },
   challenge: 'late-eraser',
   ...ledByA({ A: [entry(1, 'x=1')], B: [], C: [entry(1, 'x=1')] }),
@@ -182,14 +182,14 @@ export const onlyConflicts: Scenario = {
       'B has stored x=1, and then y=1. A has counted on that and committed y=1. The slow copy contains only x=1.',
     );
     run.ask(
-      'Now the copy arrives. A sent it in term 2, but it contains only x=1, from term 1. What does B delete?',
+      'The slow copy reaches B. A sent it in term 2, and its x=1 is from term 1. What does B delete?',
       'B deletes nothing. It has x=1 with the same term, so nothing conflicts, and y=1 stays.',
       ['Nothing', 'Only y=1', 'x=1 and y=1'],
     );
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       'B deletes nothing',
-      'The copy has arrived. B already has x=1, at the same index and with the same term, so nothing conflicts. It says yes, and keeps y=1.',
+      'B already has x=1, at the same index and with the same term, so nothing conflicts. It says yes, and keeps y=1.',
     );
   },
   whyNot: [
@@ -246,14 +246,14 @@ export const lateRefusal: Scenario = {
       'The first rejection made A try from index 2, and B rejected that, too. Now A sends its whole log. Two stale rejections are still on their way.',
     );
     run.ask(
-      'Now the second rejection arrives. It is about index 3. What does A do with nextIndex?',
+      "Another of B's rejections of index 3 reaches A. What does A do with nextIndex?",
       'A leaves nextIndex at 1, because this reply is not about the latest attempt.',
       ['It leaves it at 1', 'It sets it to 2', 'It sets it to 3'],
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       "A stale rejection doesn't move nextIndex",
-      'This one is about index 3, and A has already gone back further. A leader goes back only for a rejection of its latest attempt.',
+      'A has already gone back past index 3. A leader goes back only for a rejection of its latest attempt.',
     );
     run.note('Before index 1, there is nothing that could differ. B replaces its entries.');
     run.deliver('AppendEntries', 'A', 'B');
@@ -263,7 +263,7 @@ export const lateRefusal: Scenario = {
       "B has replaced its entries with A's, and confirmed them. So its nextIndex is 4 again, just as when it sent that rejection.",
     );
     run.ask(
-      'Then the copy arrives. nextIndex is 4, just as when B sent the rejection. What is it afterward?',
+      "B's last rejection of index 3 reaches A. What is B's nextIndex afterward?",
       'nextIndex stays at 4. By now, A knows that the logs match at index 3, so it has no reason to go back.',
       ['4', '3', '1'],
     );

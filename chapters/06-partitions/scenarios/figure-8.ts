@@ -34,7 +34,7 @@ export const figure8NotCommitted: Scenario = {
     'Figure 8 again, with a new commit rule. A led term 2, and copied x=2 only to B. E led term 3, and copied x=3 to nobody. Now A leads term 4, and has copied x=2 to C, too.',
   story: {
     stake:
-      'A led term 2, and copied x=2 only to B. E led term 3, and stored x=3 at the same index. Now A leads term 4, and has copied x=2 to C, so three of five nodes have it. In chapter 5, that was enough for A to commit it, or declare it final. This run, case (d) of Figure 8 in the Raft paper, shows why A must wait: the next leader overwrites it.',
+      'A led term 2, and copied x=2 only to B. E led term 3, and stored x=3 at the same index. Now A leads term 4, and has copied x=2 to C, so three of five nodes have it. In chapter 5, that was enough for A to commit it. This run, case (d) of Figure 8 in the Raft paper, shows why A must wait: the next leader overwrites it.',
     teaches:
       "Being on a majority doesn't make an entry from an earlier term safe, because a node without it may have a newer last entry, and win an election. Raft doesn't prevent that overwrite. It makes sure that nobody has relied on the entry: a leader counts copies only for entries of its own term (§5.4.2).",
   },
@@ -76,7 +76,7 @@ export const figure8NotCommitted: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'E');
     run.note("Now B replaces its entry from term 2. That's fine, because no node has applied it.");
     run.settle('B', 'E');
-    run.note("C and D store E's entries, too.");
+    run.note('Next, E repairs the logs of C and D.');
     run.prologue(() => run.settle());
     run.mainPoint(
       'E overwrites x=2 on B and C',
@@ -101,7 +101,7 @@ export const figure8Committed: Scenario = {
     'Three of five nodes store an entry from term 2. Before A is cut off, its entry from term 4 reaches them, too.',
   story: {
     stake:
-      'To commit an entry is to declare it final, and for an entry from an earlier term, a majority of copies is not enough. So how does a leader ever commit one? In case (e) of Figure 8 in the Raft paper, the leader gets an entry of its own term onto a majority, and that protects both.',
+      'A leader may not commit an entry from an earlier term just because a majority has it. So how does it ever commit one? In case (e) of Figure 8 in the Raft paper, the leader gets an entry of its own term onto a majority, and that protects the older one, too.',
     teaches:
       "Once a quorum has an entry from the leader's own term, a rival with only older entries can't collect enough votes. And a log that has that entry has everything before it, so the older entries are committed, too (§5.4.2). A new leader doesn't wait for a client to supply such an entry: it starts its term with a no-op (§8).",
   },
@@ -118,7 +118,7 @@ export const figure8Committed: Scenario = {
     for (const node of ['B', 'C']) run.deliver('AppendEntries', 'A', node);
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.ask(
-      'Three of five nodes store the entry from term 4. What is committed now?',
+      "B and C acknowledge A's no-op from term 4. What is committed afterward?",
       'That entry is committed, and with it everything before it, including the entry from term 2.',
       ['The entries of terms 2 and 4', 'Only the entry of term 4', 'Neither, until E stores them'],
     );

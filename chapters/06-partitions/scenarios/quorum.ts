@@ -13,7 +13,7 @@ export const leaderStepsDown: Scenario = {
   about: 'A leader is cut off from the others. Its heartbeats reach nobody.',
   story: {
     stake:
-      'It takes a majority to commit a command, that is, to make it final, so a leader that is cut off is of no use. If it went on accepting commands, its clients would wait for as long as the network is split. Nobody can tell it what has happened, so it has to notice the silence itself.',
+      'It takes a majority to commit a command, so a leader that is cut off is of no use. If it went on accepting commands, its clients would wait for as long as the network is split. Nobody can tell it what has happened, so it has to notice the silence itself.',
     teaches:
       "Followers watch for a silent leader, and with CheckQuorum, the leader watches for silent followers (thesis §6.2). Safety doesn't depend on it, because a leader without a quorum can't commit anything new anyway. What it gains is that clients are sent away, instead of waiting at a node that cannot help them.",
   },
@@ -34,7 +34,7 @@ export const leaderStepsDown: Scenario = {
     run.timeout('A');
     run.turningPoint(
       'A steps down',
-      "Nobody has replied for a whole election timeout. A leader that doesn't hear from a quorum can't commit anything, so it gives up. This is called CheckQuorum.",
+      "A leader that doesn't hear from a quorum can't commit anything, so it gives up. This is called CheckQuorum.",
     );
     run.note(
       'A tells the next client that it knows no leader, so the client can try another node.',
@@ -81,7 +81,7 @@ export const exactMajority: Scenario = {
     );
     run.beatUntilTimeout('A', 'A', 'B', 'C');
     run.askWhich(
-      'An election timeout has passed. Only two of four followers have replied to A. Who leads after this step?',
+      "A's election timer runs out, so it checks who has replied. Who leads afterward?",
       'A still leads. Together with B and C, it makes three of five, and that is a quorum.',
       'A',
       leaderOfTerm(1),
@@ -134,7 +134,7 @@ export const oneWay: Scenario = {
   about: "A's heartbeats still reach B and C, but their replies are lost.",
   story: {
     stake:
-      "A link can fail in just one direction. Here, the leader's heartbeats still tell the followers that it is alive, but their replies are lost, so it can't commit any command (make it final). The followers see nothing wrong, and only the leader can end the standstill.",
+      "A link can fail in just one direction. Here, the leader's heartbeats still tell the followers that it is alive, but their replies are lost, so it can't commit any command. The followers see nothing wrong, and only the leader can end the standstill.",
     teaches:
       "Heartbeats prove that a leader can send, not that it can do its job. Without CheckQuorum (thesis §6.2), A would have kept two healthy nodes from electing a leader for as long as the links were down. The run also shows that a command without an answer may still take effect, so a client's retry has to be safe. Chapter 9 sees to that (§8).",
   },
@@ -155,10 +155,10 @@ export const oneWay: Scenario = {
     run.beatUntilTimeout('A', 'A', 'B', 'C');
     run.mainPoint(
       "Everyone has x=1, but A can't commit it",
-      "The replies are lost, so A doesn't know that. And its heartbeats still arrive, so B and C see no reason to elect anybody else.",
+      "The replies are lost, so A doesn't know that B and C have the entry. And its heartbeats still arrive, so B and C see no reason to elect anybody else.",
     );
     run.ask(
-      'A can commit nothing, and its heartbeats keep the others quiet. How does this end?',
+      'The links to A stay down. How does the standstill end?',
       'An election timeout has passed without a reply, so A steps down. Soon the others time out.',
       ['A steps down', 'B times out first', 'It goes on forever'],
     );

@@ -26,7 +26,7 @@ function twoClients(run: Run): void {
   run.note("E's first entry reaches C and D.", { E: { commitIndex: 2 } });
   run.prologue(() => run.settle());
   run.ask(
-    'A leads term 1, and B follows it. E leads term 2, and C and D follow it. Which leader can commit?',
+    'A and E each get a write from a client. Which of them can commit it?',
     'Only E can commit. A quorum is three of all five nodes, and A reaches only one other node.',
     ['E', 'A', 'Both', 'Neither'],
   );
@@ -51,7 +51,7 @@ export const twoSides: Scenario = {
   about: 'Two nodes are on one side, and three on the other. Each side has a leader and a client.',
   story: {
     stake:
-      'The network splits five nodes into two and three, and for a while, each side has a leader and a client. If both leaders could commit a write, that is, make it final, x would have two values. Only one of them can.',
+      'The network splits five nodes into two and three, and for a while, each side has a leader and a client. If both leaders could commit a write, x would have two values. Only one of them can.',
     teaches:
       "Neither leader has to know about the other: each counts its copies against the whole cluster, and only one side can have more than half (§5.3). The price is that the smaller side can't serve writes. A still leads at the end only because its next check for replies isn't due yet, and then it will step down (thesis §6.2).",
   },
@@ -75,7 +75,7 @@ export const healed: Scenario = {
     'The cluster was split in two, and each side had its own leader. Now all nodes can reach each other again.',
   story: {
     stake:
-      'While the network was split, each side had a leader, and each leader took writes. Only the larger side could commit them, which makes them final. Now the two sides meet again, with different logs, and have to end up with one.',
+      'While the network was split, each side had a leader, and each leader took writes. Only the larger side could commit them. Now the two sides meet again, with different logs, and have to end up with one.',
     teaches:
       "Raft never merges two histories, and has no special procedure for the end of a split. The newer term decides who leads (§5.1), and the usual repair makes the other logs match that leader's (§5.3). Only entries that were never committed are lost, because the leader was elected with all that were (§5.4).",
   },
@@ -104,7 +104,7 @@ export const healed: Scenario = {
       "A node that sees a newer term becomes a follower. E's next heartbeats carry what A and B missed during the split.",
     );
     run.ask(
-      'A and B still store x=old, and A also y=old. Neither was ever committed. What happens to them?',
+      "E's entries reach A and B. What happens to x=old and y=old?",
       "They conflict with E's entries, so A and B replace them.",
       ['They are replaced', 'They are committed later', 'They are sent to E'],
     );
@@ -172,14 +172,14 @@ export const returns: Scenario = {
       "The network has healed, but C timed out again before A's next heartbeat. This time, its requests get through, and their term is newer than the leader's.",
     );
     run.ask(
-      'C asks for votes in term 3. A leads term 1. What does A do?',
+      "C's request for a vote reaches A, the leader of term 1. What does A do?",
       'It steps down, because term 3 is newer.',
       ['It steps down', 'It refuses and keeps leading', 'It goes on to lead term 3'],
     );
     run.deliver('RequestVote', 'C', 'A');
     run.mainPoint(
       'A healthy leader has to step down',
-      "C's request is from term 3, and a node that sees a newer term becomes a follower, even if all was well. Until somebody wins an election, the cluster can't take commands.",
+      "A node that sees a newer term becomes a follower, even if all was well. Until somebody wins an election, the cluster can't take commands.",
     );
     run.note('Until somebody wins an election, the cluster has no leader.');
     run.deliver('RequestVote', 'C', 'B');

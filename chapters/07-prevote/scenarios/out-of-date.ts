@@ -58,7 +58,7 @@ export const behind: Scenario = {
   about: 'B has missed term 2, and asks about a term that is already over.',
   story: {
     stake:
-      'In a pre-vote, a node asks whether the others would vote for it in its next term, without starting that term. So asking never raises its own term. A node that has missed some terms could be stuck asking about one that is long over.',
+      'In a pre-vote, a node asks whether the others would vote for it in its next term, without starting that term. So a node that has missed some terms could be stuck asking about one that is long over.',
     teaches:
       "PreVote keeps a node from inventing a new term, not from learning of one that exists. A refusal carries the voter's term, and the usual rule applies: adopt any newer term that you see (§5.1). That matters most when the node that is behind is the only one whose log can win. The dissertation describes PreVote, but leaves such details open (thesis §9.6).",
   },
@@ -78,8 +78,8 @@ export const behind: Scenario = {
       'A is already past term 1, so it could never vote in it. Its reply carries its own term, 2.',
     );
     run.ask(
-      'A is in term 2 and says no. What does B do with the reply?',
-      'It adopts term 2 from it. So next time, it asks about term 3.',
+      "A's refusal from term 2 reaches B. What does B do?",
+      'B adopts term 2. So next time, it asks about term 3.',
       ['It adopts term 2', 'It stays in term 0', 'It starts term 3'],
     );
     run.deliver('PreVoteReply', 'A', 'B');

@@ -14,7 +14,7 @@ export const cleanPreVote: Scenario = {
     stake:
       'Starting an election is disruptive: it takes a new term, and any leader that sees that term has to step down. So these nodes first hold a pre-vote, a poll that asks "would you vote for me?" and binds nobody. Here, the cluster really needs a leader, and the poll must not stand in the way.',
     teaches:
-      "A pre-vote changes nobody's term or vote, so asking does no harm, even if the answer is no. It costs one more round trip per election. In return, a node that no quorum would vote for never starts a new term. PreVote is an optional extension from the dissertation (thesis §9.6).",
+      'A pre-vote starts no term and uses up no vote, so asking does no harm, even if the answer is no. It costs one more round trip per election. In return, a node that no quorum would vote for never starts a new term. PreVote is an optional extension from the dissertation (thesis §9.6).',
   },
   nodes: ['A', 'B', 'C'],
   script(run) {
@@ -24,10 +24,10 @@ export const cleanPreVote: Scenario = {
     run.timeout('A');
     run.turningPoint(
       'A asks whether it could win',
-      'A has heard from no leader. Before it starts a new term, it asks the others whether they would vote for it. This is called a pre-vote.',
+      'A has heard from no leader. It asks the others whether they would vote for it in term 1, but stays in term 0 for now.',
     );
     run.ask(
-      'B has not heard from a leader either, and it would vote for A. What changes on B?',
+      "B says yes to A's pre-vote. What changes on B?",
       'Nothing changes. A pre-vote is not a vote, so B may say yes to other nodes, too.',
       ['Nothing at all', 'Its term', 'Its term and its vote'],
     );
@@ -43,11 +43,11 @@ export const cleanPreVote: Scenario = {
       "With its own yes and B's, A knows that a quorum would vote for it. Only now does it start term 1 and ask for votes.",
     );
     run.roundTrip('RequestVote', 'A', 'B');
-    run.note('C says yes as well. B and C follow A.');
+    run.note("A's question only now reaches C, which says yes as well.");
     run.prologue(() => run.settle());
     run.turningPoint(
       'A leads term 1',
-      "B's real vote gave A a quorum. Since then, C has voted for A, too, and both follow it.",
+      "B's real vote gave A a quorum, and C has voted for A since. Both have stored the no-op with which A starts its term.",
     );
   },
   whyNot: [{ 'Its term': 'A has only mentioned term 1. Nobody has started it.' }],
@@ -100,7 +100,7 @@ export const outvoted: Scenario = {
     stake:
       'Before an election, these nodes hold a pre-vote, a poll of who would vote for them. Neither the poll nor the election has to be unanimous. Here, a node wins both although another has a better log, and an entry is lost as a result.',
     teaches:
-      "A leader's log has to be at least as up to date as those of a quorum, not the best in the cluster (§5.4.1). That protects every entry that is committed, or final, because such an entry is on a quorum, and one of those nodes would have had to vote for C. A pre-vote asks for the same quorum (thesis §9.6). If it took everybody, one crashed node would block all elections.",
+      "A leader's log has to be at least as up to date as those of a quorum, not the best in the cluster (§5.4.1). That protects every committed entry, because such an entry is on a quorum, and one of those nodes would have had to vote for C. A pre-vote asks for the same quorum (thesis §9.6). If it took everybody, one crashed node would block all elections.",
   },
   repeats: 'clean-pre-vote',
   nodes: ['A', 'B', 'C', 'D', 'E'],
@@ -126,7 +126,7 @@ export const outvoted: Scenario = {
     run.deliver('RequestVote', 'C', 'B');
     run.turningPoint(
       'B refuses to vote for C',
-      "D and E said that they would, so C has started term 2. B says no, because its log is more up to date than C's.",
+      "D and E said yes in the pre-vote, so C has started term 2. B says no, because its log is more up to date than C's.",
     );
     run.deliver('RequestVoteReply', 'B', 'C');
     run.note('D and E vote for C.', { E: { votedFor: 'C' } });
@@ -171,7 +171,7 @@ export const wonAndLost: Scenario = {
     run.timeout('B');
     run.turningPoint(
       'A and B both ask whether they could win',
-      'They timed out together. Before either starts a new term, it needs one more node to say that it would vote for it.',
+      'They timed out together. Before either starts a new term, it needs a yes from one other node.',
     );
     run.deliver('PreVote', 'A', 'C');
     run.note('C says yes to both, because a yes is not a promise.');
@@ -185,7 +185,7 @@ export const wonAndLost: Scenario = {
     run.note("Both have started term 1 and ask for votes. A's request arrives first.");
     run.deliver('RequestVote', 'A', 'C');
     run.askWhich(
-      "C has told B that it would vote for it. Now B asks for the vote. Who has C's vote afterward?",
+      "A and B start term 1. A asks C for its real vote, and then B does. Who has C's vote afterward?",
       "A keeps C's vote. A pre-vote promises nothing, and C has only one vote in term 1.",
       'A',
       fieldOf('C', 'votedFor'),
@@ -193,14 +193,14 @@ export const wonAndLost: Scenario = {
     run.deliver('RequestVote', 'B', 'C');
     run.turningPoint(
       'C votes for A and refuses B',
-      "Both have started term 1, and A's request arrived first. A yes to a pre-vote promises nothing, and C has only one real vote per term.",
+      "A yes to a pre-vote promises nothing. C has only one real vote per term, and A's request arrived first.",
     );
     run.deliver('RequestVoteReply', 'C', 'B');
     run.deliver('RequestVoteReply', 'C', 'A');
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       'A leads, and B follows it',
-      "B won its pre-vote, and still lost the election. A's first message has told it that term 1 has a leader.",
+      "B won its pre-vote, and still lost the election. A's first message as leader has told it that term 1 has a leader.",
     );
   },
   outcome: {

@@ -35,15 +35,15 @@ export const returnsInPeace: Scenario = {
     run.note('C has not heard from A yet, so it asks again, still about term 2.');
     run.timeout('C');
     run.ask(
-      "C's log is as long as those of A and B. Which of them says yes to C's pre-vote?",
-      'Neither does. A is the leader, and B hears from it, so there is no need for an election.',
+      'The network heals, and C asks for pre-votes again. Its log is as long as those of A and B. Which of them says yes?',
+      'A is the leader, and B hears from it, so neither sees a need for an election.',
       ['Neither', 'A', 'B', 'Both'],
     );
     run.deliver('PreVote', 'C', 'A');
     run.deliver('PreVote', 'C', 'B');
     run.mainPoint(
       'C is back, and both say no',
-      'The network has healed, and C has asked again. But A is the leader, and B hears from it, so neither sees a need for an election.',
+      'A is the leader, and B hears from it, so neither sees a need for an election.',
     );
     run.deliver('PreVoteReply', 'A', 'C');
     run.deliver('PreVoteReply', 'B', 'C');
@@ -150,7 +150,7 @@ export const stalled: Scenario = {
     run.timeout('A');
     run.turningPoint(
       "A doesn't step down",
-      'Nobody has replied for a whole election timeout. With CheckQuorum, A would now give up. This variant lacks that rule, so A keeps sending heartbeats.',
+      'Nobody has replied for a whole election timeout. With CheckQuorum, A would now give up. These nodes lack that rule, so A keeps sending heartbeats.',
     );
     run.beatUntilTimeout('C', 'A', 'B');
     run.timeout('C');
@@ -177,7 +177,7 @@ export const unstalled: Scenario = {
   about: 'A still reaches B, but no reply reaches A. This time, the nodes use CheckQuorum, too.',
   story: {
     stake:
-      "A leader can send to one follower but hears nobody, so it can't commit any command (make it final). That follower still stands by it, and says no when the third node asks for support in a pre-vote, the poll before an election. This time, the nodes also have CheckQuorum: a leader steps down if no majority replies.",
+      "A leader can send to one follower but hears nobody, so it can't commit any command. That follower still stands by it, and says no when the third node asks for support in a pre-vote, the poll before an election. This time, the nodes also have CheckQuorum.",
     teaches:
       'The two rules complement each other. PreVote keeps followers from unseating a leader that works (thesis §9.6), and CheckQuorum removes one that no longer hears from a quorum (thesis §6.2). Together, they turn this failure into a pause of a few election timeouts.',
   },
@@ -194,7 +194,7 @@ export const unstalled: Scenario = {
     run.timeout('B', 'contact');
     run.turningPoint(
       'A steps down',
-      'A leader gives up if no quorum has replied for a whole election timeout. This is called CheckQuorum. Its heartbeats have stopped, so B no longer hears from a leader.',
+      "A leader gives up if no quorum has replied for a whole election timeout. This is called CheckQuorum. A's heartbeats have stopped, so B no longer hears from a leader.",
     );
     run.note('B asks C.');
     run.timeout('B');
@@ -238,14 +238,11 @@ export function votesTwice(run: Run, restarts: string, votedFor: string, answer:
     "A's request reached B first. C's request for the same term is still on its way.",
   );
   run.crash('B');
-  run.turningPoint(
-    'B crashes',
-    "It will restart before C's request arrives. A's election counts on B not voting again in term 1.",
-  );
+  run.turningPoint('B crashes', "A's election counts on B not voting again in term 1.");
   run.note(restarts);
   run.restart('B');
   run.askWhich(
-    "Now C's request arrives. It is for term 1, too. Who has B's vote afterward?",
+    "B restarts, and then gets C's request for term 1. Who has B's vote afterward?",
     answer,
     votedFor,
     fieldOf('B', 'votedFor'),

@@ -24,7 +24,7 @@ export const replyTooEarly: Scenario = {
   about: 'B acknowledges an entry before it writes it to disk.',
   story: {
     stake:
-      'A leader commits a write, that is, declares it permanent, once a majority has acknowledged it. Waiting for a disk is slow, so these followers take a shortcut that Raft forbids: they acknowledge an entry first, and write it afterward. Two crashes later, a write is gone that the client was told is done.',
+      'A leader commits a write once a majority has acknowledged it. Waiting for a disk is slow, so these followers take a shortcut that Raft forbids: they acknowledge an entry first, and write it afterward. Two crashes later, a write is gone that the client was told is done.',
     teaches:
       'An acknowledgment is a promise to still have the entry at the next election. Every quorum includes a node that made this promise, and that node refuses a candidate without the entry (§5.4.1). B promised something that was only in its memory. In Raft, an entry is durable before it counts toward a quorum (Fig. 2, thesis §3.8).',
   },
@@ -95,7 +95,7 @@ export const replyAfterWrite: Scenario = {
     crashesWhileStoring(run, 'B writes x=1 to disk, and crashes before it can acknowledge it.');
     run.mainPoint(
       'B writes x=1 and crashes before it replies',
-      'A follower writes an entry to disk before it acknowledges it. A has no reply from B, and the copy for C was lost. So A cannot commit x=1, and the client keeps waiting.',
+      'A has no reply from B, and the copy for C was lost. So A cannot commit x=1, and the client keeps waiting.',
     );
     run.note('A got no reply, so it has not committed x=1.');
     run.crash('A');
@@ -114,7 +114,7 @@ export const replyAfterWrite: Scenario = {
     run.deliver('PreVote', 'C', 'B');
     run.turningPoint(
       'B would not vote for C',
-      'C asks for a pre-vote, to see whether it could win an election. B has found x=1 on its disk, and a node never votes for a candidate whose log is behind its own.',
+      'B has found x=1 on its disk, and refuses even a pre-vote to a node whose log is behind its own. So only B can win.',
     );
     run.deliver('PreVoteReply', 'B', 'C');
     run.note('B is elected, and x=1 is committed after all.', { B: { machine: { x: '1' } } });
@@ -171,7 +171,7 @@ export const betweenTwoWrites: Scenario = {
     run.timeout('A', 'heartbeat');
     run.turningPoint(
       "C's log conflicts with the leader's",
-      'A leads term 2 and sends its first entry, an empty one called a no-op. C has three entries of term 1 in its place. To match A, it needs two writes to disk: one to truncate its log, and one to append.',
+      'A leads term 2 and sends its no-op for index 1. C has entries of term 1 at indexes 1 to 3. To match A, C needs two writes to disk: one to truncate its log, and one to append.',
     );
     run.note("C truncates its log on disk, and crashes before it has written A's entry.");
     run.crashAfter(3);
@@ -181,7 +181,7 @@ export const betweenTwoWrites: Scenario = {
       "The three old entries are gone from C's disk, and A's entry is not there yet. C has not replied to A.",
     );
     run.ask(
-      'C restarts with an empty log. It has lost three entries and gained none. Is that a problem?',
+      'C has lost three entries and gained none. Is that a problem when it restarts?',
       'It does no harm. The old entries were not committed, and C has not acknowledged the new one.',
       no,
     );

@@ -14,7 +14,7 @@ export const wholeCluster: Scenario = {
   about: 'All nodes crash at once. They restart with only what is on their disks.',
   story: {
     stake:
-      'The power fails, and all nodes crash at once. Each loses its state machine, the data that it built by applying its log, and forgets which entries are committed, that is, permanent. The logs on their disks are enough to get both back.',
+      'The power fails, and all nodes crash at once. Each loses its state machine, and forgets which entries are committed. The logs on their disks are enough to get both back.',
     teaches:
       'An entry stays committed even if no node remembers that it is. Elections depend only on durable state, so the next leader still has that entry (§5.4), and commits it again together with one of its own term. That is why a node needs to persist only its term, its vote, and its log: everything else can be worked out again (thesis §3.8).',
   },
@@ -137,7 +137,7 @@ export const executedTwice: Scenario = {
     );
     run.prologue(() => run.drop('AppendEntries', 'B', 'A'));
     run.ask(
-      'B cannot tell that this is the same command. What is x when it is committed?',
+      'What is x once B has committed the second x+=a?',
       'x will be "aa", although the client wanted only one "a".',
       ['"aa"', '"a"'],
     );

@@ -112,7 +112,7 @@ export const ownVote: Scenario = {
     stake:
       'A node writes its vote to disk before it replies to a candidate. But a candidate votes for itself without any message, so does that vote have to be on disk, too? Here, A crashes right after it has voted for itself, and a rival asks for its vote after the restart.',
     teaches:
-      'A candidate counts its own vote toward its quorum (§5.2). If a restart could erase that vote, a node could win a term, crash, and then help a rival win the same term. So it must be durable like any other vote (thesis §3.8), even if the candidate never gets to ask anybody.',
+      'A candidate counts its own vote toward its quorum (§5.2). If a restart could erase that vote, a node could win a term, crash, and then help a rival win the same term. So the vote must be durable like any other (thesis §3.8), and a candidate writes it before it asks anybody.',
   },
   repeats: 'vote-remembered',
   nodes: ['A', 'B', 'C'],
@@ -127,7 +127,7 @@ export const ownVote: Scenario = {
     );
     run.restart('A');
     run.askWhich(
-      "A restarts as a follower. C is a candidate in term 1, too, and asks A for its vote. Who has A's vote afterward?",
+      "A restarts, and C asks for its vote in term 1. Who has A's vote afterward?",
       'A keeps its own vote. Its disk says that it has voted for itself in term 1, so it refuses C.',
       'A',
       fieldOf('A', 'votedFor'),
@@ -162,7 +162,7 @@ export const leaderRestarts: Scenario = {
   about: 'A crashes and restarts before anybody notices. A reply to it is still on its way.',
   story: {
     stake:
-      'A leader crashes, and is back so quickly that nobody has missed it. Then the reply arrives that it needed to commit a write, that is, to declare it permanent. Can it pick up where it left off?',
+      'A leader crashes, and is back so quickly that nobody has missed it. Then the reply arrives that it needed to commit a write. Can it pick up where it left off?',
     teaches:
       'Only the term, the vote, and the log are durable (Fig. 2), and every node starts as a follower, whatever it was before (§5.2). That costs an election, but no data. A new leader finds out again what each follower stores, and commits the entries of earlier terms together with one of its own (§5.4.2).',
   },
@@ -185,7 +185,7 @@ export const leaderRestarts: Scenario = {
     );
     run.restart('A');
     run.ask(
-      "Now B's reply arrives: it stores x=1, at index 2. What is A's commitIndex afterward?",
+      "A restarts, and then gets B's acknowledgment of x=1, at index 2. What is A's commitIndex afterward?",
       "A's commitIndex stays at 0. After the restart, A is a follower, and only a leader counts replies.",
       ['0', '1', '2'],
       fieldOf('A', 'commitIndex'),
@@ -193,7 +193,7 @@ export const leaderRestarts: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       'A is back, but ignores the reply',
-      'A finds its term, its vote, and its log on disk. Its role was volatile, so it restarts as a follower. Only a leader counts replies, so A does not commit x=1.',
+      'A finds its term, its vote, and its log on disk. The rest was volatile, so it is a follower with commitIndex 0. Only a leader counts replies, so A does not commit x=1.',
     );
     run.note('A is elected again, for term 2. It commits its new entry, and x=1 with it.', {
       A: { currentTerm: 2, machine: { x: '1' } },
