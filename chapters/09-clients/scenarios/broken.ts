@@ -22,7 +22,7 @@ export const fullReplay: Scenario = {
   about: 'A node keeps every entry forever, even if a later command has set the same key again.',
   story: {
     stake:
-      'A node keeps its state machine, the data that clients read and write, only in memory. After a restart, it rebuilds that data by executing its log, and these nodes never discard an entry. Here, it takes seven entries to get one value back, and in a real system, it would take millions.',
+      'A node keeps its state machine only in memory. After a restart, it rebuilds that by executing its log, and these nodes never discard an entry. Here, it takes seven entries to get one value back, and in a real system, it would take millions.',
     teaches:
       "The log grows with every write, even if the data does not, until restarts take too long and the disk is full. Raft's answer is a snapshot: a node saves its state machine to disk, and discards the entries that led to it (§7). Chapter 10 adds that.",
   },
@@ -37,7 +37,7 @@ export const fullReplay: Scenario = {
       "Ann has set x six times, and each write has overwritten the one before. B's log is durable, but its state machine was only in memory.",
     );
     run.ask(
-      'B restarts with seven entries in its log. How many of them does it have to execute again?',
+      'B restarts. How many of its seven entries does it have to execute again?',
       'B executes all seven. The last one would be enough to find out that x is 6, but B does not know that.',
       ['All seven', 'Only the last one', 'None of them'],
     );

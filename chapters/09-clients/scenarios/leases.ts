@@ -171,7 +171,7 @@ export const noLeaseYet: Scenario = {
     stake:
       "A lease is a short time in which a leader knows that nobody else can be elected, so that it can answer reads without asking anybody. Here, a new leader has one already. But it has not applied its predecessor's last write to its data, so a quick answer would be wrong.",
     teaches:
-      'A safe read needs two things: no newer leader exists, and this one has applied every finished write. A lease replaces only the check for the first (thesis §6.4.1). For the second, a new leader still has to commit an entry of its own term, such as the empty no-op that it starts with (§8, thesis §6.4).',
+      'A safe read needs two things: no newer leader exists, and this one has applied every finished write. A lease replaces only the check for the first (thesis §6.4.1). For the second, a new leader still has to commit an entry of its own term, such as the no-op that it starts with (§8, thesis §6.4).',
   },
   repeats: 'read-too-early',
   nodes: ['A', 'B', 'C'],
@@ -194,10 +194,10 @@ export const noLeaseYet: Scenario = {
     run.deliver('AppendEntriesReply', 'C', 'B');
     run.turningPoint(
       'B is newly elected and has a lease',
-      "A committed x=1, told Ann, and crashed. B has taken over. C has just replied to it, and will help elect nobody else for a while. That time is B's lease.",
+      'A committed x=1, told Ann, and crashed. B has taken over. C has just replied to it, and will help elect nobody else for a while. That gives B a lease.',
     );
     run.ask(
-      'B has a lease, so no other node can become leader now. Ann asks it for x. What does B answer?',
+      'Ann asks B for x while its lease lasts. What does B answer?',
       'B gives her no value yet. It is certainly the leader, but it has not applied x=1, because it does not know yet that the entry is committed.',
       ['Nothing yet', 'That x is 1', 'That x has no value'],
     );
@@ -252,7 +252,7 @@ export const slowClock: Scenario = {
       "B and C will help elect nobody else for 150 ms after A's last heartbeat. A counts on that for 100 ms, its lease. But it measures this on its own clock, which runs at 40% of the right speed.",
     );
     run.timeout('A', 'heartbeat');
-    run.note('B and C have not heard from A for 150 ms, so B starts an election.');
+    run.note('B and C have not heard from A for 150 ms, so they are free to vote again.');
     electB(run);
     run.turningPoint(
       'B and C elect a new leader',
@@ -261,17 +261,17 @@ export const slowClock: Scenario = {
     setByBen(run);
     run.turningPoint(
       'Ben sets x to 2',
-      'B and C are a quorum, so B commits the write and tells Ben that it is done. A hears nothing of it. Ann is about to ask A for x.',
+      'B and C are a quorum, so B commits the write and tells Ben that it is done. A hears nothing of it.',
     );
     run.ask(
-      "By A's clock, the round that B replied to started less than 100 ms ago. Ann asks A for x. What does it answer?",
+      "By A's clock, its lease began less than 100 ms ago. Ann asks A for x. What does it answer?",
       'It says that x is 1. By its own clock, its lease is still valid. By the clocks of the others, it ended long ago.',
       ['That x is 1', 'That x is 2', 'Nothing yet'],
     );
     run.request('A', readByAnn);
     run.mainPoint(
       'Ann gets a stale read from A',
-      "By A's clock, the lease is still valid, so A answers without asking anybody. Ann gets 1 after Ben's write has finished.",
+      "A believes that its lease is still valid, so it answers without asking anybody. Ann gets 1 after Ben's write has finished.",
     );
   },
   outcome: {

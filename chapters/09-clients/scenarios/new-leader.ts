@@ -40,9 +40,9 @@ export const readTooEarly: Scenario = {
   about: 'With these rules, a new leader only checks that it still leads before it answers a read.',
   story: {
     stake:
-      'A new leader has every committed entry, that is, every write that was declared permanent. But it may not know yet which entries those are, and until it does, it cannot apply them to its data. Unlike in Raft, these nodes answer reads from that data anyway, and Ann fails to read what she has just written.',
+      'A new leader has every committed entry. But it may not know yet which entries those are, and until it does, it cannot apply them to its data. Unlike in Raft, these nodes answer reads from that data anyway, and Ann fails to read what she has just written.',
     teaches:
-      'Being the leader is not the same as being up to date. That is why a new leader starts its term with a no-op, an empty entry, and answers no read from its own data until that entry is committed (§8, thesis §6.4). Committing it commits everything before it, so B would have applied x=1 first.',
+      'Being the leader is not the same as being up to date. That is why a new leader starts its term with a no-op, and answers no read from its own data until that entry is committed (§8, thesis §6.4). Committing it commits everything before it, so B would have applied x=1 first.',
   },
   challenge: 'stale-new-leader',
   nodes: ['A', 'B', 'C'],
@@ -64,14 +64,14 @@ export const readTooEarly: Scenario = {
     run.prologue(() => run.drop('AppendEntries', 'B', 'C'));
     run.deliver('AppendEntries', 'B', 'C');
     run.ask(
-      'C rejects the entries because it lacks x=1. But it has replied, so B knows that it still leads. What does B tell Ann?',
+      "C lacks x=1, so it rejects B's message. But even that reply confirms that B still leads. What does B tell Ann?",
       'It says that x has no value, because it has not applied x=1 yet. But Ann was told that x=1 is done.',
       ['That x has no value', 'That x is 1', 'That she must ask again'],
     );
     run.deliver('AppendEntriesReply', 'C', 'B');
     run.mainPoint(
       'B tells Ann that x has no value',
-      "C lacks x=1 and rejects B's new entry, but even that reply confirms that B leads. B still does not know that x=1 is committed, so it has not applied it, and Ann misses her own write.",
+      'B answers from its state machine. It still does not know that x=1 is committed, so it has not applied it, and Ann misses her own write.',
     );
   },
   outcome: {
@@ -88,9 +88,9 @@ export const firstCommit: Scenario = {
     'The commitIndex of a new leader is behind. So its first read becomes an entry in the log, after everything that was committed.',
   story: {
     stake:
-      "Ann's write is committed, that is, permanent, but the leader crashes before it tells the other nodes. Its successor has the entry, and has not applied it to its data. Now Ann asks that new leader for the value, and she must see her own write.",
+      "Ann's write is committed, but the leader crashes before it tells the other nodes. Its successor has the entry, and has not applied it to its data. Now Ann asks that new leader for the value, and she must see her own write.",
     teaches:
-      'A new leader finds out what is committed by committing an entry of its own term, normally the empty no-op that it starts with. Until then, it must not answer from its state machine (§8). The thesis lets an early read wait for that commit (§6.4). These nodes put it in the log instead, which has the same effect, because it is answered only after everything before it is applied.',
+      'A new leader finds out what is committed by committing an entry of its own term, normally the no-op that it starts with. Until then, it must not answer from its state machine (§8). The thesis lets an early read wait for that commit (§6.4). These nodes put it in the log instead, which has the same effect, because it is answered only after everything before it is applied.',
   },
   repeats: 'read-too-early',
   nodes: ['A', 'B', 'C'],

@@ -68,13 +68,13 @@ export const restartedVoter: Scenario = {
     run.beatUntilTimeout('C', 'A', 'B');
     run.turningPoint(
       "A's lease depends on B alone",
-      'Nothing from A reaches C anymore. But B has just replied to a heartbeat, and so has promised to help elect nobody else for 150 ms. That gives A a lease: it may answer reads without asking.',
+      "Nothing from A reaches C anymore, so C will soon be free to vote. But B has just replied to a heartbeat, and so has promised to help elect nobody else for 150 ms. That renews A's lease.",
     );
     run.note("B has just replied to A's heartbeat, so A has a lease. Then B crashes.");
     run.crash('B');
     run.turningPoint(
       'B crashes and forgets its promise',
-      "The time of the last heartbeat was only in B's memory. A does not notice the crash, and still relies on its lease. C's election timer is about to run out.",
+      "The time of the last heartbeat was only in B's memory. A does not notice the crash, and still relies on its lease.",
     );
     run.note('B no longer knows that A leads.');
     run.restart('B');
@@ -82,14 +82,14 @@ export const restartedVoter: Scenario = {
     loseContact(run, 'C');
     run.timeout('C');
     run.ask(
-      'C asks B for a pre-vote. B has heard from nobody since it restarted. Does it say yes?',
+      'B restarts, and hears from no leader. Then C times out and asks it for a pre-vote. Does B say yes?',
       'B refuses. It may have heard from a leader just before the crash, and that leader may have a lease. So B waits for one election timeout first.',
       no,
     );
     run.deliver('PreVote', 'C', 'B');
     run.mainPoint(
       'B restarts, and still refuses C',
-      'C asks for a pre-vote, to see whether it could win. B cannot know whether it made a promise just before the crash, so it acts as if it had. For 150 ms after a restart, it helps no candidate.',
+      'B cannot know whether it made a promise just before the crash, so it acts as if it had. For 150 ms after a restart, it helps no candidate.',
     );
     run.deliver('PreVoteReply', 'B', 'C');
     run.note('So A can still answer a read at once.');

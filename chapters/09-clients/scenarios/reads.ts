@@ -48,9 +48,9 @@ export const staleRead: Scenario = {
     'With these rules, a leader answers reads without asking anyone. A is cut off, and the others elect B.',
   story: {
     stake:
-      'A read changes nothing, so why not let the leader answer it straight from its state machine, its own copy of the data? These nodes do that, without the check that Raft requires. Ann gets a value that another client has already overwritten.',
+      'A read changes nothing, so why not let the leader answer it straight from its state machine? These nodes do that, without the check that Raft requires. Ann gets a value that another client has already overwritten.',
     teaches:
-      'Raft promises linearizability: among other things, a read sees every write that finished before the read began. But a leader can be replaced without noticing. A write would expose that, because it needs a quorum, and this read asked nobody. So in Raft, a leader exchanges heartbeats with a quorum before it answers a read (§8, thesis §6.4).',
+      'Raft promises linearizability: among other things, a read sees every write that finished before the read began. But a leader can be replaced without noticing. A write would expose that, because it needs a quorum. This read asked nobody. So in Raft, a leader exchanges heartbeats with a quorum before it answers a read (§8, thesis §6.4).',
   },
   challenge: 'stale-read',
   nodes: ['A', 'B', 'C'],
@@ -75,7 +75,7 @@ export const staleRead: Scenario = {
     run.request('A', readByAnn);
     run.mainPoint(
       'Ann gets a stale read from A',
-      "A answers from its own state machine, so Ann gets 1 after Ben's write has finished. That is a stale read.",
+      "A answers from its own state machine, so Ann gets 1 after Ben's write has finished.",
     );
   },
   outcome: {
@@ -116,18 +116,18 @@ export const readWaits: Scenario = {
     run.request('A', readByAnn);
     run.mainPoint(
       'Ann asks A for x, and has to wait',
-      "Before a leader answers a read, it sends a round of heartbeats, so that a quorum can confirm that it still leads. A's heartbeats do not get through.",
+      'A sends a round of heartbeats, so that a quorum can confirm that it still leads. They do not get through.',
     );
     run.heal();
     run.ask(
-      "B's slow reply arrives. A and B are a quorum. What does A tell Ann?",
+      "The network heals, and B's slow reply arrives. A and B are a quorum. What does A tell Ann?",
       'A tells her nothing yet, because the reply is for an older round. B sent it before Ann asked, and before B was elected.',
       ['Nothing yet', 'That x is 1', 'That x is 2'],
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       "B's late reply confirms nothing",
-      'The network heals, and the slow reply arrives. It carries the number of an earlier round, so it says nothing about who led when Ann asked. She keeps waiting.',
+      'The reply carries the number of an earlier round, so it says nothing about who led when Ann asked. She keeps waiting.',
     );
     run.timeout('A', 'heartbeat');
     run.note("B rejects A's heartbeat, because it is in a newer term.");
@@ -167,7 +167,7 @@ export const readByIndex: Scenario = {
   about: 'Ann asks the leader for x while a heartbeat is still on its way.',
   story: {
     stake:
-      'Putting a read in the log is safe, but it makes a majority write to disk just to look up a value. A leader can skip the log if it makes sure that it has not been replaced. It does that with a round of heartbeats, the messages that it regularly sends to all followers, and not every reply will do.',
+      'Putting a read in the log is safe, but it makes a majority write to disk just to look up a value. A leader can skip the log if it makes sure that it has not been replaced. It does that with a round of heartbeats, but not every reply will do.',
     teaches:
       'This method is known as ReadIndex (thesis §6.4). The leader notes how far its log is committed, hears from a quorum that it still leads, and answers once it has applied the log that far. Had a newer leader been elected before the read arrived, that quorum would include one of its voters, which would have replied with the newer term. The argument needs no clocks, only heartbeats that were sent after the read arrived.',
   },
@@ -184,7 +184,7 @@ export const readByIndex: Scenario = {
       "A does not put the read in its log. It notes how much of the log is committed, and sends a new round of heartbeats. C's reply to the round before is still on its way.",
     );
     run.ask(
-      "C's reply to the heartbeat arrives. Is that enough to answer Ann?",
+      "C's reply to the earlier round arrives. Is that enough to answer Ann?",
       'It is not enough, because C sent it before Ann asked. Since then, the others may have elected a new leader.',
       no,
     );
@@ -200,7 +200,7 @@ export const readByIndex: Scenario = {
     run.note('The reply to the heartbeat does not count either.');
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.ask(
-      'Now the reply to the new round arrives. A and B are a quorum. What does A know now?',
+      "B's reply to the new round arrives, and A and B are a quorum. What does that tell A?",
       'It was still the leader when Ann asked, so it knew every committed entry. It answers that x is 1.',
       [
         'It still led when Ann asked',
@@ -211,7 +211,7 @@ export const readByIndex: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       'B confirms, and A answers',
-      "B has replied to the new round, and A and B are a quorum. So no newer leader existed when Ann asked, and A's value is current. The read took one round trip, and no entry in the log.",
+      "A quorum has confirmed the new round, so no newer leader existed when Ann asked, and A's value is current. The read took one round trip, and no entry in the log.",
     );
     run.deliver('AppendEntries', 'A', 'C');
     run.note("C's reply to the new round arrives, but no read is waiting for it.");

@@ -16,7 +16,7 @@ export const executedOnce: Scenario = {
     stake:
       'A client that gets no answer has to ask again, but its command must not be executed twice. So the client, Ann, numbers her commands, and each node keeps a session for her: her latest number, and the result. Here, that has to work even though her retry goes to a different leader.',
     teaches:
-      'Nobody had to tell B about Ann. Sessions are part of the state machine, the data that every node builds by applying the same log, so a new leader ends up with the same sessions as the old one. A client can therefore retry as often as it needs to, and its command takes effect exactly once (§8, thesis §6.3).',
+      'Nobody had to tell B about Ann. Sessions are part of the state machine, which every node builds from the same log, so a new leader ends up with the same sessions as the old one. A client can therefore retry as often as it needs to, and its command takes effect exactly once (§8, thesis §6.3).',
   },
   challenge: 'execute-twice',
   nodes: ['A', 'B', 'C'],
@@ -56,18 +56,18 @@ export const executedOnce: Scenario = {
     run.settle('B', 'C');
     run.turningPoint(
       'B takes over and executes the command',
-      'B is elected with the entry in its log. It copies the entry to C, commits it, and applies it, so x is "a". Ann still has no answer, and is about to try B.',
+      'B is elected with the entry in its log. It copies the entry to C, commits it, and applies it, so x is "a".',
     );
-    run.note('Ann got no answer from A, so she has asked B, with the same number.');
+    run.note('A never answered.');
     run.ask(
-      "B already executed Ann's command 1 when it applied the entry. What does B do now?",
+      'Ann sends command 1 again, this time to B. What does B do?',
       'It answers at once with the result that it saved: x is "a". It adds nothing to the log.',
       ['It sends the saved result', 'It executes it once more', 'It answers with an error'],
     );
     run.request('B', append);
     run.mainPoint(
       "Ann's retry gets the saved result",
-      'For each client, the state machine keeps a session: the number of its latest command, and the result. B finds command 1 there and answers at once. The log does not grow, and x stays "a".',
+      'When B applied the entry, it saved the number and the result in Ann\'s session. So it answers at once. The log does not grow, and x stays "a".',
     );
   },
   outcome: {
@@ -117,11 +117,11 @@ export const twiceInTheLog: Scenario = {
     run.prologue(() => elect(run, 'B', 'C'));
     run.turningPoint(
       'B is elected with the command in its log',
-      "B has Ann's entry, but it cannot apply it before it has committed an entry of its own term. Ann is about to send command 1 again.",
+      "B has Ann's entry, but it cannot apply it before it has committed an entry of its own term.",
     );
     run.note('As far as B knows, the command was never executed.');
     run.ask(
-      "Ann sends the command again. It is in B's log, but B has not applied it. How many entries of B's log contain it afterward?",
+      "Ann sends command 1 again. How many entries of B's log contain it afterward?",
       'Two entries contain it, because B simply appends it a second time. What matters is how often it is executed.',
       ['2', '1', '0'],
     );
@@ -237,10 +237,10 @@ export const sameAnswer: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       'A sets x to 2 and answers yes',
-      'B has stored the command, so A commits and executes it. Now suppose that this answer gets lost on its way. Ann has to send the command again, with the same number.',
+      'B has stored the command, so A commits and executes it. Now suppose that the answer gets lost on its way to Ann.',
     );
     run.ask(
-      'Ann sends the command again. By now, x is 2 and not 1. What does A answer?',
+      'Ann sends the command again, with the same number. By now, x is 2 and not 1. What does A answer?',
       'A answers that it succeeded, because that was the result when the command was executed. A no would tell Ann that her command did nothing.',
       ['That it succeeded', 'That it failed', 'Nothing at all'],
     );

@@ -45,13 +45,13 @@ export const nobodyTakesOver: Scenario = {
     run.destroy('B');
     run.turningPoint(
       "B's machine fails, too",
-      'A and B were still a quorum, so they could commit x=1 without C. Now only A and D are running, and a client is about to send another write.',
+      'A and B were still a quorum, so they could commit x=1 without C. Now only A and D are running.',
     );
     run.request('A', 'x=2');
     run.drop('AppendEntries', 'A', 'B');
     run.drop('AppendEntries', 'A', 'C');
     run.ask(
-      'A and D are up and connected. Who else must store x=2 before A can commit it?',
+      'A client sends A another write, x=2. Who else must store it before A can commit it?',
       'B or C would have to store it, because it takes two of A, B, and C. D does not count.',
       ['B or C', 'D', 'Nobody else'],
     );

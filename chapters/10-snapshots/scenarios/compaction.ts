@@ -31,7 +31,7 @@ export const startsFromSnapshot: Scenario = {
       'Ann has set x six times. Along the way, each node wrote a copy of its state machine to disk, a snapshot, and discarded the four entries that led to it. Three newer entries remain.',
     );
     run.ask(
-      'B restarts. What does it know before it hears from any other node?',
+      'B restarts. What does it know about x before it hears from any other node?',
       "Its snapshot says that x is 3, and that Ann's command 3 was executed. commitIndex and lastApplied start at 4.",
       ['That x is 3', 'That x is 6', 'Nothing about x'],
     );
@@ -63,7 +63,7 @@ export const emptyLog: Scenario = {
     'B has replaced all its entries with a snapshot, and C still has three. Then the leader crashes.',
   story: {
     stake:
-      'A node votes only for a candidate whose log is at least as up to date as its own. But B has replaced all its entries with a snapshot of the data that they produced, so its log looks empty. If B were judged by that, a node that lacks a committed write could become leader.',
+      'A node votes only for a candidate whose log is at least as up to date as its own. But B has replaced all its entries with a snapshot of the data that they produced, so its log looks empty. If B were judged by that, a node that lacks a committed entry could become leader.',
     teaches:
       'Elections compare only the term and the index of the last entry (§5.4.1), and a snapshot records both for the last entry that it replaces (§7). A node with no entries left uses those, as a voter and as a candidate. So discarding entries never changes who can win.',
   },
@@ -84,11 +84,11 @@ export const emptyLog: Scenario = {
     run.crash('A');
     run.turningPoint(
       "The leader crashes, and B's log is empty",
-      'B has replaced its four entries with a snapshot, a copy of its state machine. C missed the fourth entry, and still has the first three. B or C has to take over.',
+      'B has replaced its four entries with a snapshot. C missed the fourth entry, and still has the first three.',
     );
     loseContact(run, 'B');
     run.ask(
-      'C has three entries in its log, and B has none. Which of the two can win an election?',
+      'B or C has to take over. Which of the two can win an election?',
       "Only B can win. Its last entry is from term 2 and C's is from term 1, so B's log is newer. It does not matter that this entry is in the snapshot.",
       ['B', 'C', 'Both', 'Neither'],
     );
@@ -97,7 +97,7 @@ export const emptyLog: Scenario = {
     run.deliver('PreVote', 'C', 'B');
     run.mainPoint(
       'B would not vote for C',
-      "C asks for a pre-vote, to see whether it could win. B compares their last entries. It has discarded its own, but the snapshot remembers that it was from term 2. C's is from term 1, so C is behind.",
+      "C asks for a pre-vote, and B compares their last entries. B has discarded its own, but the snapshot records that it was from term 2. C's is from term 1, so C is behind.",
     );
     run.deliver('PreVoteReply', 'B', 'C');
     run.ask(
@@ -175,10 +175,10 @@ export const endOfAnOldTerm: Scenario = {
     });
     run.turningPoint(
       'B is about to take a snapshot in term 3',
-      'A committed four entries, but told only C before it crashed. Now C leads term 3. Its first message will tell B, too, and B will replace those entries with a snapshot.',
+      'A committed four entries, but told only C before it crashed. Now C leads term 3. Its first message will tell B, too.',
     );
     run.ask(
-      'C leads term 3. Its first message says that four entries are committed, and brings a fifth. B compacts its log. Which lastIncludedTerm does it write?',
+      "C's message arrives, and B takes a snapshot up to index 4. Which lastIncludedTerm does it write?",
       'It writes 2, because the entry at index 4 is from term 2. It does not matter that B is in term 3 now.',
       ['2', '3', '1'],
     );
@@ -253,10 +253,10 @@ export const retryAfterSnapshot: Scenario = {
     lead(run, 'B', 'C');
     run.turningPoint(
       'The nodes restart and elect B',
-      'Each node has loaded its snapshot, in which x is "a". Ann is about to send her command 1 again, with the same number.',
+      'Each node has loaded its snapshot, in which x is "a".',
     );
     run.ask(
-      'Ann sends her command again. No node has its entry anymore. What does B do?',
+      'Ann sends command 1 again, this time to B. No node has its entry anymore. What does B do?',
       'B sends the saved result. Ann\'s session is part of the snapshot. It says that command 1 was executed, and that the result was "a".',
       ['It sends the saved result', 'It executes it once more', 'It answers with an error'],
     );

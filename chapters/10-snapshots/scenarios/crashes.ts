@@ -25,7 +25,7 @@ export const crashBeforeSnapshot: Scenario = {
     });
     run.turningPoint(
       'B is about to take its first snapshot',
-      "A's heartbeat says that four entries are committed. B will apply them, and then replace them on disk with a snapshot, a copy of its state machine. But it will crash just before that write.",
+      "A's heartbeat says that four entries are committed. B will apply them, and then replace them on disk with a snapshot.",
     );
     run.note(
       'B hears that four entries are committed. It applies them, but crashes before it writes the snapshot.',
@@ -33,7 +33,7 @@ export const crashBeforeSnapshot: Scenario = {
     run.crashAfter(7);
     run.deliver('AppendEntries', 'A', 'B');
     run.ask(
-      'What has B lost?',
+      'B crashes just before it writes the snapshot. Which entries has it lost?',
       'B has lost nothing that it needs. It writes the snapshot and discards the entries in the same write, so the whole log is still there.',
       ['None of its entries', 'The four applied entries', 'Only the newest entry'],
     );
@@ -98,7 +98,7 @@ export const logGoneFirst: Scenario = {
       'B was about to replace four entries with a snapshot of its state machine. Raft requires the snapshot to be durable first, but the nodes in this run do it the other way around.',
     );
     run.ask(
-      'B restarts. Its log starts after index 4, and it has no snapshot. What is x?',
+      'B restarts from what is on its disk. What is x on B?',
       'B cannot tell. The entries are gone, and their result was never written.',
       ['B cannot tell', '2, as before the crash', '1, from the first entry'],
     );
@@ -146,17 +146,17 @@ export const receiverRestarts: Scenario = {
     run.roundTrip('InstallSnapshot', 'A', 'C');
     run.turningPoint(
       'C is one chunk short of a snapshot',
-      'C needs entries that A has discarded, so A sends it a snapshot, in two chunks. C has the first, and the second is on its way. But C is about to crash.',
+      'C needs entries that A has discarded, so A sends it a snapshot, in two chunks. C has the first, and the second is on its way.',
     );
     run.note('C crashes while the second chunk is in flight.');
     run.crash('C');
     run.mainPoint(
       'C crashes between the two chunks',
-      'C would have written the snapshot to disk once it was complete. It will be back before the last chunk arrives, and A will not notice that it was gone.',
+      'C writes a snapshot to disk only once it is complete. A does not notice the crash.',
     );
     run.restart('C');
     run.ask(
-      'The second chunk arrives. It has offset 2, and it is the last one. What does C reply?',
+      'C restarts, and the last chunk arrives. It has offset 2, so it follows the first two keys. What does C reply?',
       'C asks for offset 0. It lost the first chunk in the crash, so it cannot use this one.',
       ['That it needs offset 0', 'That it needs offset 2', 'That the snapshot is installed'],
     );
@@ -198,13 +198,13 @@ export const crashWhileInstalling: Scenario = {
     beatAmongTwo(run);
     run.turningPoint(
       'A snapshot is on its way to C',
-      "C has three entries and lacks the fourth, which A has discarded. So A sends its snapshot, which is to replace C's log. C will crash just before it writes the snapshot to disk.",
+      "C has three entries and lacks the fourth, which A has discarded. So A sends its snapshot, which is to replace C's log.",
     );
     run.note('C has three entries of term 1. It crashes before it writes the snapshot.');
     run.crashAfter(3);
     run.deliver('InstallSnapshot', 'A', 'C');
     run.ask(
-      "What is on C's disk?",
+      'C crashes just before it writes the snapshot. What is on its disk?',
       'The new term 2, and the old log. C writes the snapshot and the new log together, or not at all.',
       ['Term 2 and the old log', 'Term 2 and an empty log', 'Half of the snapshot'],
     );
@@ -227,7 +227,7 @@ export const crashWhileInstalling: Scenario = {
     run.restart('C');
     beatAmongTwo(run);
     run.ask(
-      'A does not know that, and sends the snapshot a third time. What does C reply?',
+      'C restarts, and A sends the snapshot once more. What does C reply?',
       'It replies that the snapshot is installed, because it already has everything in it.',
       ['That it is installed', 'That A must start over', 'Nothing at all'],
     );
@@ -235,7 +235,7 @@ export const crashWhileInstalling: Scenario = {
     run.settle();
     run.turningPoint(
       'A learns that C has the snapshot',
-      'C has restarted from the snapshot. When A sends it once more, C already has everything in it, and replies that it is installed.',
+      'C has restarted from its disk. It replies that the snapshot is installed, because it already has everything in it.',
     );
   },
   outcome: {

@@ -47,7 +47,7 @@ export function compactWithout(run: Run, other = 'B'): void {
 /** A sends a heartbeat, and B replies. The message to C, which may be a snapshot, is still in flight. */
 export function beatAmongTwo(run: Run): void {
   run.prologue(() => {
-    run.note("B replies to A's next heartbeat.");
+    run.note('A sends its next heartbeat.');
     run.timeout('A', 'heartbeat');
     run.settle('A', 'B');
   });

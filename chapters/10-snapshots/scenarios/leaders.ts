@@ -37,7 +37,7 @@ export const formerLeader: Scenario = {
     run.heal();
     run.mainPoint(
       'B is elected, and the network heals',
-      'Without heartbeats from A, B and C have elected B for term 3. A still thinks that it leads, and its last chunk is about to reach C.',
+      'Without heartbeats from A, B and C have elected B for term 3. A still thinks that it leads.',
     );
     run.ask(
       "A's last chunk arrives at C. It continues what C has received. What does C do?",

@@ -52,7 +52,7 @@ export const suffixStays: Scenario = {
     run.deliver('AppendEntriesReply', 'C', 'A');
     run.turningPoint(
       "A commits x=4 with C's copy",
-      'The slow reply arrives, and A and C are a quorum. Had C thrown away its whole log, this committed entry would be on A alone.',
+      "C's slow acknowledgment of x=4 arrives, and A and C are a quorum. Had C thrown away its whole log, this committed entry would be on A alone.",
     );
     run.ask(
       'The reply to the snapshot says that C stores everything up to index 4. What does A do with it?',
@@ -62,7 +62,7 @@ export const suffixStays: Scenario = {
     run.deliver('InstallSnapshotReply', 'C', 'A');
     run.turningPoint(
       'The reply to the snapshot changes nothing',
-      'It says that C stores everything up to index 4. A already knows of index 5, and a leader never lowers its count of what a follower stores.',
+      'A already knows that C stores everything up to index 5, and a leader never lowers its count of what a follower stores.',
     );
     run.settle('A', 'C');
   },
@@ -191,10 +191,10 @@ export const beginsBefore: Scenario = {
     });
     run.mainPoint(
       'A sends entries that C has already discarded',
-      "A has committed a seventh entry with B, and sends C everything after index 4. A follower normally checks that it has the same entry at that index. But C's is somewhere inside its snapshot.",
+      "A has committed a seventh entry with B, and sends C everything after index 4. A follower normally checks that it has the same entry at that index. But C's entry 4 is now part of its snapshot.",
     );
     run.ask(
-      'A sends three entries that follow index 4. C no longer has index 4. What does C reply?',
+      "A's entries after index 4 reach C. What does C reply?",
       'C replies that it stores everything up to 6. Index 4 is in its snapshot, so it was committed, and A must have the same entry.',
       [
         'That it stores up to index 6',
@@ -255,17 +255,17 @@ export const oldSnapshot: Scenario = {
     });
     run.mainPoint(
       'C has moved on, and the copy is still coming',
-      'C has installed the first copy. Since then, A has committed y=4, and C has applied it. The second copy, with y still at 3, is about to arrive.',
+      'C has installed the first copy. Since then, A has committed y=4, and C has applied it. In the second copy, y is still 3.',
     );
     run.ask(
-      'C has applied index 5, which set y to 4. In the copy of the snapshot, y is 3. What is y on C after the copy arrives?',
+      'The second copy of the snapshot arrives. What is y on C afterward?',
       'y is still 4, because C does not install the copy. Its state machine would go back in time and lose a committed entry.',
       ['4', '3', 'It has no value'],
     );
     run.deliver('InstallSnapshot', 'A', 'C');
     run.turningPoint(
       'C skips the old snapshot',
-      'C knows that everything in the copy is committed, and has applied it all. Installing it would take y back to 3. So C leaves its state alone, and replies that it is already installed.',
+      'C knows that everything in the copy is committed, and has applied it all. Installing it would take y back to 3. So C leaves its state alone, and replies that the snapshot is installed.',
     );
     run.settle();
   },

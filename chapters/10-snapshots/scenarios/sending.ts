@@ -22,7 +22,7 @@ export const snapshotInstead: Scenario = {
     compactWithout(run);
     run.turningPoint(
       'C has missed entries that no longer exist',
-      "A and B have committed four entries, and replaced them with a snapshot, a copy of the state machine. None of A's messages reached C, so its log is empty.",
+      'A and B have committed four entries, and replaced them with a snapshot. None of the entries reached C, so its log is empty.',
     );
     run.ask(
       'A takes another command, x=4, while C still needs the whole snapshot. When can A commit x=4?',
@@ -75,7 +75,7 @@ export const atTheEdge: Scenario = {
     stake:
       'Once a leader has replaced old entries with a snapshot of the data that they produced, it has to choose for each follower: entries, or the whole snapshot? Here, two followers are one entry apart, on either side of that line. It is an easy place to be off by one.',
     teaches:
-      'A leader sends its snapshot only if it has discarded the next entry that the follower needs (§7). New entries go out with the index and term of the entry before them, so that the follower can check that its log matches. A had discarded that one for B, too, but a snapshot records the index and term of its last entry for just this purpose.',
+      'A leader sends its snapshot only if it has discarded the next entry that the follower needs (§7). New entries go out with the index and term of the entry before them, so that the follower can check that its log matches. For B, that is entry 4. A has discarded it, but a snapshot records the index and term of its last entry for just this purpose.',
   },
   nodes: ['A', 'B', 'C'],
   start: twoKeys,
@@ -101,10 +101,10 @@ export const atTheEdge: Scenario = {
     });
     run.turningPoint(
       'B and C are one entry apart',
-      'A has replaced its entries up to index 4 with a snapshot. For each follower, it keeps nextIndex, the next entry to send: 5 for B, and 4 for C. A new command is about to arrive.',
+      'A has replaced its entries up to index 4 with a snapshot. For each follower, it keeps nextIndex, the next entry to send: 5 for B, and 4 for C.',
     );
     run.ask(
-      "nextIndex is 5 for B and 4 for C. A's log starts after index 4. What does A send to each of them?",
+      'A appends a new command, y=5, at index 5. What does it send to B, and what to C?',
       'B needs index 5, which A still has, so it gets an AppendEntries with prevLogIndex 4. C needs index 4, which is gone, so it gets the snapshot.',
       ['Entries to B, a snapshot to C', 'A snapshot to both B and C', 'Entries to both B and C'],
     );
@@ -206,14 +206,14 @@ export const compactionWaits: Scenario = {
       'C is far behind, so A is sending it a snapshot in two chunks, and the second is slow. Meanwhile, A has taken four more commands. Here, a node normally takes a snapshot every four entries.',
     );
     run.ask(
-      "A's snapshot ends at index 4. With B's reply, A has applied four more entries. Where does its newest snapshot end after this step?",
+      "A's snapshot ends at index 4. B's reply lets A apply everything up to index 8. Where does A's newest snapshot end afterward?",
       'It still ends at index 4, because C will need these entries next. Without them, C would have to start over with another snapshot.',
       ['4', '8', '6'],
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       'A puts off its next snapshot',
-      'All four are committed, but A keeps them, because C will need them next. If A discarded them, C would need another snapshot right after this one, and might never catch up.',
+      'The four new entries are committed, but A keeps them, because C will need them next. If A discarded them, C would need another snapshot right after this one, and might never catch up.',
     );
     run.deliver('InstallSnapshot', 'A', 'C');
     run.note('C has installed the snapshot, and A still has the entries after it.');

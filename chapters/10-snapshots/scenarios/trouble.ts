@@ -29,18 +29,18 @@ export const chunksTwice: Scenario = {
     );
     run.deliver('InstallSnapshot', 'A', 'C');
     run.ask(
-      'The same chunk arrives again. What does C do with it?',
+      'C stores the first chunk, and then the copy arrives. What does C do with it?',
       'It does not store it again, because a chunk must start where the last one ended. It only repeats how much has arrived.',
       ['It only repeats its reply', 'It stores the chunk again', 'It starts the snapshot over'],
     );
     run.deliver('InstallSnapshot', 'A', 'C');
     run.turningPoint(
       'C stores the chunk only once',
-      'Each chunk says where in the snapshot it starts. The copy does not start where C left off, so C only repeats how much it has. Now two replies ask for the next chunk.',
+      'Each chunk says where in the snapshot it starts. The copy does not start where C left off, so C only repeats how much it has.',
     );
     run.deliver('InstallSnapshotReply', 'C', 'A');
     run.ask(
-      'The second reply asks for the second chunk, too. Does A send it again?',
+      'C has replied twice, each time asking for the second chunk. A sends it after the first reply. Does A send it again?',
       'A does not send it again, because it is on its way. If every reply brought a chunk, all later ones would be sent twice, too.',
       no,
     );
@@ -65,7 +65,7 @@ export const chunksTwice: Scenario = {
     run.request('A', 'x=4');
     run.roundTrip('AppendEntries', 'A', 'C');
     run.ask(
-      "matchIndex is 5 for C. Now C's reply to the repeated chunk arrives. It says that C stores everything up to 4. What is matchIndex afterward?",
+      'C acknowledges one more entry, so its matchIndex is 5. Then a late reply to a chunk says that C stores everything up to 4. What is matchIndex afterward?',
       'matchIndex stays at 5, because it never decreases.',
       ['5', '4', '0'],
     );
@@ -74,7 +74,7 @@ export const chunksTwice: Scenario = {
     run.settle();
     run.turningPoint(
       'Late replies do not set A back',
-      'C has stored one more entry, x=4. After that, two more replies arrive that say it has everything up to index 4. A knows of index 5 by then, and never lowers that count.',
+      'A already knows that C has x=4, at index 5. A leader never lowers its count of what a follower stores, so two late replies about the snapshot change nothing.',
     );
   },
   outcome: {
@@ -91,7 +91,7 @@ export const newerMeanwhile: Scenario = {
     stake:
       "A follower that is far behind gets a snapshot of the leader's data, in pieces called chunks. That takes time, and here, the leader takes a newer snapshot before it is done. Should it switch to the new one, or finish the old one?",
     teaches:
-      'All chunks of a transfer must come from one snapshot, so switching means starting over, and a busy leader might do that forever. Finishing the old one is safe, because what it covers is committed and stays true. The paper leaves this choice open (§7). It has a price: the entries after the old snapshot are gone by then, so a second transfer has to follow.',
+      'All chunks of a transfer must come from one snapshot, so switching means starting over, and a busy leader might do that forever. Finishing the old one is safe, because what it covers is committed and stays true. The price is a second transfer, since the entries after the old snapshot are gone by then. The paper leaves this choice open (§7).',
   },
   repeats: 'compaction-waits',
   nodes: ['A', 'B', 'C'],
@@ -121,10 +121,10 @@ export const newerMeanwhile: Scenario = {
     });
     run.turningPoint(
       'A takes a newer snapshot',
-      "A and B have committed four more entries. A has not heard from C, so it does not keep them for C, and replaces them with a snapshot up to index 8. Now C's reply is about to arrive.",
+      'A and B have committed four more entries. A would keep them for a follower that has replied to a chunk, but C may be down. So A replaces them with a snapshot up to index 8.',
     );
     run.ask(
-      'C has the first two of the three keys in the snapshot up to index 4. What does A send next?',
+      "C's slow reply arrives: it has the first chunk of the snapshot up to index 4. What does A send next?",
       'It sends the rest of that snapshot. If A started over with each new snapshot, C might never get a complete one.',
       [
         'The rest of the old snapshot',
@@ -216,7 +216,7 @@ export const mixedChunks: Scenario = {
       'C has the first two keys of the new snapshot, and waits for the third, z. The late chunk starts at just that place. But it says that z is 3, and in the new snapshot, z is 7.',
     );
     run.ask(
-      'C has received the first two keys of the new snapshot. The late chunk has the third key, but from the old snapshot. What does C do?',
+      'The late chunk of the old snapshot arrives. What does C do?',
       'C does not use the chunk, or it would end up with a mix of two states.',
       [
         'It does not use the chunk',

@@ -52,7 +52,7 @@ export const changedAtOnce: Scenario = {
     'With these rules, a leader may switch to any configuration in one step. A adds D and E while it cannot reach B and C.',
   story: {
     stake:
-      'Raft is safe because any two majorities share a node. But while the list of voters changes, some nodes count by the old list and some by the new one. Real Raft never adds two voters in one step, but these nodes do, and they elect a leader that lacks a committed entry, one that should be permanent.',
+      'Raft is safe because any two majorities share a node. But while the list of voters changes, some nodes use the old list and some the new one. Real Raft never adds two voters in one step, but these nodes do, and they elect a leader that lacks a committed entry.',
     teaches:
       "Nodes can't all switch lists at the same moment, and two of three old voters need not overlap with three of five new ones (§6, Fig. 10). Once the network heals, B will overwrite what A has committed. Raft has two ways out: change one voter at a time (thesis §4.1), or use joint consensus, in which decisions need a majority of both lists for a while (§6).",
   },
@@ -73,11 +73,11 @@ export const changedAtOnce: Scenario = {
         run.deliver('AppendEntriesReply', 'E', 'A');
         run.turningPoint(
           'A commits the change with D and E',
-          'A has put the new list of five voters into its log, and counts by it at once. A, D, and E store it, and are three of five, so it is committed. B and C have never seen it.',
+          'A uses the new list of five voters as soon as it is in its log. A, D, and E store it, and are three of five, so it is committed. B and C have never seen it.',
         );
         run.beatUntilTimeout('B', 'A', 'D', 'E');
         run.ask(
-          'B and C still use the old list. B has not heard from A for a while and starts an election. Can it win?',
+          'B still uses the old list, and its election timer runs out. Can it win an election?',
           'B can win. By its list, the voters are A, B, and C, and it needs only two of them.',
           yes,
         );
@@ -128,7 +128,7 @@ export const jointConsensus: Scenario = {
           "A, D, and E store the joint configuration. That is a majority of the new voters, but it needs a majority of the old voters, too. Of those three, only A has it, so A can't commit it.",
         );
         run.beatUntilTimeout('B', 'A', 'D', 'E');
-        run.note('B and C still use the old configuration. B starts an election.');
+        run.note('B and C still use the old configuration. B asks for pre-votes.');
       },
     );
     run.heal();
@@ -141,7 +141,7 @@ export const jointConsensus: Scenario = {
       'B and C never saw the change, so their two votes are a quorum. B lacks the joint configuration, but that is safe, because it was never committed. Meanwhile, the network has healed.',
     );
     run.ask(
-      "A's log ends with the joint configuration. The leader B does not have that entry. What does A do?",
+      "B's first entry reaches A, whose log ends with the joint configuration. What does A do?",
       'It deletes the entry and goes back to the configuration before it: A, B, and C.',
       ['It goes back to A, B, and C', 'It keeps the joint voters', 'It sends the entry to B'],
     );
@@ -188,14 +188,14 @@ export const wholeNewCluster: Scenario = {
     run.timeout('A', 'heartbeat');
     for (const node of ['D', 'E']) run.roundTrip('AppendEntries', 'A', node);
     run.ask(
-      'A, D, and E store it. Who else must store it before it is committed?',
+      'A, D, and E store the joint configuration. Who else must store it before it is committed?',
       'B or C must store it, too. D and E are two of the new voters C, D, and E. But of the old voters, only A stores it.',
       ['B or C', 'Both B and C', 'Nobody else'],
     );
     run.deliver('AppendEntries', 'A', 'B');
     run.mainPoint(
       'The new voters are not enough',
-      "D and E have stored the joint configuration, and they are a majority of the new voters. But it also needs a majority of the old ones, so A has to wait for B's reply.",
+      "D and E are a majority of the new voters. But the joint configuration also needs a majority of the old ones, so A has to wait for B's reply.",
     );
     run.note(
       'With B, it has both majorities, so it is committed. That is only half of the change: now A appends a configuration with only C, D, and E.',
@@ -276,14 +276,14 @@ export const newLeaderWaits: Scenario = {
     );
     run.timeout('C');
     run.ask(
-      'B would vote for C. How many more nodes must say yes before C can start an election?',
+      'C times out and asks for pre-votes, and B says yes. How many more nodes must say yes before C can start an election?',
       'C needs one more. B and C are two of the three old voters, but only two of the five new ones.',
       ['1', '0', '2'],
     );
     run.roundTrip('PreVote', 'C', 'B');
     run.mainPoint(
       "B's support is not enough for C",
-      'C has timed out, and asks who would vote for it. B and C are a majority of the old voters, but only two of the five new ones. An election needs both majorities.',
+      'B and C are a majority of the old voters, but only two of the five new ones. An election needs both majorities.',
     );
     run.prologue(() => {
       run.note('With D, C has both majorities, so it starts term 2.', { C: { role: 'candidate' } });
@@ -292,14 +292,14 @@ export const newLeaderWaits: Scenario = {
       run.deliver('RequestVoteReply', 'B', 'C');
     });
     run.ask(
-      "With D's vote, C leads. It knows that the joint configuration is committed. What does it append first?",
+      'B and D elect C, which knows that the joint configuration is committed. What does C append first?',
       'C appends only its no-op. A leader changes the configuration only after it has committed an entry of its own term.',
       ['A no-op', 'The new configuration', 'The old configuration'],
     );
     run.deliver('RequestVoteReply', 'D', 'C');
     run.turningPoint(
       'C is elected, and appends only a no-op',
-      'With the votes of B and D, C has both majorities. But a new leader changes the voters only after it has committed an entry of its own term. So it begins with an empty one, a no-op.',
+      'C has both majorities. But a new leader changes the voters only after it has committed an entry of its own term, so the second half of the change has to wait.',
     );
     run.roundTrip('AppendEntries', 'C', 'B');
     run.note("C's first entry is committed. Now C appends the new configuration.", {

@@ -110,14 +110,14 @@ export const leadsFromOutside: Scenario = {
     run.change('A', 'B', 'C');
     run.deliver('AppendEntries', 'A', 'B');
     run.askWhich(
-      'A and B store x=1. Before the change, that was a quorum. Which other node must store it before it is committed?',
+      'A appends a configuration with only B and C. Then B stores x=1. Which other node must store x=1 before it is committed?',
       'C must store it, too. Only B and C count now, and a majority of two is both.',
       'C',
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       "A still leads, but its copy doesn't count",
-      'A has appended a configuration with only B and C, and uses it at once. A and B have x=1, which would have been a quorum before. Now it takes both B and C.',
+      'A uses its new configuration at once. A and B have x=1, which would have been a quorum before. Now it takes both B and C.',
     );
     run.deliver('AppendEntries', 'A', 'C');
     run.note('Now C stores x=1, too, so it is committed. A still leads, so it tells the client.');
@@ -161,9 +161,9 @@ export const disturbed: Scenario = {
     'With these rules, PreVote only compares logs. A removes D, which does not find out and tries to become leader.',
   story: {
     stake:
-      "A removed node gets no more heartbeats, so it tries to become leader. PreVote looks like the cure: before a node starts a new term, it asks whether the others would vote for it. But these nodes answer by comparing logs alone, and lack Raft's rule to ignore candidates while they hear from a leader.",
+      "A removed node gets no more heartbeats, so it tries to become leader. PreVote looks like the cure. But these nodes answer a pre-vote by comparing logs alone, and lack Raft's rule to ignore candidates while they hear from a leader.",
     teaches:
-      'Logs show whether a candidate could win, but not whether an election is needed. Until the entry that removes a node has spread, its log can be as good as those of a majority (thesis §4.2.3, Fig. 4.7). So Raft goes by heartbeats: a node that has just heard from a leader supports no candidate.',
+      "Logs show whether a candidate could win, but not whether an election is needed. Until the entry that removes a node has spread, that node's log can be as good as those of a majority (thesis §4.2.3, Fig. 4.7). So Raft goes by heartbeats: a node that has just heard from a leader supports no candidate.",
   },
   repeats: 'disregarded',
   ...ledByA(['A', 'B', 'C', 'D']),
@@ -185,7 +185,7 @@ export const disturbed: Scenario = {
     run.deliver('PreVote', 'D', 'B');
     run.turningPoint(
       'B would vote for D',
-      "B still hears from A, but in this run it only compares logs. The entry that removes D has not reached B, so D's log is just as up to date.",
+      "In this run, B only compares logs. The entry that removes D has not reached B, so D's log is just as up to date.",
     );
     run.deliver('PreVoteReply', 'B', 'D');
     run.roundTrip('PreVote', 'D', 'C');
@@ -212,7 +212,7 @@ export const undisturbed: Scenario = {
   about: 'A removes D. D does not find out, and tries to become leader.',
   story: {
     stake:
-      'A node that is being removed gets no more heartbeats, so it tries to become leader, and its log is good enough to win. But before it may start a new term, it has to ask for pre-votes: would the others vote for it? They still hear from their leader, so they say no.',
+      'A node that is being removed gets no more heartbeats, so it tries to become leader, and its log is good enough to win. But before it may start a new term, it has to ask for pre-votes. The others still hear from their leader, so they say no.',
     teaches:
       "A node grants a pre-vote only if the candidate's log is up to date, and if it has heard from no leader itself for an election timeout (thesis §9.6). The second condition is the one that stops a removed node. As long as the leader's heartbeats reach the other voters, that node can't even raise its own term.",
   },
@@ -234,7 +234,7 @@ export const undisturbed: Scenario = {
     run.deliver('PreVote', 'D', 'B');
     run.mainPoint(
       'B says no, because it has a leader',
-      "D's log is as up to date as B's, so the logs would not stop it. But as long as B hears from A, it sees no need for an election.",
+      'The logs would not stop D. But as long as B hears from A, it sees no need for an election.',
     );
     run.deliver('PreVoteReply', 'B', 'D');
     run.roundTrip('PreVote', 'D', 'C');
@@ -260,7 +260,7 @@ export const disregarded: Scenario = {
     'A removes D. But B and C have not heard from A for a moment, so D gets their pre-votes. Then they hear from A again.',
   story: {
     stake:
-      'A removed node often never learns of its removal: the heartbeats just stop, so it starts elections, and their newer terms could depose a working leader again and again. Usually, it fails at the pre-vote, a trial round in which it asks who would vote for it. Here, it gets past that, and a second defense has to hold.',
+      'A removed node often never learns of its removal: the heartbeats just stop, so it runs for leader, and its newer terms could depose a working leader again and again. Usually, it fails at the pre-vote. Here, it gets past that, and a second defense has to hold.',
     teaches:
       "A node that has heard from a leader within the shortest election timeout ignores requests for votes, and does not even adopt their term (§6, thesis §4.2.3). So a leader whose heartbeats get through can't be deposed by the requests of a node that it has removed. This doesn't hold up normal elections, because a candidate waits at least that long before it starts one.",
   },
@@ -289,7 +289,7 @@ export const disregarded: Scenario = {
     run.note("B and C hear from A again, before D's requests for votes arrive.");
     run.roundTrip('AppendEntries', 'A', 'C');
     run.ask(
-      "D's request for votes has term 2. What term is B in after it arrives?",
+      "A's next heartbeat reaches B just before D's request for votes in term 2. What term is B in afterward?",
       'B stays in term 1. It hears from a leader, so it ignores the request and its term.',
       ['1', '2', '3'],
       fieldOf('B', 'currentTerm'),
@@ -297,14 +297,14 @@ export const disregarded: Scenario = {
     run.deliver('RequestVote', 'D', 'B');
     run.turningPoint(
       'B hears from A again, and ignores D',
-      "A's heartbeat came first, and D's removal is committed. A node that hears from a leader ignores a request for votes, even one with a newer term. So B stays in term 1.",
+      "A node that hears from a leader ignores a request for votes, even one with a newer term. So B stays in term 1, and with its help, A has committed D's removal.",
     );
     run.deliver('RequestVote', 'D', 'C');
     run.note('A is the leader, so it ignores the request, too.');
     run.deliver('RequestVote', 'D', 'A');
     run.mainPoint(
       'A ignores D, too, and keeps leading',
-      'Normally, a newer term makes a leader step down. Without this exception for requests for votes, a node that is no longer a member could depose a working leader.',
+      'Normally, a newer term makes a leader step down. But a leader ignores requests for votes. Otherwise, a node that is no longer a member could depose a working leader.',
     );
   },
   outcome: {

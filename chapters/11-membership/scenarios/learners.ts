@@ -41,7 +41,7 @@ export const doesNotCountYet: Scenario = {
     run.roundTrip('InstallSnapshot', 'A', 'D');
     run.deliver('AppendEntries', 'A', 'D');
     run.ask(
-      "Now A and D store x=4, at index 5. Which is the last entry that is committed after D's reply?",
+      "D installs the snapshot, and then stores x=4, at index 5. Which is the last committed entry after D's reply?",
       'It is still entry 4. D was no voter when its reply came, so its copy did not count. Now A has made it one, but two of four are no quorum either.',
       ['4', '5', '3'],
       fieldOf('A', 'commitIndex'),
@@ -76,7 +76,7 @@ export const tooSlow: Scenario = {
     stake:
       'A new node has to catch up on the log before it becomes a voter and counts toward a majority. But clients keep writing, so it may never have quite everything. This run shows how the leader decides that it is close enough.',
     teaches:
-      'The time that a round takes tells the leader how far behind the new node can still be: it lacks only what was written during that round. If that is less than an election timeout, waiting for it should cost clients no more than a change of leader would (thesis §4.2.1). The dissertation gives up after a fixed number of rounds, such as ten, while these nodes keep trying.',
+      'The time that a round takes tells the leader how far behind the new node can still be: it lacks only what was written during that round. If the round took less than an election timeout, waiting for the node should cost clients no more than a change of leader would (thesis §4.2.1). The dissertation gives up after a fixed number of rounds, such as ten, while these nodes keep trying.',
   },
   repeats: 'does-not-count-yet',
   ...ledByA(['A', 'B'], ['C']),
@@ -100,7 +100,7 @@ export const tooSlow: Scenario = {
     run.timeout('A');
     run.turningPoint(
       'The round is taking too long',
-      "C hasn't answered for an election timeout, which A uses as the limit for a round. Meanwhile, a client has written x=1. The message with it to B was lost, so it isn't committed.",
+      "C hasn't answered for an election timeout, which A uses as the limit for a round. Meanwhile, a client has written x=1. It isn't committed, because the message to B was lost.",
     );
     run.note('The message reaches C only after three heartbeats.');
     run.deliver('AppendEntries', 'A', 'C');
@@ -118,14 +118,14 @@ export const tooSlow: Scenario = {
       for (const node of ['B', 'C']) run.drop('AppendEntries', 'A', node);
     });
     run.ask(
-      'C now stores everything that was in the log when A began. What does A do?',
+      'At last, C replies that it has everything that was in the log when the round began. What does A do?',
       'A starts a second round, because this one took too long. If C were a voter now, the others might have to wait for it.',
       ['It starts a second round', 'It makes C a voter', 'It gives up on adding C'],
     );
     run.deliver('AppendEntriesReply', 'C', 'A');
     run.mainPoint(
       'C finishes the round, but too slowly',
-      'The round took longer than an election timeout. A has taken x=2 since, and those messages to B and C were lost, too. As a voter, C might keep the others waiting, so A starts a second round.',
+      'The round took longer than an election timeout, and C has already missed another write, x=2. As a voter, C might keep the others waiting, so A starts a second round.',
     );
     run.note('The second round is short, so C becomes a voter.', {
       A: { configuration: [['A', 'B', 'C']] },

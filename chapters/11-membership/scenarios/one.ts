@@ -26,7 +26,7 @@ export const machineReplaced: Scenario = {
       'A and B are two of three voters, so they go on. But one more failure would stop the cluster. An administrator wants to replace C with D, a new machine.',
     );
     run.ask(
-      'An administrator asks A to make A, B, C, and D the voters. D is new. How many voters are there right after this step?',
+      'The administrator asks A to add D. How many voters are there right after the request?',
       "There are still three. D's log is empty, so A sends it the log first. D becomes a voter once it has caught up.",
       ['3', '4', '2'],
     );
@@ -35,7 +35,7 @@ export const machineReplaced: Scenario = {
     run.deliver('AppendEntries', 'A', 'D');
     run.turningPoint(
       'D gets the log before it gets a vote',
-      'The administrator has asked A to add D. With an empty log, D could hold up every commit that needs it. So A first sends it the log, and counts it toward no quorum.',
+      'With an empty log, D could hold up every commit that needs it. So A first sends it the log, and counts it toward no quorum.',
     );
     run.ask(
       'D now stores everything that was in the log. What does A do next?',
@@ -69,7 +69,7 @@ export const machineReplaced: Scenario = {
     run.deliver('AppendEntriesReply', 'D', 'A');
     run.turningPoint(
       'B breaks, too, and the cluster goes on',
-      "Two of the three original machines are gone. But A and D are a quorum of today's voters, so A commits a client's write, x=2. To save space, it then replaces its entries with a snapshot of their result.",
+      "Two of the three original machines are gone. But A and D are a quorum of the current voters, so A commits a client's write, x=2. To save space, it then replaces its entries with a snapshot of their result.",
     );
   },
   outcome: {
@@ -117,7 +117,7 @@ export const beginsAlone: Scenario = {
     run.roundTrip('AppendEntries', 'A', 'B');
     run.roundTrip('AppendEntries', 'A', 'B');
     run.askWhich(
-      'A has appended a configuration with A and B. Which other node must store this entry before it is committed?',
+      "B gets A's log, and then A appends an entry that makes both of them voters. Which other node must store it before it is committed?",
       'B must store it, too. A already uses the new configuration, so it can no longer commit alone.',
       'B',
     );
@@ -127,7 +127,7 @@ export const beginsAlone: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       "B joins, and A can't commit alone anymore",
-      "B got A's log first. Then A appended an entry that makes A and B the voters. A majority of two is both, so even that entry had to wait for B.",
+      'A uses a new list of voters at once. A majority of two is both, so even the entry that adds B had to wait for B.',
     );
     run.note('C should join as well.');
     run.change('A', 'A', 'B', 'C');
@@ -187,7 +187,7 @@ export const unawareVoter: Scenario = {
     run.note("According to its log, A needs B's vote.");
     run.timeout('A');
     run.ask(
-      'According to its own log, B is not a voter. Does it answer anyway?',
+      'A times out and asks B for a pre-vote. Does B answer, although its own log says that it is not a voter?',
       'B answers. The candidate decides whose votes count, so a voter does not check its own configuration.',
       yes,
     );
@@ -195,7 +195,7 @@ export const unawareVoter: Scenario = {
     run.deliver('RequestVote', 'A', 'B');
     run.mainPoint(
       'B votes anyway',
-      "A times out and asks for votes. B doesn't check whether it is a voter, because the candidate decides whose votes count. If B kept silent, nobody could ever be elected.",
+      "B doesn't check whether it is a voter, because the candidate decides whose votes count. If B kept silent, nobody could ever be elected.",
     );
     run.deliver('RequestVoteReply', 'B', 'A');
     run.note("B gets A's log, and with it the configuration that makes it a voter.");
@@ -220,7 +220,7 @@ export const membersInTheSnapshot: Scenario = {
   about: 'A compacts its log while it is removing C. That change is not committed yet.',
   story: {
     stake:
-      'To keep its log short, a node replaces old entries with a snapshot of their result. But the list of voters, called the configuration, is in the log, too, so the snapshot has to preserve it. Which list should it save while a change is under way?',
+      'The list of voters, called the configuration, is kept in the log, so a snapshot that replaces old entries has to preserve it. Which list should it save while a change is under way?',
     teaches:
       'A snapshot stands for the log up to one index, so it holds the configuration as of that index, even if the node already uses a later one (§7, thesis §5.1). Entries that are not committed can still be overwritten, but a snapshot is never taken back. With the later list in it, A could be left with a change that the cluster never made.',
   },
@@ -237,18 +237,18 @@ export const membersInTheSnapshot: Scenario = {
     run.change('A', 'A', 'B');
     run.turningPoint(
       'A begins to remove C',
-      "A's log ends with the write z=3 and a configuration without C. Neither is committed yet. Once z=3 is, A will compact its log into a snapshot.",
+      "A's log ends with the write z=3 and a configuration without C. Neither is committed yet.",
     );
     run.deliver('AppendEntries', 'A', 'B');
     run.ask(
-      'B stores the fourth entry, so A applies it and takes a snapshot. Which voters belong in the snapshot?',
+      'B stores z=3, so A commits it and takes a snapshot up to there. Which voters belong in the snapshot?',
       'The snapshot names A, B, and C. The change comes after its last entry, and may still be deleted from the log.',
       ['A, B, and C', 'Only A and B'],
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       "A's snapshot still names C as a voter",
-      'B has z=3, so A commits it and takes a snapshot. That records the voters as of its last entry: A, B, and C. The removal comes later, and another leader could still overwrite it.',
+      'A snapshot records the voters as of its last entry. For z=3, those are A, B, and C. The removal comes later, and another leader could still overwrite it.',
     );
     run.crash('A');
     run.note('A restarts with its snapshot and the entry after it, so the voters are A and B.');
@@ -271,9 +271,9 @@ export const oneAfterTheOther: Scenario = {
     'An administrator asks for a second change before the first one is committed, and then asks the wrong node.',
   story: {
     stake:
-      'Adding or removing one voter is safe, because every majority of the old list shares a node with every majority of the new one. But two such changes in quick succession add up to a big one. Here, an impatient administrator asks for the second before the first is committed, that is, safely stored on a majority.',
+      'Adding or removing one voter is safe, because every majority of the old list shares a node with every majority of the new one. But two such changes in quick succession add up to a big one. Here, an impatient administrator asks for the second before the first is committed.',
     teaches:
-      'If two lists differ by only one voter, their majorities always overlap. If they differ by two, they may not. Once a change is committed, the nodes that missed it can no longer elect a leader by the old list, so the next change can begin (thesis §4.1). In the dissertation, an early request waits for that, while these nodes refuse it, and the administrator asks again.',
+      'If two lists differ by two voters, their majorities may not overlap. But once a change is committed, the nodes that missed it can no longer elect a leader by the old list, so the next change can begin (thesis §4.1). In the dissertation, an early request waits for that, while these nodes refuse it, and the administrator asks again.',
   },
   ...ledByA(['A', 'B', 'C'], ['D']),
   script(run) {
@@ -281,10 +281,10 @@ export const oneAfterTheOther: Scenario = {
     run.change('A', 'A', 'B');
     run.turningPoint(
       'A begins to remove C',
-      "A appends a configuration, a new list of voters, with only A and B, and uses it at once. B doesn't have it yet, and the administrator already has the next change in mind.",
+      "A appends a configuration, a new list of voters, with only A and B, and uses it at once. B doesn't have it yet.",
     );
     run.ask(
-      'Before that change is committed, the administrator wants to remove B, too. Would that be safe?',
+      "Before C's removal is committed, the administrator wants to remove B, too. Would that be safe?",
       'It would not be safe, so A refuses. A could then commit entries by itself, while B and C, which know of neither change, could elect another leader.',
       no,
     );

@@ -50,9 +50,9 @@ export const noOwnEntryFirst: Scenario = {
     'The rules for single-server changes as they were first published. A was adding E when B was elected for term 2.',
   story: {
     stake:
-      "Changing one voter at a time is supposed to keep all majorities overlapping. But as first published, in Ongaro's dissertation, the rules had a bug: two leaders could each make a different change to the same list. These nodes lack the fix, and elect a leader that lacks committed entries, which should be permanent.",
+      "Changing one voter at a time is supposed to keep all majorities overlapping. But as first published, in Ongaro's dissertation, the rules had a bug: two leaders could each make a different change to the same list. These nodes lack the fix, and elect a leader that lacks committed entries.",
     teaches:
-      "A leader can only wait for the changes that it knows of, and B never saw A's. The fix, which Ongaro published in 2015 as a correction to thesis §4.1, is that a leader commits an entry of its own term before it changes the voters. For that, B would have needed a third copy, on A or on D. A copy on A would have replaced the unfinished change, and one on D would have made D refuse to vote for A.",
+      "A leader starts a change only once the previous one is committed, but B never saw A's. The fix, which Ongaro published in 2015 as a correction to thesis §4.1, is that a leader commits an entry of its own term before it changes the voters. For that, B would have needed a third copy, on A or on D. A copy on A would have replaced the unfinished change, and one on D would have made D refuse to vote for A.",
   },
   challenge: 'bug-of-2015',
   ...unfinishedChange,
@@ -61,10 +61,10 @@ export const noOwnEntryFirst: Scenario = {
     split(run);
     run.turningPoint(
       "B leads, and doesn't know of A's change",
-      'A had added E to the four voters, but only E got that entry. Then B was elected, and now the network splits. By the rules as first published, B may make a change right away.',
+      'A led term 1 and began to add E to the four voters, but only E got that entry. Then B was elected, and now the network splits. By the rules as first published, B may make a change right away.',
     );
     run.ask(
-      'Only A and E store the configuration that adds E. B does not know about it, and is asked to remove A. By how many nodes will the configurations of A and B differ?',
+      'B is asked to remove A. By how many nodes will the configurations of A and B differ?',
       'They differ by two, although each leader changes only one node. A now uses the voters A to E, and B will use B, C, and D.',
       ['Two', 'One', 'Three'],
     );
@@ -75,20 +75,20 @@ export const noOwnEntryFirst: Scenario = {
     run.roundTrip('AppendEntries', 'B', 'C');
     run.turningPoint(
       'B removes A, and commits that with C',
-      'B now counts by B, C, and D, so two copies are enough. A still counts by all five. Each leader changed only one voter, but their lists differ by two, and each side is a quorum of its own.',
+      "B's voters are now B, C, and D, so two copies are a majority. A's are still all five. Each leader changed only one voter, but their lists differ by two, and each side has a quorum of its own.",
     );
     run.beatUntilTimeout('A', 'B', 'C');
-    run.note('A starts an election. It needs three of the five nodes in its configuration.');
+    run.note('A asks for pre-votes. It needs three of the five nodes in its configuration.');
     electA(run);
     run.ask(
-      'A gets the votes of D and E. Which of these three stores what B has committed?',
+      'A times out, and gets the votes of D and E. Which of these three stores what B has committed?',
       'None of the three stores it. Only B and C do, so the majorities of A and B have no node in common.',
       [noNode, 'A', 'D', 'E'],
     );
     run.deliver('RequestVoteReply', 'E', 'A');
     run.mainPoint(
       "A is elected without B's committed entries",
-      'A had added E, and B has removed A. So A, D, and E are a quorum for A, while B and C are one for B. A wins term 3 without asking any node that has what B committed.',
+      'A wins term 3 with three of its five voters. Only B and C have what B committed, and A did not need their votes.',
     );
   },
   outcome: {
@@ -105,7 +105,7 @@ export const ownEntryFirst: Scenario = {
     'A was adding E when B was elected for term 2. Now B is asked for another change, with the corrected rules.',
   story: {
     stake:
-      "A new leader can't know whether its predecessor left a half-finished change of the voters on other nodes. If it made a change of its own, the two lists could have majorities with no node in common. So it first has to commit an entry of its own term, the empty no-op that it appends when it is elected.",
+      "A new leader can't know whether its predecessor left a half-finished change of the voters on other nodes. If it made a change of its own, the two lists could have majorities with no node in common. So it first has to commit an entry of its own term, the no-op that it appends when it is elected.",
     teaches:
       "Only one side can succeed: B's no-op needs three of the four old voters, A's election needs three of its five, and those two groups always share a node. Had the no-op come first, that node would have refused to vote for A's older log, or, if it was A itself, dropped the unfinished change. This rule is the correction of 2015 to thesis §4.1.",
   },
@@ -115,7 +115,7 @@ export const ownEntryFirst: Scenario = {
     split(run);
     run.turningPoint(
       'B leads, and is about to be asked for a change',
-      'In term 1, A began to add E, but only E got that entry. Then B was elected, and now the network splits. An administrator wants B to remove A. These nodes follow the corrected rules.',
+      'A led term 1 and began to add E, but only E got that entry. Then B was elected, and now the network splits. These nodes follow the corrected rules.',
     );
     run.ask(
       'B is asked to remove A. If it did that at once, which side of the network would have a quorum of its own configuration?',
@@ -125,7 +125,7 @@ export const ownEntryFirst: Scenario = {
     run.change('B', 'B', 'C', 'D');
     run.mainPoint(
       'B refuses the change for now',
-      'Otherwise, both sides would have a quorum: B and C are two of BCD, and A, D, and E are three of ABCDE. B cannot know of that other change, so it must first commit an entry of its own term.',
+      "Had B removed A, both sides would have a quorum: B and C are two of B's three voters, and A, D, and E are three of A's five. B cannot know of A's change, so it must first commit an entry of its own term.",
     );
     run.prologue(() => run.timeout('B', 'heartbeat'));
     run.deliver('AppendEntries', 'B', 'C');
@@ -133,10 +133,10 @@ export const ownEntryFirst: Scenario = {
     run.deliver('AppendEntriesReply', 'C', 'B');
     run.turningPoint(
       "B can't commit its first entry",
-      'B still counts A, B, C, and D, and reaches only C. Two of four are not a quorum, so B commits nothing, and the voters stay as they are.',
+      "B's voters are still A, B, C, and D, and it reaches only C. Two of four are not a quorum.",
     );
     run.beatUntilTimeout('A', 'B', 'C');
-    run.note('A starts an election. It needs three of the five nodes in its configuration.');
+    run.note('A asks for pre-votes. It needs three of the five nodes in its configuration.');
     electA(run);
     run.deliver('RequestVoteReply', 'E', 'A');
     run.turningPoint(

@@ -21,7 +21,7 @@ export const handedOver: Scenario = {
     run.request('A', 'x=1');
     run.turningPoint(
       'A leads, and needs a reboot',
-      'If A just went down, nobody would lead until an election timeout had passed. So an administrator will ask it to hand over to B. One write, x=1, is still on its way.',
+      'If A just went down, nobody would lead until an election timeout had passed. One write, x=1, is still on its way.',
     );
     run.ask(
       'An administrator asks A to hand leadership to B. When does A tell B to start an election?',
@@ -65,7 +65,7 @@ export const handedOver: Scenario = {
     run.deliver('RequestVote', 'B', 'C');
     run.turningPoint(
       'B starts term 2, and C votes for it',
-      "C still hears from A, so it would normally ignore a candidate. But B's request says that the leader wants this election.",
+      'B skips the pre-vote, and its request says that the leader wants this election. So C makes an exception, and votes.',
     );
     run.deliver('RequestVoteReply', 'C', 'B');
     run.deliver('RequestVote', 'B', 'A');
@@ -115,7 +115,7 @@ export const notHandedOver: Scenario = {
     run.request('A', { command: 'x?', client: 'Ann', sequence: 1, read: 'lease' });
     run.turningPoint(
       "A can't answer a read from its lease",
-      'Ann reads x. Right after a quorum has replied, a leader has a lease: nobody else can be elected yet, so it may answer alone. But A has told B to start an election, so it first checks that it still leads.',
+      'A lease relies on nobody else being elected while it lasts. But A has told B to start an election, so it first checks with a quorum that it still leads.',
     );
     run.deliver('AppendEntries', 'A', 'C');
     run.note('C has replied to the new round, so A still leads. It answers Ann.');
@@ -137,15 +137,15 @@ export const notHandedOver: Scenario = {
     run.request('A', 'x=1');
     run.roundTrip('AppendEntries', 'A', 'C');
     run.askWhich(
-      'Now the TimeoutNow reaches B. With these logs, which node cannot be elected?',
-      'B cannot be elected, because it lacks x=1, which A and C store. A transfer decides when there is an election, but not who can win it.',
+      'A commits x=1 with C alone. Then the TimeoutNow reaches B. Which node cannot be elected?',
+      'B cannot be elected, because it lacks x=1, which A and C store.',
       'B',
     );
     run.deliver('TimeoutNow', 'A', 'B');
     run.deliver('RequestVote', 'B', 'C');
     run.mainPoint(
       'B starts its election too late',
-      'Before the TimeoutNow arrived, A committed x=1 with C. B lacks it, so C refuses its vote. A transfer decides when there is an election, and the logs decide who can win it.',
+      'B has missed the write x=1, so C refuses to vote for it. A transfer decides when there is an election, and the logs decide who can win it.',
     );
     run.deliver('RequestVoteReply', 'C', 'B');
     run.note('A steps down because of the newer term.');
@@ -209,7 +209,7 @@ export const notToAnybody: Scenario = {
     run.note('B is a voter and stores the whole log. A sends it a TimeoutNow, but that is slow.');
     run.transfer('A', 'B');
     run.ask(
-      'The administrator asks again. When will A give up on the transfer?',
+      'A agrees to hand over to B, but its TimeoutNow is slow, and the administrator asks again. When will A give up on the transfer?',
       'A gives up one election timeout after the first request, however often it is asked. It refuses this one, and its timer keeps running.',
       [
         'A timeout after the first request',
@@ -219,14 +219,14 @@ export const notToAnybody: Scenario = {
     );
     run.transfer('A', 'B');
     run.ask(
-      'Now A is asked to remove B. What does it do?',
+      'During the transfer, A is asked to remove B. What does it do?',
       "A refuses, because B would lack that entry. B's election would depose A, and B might not win.",
       ['It refuses the change', 'It appends the change', 'It cancels the transfer'],
     );
     run.change('A', 'A', 'C');
     run.turningPoint(
       'During a transfer, A accepts no change',
-      'A has agreed to hand over to B, and its TimeoutNow is on its way. It refuses a second transfer, and also a request to remove B: B would lack that entry, and might lose its election.',
+      'While it hands over to B, A refuses a second transfer, and also a request to remove B: B would lack that entry, and might lose its election.',
     );
     run.beatUntilTimeout('A', 'A', 'C');
     run.note('An election timeout has passed, so A gives up the transfer.');
@@ -246,14 +246,14 @@ export const notToAnybody: Scenario = {
     });
     run.deliver('AppendEntries', 'A', 'B');
     run.askWhich(
-      'Now the TimeoutNow reaches B. Which node starts an election?',
+      'The entry that removes B reaches B, too, and then the TimeoutNow does. Which node starts an election?',
       'No node does. B knows that it was removed, and that this is committed.',
       noNode,
     );
     run.deliver('TimeoutNow', 'A', 'B');
     run.turningPoint(
       'B ignores the late TimeoutNow',
-      'A has answered a slow reply from B with the entry that B lacked, so B knows that its removal is committed. It is not needed anymore, so it starts no election, and A keeps leading.',
+      'B has learned from A that its removal is committed. It is not needed anymore, so it starts no election, and A keeps leading.',
     );
   },
   outcome: {

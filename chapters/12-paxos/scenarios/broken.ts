@@ -94,14 +94,14 @@ export const promiseForgotten: Scenario = {
     run.note('B is running again, and reads its disk.');
     run.restart('B');
     run.ask(
-      "Now A's request arrives. Does B promise term 1?",
+      "B crashes and restarts. Then A's request arrives. Does B promise term 1?",
       'B promises term 1. Its promise for term 3 was only in memory, so B has forgotten it. But C relies on it.',
       yes,
     );
     run.deliver('Prepare', 'A', 'B');
     run.turningPoint(
       'B restarts, and forgets its promise',
-      "B has crashed, and its disk says nothing of term 3. So when A's request arrives, B promises term 1, which it should have refused.",
+      "B's disk says nothing of term 3. So B promises term 1 to A, which it should have refused.",
     );
     run.deliver('PrepareReply', 'B', 'A');
     run.deliver('Accept', 'A', 'B');

@@ -177,7 +177,7 @@ const highestTerm: Scenario = {
       'A proposed x=1 in term 1, but its messages were lost. Each term belongs to one node, and now C has started its first, term 3. B promises to accept nothing older. A hears none of this.',
     );
     run.ask(
-      'A has accepted x=1, and neither B nor C knows. May C propose x=2?',
+      "B's promise reaches C. May C propose x=2, although A has accepted x=1?",
       'C may propose x=2. B and C have promised to accept nothing older than term 3, so x=1 can never get a majority in term 1.',
       yes,
     );
@@ -197,10 +197,10 @@ const highestTerm: Scenario = {
     run.deliver('Prepare', 'A', 'B');
     run.mainPoint(
       'A tries again, and hears of a second value',
-      "C's news was lost, so A starts term 4. It has accepted x=1 in term 1 itself. B's promise says that B accepted x=2 in term 3.",
+      "A has not heard that x=2 is chosen, so it starts term 4. It has accepted x=1 in term 1 itself. B's promise says that B accepted x=2 in term 3.",
     );
     run.ask(
-      'A has accepted x=1 in term 1, and B x=2 in term 3. What does A propose?',
+      "With B's promise, A has a majority. What does it propose?",
       'A proposes x=2. Only the value from the highest term can have been chosen.',
       ['x=2, from term 3', 'x=1, its own value', 'Nothing, as they differ'],
     );

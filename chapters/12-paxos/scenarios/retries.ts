@@ -52,7 +52,7 @@ export const duel: Scenario = {
       "A has tried again with its next term, 4, and C promised that just before B's proposal of term 2 arrived. Each has now spoiled the other's attempt.",
     );
     run.ask(
-      'Now C refuses B. Can this go on forever?',
+      'Can A and B keep blocking each other forever?',
       "It can go on forever, if each keeps starting a new term before the other's proposal arrives. Then no value is ever chosen, but no wrong one, either.",
       yes,
     );
@@ -62,7 +62,7 @@ export const duel: Scenario = {
     run.roundTrip('Accept', 'A', 'C');
     run.turningPoint(
       'B waits long enough, and x=1 is chosen',
-      "This could have gone on forever. But this time, C accepts A's proposal before B tries again. Random timeouts make that likely, just as they end split votes in Raft.",
+      "This time, C accepts A's proposal before B tries again. Random timeouts make that likely, just as they end split votes in Raft.",
     );
   },
   outcome: { says: 'x=1 is chosen in term 4.', nodes: { A: { chosen: 'x=1', currentTerm: 4 } } },
@@ -76,7 +76,7 @@ export const lateReplies: Scenario = {
     stake:
       'A Paxos node needs a majority twice: first for promises to accept nothing from an older term, and then to accept its value, which is chosen at that point. If it times out and tries again in a new term, replies to its first attempt may still arrive. They are about the same value, so it is tempting to count them.',
     teaches:
-      "A reply only says something about its own term. Between terms 1 and 6, another node could have proposed another value, and a later proposer that heard of it and of B's would prefer it, as the newer one. So a majority has to accept the same proposal, and not just the same value (Paxos Made Simple §2.2). Raft has a similar trap in Figure 8, where copies of an old entry don't make it committed (§5.4.2).",
+      "A reply only says something about its own term. Between terms 1 and 6, another node could have proposed another value, and a later proposer that heard of both would prefer it to B's x=1, as the newer one. So a majority has to accept the same proposal, and not just the same value (Paxos Made Simple §2.2). Raft has a similar trap in Figure 8, where copies of an old entry don't make it committed (§5.4.2).",
   },
   repeats: 'clean-round',
   nodes: ['A', 'B', 'C', 'D', 'E'],
@@ -105,7 +105,7 @@ export const lateReplies: Scenario = {
     run.deliver('PrepareReply', 'D', 'A');
     run.turningPoint(
       "D's old promise doesn't count",
-      'It is a promise for term 1. D may have accepted another value since, so A needs a new promise from it, for term 6.',
+      'D may have accepted another value since it promised term 1, so A needs a new promise, for term 6.',
     );
     run.note('C promises term 6.');
     run.prologue(() => run.roundTrip('Prepare', 'A', 'C'));
@@ -116,14 +116,14 @@ export const lateReplies: Scenario = {
     run.deliver('Accept', 'A', 'C', 2);
     run.deliver('AcceptReply', 'C', 'A');
     run.ask(
-      "B's slow reply arrives: it accepted x=1 in term 1. In which term has x=1 been chosen?",
+      "A proposes x=1 again in term 6, and C accepts it. Then B's slow reply arrives: it accepted x=1 in term 1. In which term has x=1 been chosen?",
       'x=1 is not chosen yet. Two nodes have accepted it in term 1, and two in term 6. Neither is a majority of five.',
       ['In no term so far', 'In term 1', 'In term 6'],
     );
     run.deliver('AcceptReply', 'B', 'A');
     run.mainPoint(
       'Three have accepted x=1, but it is not chosen',
-      "A has proposed x=1 again, and C has accepted it in term 6. B's late reply is for term 1, so A doesn't count it. A value is chosen only when a majority accepts it in the same term.",
+      "Only A and C have accepted it in term 6. B's late reply is for term 1, so A doesn't count it. A value is chosen only when a majority accepts it in the same term.",
     );
     run.note('All other messages arrive, and x=1 is chosen in term 6.');
     run.prologue(() => run.settle());

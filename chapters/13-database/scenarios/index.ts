@@ -78,7 +78,7 @@ const sentBeforeWritten: Scenario = {
     stake:
       "If a leader writes an entry to its disk before it sends it, every client waits for two disk writes in a row: the leader's, and then a follower's. This leader does both at the same time. So it can crash and forget an entry that its followers already have, and this run shows why that does no harm.",
     teaches:
-      "An entry is committed, and so permanent, only once it is durable on a quorum, and the leader doesn't have to be the first of them. It just must not count its own copy before that is durable (thesis §10.2.1). Nor can it put another entry in the place of the forgotten one under the same term, because after a restart, it can only lead a newer term.",
+      "An entry is committed only once it is durable on a quorum, but the leader's copy doesn't have to be the first. The leader just must not count its own copy before that is durable (thesis §10.2.1). Nor can it put another entry in the place of the forgotten one under the same term, because after a restart, it can only lead a newer term.",
   },
   ...ledByA,
   script(run) {
@@ -92,14 +92,14 @@ const sentBeforeWritten: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.deliver('AppendEntries', 'A', 'C');
     run.ask(
-      'A restarts, and its log lacks x=1. Was it wrong to send it so early?',
+      'B and C store x=1, but A restarts without it. Was it wrong to send it so early?',
       'It was safe. A counts itself only once its own write is done, so nobody was told that x=1 is committed.',
       no,
     );
     run.restart('A');
     run.turningPoint(
       "The followers have x=1, but A doesn't",
-      'A restarts without the entry that it sent. That is safe: a leader counts its own copy only once it is durable, and no client was told that x=1 is committed.',
+      'Sending early was safe: a leader counts its own copy only once it is durable, and no client was told that x=1 is committed.',
     );
     run.prologue(() => {
       run.note('B is elected. It has x=1 in its log.', { B: { role: 'leader' } });
@@ -112,7 +112,7 @@ const sentBeforeWritten: Scenario = {
     });
     run.turningPoint(
       'B is elected, and commits x=1',
-      "B times out, and wins with C's vote. Like every new leader, it appends an empty entry, a no-op. Committing that also commits x=1, which comes before it in the log.",
+      "B times out, and wins with C's vote. Like every new leader, it appends a no-op. Committing that also commits x=1, which comes before it in the log.",
     );
     run.timeout('B', 'heartbeat');
     run.note('A gets its own entry back.', { A: { machine: { x: '1' } } });
@@ -136,7 +136,7 @@ const readTogether: Scenario = {
     stake:
       'A leader may have been replaced without knowing it, and would then answer reads with stale data. So before it answers, it sends a round of heartbeats, and waits for a majority to confirm that it still leads. A round for every read would be expensive, so here, reads share one.',
     teaches:
-      "A round shows that no newer leader had been elected when it began. That holds for every read that had arrived by then, however many there are, but not for one that came later (thesis §6.4). So under load, a read waits for up to two rounds, and the traffic between the nodes doesn't grow with the number of readers.",
+      "A round shows that no newer leader had been elected when it began. That is enough for every read that had arrived by then, however many there are, but not for one that came later (thesis §6.4). So under load, a read waits for up to two rounds, and the traffic between the nodes doesn't grow with the number of readers.",
   },
   ...ledByA,
   shows: { stores: false },
@@ -146,7 +146,7 @@ const readTogether: Scenario = {
     run.request('A', read('Ann'));
     run.turningPoint(
       'A checks that it still leads before it answers',
-      "Ann reads x. Another node might have been elected without A's knowledge, so A first sends a round of heartbeats, and waits for a quorum to reply.",
+      'Ann reads x, so A sends a round of heartbeats, and waits for a quorum to reply.',
     );
     run.ask(
       "Ben's read arrives while Ann's round is under way. Which round lets A answer him?",
@@ -183,7 +183,7 @@ const replyToOlderRound: Scenario = {
   about: 'B is slow, and A sends a heartbeat before B has replied.',
   story: {
     stake:
-      'To send writes in batches, this leader keeps one message in flight to each follower, and sends the next when the reply comes. But heartbeats, which tell the followers that it is alive, go out on a timer, whether or not a reply is due. Then two replies come back, and only one of them should set off another message.',
+      'To send writes in batches, this leader keeps one message in flight to each follower, and sends the next when the reply comes. But heartbeats go out on a timer, whether or not a reply is due. Then two replies come back, and only one of them should set off another message.',
     teaches:
       'If every reply set off a new message, each heartbeat would start one more chain of messages and replies, and under steady load none of them would end. So the leader numbers its rounds of heartbeats, and sends more only after a reply to the latest. Raft would be just as safe without this, but batching depends on few messages being in flight (thesis §10.2.2).',
   },
@@ -200,7 +200,7 @@ const replyToOlderRound: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       "A heartbeat goes out before B's reply is back",
-      'B is only now replying to the message with x=1. In the meantime, a heartbeat was due, which carries x=1 again, and y=2. A third write, z=3, has not been sent yet.',
+      'B is only now replying to the message with x=1. In the meantime, a heartbeat was due. Our heartbeats carry unacknowledged entries, so it has x=1 and y=2. A third write, z=3, has not been sent yet.',
     );
     run.ask(
       "B's reply to the first message arrives, and B still lacks entries. How many messages does A send it now?",
@@ -210,7 +210,7 @@ const replyToOlderRound: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       "B's first reply makes A send nothing",
-      'The reply commits x=1, and B still lacks entries. But the heartbeat is still in flight. If A sent more after every reply, each heartbeat would leave one more message in flight.',
+      'The reply commits x=1, but the heartbeat is still in flight. If A sent more after every reply, each heartbeat would leave one more message in flight.',
     );
     run.roundTrip('AppendEntries', 'A', 'B');
     run.turningPoint(

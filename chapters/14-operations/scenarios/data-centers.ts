@@ -74,13 +74,13 @@ const fourInTwo: Scenario = {
   script(run) {
     run.turningPoint(
       'Each data center has two of four nodes',
-      'A leads. The cluster has a fourth node, so that both data centers are the same size. Now the one with A and B is about to lose power.',
+      'A leads. The cluster has a fourth node, so that both data centers are the same size.',
     );
     loseDataCenter(run);
     missLeader(run, 'D');
     run.deliver('PreVote', 'C', 'D');
     run.ask(
-      "D's yes arrives, so every running node supports C. What term is C in afterward?",
+      'The data center with A and B loses power. C asks for pre-votes, and D says yes. What term is C in afterward?',
       'C stays in term 1. A majority of four is three, and nodes that are down still count as members.',
       ['1', '2', '3'],
       fieldOf('C', 'currentTerm'),
@@ -88,7 +88,7 @@ const fourInTwo: Scenario = {
     run.deliver('PreVoteReply', 'D', 'C');
     run.mainPoint(
       'Two of four are not a majority',
-      'A and B are down. D would vote for C, but C needs three votes, because a majority is counted among all four nodes, up or down. If half were enough, two data centers that lost touch could each elect a leader.',
+      'Every running node supports C, but it needs three, because a majority is counted among all four nodes, up or down. If half were enough, two data centers that lost touch could each elect a leader.',
     );
   },
   outcome: {
@@ -123,7 +123,7 @@ const fiveInThree: Scenario = {
     run.deliver('RequestVote', 'C', 'D');
     run.deliver('RequestVote', 'C', 'E');
     run.askWhich(
-      "D's vote arrives, so C has both votes of its data center. Who leads after this step?",
+      "C runs for leader. D's vote arrives first, so C has both votes of its data center. Who leads at that point?",
       'Nobody leads yet. C needs three of five votes, so it depends on the third data center.',
       noNode,
       leaderOfTerm(2),
@@ -131,7 +131,7 @@ const fiveInThree: Scenario = {
     run.deliver('RequestVoteReply', 'D', 'C');
     run.turningPoint(
       "C's own data center is not enough",
-      "C has timed out and started an election. With D's vote, it has two of five, and needs three. No data center has a majority by itself.",
+      "With D's vote, C has two of five, and needs three. No data center has a majority by itself.",
     );
     run.note("With E's vote, C leads.");
     run.deliver('RequestVoteReply', 'E', 'C');

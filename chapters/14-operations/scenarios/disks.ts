@@ -31,7 +31,7 @@ const lostDisk: Scenario = {
   about: 'A and B commit x=1. Then B loses its disk, and is started again under its old name.',
   story: {
     stake:
-      'A disk fails, and the obvious repair is to put in an empty one, start the node again, and let it catch up. But Raft counts on every node to remember what it has stored. Here, that repair loses a committed write, one that the client was told is safe, although no rule is missing and only one disk of three failed.',
+      'A disk fails, and the obvious repair is to put in an empty one, start the node again, and let it catch up. But Raft counts on every node to remember what it has stored. Here, that repair loses a committed write, although no rule is missing and only one disk of three failed.',
     teaches:
       'A committed entry survives because every majority includes a node that has it, and that node votes for no candidate that lacks it (§5.4.1). B was that node, and it forgot: had it stayed down, the cluster would have waited for A, and lost nothing. So a node that has lost its disk must not come back under its old identity. Remove it, and add a new member in its place (thesis §3.8).',
   },
@@ -57,7 +57,7 @@ const lostDisk: Scenario = {
     run.roundTrip('PreVote', 'C', 'B');
     run.deliver('RequestVote', 'C', 'B');
     run.askWhich(
-      'Who leads after this step?',
+      "A crashes, and C asks B for its vote. Who leads once B's reply has arrived?",
       "C leads, without x=1. With its old disk, B would have refused, because C's log was behind its own.",
       'C',
       leaderOfTerm(2),
@@ -65,7 +65,7 @@ const lostDisk: Scenario = {
     run.deliver('RequestVoteReply', 'B', 'C');
     run.mainPoint(
       'C is elected without x=1',
-      "A crashes, and C asks for votes. With its old disk, B would have refused, because C lacks x=1. Now any log is as up to date as B's empty one, so B votes for C.",
+      "With its old disk, B would have refused, because C lacks x=1. Now any log is as up to date as B's empty one, so B votes for C.",
     );
     run.note('B and C commit the no-op of term 2 at index 2, where x=1 was committed.');
     run.prologue(() => {
@@ -76,7 +76,7 @@ const lostDisk: Scenario = {
     run.restart('A');
     run.turningPoint(
       'A returns with the last copy of x=1',
-      "It is too late. While A was down, B and C committed C's first entry, an empty one called a no-op, at the index where x=1 was committed.",
+      "It is too late. While A was down, B and C committed C's no-op at the index where x=1 was committed.",
     );
     run.timeout('C', 'heartbeat');
     run.note("A's entry conflicts with the leader's log, so A deletes it.");
@@ -107,7 +107,7 @@ const replaceANode: Scenario = {
     'A and B committed x=1, and then B lost its disk. This time, the operator keeps B down, and replaces it with D, a new, empty node.',
   story: {
     stake:
-      'A node has lost its disk, and with it one of only two copies of a committed write, one that the client was told is safe. If it came back empty, its vote could help elect a leader that lacks that write. This is the safe repair: keep it down, take it off the list of voters, and add a new node under a new name.',
+      'A node has lost its disk, and with it one of only two copies of a committed write. If it came back empty, its vote could help elect a leader that lacks that write. This is the safe repair: keep it down, take it off the list of voters, and add a new node under a new name.',
     teaches:
       "Raft tolerates a node that stays down, but not one that forgets and goes on voting. Under a new identity, an empty machine can't be mistaken for the node that stored the write, and it counts only once it has caught up (thesis §3.8, §4.2.1). Both changes need a working majority, so replace a node before the next one fails.",
   },
@@ -124,7 +124,7 @@ const replaceANode: Scenario = {
     run.note('First, the operator removes B.');
     run.change('A', 'A', 'C');
     run.ask(
-      "By the time that B's removal is committed, which running nodes have x=1?",
+      'The operator first removes B. By the time that this is committed, which running nodes have x=1?',
       'A and C have it. The removal needs both of them, and C accepts it only after the entries before it.',
       ['A and C', 'Only A', 'A, C, and D'],
     );
@@ -184,7 +184,7 @@ const forceNewCluster: Scenario = {
     'A client has written x=1, x=2, and x=3, and now writes x=4. Then A and B are destroyed with their disks, and the operator forces a new cluster from C.',
   story: {
     stake:
-      'If two of three nodes are destroyed, Raft stops for good, because the survivor can never get a majority. An operator can force it to carry on alone, with whatever data it has. Here, a client has set x to 1, 2, 3, and then 4, and the survivor has only the first three writes, in a snapshot that replaces its old log entries.',
+      'If two of three nodes are destroyed, Raft stops for good, because the survivor can never get a majority. An operator can force it to carry on alone, with whatever data it has. Here, a client has set x to 1, 2, 3, and then 4, and the survivor has only the first three writes, in a snapshot.',
     teaches:
       "A committed write is only sure to be on a majority, and the survivor need not be part of it. So whoever forces a new cluster has to accept that writes may be lost, without knowing which (thesis §3.8). Try to bring back the old nodes with their disks first. If you can't, make sure that they never run again, because together they are still a majority of the old cluster.",
   },
@@ -201,7 +201,7 @@ const forceNewCluster: Scenario = {
     commitWithoutC(run, 'x=4');
     run.turningPoint(
       'A and B commit x=4, and C misses it',
-      'Two of three nodes are a majority, so A tells the client that the write is done. Next, both of them will be destroyed with their disks.',
+      'Two of three nodes are a majority, so A tells the client that the write is done. Next, A and B will be destroyed with their disks.',
     );
     run.note('A and B are gone for good. What you still see of their logs is out of reach.');
     run.destroy('A');
@@ -229,14 +229,14 @@ const forceNewCluster: Scenario = {
     run.note('C is a majority of one, and elects itself.');
     run.timeout('C');
     run.ask(
-      'A client reads x. What does C answer?',
+      'C elects itself, and Ann reads x. What does C answer?',
       'C answers 3. The write x=4 was committed and acknowledged, but only A and B had it, and nothing tells C that it is missing.',
       ['3', '4', 'x has no value', 'Nothing, because it has no majority'],
     );
     run.request('C', { client: 'Ann', sequence: 1, command: 'x?', read: 'index' });
     run.mainPoint(
       'C answers 3, and x=4 is lost',
-      "C has elected itself, and serves Ann's read of x. But only A and B had x=4. A client was told that this write is done, and nothing in C's log shows that it is missing.",
+      "Only A and B had x=4. A client was told that this write is done, and nothing in C's log shows that it is missing.",
     );
   },
   whyNot: [

@@ -17,7 +17,7 @@ const slowLeader: Scenario = {
     "One write to A's disk takes longer than an election timeout. Until it is done, A sends nothing and handles nothing.",
   story: {
     stake:
-      "A leader doesn't have to crash to lose its job. Followers start an election when they have heard no heartbeat from it for a while, the election timeout. Here, a single write to the leader's disk takes longer than that.",
+      "A leader doesn't have to crash to lose its job. Here, a single write to its disk holds up its heartbeats for longer than an election timeout.",
     teaches:
       'Raft keeps a steady leader only if a round of messages, disk writes included, takes much less time than the election timeout (§5.6). A slow disk costs an election and some retries, but never a committed write. So if leaders change while the network is fine, look at the disks. A longer timeout rides out longer stalls, but also takes longer to replace a leader that has really crashed.',
   },
@@ -43,7 +43,7 @@ const slowLeader: Scenario = {
     run.deliver('PreVote', 'B', 'C');
     run.turningPoint(
       'B times out, and C supports it',
-      'B asks whether C would vote for it, and C says yes. Neither has heard from A for an election timeout. To them, a leader that waits for its disk looks just like one that has crashed.',
+      'Neither B nor C has heard from A for an election timeout. To them, a leader that waits for its disk looks just like one that has crashed.',
     );
     run.note("B is elected for term 2 with C's vote.", { B: { role: 'leader' } });
     run.prologue(() => run.settle('B', 'C'));
@@ -101,7 +101,7 @@ const slowFollower: Scenario = {
     );
     run.deliver('AppendEntries', 'A', 'B');
     run.ask(
-      "B's reply arrives, but C's does not. What is A's commitIndex afterward?",
+      "B acknowledges x=1, at index 2, but C does not. What is A's commitIndex afterward?",
       'It is 2. A and B are a majority, so the client does not have to wait for C.',
       ['2', '1', '0'],
       fieldOf('A', 'commitIndex'),
@@ -156,7 +156,7 @@ const brokenLink: Scenario = {
   about: 'A and C cannot reach each other. These nodes hold elections as in Figure 2 of the paper.',
   story: {
     stake:
-      "Networks don't always split cleanly: here, one link breaks, and the leader still reaches a majority. That should be enough, but these nodes hold only the basic elections of the paper's Figure 2. They lack PreVote, a trial round before each election, and the rule to ignore candidates while a leader is heard, so that one link deposes two leaders in a row.",
+      "Networks don't always split cleanly: here, one link breaks, and the leader still reaches a majority. That should be enough, but these nodes hold only the basic elections of the paper's Figure 2. They lack PreVote and the rule to ignore candidates while a leader is heard, so one link deposes two leaders in a row.",
     teaches:
       "Whichever end of the broken link doesn't lead hears no heartbeats and starts a new term, and B carries that term to the other end. No committed entry is lost, but this can go on until the link is repaired. With PreVote, from chapter 7, a node starts a term only if a majority has lost the leader, too, so B would stop it (thesis §9.6).",
   },
@@ -198,7 +198,7 @@ const brokenLink: Scenario = {
     run.timeout('C', 'heartbeat');
     run.deliver('AppendEntries', 'C', 'B');
     run.askWhich(
-      "B replies to C's heartbeat. Who leads after this step?",
+      "B replies to C's next heartbeat. Who leads once that reply has arrived?",
       'Nobody leads. B refused its vote, but it adopted term 3, and its reply makes C step down.',
       noNode,
       (states) => [...states].find(([, { role }]) => role === 'leader')?.[0],
@@ -206,7 +206,7 @@ const brokenLink: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'C');
     run.turningPoint(
       'C is deposed, too, and nobody leads',
-      "B refused its vote, but it adopted term 3, and passes that on in its reply to C's heartbeat. Without PreVote, a node doesn't have to win an election to depose a leader.",
+      "B did not vote for A, but it adopted term 3, and passes that on in its reply to C's heartbeat. Without PreVote, a node doesn't have to win an election to depose a leader.",
     );
   },
   whyNot: [{ A: 'A has only its own vote.', B: 'B is not a candidate.' }],
@@ -232,11 +232,11 @@ const brokenLinkWithPreVote: Scenario = {
   script(run) {
     breakLink(
       run,
-      'A leads, and with B it still has a majority. But its heartbeats no longer reach C. These nodes use PreVote: one that times out first asks whether the others would vote for it.',
+      'A leads, and with B it still has a majority. But its heartbeats no longer reach C. These nodes use PreVote.',
     );
     run.timeout('C');
     run.ask(
-      'C asks B about term 2. What term is B in afterward?',
+      'C times out, and asks whether B would vote for it in term 2. What term is B in afterward?',
       'B stays in term 1, because a pre-vote changes no term. It hears from A, so it also says no.',
       ['1', '2', '3'],
       fieldOf('B', 'currentTerm'),
@@ -244,7 +244,7 @@ const brokenLinkWithPreVote: Scenario = {
     run.deliver('PreVote', 'C', 'B');
     run.mainPoint(
       'C asks for a pre-vote, and B says no',
-      'C has timed out, but B still hears from A, so it sees no need for an election. A pre-vote is only a question, so every node stays in term 1.',
+      'B still hears from A, so it sees no need for an election. A pre-vote is only a question, so every node stays in term 1.',
     );
     run.deliver('PreVoteReply', 'B', 'C');
     run.request('A', 'x=1');
