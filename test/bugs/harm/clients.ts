@@ -66,7 +66,7 @@ function asksTwice(run: Run): void {
   leadApart(run, 'A', 'B');
   run.request('A', appendByAnn);
   run.note(
-    'Ann has asked A to append a to x. She has no answer yet, and sends the same command again.',
+    'Ann has asked A to append “a” to x. She has no answer yet, and sends the same command again.',
   );
 
   run.request('A', appendByAnn);
@@ -80,11 +80,9 @@ export const clients: readonly Harm[] = [
     nodes: three,
     script(run) {
       leadApart(run, 'A', 'B');
+      run.note('A client without a session appends “a” to x.');
       run.note(
-        'A client appends a to x. It has no session, so nothing keeps its command from counting twice.',
-      );
-      run.note(
-        'To apply that entry, A starts with the one before it, which it has applied already. That is only the no-op, so nothing shows yet.',
+        'A starts applying one entry too early, and so applies the no-op a second time. That does no harm yet.',
         { A: { commitIndex: 2 } },
       );
       run.note('Again, A starts one entry too early, so it executes x+=a a second time.', {
@@ -93,7 +91,13 @@ export const clients: readonly Harm[] = [
 
       replicate(run, 'A', 'x+=a', 'B');
       replicate(run, 'A', 'y=1', 'B');
-      readX(run, 'A', 'B', 'Ann reads x and gets aa, although only one a was ever appended.', 1);
+      readX(
+        run,
+        'A',
+        'B',
+        'Ann reads x and gets “aa”, although only one “a” was ever appended.',
+        1,
+      );
     },
     repair: {
       does: 'lastApplied is the last entry that is already applied. While it is less than commitIndex, first add 1 to it, and then apply the entry at that index.',
@@ -116,7 +120,7 @@ export const clients: readonly Harm[] = [
         { A: { commitIndex: 3 } },
       );
       exchange(run, 'AppendEntries', 'A', 'B');
-      readX(run, 'A', 'B', 'Ann reads x and gets aa, although she meant to append one a.');
+      readX(run, 'A', 'B', 'Ann reads x and gets “aa”, although she meant to append one “a”.');
     },
     repair: {
       does: 'Deduplicate when you apply an entry, because a command can be in the log twice. For each client, keep the number of its last executed command and the result. If an entry has that number again, answer with that result, and execute nothing. Do not execute an older number either.',
@@ -139,7 +143,7 @@ export const clients: readonly Harm[] = [
       });
       exchange(run, 'AppendEntries', 'A', 'B');
       run.note(
-        "A remembers Ann's last command in her session, so it has skipped the second copy, and x is a. B has no sessions and executes both, so there x is aa.",
+        "A has found Ann's command in her session and skipped the second copy. B keeps no sessions and executes both, so x is “a” on A and “aa” on B.",
         { B: { commitIndex: 3 } },
       );
       beat(run, 'A', 'B');
@@ -148,7 +152,7 @@ export const clients: readonly Harm[] = [
         run,
         'B',
         'C',
-        'Ann reads x at the new leader and gets aa, although she meant to append one a.',
+        'Ann reads x at the new leader and gets “aa”, although she meant to append one “a”.',
       );
     },
     repair: {
@@ -191,13 +195,13 @@ export const clients: readonly Harm[] = [
     nodes: three,
     script(run) {
       leadApart(run, 'A', 'B');
-      run.note('Ann asks A to append a to x, and B stores that entry.');
+      run.note('Ann asks A to append “a” to x, and B stores that entry.');
       run.request('A', appendByAnn);
       deliverLatest(run, 'AppendEntries', 'A', 'B');
       run.note('A is cut off before it can answer Ann.');
       leadApart(run, 'B', 'C');
       run.note(
-        'Ann sends her command again. B recognizes the duplicate and skips it. But it did not cache the result, a, so it tells her that there is none.',
+        'Ann sends her command again. B recognizes the duplicate and skips it. But it did not cache the result, “a”, so it tells her that there is none.',
       );
 
       run.request('B', appendByAnn);

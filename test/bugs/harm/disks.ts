@@ -174,12 +174,12 @@ export const disks: readonly Harm[] = [
       run.request('A', 'x=2');
       run.roundTrip('AppendEntries', 'A', 'B');
       run.note(
-        'The second message arrives. B cuts x=1 from its disk, and crashes before it writes it again. Now only A has it.',
+        'The second message arrives. B deletes x=1 from its disk, and crashes before it can write the entry again.',
       );
 
       run.crashAfter(afterFirstWrite);
       run.deliver('AppendEntries', 'A', 'B');
-      run.note('B has only what is on its disk, so it no longer has the x=1 that it acknowledged.');
+      run.note('B has acknowledged x=1, but now only A has it.');
       run.restart('B');
       connect(run, 'B', 'C');
       elect(run, 'B', 'C');
@@ -203,14 +203,14 @@ export const disks: readonly Harm[] = [
       run.heal();
       run.timeout('A', 'heartbeat');
       run.note(
-        'A sends C the two entries that it has missed. C writes to disk that both are committed, and crashes before it writes the entries themselves.',
+        'C gets the two entries that it has missed. It writes to disk that both are committed, and crashes before it writes the entries themselves.',
       );
 
       // Before that, C writes the new term.
       run.crashAfter(1 + afterFirstWrite);
       run.deliver('AppendEntries', 'A', 'C');
       run.restart('C');
-      run.note('With its next event, C applies what it believes to be committed.');
+      run.note('When its election timer runs out, C applies what it believes to be committed.');
       run.timeout('C');
     },
     repair: {

@@ -75,12 +75,15 @@ export const elections: readonly Harm[] = [
     nodes: four,
     script(run) {
       connect(run, 'A', 'B');
-      run.note("A has its own vote and B's. Two of four are no quorum, but A takes the lead.", {
-        A: { role: 'leader' },
-      });
+      run.note(
+        "The network is split in half, so A gets only its own vote and B's. Two of four are no quorum, but A takes the lead.",
+        {
+          A: { role: 'leader' },
+        },
+      );
       run.timeout('A');
       run.roundTrip('RequestVote', 'A', 'B');
-      run.note('The other half does the same.');
+      run.note("C does the same with D's vote.");
       run.timeout('C');
       run.roundTrip('RequestVote', 'C', 'D');
     },

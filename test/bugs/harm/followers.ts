@@ -123,11 +123,8 @@ export const followers: readonly Harm[] = [
       beat(run, 'A', 'B');
       run.drop('AppendEntries', 'A', 'C');
       connect(run, 'A', 'C');
-      run.note('A is only a follower now, but it sends its log again, in a message of term 2.');
-      overwritesC(
-        run,
-        'The message has term 2, so C takes A for the leader of that term, and replaces x=2 with x=1.',
-      );
+      run.note('A is only a follower now, but it sends x=1 again, in a message of term 2.');
+      overwritesC(run, 'C takes A for the leader of term 2, and replaces x=2 with x=1.');
     },
     repair: {
       does: 'Send AppendEntries only while you are the leader. Check that each time you send, because a timer can still fire after you have stepped down.',
@@ -175,10 +172,10 @@ export const followers: readonly Harm[] = [
     script(run) {
       leadApart(run, 'A', 'B');
       replicate(run, 'A', 'x=1', 'B');
-      run.note('x=1 is committed, but A is cut off before it can tell B.');
+      run.note('A is cut off before it can tell B that x=1 is committed.');
       connect(run, 'B', 'C');
       run.note(
-        'B starts an election. It does not know that x=1 is committed, so it deletes it. Now only A has it.',
+        'B starts an election and deletes x=1, because its commitIndex is still 0. Now only A has the entry.',
       );
       run.timeout('B');
       run.roundTrip('RequestVote', 'B', 'C');
@@ -254,7 +251,7 @@ export const followers: readonly Harm[] = [
       run.heal();
       run.timeout('A', 'heartbeat');
       run.note(
-        'C has missed all four, and a message holds only three. But it says that four are committed, and C copies that number.',
+        'A sends at most three entries per message, so C gets x=1 to x=3. But leaderCommit is 4, and C copies that number.',
       );
       run.deliver('AppendEntries', 'A', 'C');
     },
@@ -279,7 +276,7 @@ export const followers: readonly Harm[] = [
       run.prologue(() => run.heal());
       elect(run, 'C', 'B');
       run.note(
-        "C's first heartbeat says that index 1 is committed. A has another entry there, but does not compare, and applies its own.",
+        "C's first heartbeat says that index 1 is committed. A has a different entry there, but skips the check and applies it.",
       );
       run.deliver('AppendEntries', 'C', 'A');
     },

@@ -35,14 +35,14 @@ function storedByB(run: Run): void {
 /** C replaces the entries of A. Then A leads again, with two other entries. */
 function leadsAgain(run: Run): void {
   elect(run, 'C', 'D', 'E');
-  run.note("C's no-op replaces both entries of A. B still has them.");
+  run.note("C's no-op replaces both of A's entries. B still has them.");
   deliverLatest(run, 'AppendEntries', 'C', 'A');
   elect(run, 'A', 'D', 'E');
 }
 
 /** A commits its second entry with D alone, and the other three elect C. */
 function commitsWithD(run: Run): void {
-  run.note("Only A and D store A's two entries, but A counts B, too, and commits them.", {
+  run.note("Only A and D store A's no-op, but A counts B, too, and commits it.", {
     A: { commitIndex: 2 },
   });
   exchange(run, 'AppendEntries', 'A', 'D');
@@ -125,7 +125,7 @@ export const leaders: readonly Harm[] = [
       paper: 'Raft paper, §5.3; Figure 2, the last rule for “Leaders”',
       rules: ['advance-commit-index'],
       alsoCheck:
-        'that you count by matchIndex, not by nextIndex or by the number of replies, and that nodes that are down count toward the size of the cluster',
+        'that you use matchIndex, not nextIndex or the number of replies, and that nodes that are down count toward the size of the cluster',
     },
   },
   {
@@ -144,7 +144,9 @@ export const leaders: readonly Harm[] = [
       connect(run, 'A', 'B');
       elect(run, 'A', 'B');
       exchange(run, 'AppendEntries', 'A', 'B');
-      run.note('A message holds three entries, so B gets those of term 1 without the new no-op.');
+      run.note(
+        'A sends at most three entries per message, so B gets those of term 1 without the new no-op.',
+      );
       run.note(
         'Now two of three nodes have x=1 and x=2, and A commits them, although no entry of its own term is on a quorum.',
         { A: { commitIndex: 3 } },
@@ -152,7 +154,7 @@ export const leaders: readonly Harm[] = [
       exchange(run, 'AppendEntries', 'A', 'B');
       connect(run, 'B', 'C');
       run.note(
-        "C's last entry is from term 2, and B's is from term 1, so C's log counts as newer.",
+        "C's last entry is from term 2, and B's is from term 1, so C's log is more up to date.",
       );
       elect(run, 'C', 'B');
     },

@@ -16,7 +16,7 @@ import { beat, connect, exchange, lead, replicate, three } from './steps.ts';
 function staleRead(run: Run, old: string, leader: string, follower: string, but = ''): void {
   replicate(run, leader, setByBen, follower);
   run.note(
-    `Ann asks ${old} for x. It has not heard of the new term, and its lease has not run out, so it answers without asking anybody.${but}`,
+    `Ann asks ${old} for x. ${old} has not heard of the new term, and answers from its lease${but}.`,
   );
   run.request(old, { command: 'x?', client: 'Ann', sequence: 1, read: 'lease' });
 }
@@ -31,7 +31,7 @@ export const leases: readonly Harm[] = [
       lead(run, 'A', 'B', 'C');
       connect(run, 'B', 'C');
       run.beatUntilTimeout('C', 'A');
-      run.note('B has lost contact with A, so it says yes to the pre-vote of C.');
+      run.note('B has lost contact with A, and grants C a pre-vote.');
       run.prologue(() => {
         run.timeout('A');
         run.timeout('B', 'contact');
@@ -39,11 +39,9 @@ export const leases: readonly Harm[] = [
         run.roundTrip('PreVote', 'C', 'B');
       });
       run.heal();
-      run.note(
-        "A's next heartbeat reaches B, and the reply renews A's lease: for a while, A may assume that B votes for nobody else.",
-      );
+      run.note("B's reply to A's next heartbeat renews A's lease, so B must not vote for a while.");
       beat(run, 'A', 'B');
-      run.note("Then C's request arrives, and B votes for C all the same.");
+      run.note("But C's request arrives, and B votes for C.");
       exchange(run, 'RequestVote', 'C', 'B');
       staleRead(run, 'A', 'C', 'B');
     },
@@ -73,15 +71,9 @@ export const leases: readonly Harm[] = [
       run.transfer('A', 'B');
       run.deliver('TimeoutNow', 'A', 'B');
       run.timeout('A', 'heartbeat');
-      run.note('C votes although it hears from A, because A has asked for this election.');
+      run.note('C votes for B although it hears from A, because A has asked for this election.');
       exchange(run, 'RequestVote', 'B', 'C');
-      staleRead(
-        run,
-        'A',
-        'B',
-        'C',
-        ' But a lease holds only while nobody votes, and A itself has asked for an election.',
-      );
+      staleRead(run, 'A', 'B', 'C', ', although it has itself asked for an election');
     },
     repair: {
       does: 'Give up your lease before you send TimeoutNow, and use none for the rest of your term, since that message can arrive at any time. Confirm each read with a quorum instead.',
@@ -102,16 +94,14 @@ export const leases: readonly Harm[] = [
     nodes: three,
     script(run) {
       lead(run, 'A', 'B', 'C');
-      run.note(
-        'To hand leadership to C, A sends it TimeoutNow, which means “start an election now”. That is delayed, so the administrator tries B.',
-      );
+      run.note('A tells C to take over, but its TimeoutNow is delayed, and the transfer fails.');
       run.transfer('A', 'C');
       run.prologue(() => {
         run.beatUntilTimeout('A', 'A', 'B');
         run.timeout('A');
       });
       run.transfer('A', 'B');
-      run.note('A votes for B, which then gets a lease of its own.');
+      run.note('A hands leadership to B instead, and B gets a lease of its own.');
       run.prologue(() => {
         run.deliver('TimeoutNow', 'A', 'B');
         run.timeout('A', 'heartbeat');
@@ -120,11 +110,13 @@ export const leases: readonly Harm[] = [
         run.deliver('AppendEntriesReply', 'A', 'B');
       });
       run.note(
-        'The TimeoutNow from term 1 arrives. Its sender no longer leads, and B has not asked for an election. But C starts one.',
+        "A's TimeoutNow from term 1 arrives. A no longer leads, and B has not asked for an election, but C starts one.",
       );
       run.deliver('TimeoutNow', 'A', 'C');
       run.timeout('B', 'heartbeat');
-      run.note('A votes although it hears from B, because C says that the leader wants it.');
+      run.note(
+        'A votes for C although it hears from B, because C claims that the leader has asked for this election.',
+      );
       exchange(run, 'RequestVote', 'C', 'A');
       staleRead(run, 'B', 'C', 'A');
     },

@@ -41,7 +41,7 @@ export const members: readonly Harm[] = [
       lead(run, 'B', 'C', 'D');
       run.heal();
       run.note(
-        "B's no-op replaces that configuration in A's log, so D is a voter again. But A goes on counting only A, B, and C.",
+        "B's no-op replaces that configuration in A's log, so D is a voter again. But A still thinks that the voters are A, B, and C.",
         { A: { role: 'follower' } },
       );
 
@@ -50,7 +50,7 @@ export const members: readonly Harm[] = [
       run.note('B removes C. The new voters are A, B, and D.');
       run.change('B', 'A', 'B', 'D');
       beat(run, 'B', 'D');
-      run.note('By its log, A needs three of four votes. But it still counts two of three.');
+      run.note('A should need three of four votes, but thinks that two of three are enough.');
       elect(run, 'A', 'C');
     },
     repair: {
@@ -100,10 +100,10 @@ export const members: readonly Harm[] = [
       connect(run, 'A', 'D');
       run.request('A', 'x=1');
       run.note(
-        'A appends x=1, and is asked to add D. The voters are still A, B, and C, because D has to catch up first.',
+        'A appends x=1, and is asked to add D. Until D has caught up, the only group of voters is A, B, and C.',
       );
       run.note(
-        'D acknowledges x=1, and A commits it, although of those three only A has it. D has now caught up, so in the same step A makes it the fourth voter. Two of four are no quorum either.',
+        'D acknowledges x=1, and A commits it, although no other voter has it. Only then does A make D a voter.',
         {
           A: { commitIndex: 2 },
         },
@@ -148,7 +148,7 @@ export const members: readonly Harm[] = [
       run.deliver('InstallSnapshot', 'A', 'C');
       connect(run, 'A', 'D', 'E');
       replicate(run, 'A', 'x=2', 'D', 'E');
-      run.note('C would need three of five votes. But it still counts two of three.');
+      run.note('C should need three of five votes, but thinks that two of three are enough.');
       elect(run, 'C', 'B');
     },
     repair: {

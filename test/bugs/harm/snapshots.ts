@@ -57,21 +57,21 @@ export const snapshots: readonly Harm[] = [
     nodes: three,
     script(run) {
       leadApart(run, 'A', 'B');
-      run.note('Ann asks A to append a to x, which gives a.');
+      run.note('Ann asks A to append “a” to x.');
 
       replicate(run, 'A', appendByAnn, 'B');
       run.note(
-        "That snapshot has x and y, but not Ann's session, by which A knows that it has executed her command.",
+        "The snapshot has x and y, but not Ann's session, which records that her command was executed.",
         { A: { commitIndex: 4 } },
       );
       compact(run, 'A', 'B');
       run.crash('A');
-      run.note('A continues from its snapshot, so it no longer knows anything of Ann.');
+      run.note("A continues from its snapshot, so it has forgotten Ann's command.");
       run.restart('A');
       lead(run, 'A', 'B');
       run.note('Ann sends the same command again, as a client does if an answer is lost.');
       replicate(run, 'A', appendByAnn, 'B');
-      readX(run, 'A', 'B', 'Ann reads x and gets aa, although she meant to append one a.');
+      readX(run, 'A', 'B', 'Ann reads x and gets “aa”, although she meant to append one “a”.');
     },
     repair: {
       does: "Put everything in the snapshot that applying entries has built: the keys and values, and each client's session. Restore all of it after a restart, and when you install a snapshot.",
@@ -100,17 +100,17 @@ export const snapshots: readonly Harm[] = [
         deliverLatest(run, 'AppendEntries', 'A', 'B');
       });
       run.request('A', 'x=4');
-      run.note('C stores the whole log, but its acknowledgment is slow.');
+      run.note('C stores everything up to x=4, but its acknowledgment is slow.');
       deliverLatest(run, 'AppendEntries', 'A', 'C');
       run.deliver('AppendEntriesReply', 'B', 'A');
       run.note(
-        'As far as A knows, C lacks entries that are discarded, so A sends it the snapshot.',
+        'A has taken a snapshot up to index 4, and sends it to C, which seems to be behind.',
       );
       run.timeout('A', 'heartbeat');
-      run.note('A and C are a quorum, so x=4 is committed.');
+      run.note("C's acknowledgment arrives, so A commits x=4.");
       run.deliver('AppendEntriesReply', 'C', 'A');
       run.note(
-        'The snapshot arrives. It only stands for entries up to 4, but C discards x=4 at index 5, too. Now only A has it.',
+        'The snapshot arrives. It ends at index 4, but C also discards x=4 at index 5. Now only A has that entry.',
       );
       run.deliver('InstallSnapshot', 'A', 'C');
       connect(run, 'B', 'C');
@@ -142,7 +142,7 @@ export const snapshots: readonly Harm[] = [
       run.heal();
       run.timeout('B', 'heartbeat');
       run.note(
-        "B's snapshot replaces A's log up to index 4. It conflicts with that log, so the rest must go, too. But A keeps it.",
+        "B's snapshot conflicts with A's log at index 4. A should discard its whole log, but keeps the entry at index 5.",
       );
       run.deliver('InstallSnapshot', 'B', 'A');
     },
