@@ -24,7 +24,7 @@ export const commits: readonly RefutedBySearch[] = [
     claim: 'An entry is committed once a majority has stored it.',
     appeal: 'Nearly every summary of Raft says so. For entries of the current term, it is true.',
     truth:
-      'It is not true for older entries. Even if a majority stores one, the next leader may overwrite it. That is Figure 8 of the paper. So a leader only counts entries of its own term. Once it commits one of them, all entries before it are committed, too.',
+      'Even if a majority stores an entry from an older term, a later leader may overwrite it. That is Figure 8 of the paper. So a leader counts copies only for entries of its own term. Once it commits one of them, all entries before it are committed, too.',
     written:
       'This is the rule of chapters 4 and 5, which still believe the myth. Chapter 6 adds the missing condition.',
     paper: '§5.4.2, Fig. 8',
@@ -41,7 +41,7 @@ export const commits: readonly RefutedBySearch[] = [
       {
         step: 6,
         title: 'A appends x=1, which reaches nobody',
-        says: "A still leads term 1. But B has not heard from it, and has started term 2. C's vote for B is on its way.",
+        says: "A leads term 1, but B has had no heartbeat, and has started term 2. C's vote for B is on its way.",
       },
       {
         step: 11,
@@ -92,7 +92,7 @@ export const commits: readonly RefutedBySearch[] = [
       {
         step: 3,
         title: 'A leads, but its messages are slow',
-        says: 'A has won term 1, and appended its first entry, a no-op that changes no data. It has not reached B or C.',
+        says: 'A has won term 1 and appended a no-op, which has not reached B or C.',
       },
       {
         step: 5,
@@ -149,7 +149,7 @@ export const commits: readonly RefutedBySearch[] = [
     claim: 'Everything in the log of a new leader is committed.',
     appeal: 'Leader Completeness says that a new leader has all committed entries.',
     truth:
-      'It may also have entries that only a minority stores. It cannot tell them apart until it commits an entry of its own term. That is why it starts its term with a no-op.',
+      'A new leader may also have entries that only a minority stores. It cannot tell what is committed until it commits an entry of its own term. That is why it starts its term with a no-op.',
     paper: '§8',
     chapter: '05-conflict-backoff',
     node: replacing<ConflictBackoff>(chapter5.conflictBackoff, knowWhatIsCommitted),
@@ -163,7 +163,7 @@ export const commits: readonly RefutedBySearch[] = [
       {
         step: 5,
         title: 'A appends x=1, which reaches nobody',
-        says: 'A leads term 1. B has not heard from it, and asks for votes in term 2.',
+        says: 'A leads term 1, but B has had no heartbeat, and asks for votes in term 2.',
       },
       {
         step: 8,
@@ -178,7 +178,7 @@ export const commits: readonly RefutedBySearch[] = [
       {
         step: 12,
         title: 'A wins late, and commits its whole log',
-        says: "C's old vote arrives, so A leads term 3 and takes x=1 for committed. But only A has it, and C will overwrite it. A real Raft leader would first need a majority.",
+        says: "C's old vote arrives, so A leads term 3 and takes x=1 for committed. But only A has it, and C will overwrite it. A real Raft leader would first need an entry of its own term on a majority.",
         main: true,
       },
     ],
@@ -189,7 +189,7 @@ export const commits: readonly RefutedBySearch[] = [
     appeal:
       'It cannot commit an entry that it does not have, so the end of its log looks like the limit.',
     truth:
-      "The limit is the last entry that this message has compared with the leader's log. After that, the follower may still have old entries that conflict.",
+      "The limit is the last entry that the leader's message covers. Beyond that, the follower may still have old entries that conflict.",
     written:
       'These are the rules of chapter 5, but heartbeats have no entries, as in the paper (§5.2).',
     paper: 'Fig. 2 AppendEntries 5',
@@ -204,7 +204,7 @@ export const commits: readonly RefutedBySearch[] = [
       {
         step: 6,
         title: 'A appends x=1, which reaches nobody',
-        says: "A still leads term 1. But B has not heard from it, and has started term 2. C's vote for B is on its way.",
+        says: "A leads term 1, but B has had no heartbeat, and has started term 2. C's vote for B is on its way.",
       },
       {
         step: 10,
@@ -214,12 +214,12 @@ export const commits: readonly RefutedBySearch[] = [
       {
         step: 11,
         title: "B's heartbeat says that index 1 is committed",
-        says: 'The one to A has no entries, and compares no entry of the two logs: its prevLogIndex is 0, which fits every log.',
+        says: 'The heartbeat to A has no entries, and its prevLogIndex is 0, which fits every log.',
       },
       {
         step: 12,
         title: 'A applies x=1 instead of x=2',
-        says: "A's log reaches index 1, so A commits what it has there. In real Raft, A would commit nothing yet, because this message has not shown that its entry is the leader's.",
+        says: "A's log reaches index 1, so A commits what it has there. In real Raft, A would commit nothing yet, because the heartbeat has not shown that A's entry matches B's.",
         main: true,
       },
     ],
@@ -242,7 +242,7 @@ export const commits: readonly RefutedBySearch[] = [
       {
         step: 5,
         title: 'A appends x=1, which reaches nobody',
-        says: 'A leads term 1. B has not heard from it, and asks for votes in term 2.',
+        says: 'A leads term 1, but B has had no heartbeat, and asks for votes in term 2.',
       },
       {
         step: 8,
@@ -257,7 +257,7 @@ export const commits: readonly RefutedBySearch[] = [
       {
         step: 12,
         title: "A counts copies that don't exist",
-        says: "C's old vote arrives, so A leads term 3. It guesses that B and C need entry 2 next, concludes that they have entry 1, and commits x=1. In real Raft, matchIndex starts at 0.",
+        says: "C's old vote arrives, so A leads term 3. It guesses that B and C need entry 2, concludes that they have x=1, and commits it. In real Raft, matchIndex starts at 0, and only entries of the current term are committed by counting.",
         main: true,
       },
     ],

@@ -70,7 +70,7 @@ export const costs: readonly RefutedByFigures[] = [
     claim: 'Followers send heartbeats, so that the leader knows that they are alive.',
     appeal: 'In many systems, workers report to a coordinator.',
     truth:
-      'It is the other way around. The leader sends heartbeats, and a follower that hears none starts an election. If only ' +
+      'The leader sends heartbeats, and a follower that hears none starts an election. If only ' +
       'followers sent them, even a healthy leader would be replaced again and again.',
     paper: '§5.2, Fig. 2 Leaders 1',
     chapter: '04-replication',
@@ -83,7 +83,10 @@ export const costs: readonly RefutedByFigures[] = [
         for (const milliseconds of [190, 185, 40, 182]) run.runFor(milliseconds);
       },
     },
-    notes: { 13: 'A hears that B is alive, and does not answer.', 14: 'Nor does it answer C.' },
+    notes: {
+      13: 'A hears that B is alive, and does not answer.',
+      14: 'A does not answer C either.',
+    },
     turningPoints: [
       {
         step: 12,
@@ -93,7 +96,7 @@ export const costs: readonly RefutedByFigures[] = [
       {
         step: 23,
         title: 'B times out, although A is healthy',
-        says: "Only a message from the leader would have reset B's election timer. To B, a silent leader looks just like a dead one, so it starts term 2.",
+        says: "A sends nothing that would reset B's election timer. To B, a silent leader looks just like a dead one, so it starts term 2.",
         main: true,
       },
       {
@@ -116,7 +119,7 @@ export const costs: readonly RefutedByFigures[] = [
     claim: 'The leader waits until all followers have stored an entry.',
     appeal: 'An entry that everyone has stored is certainly safe.',
     truth:
-      'It only waits for a majority. A later leader needs the votes of a majority, too, so at least one of its voters has the ' +
+      'The leader waits only for a majority. A later leader needs the votes of a majority, too, so at least one of its voters has the ' +
       'entry. If the leader waited for everyone, a single crashed node would stop the cluster.',
     paper: '§5.3, §5.4.1',
     chapter: '06-partitions',

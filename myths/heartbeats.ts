@@ -49,17 +49,17 @@ export const heartbeats: readonly RefutedBySearch[] = [
       {
         step: 7,
         title: 'x=1 is committed, but B has missed it',
-        says: 'A leads term 1, and it and C store x=1. B has heard nothing from A, so it asks for votes in term 2. Its log is empty.',
+        says: 'A leads term 1, and has copied x=1 to C. B has had no heartbeat, so it asks for votes in term 2. Its log is empty.',
       },
       {
         step: 11,
         title: 'A is elected again, and sends heartbeats',
-        says: "A stepped down for B's newer term, and then won term 3. Its heartbeats have no entries. They say that its log ends at index 1, and that this entry is committed.",
+        says: "A stepped down for B's newer term, and then won term 3. Its heartbeats have no entries, but their prevLogIndex and leaderCommit are both 1.",
       },
       {
         step: 12,
         title: "B commits an entry that it doesn't have",
-        says: 'B accepts the heartbeat without looking at its log, so it has nothing to apply at index 1. In real Raft, B would reject it, and A would go back and send x=1.',
+        says: "B's log is empty, but it accepts the heartbeat without checking. In real Raft, B would reject it, and A would go back and send x=1.",
         main: true,
       },
     ],
@@ -70,7 +70,7 @@ export const heartbeats: readonly RefutedBySearch[] = [
     appeal:
       "The follower should end up with the leader's log, so it seems right to start over there.",
     truth:
-      'It only deletes entries if one conflicts with a new one: that one, and all after it. Suppose that an old message arrives late. By now, the follower may have more entries than the message, and the leader counts on them. They must stay.',
+      'A follower deletes only an entry that conflicts with a new one, and all entries after it. Suppose that an old message arrives late. By now, the follower may have more entries than the message, and the leader counts on them. They must stay.',
     paper: '§5.3, Fig. 2 AppendEntries 3',
     chapter: '05-conflict-backoff',
     node: replacing<ConflictBackoff>(chapter5.conflictBackoff, deleteAfterPrev),

@@ -104,7 +104,7 @@ export const leaders: readonly RefutedBySearch[] = [
       {
         step: 6,
         title: 'C has x=1, and B has missed it',
-        says: 'A leads term 1 and has copied x=1 to C. B has heard nothing from A, so it starts term 2 and asks for votes. Its log is empty.',
+        says: 'A leads term 1 and has copied x=1 to C. B has had no heartbeat, so it starts term 2 and asks for votes. Its log is empty.',
       },
       {
         step: 7,
@@ -142,7 +142,7 @@ export const leaders: readonly RefutedBySearch[] = [
       {
         step: 6,
         title: 'A appends x=1, which reaches nobody',
-        says: "A still leads term 1. But B has not heard from it, and has started term 2. C's vote for B is on its way.",
+        says: "A leads term 1, but B has had no heartbeat, and has started term 2. C's vote for B is on its way.",
       },
       {
         step: 9,
@@ -192,7 +192,7 @@ export const leaders: readonly RefutedBySearch[] = [
       {
         step: 3,
         title: 'A leads, and B is next in line',
-        says: 'A has the lowest ID, so it needed no votes. B has received its first heartbeat. Since then, A has appended x=1, which is on its way to B and C.',
+        says: 'A has the lowest ID, so it needed no votes. Its first heartbeat has reached B. A has also appended x=1, which is still on its way to B and C.',
       },
       {
         step: 4,
@@ -226,12 +226,12 @@ export const leaders: readonly RefutedBySearch[] = [
       {
         step: 6,
         title: 'C has x=1, but its commitIndex is still 0',
-        says: 'A leads term 1 and has copied x=1 to C. Only a later message can tell C that it is committed. B has missed it, and asks for votes in term 2.',
+        says: 'A leads term 1 and has copied x=1 to C. Only a later message can tell C that x=1 is committed. B lacks the entry, and asks for votes in term 2.',
       },
       {
         step: 8,
         title: 'B is elected with an empty log',
-        says: 'Neither B nor C knows of any committed entry, so to C, B looks as good as itself. In real Raft, C would compare the logs and refuse.',
+        says: 'Neither B nor C knows of any committed entry, so C votes for B. In real Raft, C would compare the logs and refuse.',
       },
       {
         step: 9,
