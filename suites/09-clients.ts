@@ -271,7 +271,7 @@ test("Safety: A committed entry stays", async (t) => {
   keeps(t, 'A committed entry stays');
 });
 
-// The log of any other node grows only by what a leader sends. (§5.3, Fig. 2 Leaders 2)
+// The log of a node that doesn’t lead grows only by what a leader sends. (§5.3, Fig. 2 Leaders 2)
 // Its code is in lib/checks/follower-properties.ts.
 test("Safety: Only a leader creates entries", async (t) => {
   keeps(t, 'Only a leader creates entries');

@@ -52,7 +52,7 @@ export const unlessFromLeader = (judge: Watch) => (): Watch => {
 export const onlyLeadersCreate = everyStep({
   name: 'Only a leader creates entries',
   paper: '§5.3, Fig. 2 Leaders 2',
-  says: 'The log of any other node grows only by what a leader sends.',
+  says: 'The log of a node that doesn’t lead grows only by what a leader sends.',
   watch: unlessFromLeader((now, before) => {
     const { node, state, event } = now;
     if (state.role === 'leader' || !event || isFromLeader(now)) return undefined;

@@ -53,7 +53,10 @@ export function rowsOf(
     const found = facts
       .filter((fact) => row.some(({ step }) => step === fact.step))
       .map(({ step, says }) => `Step ${step}: ${says}.`);
-    return { steps: row, says: [sayRow(trace, row), ...found].filter(Boolean).join(' ') };
+    // The narrator has no words for a step that changes nothing, and that may be the point.
+    const point = trace.header.turningPoints?.find(({ step }) => step === row.at(-1)?.step);
+    const says = sayRow(trace, row) || (point ? `${point.title}.` : '');
+    return { steps: row, says: [says, ...found].filter(Boolean).join(' ') };
   });
 }
 

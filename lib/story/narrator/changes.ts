@@ -56,10 +56,17 @@ export function logsOf(before: Partial<NodeState>, after: Partial<NodeState>) {
 
 function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
   const phrases: VerbPhrase[] = [];
-  const { old, log, from } = logsOf(before, after);
+  const { old, log, from: earliest } = logsOf(before, after);
   const term = after.currentTerm;
-  if (from <= old.lastIndex) phrases.push(['delete', sayEntries(from, old.lastIndex, old, term)]);
-  const appended = from <= log.lastIndex && sayEntries(from, log.lastIndex, log, term);
+  // A faulty node may keep entries behind those that it replaces, or behind a snapshot.
+  let [from, kept] = [earliest, 0];
+  const stays = (index: number) =>
+    index >= from && index <= old.lastIndex && sameContent(old.entryAt(index), log.entryAt(index));
+  while (stays(from)) from++;
+  while (old.lastIndex === log.lastIndex && stays(log.lastIndex - kept)) kept++;
+  if (from <= old.lastIndex)
+    phrases.push(['delete', sayEntries(from, old.lastIndex - kept, old, term)]);
+  const appended = from <= log.lastIndex && sayEntries(from, log.lastIndex - kept, log, term);
   if (appended) phrases.push(['append', appended]);
   const first = (before.commitIndex ?? 0) + 1;
   const last = after.commitIndex ?? 0;
@@ -69,7 +76,7 @@ function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
   // Two entries may go by the same words.
   const what = committed === appended && first !== from ? `entry ${first}` : committed;
   // Only a leader commits. A follower takes note of that, rightly or not.
-  if (before.role === 'leader' || after.role === 'leader') {
+  if (after.role === 'leader' || (before.role === 'leader' && before.currentTerm === term)) {
     // A commit lets a leader go on with a change of the voters, so it comes before the entry for that.
     const isFirst = before.role === 'leader' && last < from && log.entryAt(from)?.configuration;
     phrases.splice(isFirst ? 0 : phrases.length, 0, ['commit', what]);

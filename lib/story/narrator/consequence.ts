@@ -6,6 +6,7 @@ import type { World } from '../../cluster/world.ts';
 import { islandsOf } from '../../cluster/world.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
+import { list } from '../../trace/words.ts';
 import { fieldOf } from '../moment/happened.ts';
 import {
   countsVotes,
@@ -52,7 +53,9 @@ function sayStopped(world: World): string {
   const all = numerals[voters.length]?.toLowerCase();
   const isAgreed = groups.every((group) => group.toSorted().join() === voters.toSorted().join());
   const areApart = most < running.filter(({ id }) => voters.includes(id)).length;
-  const cause = islandsOf(world).length > 1 ? 'the network split' : 'links cut';
+  const down = voters.filter((id) => world.down.has(id));
+  const cut = islandsOf(world).length > 1 ? 'the network split' : 'links cut';
+  const cause = down.length > 0 ? `${list(down)} down and ${cut}` : cut;
   const count = areApart
     ? `With ${cause}, a node can get at most ${some?.toLowerCase()} of ${all} votes.`
     : `${some} of ${all} is no majority.`;
@@ -82,7 +85,8 @@ function sayReach(before: World, after: World): string {
     const says = sayStopped(after);
     return isStopped(before) && says === sayStopped(before) ? '' : says;
   }
-  if (isStopped(before)) return 'A majority can talk again, which is what Raft needs to go on.';
+  if (isStopped(before))
+    return 'Now a majority is up and connected, which is what Raft needs to go on.';
   const known = cutOffLeadersIn(before).map(({ id }) => id);
   const leader = cutOffLeadersIn(after).find(({ id }) => !known.includes(id));
   return leader ? sayCutOff(after, leader) : '';

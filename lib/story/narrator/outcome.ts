@@ -5,6 +5,7 @@ import { sameContent } from '../../node/canonical.ts';
 import type { ClientAnswer, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
+import { crashesWithin } from '../../trace/trace.ts';
 import { list, sayResult } from '../../trace/words.ts';
 import type { Happened } from '../moment/happened.ts';
 import { fieldOf, isNo } from '../moment/happened.ts';
@@ -31,26 +32,26 @@ export function phrasesIn(step: Happened, before: NodeState, after: NodeState): 
   const waits: VerbPhrase[] = hasGrown('waitingReads', before, after)
     ? [['wait', 'for a quorum to confirm that it still leads']]
     : [];
+  const [had, has] = [before, after].map((state) => fieldOf(fieldOf(state, 'receiving'), 'data'));
   const stores: VerbPhrase[] =
     event?.type === 'InstallSnapshot' &&
-    fieldOf(after, 'receiving') &&
-    !sameContent(fieldOf(before, 'receiving'), fieldOf(after, 'receiving'))
+    Array.isArray(has) &&
+    has.length > 0 &&
+    !sameContent(had, has)
       ? [['store', 'a chunk of the snapshot']]
       : [];
+  // A node that crashes within the step is left as a follower, whatever it was about to become.
+  const changes = changesOf(before, after, event).filter(
+    ([verb]) => verb !== 'become' || after.role !== 'follower' || !crashesWithin(step),
+  );
   // A refusal of a request already says no.
   const isRefused = event && !isMessage(event) && refusalIn(step, after);
   const answers = effects.filter(
     (each): each is ClientAnswer =>
       each.type === 'answer' && !(isRefused && each.leaderId === after.id),
   );
-  return [
-    ...changesOf(before, after, event),
-    ...stores,
-    ...checkedQuorum(step, before, after),
-    ...grants,
-    ...waits,
-    ...answersOf(answers, after),
-  ];
+  const all = [...changes, ...stores, ...grants, ...waits, ...answersOf(answers, after)];
+  return all.length > 0 ? all : checkedQuorum(step, before, after);
 }
 
 /** To a leader with CheckQuorum, an election timeout means something else than to other nodes. */

@@ -44,7 +44,7 @@ function sayRow({ node, lastIncludedIndex, entries, deleted, state }: Row): stri
         ({ command, term, committed }) =>
           `${command} of term ${term}${committed ? ' (committed)' : ''}`,
       ),
-    ...deleted.slice(0, mostEntries).map(({ command }) => `${command} was deleted`),
+    ...deleted.slice(0, mostEntries).map(({ command }) => `${command} is gone`),
   ];
   return `Log of ${node}: ${parts.join(', ') || 'empty'}.`;
 }

@@ -196,7 +196,7 @@ function drawKey(scene: Scene, rows: readonly Row[], room: Box, left: number): S
       draw: outline('2 2'),
     },
     {
-      says: 'deleted',
+      says: scene.topics.disks ? 'gone' : 'deleted',
       occurs: rows.some(({ deleted }) => deleted.length > 0),
       draw: ({ x, y }: Point) => path(`M${x - 6} ${y + 4}l12 -8`, stroke(color('bad'), 1.8)),
     },

@@ -26,10 +26,10 @@ export const terms: Readonly<Record<string, RegExp>> = {
 
 const sources: readonly (readonly [address: string, cited: RegExp])[] = [
   ['https://github.com/ongardie/dissertation', /\b(thesis|dissertation)\b/i],
-  // A section or a figure that comes after a mention of the dissertation may be one of its own.
+  // A section or a figure that comes after a mention of another source may belong to that.
   [
     'https://raft.github.io/raft.pdf',
-    /(?<!(thesis|dissertation).*)(§\d+(\.\d+)*|\bFig(ure|\.) \d+)/i,
+    /(?<!(thesis|dissertation|Paxos).*)(§\d+(\.\d+)*|\bFig(ure|\.) \d+)/i,
   ],
 ];
 

@@ -142,7 +142,7 @@ test('a running cluster says that the majority is gone for as long as it is', (t
     ['Two of five is no majority. Raft needs a majority to elect a leader or commit an entry.'],
   );
   simulation.make(`restart ${others[0]}`);
-  t.match(look(), /^A majority can talk again/);
+  t.match(look(), /^Now a majority is up and connected/);
   t.end();
 });
 
@@ -182,7 +182,7 @@ test('a crash during a partition is told after the split, and blames both', (t) 
   };
   t.match(
     lastCaption('03-voting', script),
-    /^A crashes\. First, C is cut off from A and B\. Then A goes down\. A was the leader\. With the network split, a node can get at most one of three votes\./,
+    /^A crashes\. First, C is cut off from A and B\. Then A goes down\. A was the leader\. With A down and the network split, a node can get at most one of three votes\./,
   );
   t.end();
 });

@@ -281,3 +281,19 @@ test('a picture draws no state machine for nodes that keep it outside of their s
   t.doesNotMatch(textOf('traces/etcd/uncapped-heartbeat.step-14.svg'), emptyMachine);
   t.end();
 });
+
+test('a step is not said to have stored, replaced, or become what it has not', (t) => {
+  const stepIn = (page: string, step: number) =>
+    textOf(`traces/${page}.md`).split(`**${step}. `)[1].split('\n\n**')[0];
+  const stores = /C stores a chunk/;
+  t.match(textOf('traces/10-snapshots/receiver-restarts.md'), stores);
+  t.doesNotMatch(stepIn('10-snapshots/receiver-restarts', 23), stores);
+  t.match(stepIn('harm/the-log-on-disk-is-in-order', 26), /replaces entries 2 and 3\b/);
+  t.match(
+    stepIn('harm/a-snapshot-replaces-a-log-that-conflicts-with-it', 35),
+    /term 2, installs a snapshot up to entry 4, and marks entries 2 to 4 as committed/,
+  );
+  t.match(textOf('traces/08-persistence/own-vote.md'), /A becomes a pre-candidate/);
+  t.doesNotMatch(stepIn('08-persistence/own-vote', 6), /A becomes/);
+  t.end();
+});
