@@ -120,7 +120,7 @@ export const costs: readonly RefutedByFigures[] = [
     appeal: 'An entry that everyone has stored is certainly safe.',
     truth:
       'The leader waits only for a majority. A later leader needs the votes of a majority, too, so at least one of its voters has the ' +
-      'entry. If the leader waited for everyone, a single crashed node would stop the cluster.',
+      'entry, and that voter refuses any candidate that lacks it.',
     paper: '§5.3, §5.4.1',
     chapter: '06-partitions',
     node: waitsForAll,
@@ -161,7 +161,7 @@ export const costs: readonly RefutedByFigures[] = [
       {
         step: 14,
         title: 'The client keeps waiting',
-        says: 'A tries C again with every heartbeat. Nothing is committed until C is back, so three nodes stop more often than a single one would.',
+        says: 'A tries C again with every heartbeat. Nothing is committed until C is back, so now any one of three machines can stop the cluster.',
       },
     ],
     load: { requestEveryMs: 100 },

@@ -259,7 +259,7 @@ test("Safety: Entries come from the leader of their term", async (t) => {
   keeps(t, 'Entries come from the leader of their term');
 });
 
-// A node that does not lead raises its commitIndex no further than a leader whose message it has received. (§5.3, Fig. 2 AppendEntries 5)
+// A node that does not lead raises its commitIndex no further than the commitIndex of a leader whose message it has received. (§5.3, Fig. 2 AppendEntries 5)
 // Its code is in lib/checks/follower-properties.ts.
 test("Safety: A follower commits only what its leader has committed", async (t) => {
   keeps(t, 'A follower commits only what its leader has committed');

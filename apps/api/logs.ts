@@ -3,7 +3,7 @@
 import { analyze } from '../../lib/logs/analyze.ts';
 import type { Logs } from '../../lib/logs/logs.ts';
 import { letterOf, nodesWhere } from '../../lib/logs/logs.ts';
-import { checkLogs } from '../../lib/logs/parse.ts';
+import { checkLogs } from '../../lib/logs/limits.ts';
 
 /** What is not decided is undefined. */
 export interface LogAnswers {

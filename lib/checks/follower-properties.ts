@@ -14,7 +14,7 @@ import { hasResigned, isFromLeader, termOf } from './steps.ts';
 export const followersOnlyLearn = everyStep({
   name: 'A follower commits only what its leader has committed',
   paper: '§5.3, Fig. 2 AppendEntries 5',
-  says: 'A node that does not lead raises its commitIndex no further than a leader whose message it has received.',
+  says: 'A node that does not lead raises its commitIndex no further than the commitIndex of a leader whose message it has received.',
   needsHistory: true,
   watch() {
     /** The highest commitIndex that each node has heard of. It may act on that in a later step. */

@@ -27,7 +27,7 @@ export interface Analysis {
   readonly safeUpTo: number | undefined;
 }
 
-/** The logs must be within the limits of parse.ts. Each search gives up after `budgetSteps`. */
+/** The logs must be within the limits in limits.ts. Each search gives up after `budgetSteps`. */
 export function analyze(logs: Logs, budgetSteps = 50_000): Analysis {
   const possible = possibilityOf(logs, budgetSteps);
   const past = possible.answer === 'possible' ? possible.history : [];

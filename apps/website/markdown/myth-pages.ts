@@ -64,7 +64,7 @@ function pageOf(myth: VariantMyth, trace: Trace, texts: readonly string[]): Page
     [`# Myth: ${markdown(myth.claim)}`],
     [links],
     [`**Why it sounds right.** ${markdown(myth.appeal)}`],
-    ['**To see whether it is,** we changed the rules to match the claim:'],
+    ['**To test the claim,** we changed the rules to match it:'],
     claimedRules(myth).map(({ says }) => `- ${markdown(says)}`),
     myth.written === undefined ? [] : [markdown(myth.written)],
     told.story,

@@ -176,7 +176,7 @@ const nothingIsStored: Scenario = {
     run.crash('A');
     run.turningPoint(
       'A crashes without an answer',
-      'The client has heard nothing, and B and C never saw its command.',
+      'The election worked, but no rule tells a leader what to do with a command.',
     );
     run.note('B no longer hears from A and asks for votes.');
     run.timeout('B');

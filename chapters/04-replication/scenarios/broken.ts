@@ -41,7 +41,7 @@ export const neverCatchesUp: Scenario = {
     run.timeout('A', 'heartbeat');
     run.turningPoint(
       'A sends the same message again',
-      'A real Raft leader would go back and send x=1. This one lacks that rule, so it repeats its guess, and B will reject it every time.',
+      'A never goes back to send x=1. It repeats its guess, and B will reject it every time.',
     );
     run.note('B rejects it again.');
     run.roundTrip('AppendEntries', 'A', 'B');

@@ -89,7 +89,7 @@ export const countingCopies: Scenario = {
     stake:
       'An entry is committed, or final, once the leader that created it has stored it on a majority. But messages get lost, so each follower may have a different part of the log. The leader has to work out how much of it is safe, and the followers have to find out, too.',
     teaches:
-      "A follower that acknowledges an index has everything before it, so the leader needs only one number for each node. Sorted from the highest down, the third of five is the last index that a quorum has (§5.3, Figure 2). The leader never waits for the slowest nodes. Followers count nothing: they learn what is committed from the leader's next message.",
+      "A follower that acknowledges an index has everything before it, so the leader needs only one number for each node. Sort those five numbers, and the middle one is the last index that a quorum has (§5.3, Figure 2). The leader never waits for the slowest nodes. Followers count nothing: they learn what is committed from the leader's next message.",
   },
   ...startAfter(replication, ['A', 'B', 'C', 'D', 'E'], (run) => {
     electAndSettle(run, 'A', 'B', 'C');
@@ -129,7 +129,7 @@ export const countingCopies: Scenario = {
     run.roundTrip('AppendEntries', 'A', 'D');
     run.turningPoint(
       'With D, x=3 is committed, too',
-      "Now the nodes have 3, 3, 3, 2, and 0 entries. A doesn't wait for C or E. So far, only A knows that anything is committed.",
+      "Now A, B, and D have all three entries. A doesn't wait for C or E. So far, only A knows that anything is committed.",
     );
     run.note("A's next heartbeat has its commitIndex, and the entries that each follower lacks.");
     run.timeout('A', 'heartbeat');

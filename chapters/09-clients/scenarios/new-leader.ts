@@ -42,7 +42,7 @@ export const readTooEarly: Scenario = {
     stake:
       'A new leader has every committed entry. But it may not know yet which entries those are, and until it does, it cannot apply them to its data. Unlike in Raft, these nodes answer reads from that data anyway, and Ann fails to read what she has just written.',
     teaches:
-      'Being the leader is not the same as being up to date. That is why a new leader starts its term with a no-op, and answers no read from its own data until that entry is committed (§8, thesis §6.4). Committing it commits everything before it, so B would have applied x=1 first.',
+      'A new leader has every committed entry, but may not have applied them all. That is why a new leader starts its term with a no-op, and answers no read from its own data until that entry is committed (§8, thesis §6.4). Committing it commits everything before it, so B would have applied x=1 first.',
   },
   challenge: 'stale-new-leader',
   nodes: ['A', 'B', 'C'],

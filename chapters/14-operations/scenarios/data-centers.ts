@@ -46,7 +46,7 @@ const threeInTwo: Scenario = {
     run.timeout('C');
     run.mainPoint(
       'C keeps asking, and nobody answers',
-      "C needs two of three votes, and has only its own. It can't tell whether A and B are down or just cut off and still working, so it must not go on alone.",
+      "C asks who would vote for it, in a pre-vote. It needs two of three, and has only itself. It can't tell whether A and B are down or just cut off and still working, so it must not go on alone.",
     );
   },
   outcome: {
@@ -137,12 +137,12 @@ const fiveInThree: Scenario = {
     run.deliver('RequestVoteReply', 'E', 'C');
     run.mainPoint(
       "E's vote makes C the leader",
-      'With the vote from the third data center, C has three of five. Whichever data center fails, the other two still have a majority.',
+      'With the vote from the third data center, C has three of five.',
     );
     run.prologue(() => run.settle('C', 'D', 'E'));
     run.turningPoint(
       'The cluster goes on without A and B',
-      'C commits its first entry with D and E. Until A or B is back, every write needs all three, and waits for a round trip between two data centers.',
+      'C commits its first entry with D and E. Until A or B is back, every write needs all three of these nodes.',
     );
   },
   outcome: {

@@ -101,7 +101,7 @@ function sayRow(trace: Trace, steps: readonly TraceStep[]): string {
       doers.set(key, { phrases, nodes: [...(doers.get(key)?.nodes ?? []), node] });
     else if (latest.size === 1) sentences.push(sayOutcome(happened, was, is));
     if (act.type === 'deliver' && crashesWithin(happened))
-      sentences.push(`Then ${node} crashes, before the step is over.`);
+      sentences.push(`${node} crashes before it is done with this message.`);
     if (happened.disk) sentences.push(sayDisk(happened));
   }
   const done = [...doers.values()].map(

@@ -97,10 +97,10 @@ const leaderWithoutEntry: Finder = ({ applied, world, exchanges }) => {
   );
   const { entry, leader } = pairs.find((each) => each.entry.command !== noOp) ?? pairs[0] ?? {};
   if (!entry || !leader) return undefined;
-  const { node, index } = entry;
+  const { node, index, asLeader } = entry;
   return {
-    title: 'The leader lacks a committed entry',
-    says: `${node} committed ${sayEntry(entry)} at index ${index}, but ${leader.id} leads term ${leader.currentTerm} without that entry.`,
+    title: `The leader lacks ${asLeader ? 'a committed' : 'an applied'} entry`,
+    says: `${node} ${asLeader ? 'committed' : 'applied'} ${sayEntry(entry)} at index ${index}, but ${leader.id} leads term ${leader.currentTerm} without that entry.`,
     marks: [markOf(entry), { node: leader.id, index }],
     answers: promisesOf(entry, exchanges),
   };

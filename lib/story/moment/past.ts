@@ -15,6 +15,8 @@ export interface Applied extends Entry {
   readonly node: NodeId;
   readonly index: number;
   readonly during: number;
+  /** False for a follower, which may have applied an entry that nobody has committed. */
+  readonly asLeader: boolean;
   /** True for a numbered command if the state machine shows that it was executed. A session may have caught it instead. */
   readonly hadEffect: boolean;
 }
@@ -49,6 +51,7 @@ function appliedBetween(was: NodeState | undefined, is: NodeState): Applied[] {
   const { id: node, lastApplied = 0, currentTerm: during = 0 } = is;
   const known = Math.max(was?.lastApplied ?? 0, lastApplied - mostKept);
   if (lastApplied <= known) return [];
+  const asLeader = is.role === 'leader' || (was?.role === 'leader' && was.currentTerm === during);
   const log = logOf(is);
   const first = Math.max(known, log.lastIncludedIndex) + 1;
   const entries = log.entriesFrom(first, lastApplied - first + 1);
@@ -62,7 +65,7 @@ function appliedBetween(was: NodeState | undefined, is: NodeState): Applied[] {
       entry.sequence !== undefined &&
       isExplained &&
       !sameContent(after(entries.toSpliced(place, 1)), end);
-    return { ...entry, node, index: first + place, during, hadEffect };
+    return { ...entry, node, index: first + place, during, asLeader, hadEffect };
   });
 }
 

@@ -84,9 +84,9 @@ function violationLines({ violation, says }: NonNullable<Telling['broken']>): Li
     const where = step === 0 ? 'At the start' : `[Step ${step}](#${stepAnchor(step)})`;
     return `> - ${where}: ${markdown(fact)}.`;
   });
-  const promise = says === undefined ? '' : ` ${markdown(says)} But:`;
+  const promise = says === undefined ? '.' : `, which says: ${markdown(says)} But:`;
   return [
-    `> **This run breaks “${markdown(property)}”** (${markdown(paper)}).${promise}`,
+    `> **This run breaks “${markdown(property)}”** (${markdown(paper)})${promise}`,
     '>',
     ...facts,
   ];

@@ -3,7 +3,8 @@
 import test from 'tape';
 import { analyzeLogs, Run, solution } from '../../../apps/api/index.ts';
 import { compare, startsWith } from '../../../lib/logs/logs.ts';
-import { limits, parseLogs } from '../../../lib/logs/parse.ts';
+import { limits } from '../../../lib/logs/limits.ts';
+import { parseLogs } from '../../../lib/logs/parse.ts';
 import { figure7 } from '../../../tools/bench/logs.ts';
 
 test('analyzeLogs answers for Figures 7 and 8, and where counting copies misleads', async (t) => {

@@ -234,8 +234,7 @@ export const followers: readonly Harm[] = [
       here: 'B stores x=1 but does not apply it, because leaderCommit is 0. D does the same with x=2.',
       paper: 'Raft paper, §5.3; Figure 2, step 5 of AppendEntries',
       rules: ['learn-commit-index'],
-      alsoCheck:
-        'that you take the minimum of the two numbers, not the maximum, and that only a leader commits by counting copies',
+      alsoCheck: 'that only a leader commits by counting copies',
     },
   },
   {

@@ -2,7 +2,8 @@
 
 import test from 'tape';
 import { formatLogs, gridOf } from '../../../lib/logs/grid.ts';
-import { checkLogs, parseLogs } from '../../../lib/logs/parse.ts';
+import { checkLogs } from '../../../lib/logs/limits.ts';
+import { parseLogs } from '../../../lib/logs/parse.ts';
 
 test('the same logs are read in every usual spelling', (t) => {
   const spellings = [
@@ -33,6 +34,7 @@ test('the same logs are read in every usual spelling', (t) => {
     'idx: 1 2 3 / S1: 1 2 4 / S2: - / S3: 1 13',
     '    1 2 3\nS1: 1 2 4\nS2: -\nS3: 1 13',
     '# 1 2 3\n1 2 4\n-\n1 13',
+    '# 3\n1 2 4\n-\n1 13',
     'node,1,2,3\nA,1,2,4\nB,,,\nC,1,13,',
     ',1,2,3\nA,1,2,4\nB,,,\nC,1,13,',
     'Log index →\nA: 1 2 4\nB: -\nC: 1 13',

@@ -7,7 +7,7 @@ import type { Grid } from '../../../../lib/logs/grid.ts';
 import { nameIn } from '../../../../lib/logs/grid.ts';
 import type { Terms } from '../../../../lib/logs/logs.ts';
 import { letterOf } from '../../../../lib/logs/logs.ts';
-import { limits } from '../../../../lib/logs/parse.ts';
+import { limits } from '../../../../lib/logs/limits.ts';
 import type { Subject } from '../../../../lib/logs/words.ts';
 import { LogTable } from './table.tsx';
 

@@ -4,7 +4,8 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Grid } from '../../../../lib/logs/grid.ts';
 import { hasOwnNames, shownIn } from '../../../../lib/logs/grid.ts';
 import { letterOf } from '../../../../lib/logs/logs.ts';
-import { parseLogs, UnclearLogs } from '../../../../lib/logs/parse.ts';
+import { UnclearLogs } from '../../../../lib/logs/limits.ts';
+import { parseLogs } from '../../../../lib/logs/parse.ts';
 import { linkTo } from '../lecture/embed.ts';
 
 export const damagedLink = 'This link is incomplete or damaged. Ask for the whole link.';

@@ -3,7 +3,8 @@
 import { useState } from 'preact/hooks';
 import type { Grid } from '../../../../lib/logs/grid.ts';
 import { formatLogs, sayAssumed } from '../../../../lib/logs/grid.ts';
-import { parseLogs, UnclearLogs } from '../../../../lib/logs/parse.ts';
+import { UnclearLogs } from '../../../../lib/logs/limits.ts';
+import { parseLogs } from '../../../../lib/logs/parse.ts';
 import type { Subject } from '../../../../lib/logs/words.ts';
 import { Explanation, Summary } from './answers.tsx';
 import { Editor } from './editor.tsx';

@@ -297,3 +297,9 @@ test('a step is not said to have stored, replaced, or become what it has not', (
   t.doesNotMatch(stepIn('08-persistence/own-vote', 6), /A becomes/);
   t.end();
 });
+
+test('an entry that only a follower has applied is not called committed', (t) => {
+  const page = textOf('traces/harm/a-follower-commits-only-what-its-leader-has-committed.md');
+  t.ok(headingsIn(page).includes('The leader lacks an applied entry'));
+  t.end();
+});

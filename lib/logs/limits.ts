@@ -1,0 +1,45 @@
+// Refuses logs that are too large to answer for, or that are not lists of terms.
+
+import type { Logs } from './logs.ts';
+import { letterOf } from './logs.ts';
+
+export const limits = { nodes: 7, entries: 12, term: 20, firstIndex: 80, nameLetters: 12 } as const;
+
+/** Its message names what is unclear or too large. */
+export class UnclearLogs extends Error {}
+
+export const example =
+  'Write the term of each entry, as in "1 2 4, 1 2, -", or a line for each node.';
+export const onlyTerms =
+  'Write only the term of each entry, without its index or command, and with spaces in between, as in "1 1 2, 1 1, -".';
+
+/** Throws unless these are lists of terms within the limits. Whether they can occur is another question. */
+export function checkLogs(
+  logs: unknown,
+  names: readonly string[] = [],
+  firstIndex = 1,
+): asserts logs is Logs {
+  if (!isList(logs) || !logs.every(isList))
+    throw new UnclearLogs('Expected a list of terms for each node, as in [[1, 2], [1], []].');
+  if (logs.length === 0) throw new UnclearLogs(`There are no logs. ${example}`);
+  if (logs.length > limits.nodes)
+    throw new UnclearLogs(`There are ${logs.length} logs, but the limit is ${limits.nodes} nodes.`);
+  for (const [node, log] of logs.entries()) {
+    const has = `The log of ${names[node] ?? letterOf(node)} has`;
+    if (log.length > limits.entries)
+      throw new UnclearLogs(`${has} ${log.length} entries, but the limit is ${limits.entries}.`);
+    const at = log.findIndex((term) => !isTerm(term));
+    if (at === -1) continue;
+    const found = typeof log[at] === 'string' ? `"${log[at]}"` : String(log[at]);
+    const hint = /^[1-9]{2,}$/.test(found)
+      ? ` If you mean several entries, write "${found.split('').join(' ')}".`
+      : '';
+    throw new UnclearLogs(
+      `${has} ${found} at index ${firstIndex + at}, but a term must be a whole number from 1 to ${limits.term}.${hint}`,
+    );
+  }
+}
+
+const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
+const isTerm = (value: unknown) =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= limits.term;
