@@ -31,13 +31,17 @@ export function checkLogs(
     const at = log.findIndex((term) => !isTerm(term));
     if (at === -1) continue;
     const found = typeof log[at] === 'string' ? `"${log[at]}"` : String(log[at]);
-    const hint = /^[1-9]{2,}$/.test(found)
-      ? ` If you mean several entries, write "${found.split('').join(' ')}".`
-      : '';
     throw new UnclearLogs(
-      `${has} ${found} at index ${firstIndex + at}, but a term must be a whole number from 1 to ${limits.term}.${hint}`,
+      `${has} ${found} at index ${firstIndex + at}, but a term must be a whole number from 1 to ${limits.term}.${hintFor(found)}`,
     );
   }
+}
+
+function hintFor(found: string): string {
+  if (found === '0') return ' If that is a dummy entry, leave it out.';
+  return /^[1-9]{2,}$/.test(found)
+    ? ` If you mean several entries, write "${found.split('').join(' ')}".`
+    : '';
 }
 
 const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);

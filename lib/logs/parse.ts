@@ -44,7 +44,7 @@ function inOrder(rows: readonly Row[]): readonly Row[] {
 const isBlank = (word: string) => /^([-–—−_∅]+|empty|none)$/i.test(word);
 
 function termsOf({ text, entries }: Row, hasIndexes: boolean): number[] {
-  if (/(\(\s*\w+\s*,[^,()]+\)[\s,]*){2}/.test(entries))
+  if (/(\(\s*\w+\s*,[^,()]+\)[\s,]*){2}|\[\s*\{|\}[\s,]*\{/.test(entries))
     throw new UnclearLogs(`"${text}" has pairs. ${onlyTerms}`);
   const hasGroups = /\d\s+\d/.test(entries) || /[\])}].*[[({]/.test(entries);
   if (hasGroups && /[\d\])}]\s*[,;]\s*[-\d[({]/.test(entries))

@@ -85,7 +85,7 @@ function rowOf(piece: string): Row {
 /** A name as a run can have it: `Server 1 (leader)` is S1, `(a)` is A, and a bare number is a server's, as in the paper. */
 function nodeName(typed: string): string {
   const name = typed
-    .replace(/(?<=\w)\s*\(.*/, '')
+    .replace(/(?<=\w)(\s*\(.*|\s+logs?$)/i, '')
     .replace(/^(?:node|server|peer|follower)\W*([a-z])$/i, '$1')
     .replace(/^(?=(?:node|server|peer|follower)[\W_]*\d+$)(.)\D*/i, '$1')
     .replace(/[\W_]/g, '')
@@ -127,7 +127,7 @@ export function rowsIn(text: string): { indexes: number[]; rows: Row[] } {
     /[a-z]|^[^,\t]*(,,|\t\t)/i.test(header.replace(label, ''))
   )
     throw new UnclearLogs(
-      `The indexes in "${header.trim()}" must be whole numbers that count up by one.`,
+      `The indexes in "${header.trim()}" must be whole numbers that count up by one. Each node needs a row below them, not a column.`,
     );
   if (firstIndex === 0)
     throw new UnclearLogs(

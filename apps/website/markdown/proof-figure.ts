@@ -82,10 +82,10 @@ const storedFirst = (): Shapes => [
 
 const leadersBetween = (): Shapes => [
   label('each leader has e', x.between + 4, 50, between),
-  [x.between - 30, x.between + 30].map((at) => [
-    line(at, lane(0) + 10, at, voter - 8, between),
+  [x.between - 30, x.between + 30].map((at, node) => [
+    line(at, lane(node) + 10, at, voter - 8, between),
     arrowhead({ x: at, y: voter - 9 }, 90, between),
-    entry('e', at, lane(0), between),
+    entry('e', at, lane(node), between),
   ]),
 ];
 
@@ -123,9 +123,12 @@ function winnersLog(isKnown: boolean): Shapes {
       isKnown ? 'either it contains the voter’s log' : 'either the same last term, and no shorter',
       logY.same,
     ),
-    log(logY.same, ...before, isKnown ? some : undefined, ['term V', plain], ['term V', plain]),
+    log(logY.same, ...before, isKnown ? some : undefined, isKnown ? ['term V', plain] : undefined, [
+      'term V',
+      plain,
+    ]),
     caption(
-      isKnown ? 'or a leader in between appended its last entry after e' : 'or a later last term',
+      isKnown ? 'or the leader of W had e, and appended after it' : 'or a later last term',
       logY.later,
     ),
     log(logY.later, ...before, ['term W', isKnown ? between : plain]),

@@ -3,7 +3,14 @@
 import type { Analysis } from '../../../lib/logs/analyze.ts';
 import { analyze } from '../../../lib/logs/analyze.ts';
 import type { Grid } from '../../../lib/logs/grid.ts';
-import { formatLogs, gridOf, indexesIn, nameIn, sayAssumed } from '../../../lib/logs/grid.ts';
+import {
+  formatLogs,
+  gridOf,
+  indexesIn,
+  nameIn,
+  sayAssumed,
+  sayDoubt,
+} from '../../../lib/logs/grid.ts';
 import { compare, newestOf } from '../../../lib/logs/logs.ts';
 import { markAt } from '../../../lib/logs/marks.ts';
 import { UnclearLogs } from '../../../lib/logs/limits.ts';
@@ -114,9 +121,10 @@ function printed(grid: Grid, analysis: Analysis): string {
     [possible.verdict, ...(elections.length > 0 ? [winners, safety] : [])],
     drawn(grid, analysis),
     ...reasons.map((reason) => wrap(reason, width)),
-    wrap(`${sayAssumed(grid)} ${elections.length > 0 ? restarted : ''}`.trim(), width).filter(
-      Boolean,
-    ),
+    wrap(
+      `${sayAssumed(grid)} ${elections.length > 0 ? restarted : sayDoubt(grid)}`.trim(),
+      width,
+    ).filter(Boolean),
     example
       ? [
           'Step through a run that shows an answer (--list names all):',

@@ -1,7 +1,7 @@
 // Logs as people type and paste them.
 
 import test from 'tape';
-import { formatLogs, gridOf } from '../../../lib/logs/grid.ts';
+import { formatLogs, gridOf, sayDoubt } from '../../../lib/logs/grid.ts';
 import { checkLogs } from '../../../lib/logs/limits.ts';
 import { parseLogs } from '../../../lib/logs/parse.ts';
 
@@ -64,6 +64,7 @@ test('nodes keep their names, in a form that a run can have', (t) => {
     ['B: 1, A: 1', 'A B'],
     ['leader 1\n(a) 1\n(b) 1', 'Leader A B'],
     ['Server 3 (leader): 1\nnode 1: 1\nNode X: 1', 'S3 N1 X'],
+    ['S0 log=[1]\nS1 log=[]', 'S0 S1'],
     ['1. 1\n2. 1', 'S1 S2'],
     ['alice: 1\nus-east: 1\nn0: 1', 'Alice Useast N0'],
   ])
@@ -92,6 +93,13 @@ test('indexes that start after 1 are kept, and every node gets the entries befor
   t.end();
 });
 
+test('a row or a column that only counts up, and has no label, is read as terms with a hint', (t) => {
+  t.match(sayDoubt(parseLogs('1 2 3 4\n1 1 2\n1 1')), /first row/);
+  t.match(sayDoubt(parseLogs('1\t1\t1\n2\t1\t1\n3\t1')), /first column/);
+  t.equal(sayDoubt(parseLogs('1 2 4, 1 2 3, 1')), '');
+  t.end();
+});
+
 test('the message names what is unclear or too large', (t) => {
   const refused = {
     ' ': /no logs/,
@@ -110,6 +118,10 @@ test('the message names what is unclear or too large', (t) => {
     '1.1 1.2 2.3': /only the term of each entry/,
     '(1,1) (1,2)': /pairs.*only the term/,
     'S1: (1,1) (1,2)\nS2: (1,1)': /pairs.*only the term/,
+    'S0: [{1 5} {1 6}]\nS1: [{1 5}]': /pairs.*only the term/,
+    'S0: [{1 5}]\nS1: []': /pairs/,
+    'S1: [0 1]\nS2: [0]': /dummy entry/,
+    'index\tS1\tS2\tS3\n1\t1\t1\t1': /not a column/,
     '112, 11, 1': /write "1 1 2"/,
     'index 0 1\nA: 1': /start at 0/,
     'index 1 3\nA: 1': /count up by one/,

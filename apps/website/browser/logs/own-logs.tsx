@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import type { Grid } from '../../../../lib/logs/grid.ts';
-import { formatLogs, sayAssumed } from '../../../../lib/logs/grid.ts';
+import { formatLogs, sayAssumed, sayDoubt } from '../../../../lib/logs/grid.ts';
 import { UnclearLogs } from '../../../../lib/logs/limits.ts';
 import { parseLogs } from '../../../../lib/logs/parse.ts';
 import type { Subject } from '../../../../lib/logs/words.ts';
@@ -82,7 +82,8 @@ export function OwnLogs({ place }: { readonly place: Element }) {
         />
       </label>
       <p class="log-error" role="alert">
-        {error}
+        {error ??
+          (!isWorking && solution?.analysis.possible.answer === 'impossible' && sayDoubt(grid))}
       </p>
       <div class="log-tools">
         <CopyLink address={addressOfLogs(grid)} />
