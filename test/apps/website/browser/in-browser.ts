@@ -51,6 +51,8 @@ export function visit(name: string, address: string, act: Act): void {
   test(name, async (t) => {
     const notebook = await (started ??= start());
     const page = await notebook.browser.newPage({ viewport: { width: 1200, height: 900 } });
+    // Also after a failure, or the page's animations would slow all later tests.
+    t.teardown(() => page.close());
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(message));
     page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
@@ -59,7 +61,6 @@ export function visit(name: string, address: string, act: Act): void {
     await page.goto(notebook.address + address);
     await act(t, page.locator('.live').first(), page, notebook);
     t.deepEqual(errors, [], 'the console shows no error');
-    await page.close();
   });
 }
 

@@ -71,14 +71,8 @@ visit(
   'tour.html#election',
   async (t, live, page) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    for (const { task } of stops[1].steps) {
-      if (task) {
-        await live.locator('.node[data-target="A"]').click();
-        if ((await live.locator('.menu').count()) > 0) break;
-        if ((await live.getAttribute('data-state')) !== 'won') await press(live, 'Show me');
-      }
-      await press(live, 'Continue');
-    }
+    for (const name of ['Show me', 'Continue']) await press(live, name);
+    await live.locator('.node[data-target="A"]').click();
     t.equal(await live.locator('.menu').count(), 1);
     await press(live, 'Show me');
     t.equal(await live.locator('.menu').count(), 0);
