@@ -159,7 +159,14 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   const [, picture] = /<img src="([^"]*step-\d+\.svg)"/.exec(readFileSync(page, 'utf8'));
   t.ok(existsSync(join(page, '..', picture)), 'a page that is opened as a file has its pictures');
   const copies = filesUnder(installed).filter((file) => file.endsWith('/figure-8.svg'));
-  t.deepEqual(copies, ['traces/05-conflict-backoff/figure-8.svg']);
+  t.deepEqual(
+    copies,
+    [
+      'dist/site/phone/traces/05-conflict-backoff/figure-8.svg',
+      'traces/05-conflict-backoff/figure-8.svg',
+    ],
+    'the website has only its own drawing for phones, and no copy',
+  );
   const bin = join(installed, 'bin/raft-notebook.js');
   t.deepEqual(
     readdirSync(join(folder, 'node_modules')).filter((name) =>
