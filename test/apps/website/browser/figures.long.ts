@@ -11,7 +11,18 @@ import { placeIn } from '../../../../apps/website/browser/address.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
 import { root } from '../../../../lib/root.ts';
 import { clickIn, figuresOf, mostPresses } from './figure/figures.ts';
-import { at, click, nodesIn, openWhatBreaks, press, roleOf, share, visit } from './in-browser.ts';
+import {
+  at,
+  click,
+  nodesIn,
+  openWhatBreaks,
+  press,
+  roleOf,
+  screens,
+  share,
+  stepOf,
+  visit,
+} from './in-browser.ts';
 
 const lesson = 'chapters/03-voting/index.html';
 
@@ -70,6 +81,21 @@ visit(
         await press(live, 'Back to the story');
         t.equal(await live.locator('.story').innerText(), opening);
       }
+    }
+  },
+);
+
+visit(
+  'on any screen, one button leads from a move back to the story',
+  lesson,
+  async (t, live, page) => {
+    for (const screen of screens) {
+      await page.setViewportSize(screen);
+      await at(live, 12);
+      await click(live, 'crash A');
+      await press(live, 'One step forward');
+      await press(live, 'Back to the story');
+      t.deepEqual([await stepOf(live), await roleOf(live, 'A')], [12, 'leader']);
     }
   },
 );
