@@ -7,6 +7,8 @@ import type { RuleInfo } from '../../rules/rule.ts';
 import { readable } from '../../trace/readable.ts';
 import type { Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
 import { blocks } from '../../trace/words.ts';
+import { tell } from '../narrator/narrator.ts';
+import { endTitle } from '../narrator/turning-points.ts';
 import { sayPicture } from '../picture/describe.ts';
 import { address, details, markdown } from './markdown.ts';
 import type { Drawing } from './pictures.ts';
@@ -41,7 +43,9 @@ export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {
   const questions = (from: number, to: number, point?: TurningPoint) =>
     blocks(...trace.steps.slice(from, to).map((step) => questionLines(step, point)));
   const parts = points.map((point, place) => {
-    const { step, title, says, scene } = point;
+    const { step, title, scene } = point;
+    const { what, outcome } = tell(scene.moment);
+    const says = point.says || (title === endTitle ? `${what} ${outcome}`.trim() : '');
     const from = points[place - 1]?.step ?? 0;
     // GitHub does not open a fold for a link, so the anchors of its steps are at the heading.
     const anchors = formerSceneAnchor(place, title) + anchorsOf(trace, from, step);
