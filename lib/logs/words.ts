@@ -52,7 +52,7 @@ export const questions = {
 } as const;
 
 export const restarted =
-  'Assume that every node has just restarted: nobody leads, and no message is in flight.';
+  'Assume that all nodes have just restarted, and that no message is in flight.';
 
 export const assumptions =
   "The nodes follow Figure 2 of the Raft paper: a new leader adds no no-op, the members are fixed, and no disk is lost. Logs don't show who leads or which messages are in flight, and either could change an answer. So assume that every node has just restarted: nobody leads, nothing is in flight, and the next election is in a new term.";

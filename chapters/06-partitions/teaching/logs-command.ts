@@ -85,15 +85,14 @@ function drawn(grid: Grid, analysis: Analysis): string[] {
   });
   const key = Object.entries(signs)
     .filter(([, sign]) => rows.some((each) => each.includes(sign)))
-    .map(([mark, sign]) => `${sign} ${mark}`);
+    .map(([mark, sign]) => `(${sign} = ${mark})`);
   return [
     row(
       'index',
       indexes.map((index) => `${index} `),
-      isImpossible ? '' : 'votes in a new term',
+      [...(isImpossible ? [] : ['votes in a new term']), ...key].join('   '),
     ),
     ...rows,
-    ...key,
   ];
 }
 
@@ -120,7 +119,7 @@ function printed(grid: Grid, analysis: Analysis): string {
   const lines = blocks(
     [possible.verdict, ...(elections.length > 0 ? [winners, safety] : [])],
     drawn(grid, analysis),
-    ...reasons.map((reason) => wrap(reason, width)),
+    reasons.flatMap((reason) => wrap(reason, width)),
     wrap(
       `${sayAssumed(grid)} ${elections.length > 0 ? restarted : sayDoubt(grid)}`.trim(),
       width,

@@ -237,7 +237,10 @@ longTest('the page of a challenge tells the moves, and whether they win', (t) =>
     typed('run', '3', '--challenge', '--moves', moves, '--out', page);
     return readFileSync(page, 'utf8');
   };
-  t.match(after('timeout A'), /The moves are: timeout A\.[^]*The run ends\n\nA's .*runs out[^]*not won yet/);
+  t.match(
+    after('timeout A'),
+    /The moves are: timeout A\.[^]*The run ends\n\nA's .*runs out[^]*not won yet/,
+  );
   t.match(after('timeout A, timeout B, talk A C, talk B D, timeout A, talk A B C'), /is won/);
   t.end();
 });
