@@ -8,13 +8,8 @@ import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { isEntry, list } from '../../trace/words.ts';
 
-/** A verb in its plain form, and the rest: `commit`, `entry 3`. A change of role or term also has the new term, and a change of role the rest for several nodes. */
-export type VerbPhrase = readonly [
-  verb: string,
-  rest: string,
-  term?: number | undefined,
-  plural?: string,
-];
+/** A verb in its plain form, and the rest: `commit`, `entry 3`. A change of role also has the rest for several nodes. */
+export type VerbPhrase = readonly [verb: string, rest: string, plural?: string];
 
 /** Only the event tells whether a new snapshot is the node's own. */
 export function changesOf(before: NodeState, after: NodeState, event?: NodeEvent): VerbPhrase[] {
@@ -38,10 +33,9 @@ function roleChanges(
     phrases.push([
       'become',
       `${role === 'leader' ? role : `a ${role}`}${inTerm}`,
-      currentTerm,
       `${role}s${inTerm}`,
     ]);
-  else if (isNewTerm) phrases.push(['move', `to term ${currentTerm}`, currentTerm]);
+  else if (isNewTerm) phrases.push(['move', `to term ${currentTerm}`]);
   if (votedFor && votedFor !== id && (votedFor !== before.votedFor || isNewTerm))
     phrases.push(['vote', `for ${votedFor}`]);
   return phrases;
@@ -115,14 +109,14 @@ export function logWith(index: number, before: NodeState, after: NodeState): Log
   return isReplaced && old.termAt(lastIncludedIndex) === lastIncludedTerm ? old : log;
 }
 
-const irregular: Readonly<Record<string, string>> = { have: 'has', go: 'goes', would: 'would' };
+const irregular: Readonly<Record<string, string>> = { have: 'has', would: 'would' };
 
 /** `moves to term 2 and votes for A`; of several nodes, `move to term 2 and vote for A`. */
 export function sayPhrases(phrases: readonly VerbPhrase[], areSeveral = false): string {
   const form = (verb: string) => (areSeveral ? verb : (irregular[verb] ?? `${verb}s`));
   const does = (verb: string, rest: string) =>
     phrases.some((each) => each[0] === verb && each[1] === rest);
-  const said = phrases.flatMap(([verb, rest, , plural]) => {
+  const said = phrases.flatMap(([verb, rest, plural]) => {
     if (areSeveral && plural !== undefined) return `${verb} ${plural}`;
     if (!does('append', rest)) return `${form(verb)} ${rest}`;
     if (verb !== 'append') return [];
