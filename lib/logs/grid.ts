@@ -63,19 +63,6 @@ export function sayAssumed({ skipped }: Grid): string {
     : `The first ${skipped} entries aren't shown. Assume that every node has them, and that they are from term 1.`;
 }
 
-/** Without names, a row of indexes or a column of node numbers looks like terms. If the logs can't occur, that may be why. */
-export function sayDoubt(grid: Grid): string {
-  const [first = []] = grid.logs;
-  const countsUp = (numbers: Terms) =>
-    numbers.length > 2 && numbers.every((each, place) => each - place === numbers[0]);
-  if (hasOwnNames(grid)) return '';
-  if (countsUp(first) && grid.logs.every(({ length }) => length <= first.length))
-    return 'If the first row has the indexes, begin it with the word "index".';
-  return countsUp(grid.logs.map(([term = 0]) => term))
-    ? 'If the first column numbers the nodes, put a colon after each number.'
-    : '';
-}
-
 /** The shortest text that `parseLogs` reads as this grid: `1 2 4, 1 2, -`. Logs with names have `between` between them. */
 export function formatLogs(grid: Grid, between = '\n'): string {
   const logs = shownIn(grid).map((log) => log.join(' ') || '-');

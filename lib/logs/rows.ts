@@ -23,6 +23,8 @@ function piecesOf(text: string): string[] {
     .normalize('NFKC')
     .replace(/["'“”‘’*]|(?<!`)`(?!`)/g, '')
     .trim()
+    // As Go prints a map.
+    .replace(/^map(?=\[)/, '')
     .replace(/^[[{]\s*((?:\w+\s*:\s*)?[[{].*[\]}]),?\s*[\]}];?$/s, '$1')
     .replace(/\[[\d\s,]*\]/g, (log) => (/^\[\s*\n/.test(log) ? log.replace(/\s+/g, ' ') : log))
     // The head of a table in Markdown has the indexes, if it has numbers.

@@ -2,15 +2,9 @@
 
 import type { Analysis } from '../../../lib/logs/analyze.ts';
 import { analyze } from '../../../lib/logs/analyze.ts';
+import { sayDoubt } from '../../../lib/logs/doubt.ts';
 import type { Grid } from '../../../lib/logs/grid.ts';
-import {
-  formatLogs,
-  gridOf,
-  indexesIn,
-  nameIn,
-  sayAssumed,
-  sayDoubt,
-} from '../../../lib/logs/grid.ts';
+import { formatLogs, gridOf, indexesIn, nameIn, sayAssumed } from '../../../lib/logs/grid.ts';
 import { compare, newestOf } from '../../../lib/logs/logs.ts';
 import { markAt } from '../../../lib/logs/marks.ts';
 import { UnclearLogs } from '../../../lib/logs/limits.ts';
@@ -45,7 +39,8 @@ export async function openLogs(text: string, flags: StepperFlags): Promise<void>
     );
   }
   if (flags.step !== undefined) throw new UsageError('With --logs, --step needs --scenario.');
-  if (flags.out === undefined) return void process.stdout.write(printed(grid, analysis));
+  const doubt = sayDoubt(text, analysis);
+  if (flags.out === undefined) return void process.stdout.write(printed(grid, analysis, doubt));
   if (flags.print) throw new UsageError('--out writes the answers to a file; leave out --print.');
   if (!/\.md$/i.test(flags.out))
     throw new UsageError(
@@ -54,7 +49,7 @@ export async function openLogs(text: string, flags: StepperFlags): Promise<void>
   const { writeWorksheet } = await import('./worksheet.ts');
   const count = writeWorksheet(grid, answers, flags.out);
   process.stdout.write(
-    `Wrote ${quoted(flags.out)}, and ${count} ${count === 1 ? 'picture' : 'pictures'} beside it.\n`,
+    `Wrote ${quoted(flags.out)}, and ${count} ${count === 1 ? 'picture' : 'pictures'} beside it.${doubt && ` ${doubt}`}\n`,
   );
 }
 
@@ -99,7 +94,7 @@ function drawn(grid: Grid, analysis: Analysis): string[] {
 const signs = { safe: '*', contradiction: '!', undecided: '?' };
 
 /** The three answers, the grid, and the reasons that the grid doesn't show: why the safe entries end where they do. */
-function printed(grid: Grid, analysis: Analysis): string {
+function printed(grid: Grid, analysis: Analysis, doubt: string): string {
   const width = Math.min(100, process.stdout.columns || 100);
   const answers = answersOf(grid, analysis);
   const { possible, elections, winners, safety } = answers;
@@ -119,11 +114,11 @@ function printed(grid: Grid, analysis: Analysis): string {
   const lines = blocks(
     [possible.verdict, ...(elections.length > 0 ? [winners, safety] : [])],
     drawn(grid, analysis),
+    doubt ? [doubt] : [],
     reasons.flatMap((reason) => wrap(reason, width)),
-    wrap(
-      `${sayAssumed(grid)} ${elections.length > 0 ? restarted : sayDoubt(grid)}`.trim(),
-      width,
-    ).filter(Boolean),
+    wrap(`${sayAssumed(grid)} ${elections.length > 0 ? restarted : ''}`.trim(), width).filter(
+      Boolean,
+    ),
     example
       ? [
           'Step through a run that shows an answer (--list names all):',

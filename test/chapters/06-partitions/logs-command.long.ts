@@ -46,6 +46,15 @@ test("the suggested command keeps the reader's names and indexes, and elect-a is
   t.end();
 });
 
+test('a row that may be the indexes gets a hint, in the answers and with a worksheet', (t) => {
+  const table = '1 2 3\n1 1 1\n1 1\n1';
+  const hint = /begin it with the word "index"/;
+  t.match(ask(table).stdout, hint);
+  t.match(ask(table, '--out', join(emptyFolder(t), 'logs.md')).stdout, hint);
+  t.match(ask(`index ${table}`).stdout, /^A and B can win\.\nA's log is safe up to index 2\./m);
+  t.end();
+});
+
 test('a worksheet has the question, then the solution with its pictures, and replaces an earlier one', (t) => {
   const folder = join(emptyFolder(t), 'quiz');
   const file = join(folder, 'logs.md');

@@ -1,7 +1,7 @@
 // Logs as people type and paste them.
 
 import test from 'tape';
-import { formatLogs, gridOf, sayDoubt } from '../../../lib/logs/grid.ts';
+import { formatLogs, gridOf } from '../../../lib/logs/grid.ts';
 import { checkLogs } from '../../../lib/logs/limits.ts';
 import { parseLogs } from '../../../lib/logs/parse.ts';
 
@@ -18,6 +18,7 @@ test('the same logs are read in every usual spelling', (t) => {
     '[\n  [1, 2, 4],\n  [],\n  [1, 13],\n]',
     JSON.stringify([[1, 2, 4], [], [1, 13]], null, 2),
     '[1 2 4] [] [1 13]',
+    'map[0:[1 2 4] 1:[] 2:[1 13]]',
     '(1,2,4), (), (1,13)',
     '{"A": [1, 2, 4], "B": [], "C": [1, 13]}',
     'A: 1, 2, 4, B: -, C: 1, 13',
@@ -90,13 +91,6 @@ test('indexes that start after 1 are kept, and every node gets the entries befor
       },
       text,
     );
-  t.end();
-});
-
-test('a row or a column that only counts up, and has no label, is read as terms with a hint', (t) => {
-  t.match(sayDoubt(parseLogs('1 2 3 4\n1 1 2\n1 1')), /first row/);
-  t.match(sayDoubt(parseLogs('1\t1\t1\n2\t1\t1\n3\t1')), /first column/);
-  t.equal(sayDoubt(parseLogs('1 2 4, 1 2 3, 1')), '');
   t.end();
 });
 

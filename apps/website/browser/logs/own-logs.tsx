@@ -1,8 +1,9 @@
 // The reader's own logs, as a grid and as text, and the answers about them.
 
 import { useState } from 'preact/hooks';
+import { sayDoubt } from '../../../../lib/logs/doubt.ts';
 import type { Grid } from '../../../../lib/logs/grid.ts';
-import { formatLogs, sayAssumed, sayDoubt } from '../../../../lib/logs/grid.ts';
+import { formatLogs, sayAssumed } from '../../../../lib/logs/grid.ts';
 import { UnclearLogs } from '../../../../lib/logs/limits.ts';
 import { parseLogs } from '../../../../lib/logs/parse.ts';
 import type { Subject } from '../../../../lib/logs/words.ts';
@@ -82,8 +83,7 @@ export function OwnLogs({ place }: { readonly place: Element }) {
         />
       </label>
       <p class="log-error" role="alert">
-        {error ??
-          (!isWorking && solution?.analysis.possible.answer === 'impossible' && sayDoubt(grid))}
+        {error ?? (!isWorking && solution && sayDoubt(text, solution.analysis))}
       </p>
       <div class="log-tools">
         <CopyLink address={addressOfLogs(grid)} />

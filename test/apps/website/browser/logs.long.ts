@@ -51,6 +51,10 @@ visit('a reader edits, pastes, and shares logs', address, async (t, live, page) 
   await page.goto(link.slice(0, -10));
   await grid.getByText('This link is incomplete').waitFor();
 
+  await grid.getByRole('textbox').fill('1 2 3\n1 1 1\n1 1\n1');
+  t.match(await resultIn(grid), /^These logs can occur/);
+  t.match(await grid.getByRole('alert').innerText(), /If the first row has the indexes/);
+
   for (const { name } of presets) {
     await press(grid, name);
     t.match(await resultIn(grid), /^These logs can occur.*safe up to/, name);
