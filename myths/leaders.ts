@@ -170,7 +170,6 @@ export const leaders: readonly RefutedBySearch[] = [
       'It is simple, and nobody has to vote. In a similar protocol, Viewstamped Replication Revisited, the nodes really do take turns.',
     truth:
       'Raft has no fixed order, because the next node may lack committed entries. Any node that hears from no leader may ask for votes, and the others refuse if its log is behind. If nodes took turns, a new leader would first have to get the missing entries from the others.',
-    written: 'Here, the next in line is the node with the lowest ID.',
     paper: '§5.2, §5.4.1',
     chapter: '04-replication',
     node: inserting(
@@ -197,12 +196,12 @@ export const leaders: readonly RefutedBySearch[] = [
       {
         step: 4,
         title: 'B takes over without x=1',
-        says: "B hears nothing more, and assumes that A has failed. Nobody votes, so nobody checks B's log. In real Raft, B would need a vote from A or C.",
+        says: 'B hears nothing more, and assumes that A has failed. In real Raft, it would need a vote, and A would refuse. C would either vote for B and then reject x=1 from the old term, or store x=1 first and refuse B.',
       },
       {
         step: 6,
         title: 'A commits an entry that the new leader lacks',
-        says: 'A was only slow. C has not heard of term 2 and stores x=1, so two of three nodes have it. A tells its client that it is done, but B will overwrite it.',
+        says: 'A is fine, and only its messages were slow. C has not heard of term 2 and stores x=1, so two of three nodes have it. A tells its client that it is done, but B will overwrite it.',
         main: true,
       },
     ],

@@ -180,7 +180,7 @@ function pageOf(shown: HarmRun, trace: Trace): PageFiles {
     [
       stepOf(check) === stepOf(guarantee)
         ? `The mistake breaks that at once, in ${stepLink(check)}.`
-        : `That holds until ${stepLink(guarantee)}, but the grader already objects to the mistake, in ${stepLink(check)}.`,
+        : `This run breaks that in ${stepLink(guarantee)}. The grader objects earlier, to the mistake in ${stepLink(check)}.`,
     ],
     repairOf(shown.harm),
     told.messages,

@@ -97,9 +97,10 @@ export const leaderCompleteness = agreement<Leadership>({
   contradicted(known, claim) {
     const by = known.find((each) => lacks(claim, each) || lacks(each, claim));
     if (!by) return undefined;
-    const later =
-      claim.elected && `${claim.says} without the entry at index ${by.committed?.index}`;
-    return { by, ...(later !== undefined && { later }) };
+    const later = claim.elected
+      ? `${claim.says} without the entry at index ${by.committed?.index}`
+      : `${claim.says}, which the leader of term ${by.term} lacks`;
+    return { by, later };
   },
 });
 

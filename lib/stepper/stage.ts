@@ -113,7 +113,7 @@ function shownIn({ trace, known }: Scene): Shows {
   const {
     lastIndex: _index,
     conflicts: _conflicts,
-    sessions: _sessions,
+    retrier: _retrier,
     rounds: _rounds,
     overlap: _overlap,
     ...shows

@@ -100,7 +100,7 @@ export const outvoted: Scenario = {
     stake:
       'Before an election, these nodes hold a pre-vote, a poll of who would vote for them. Neither the poll nor the election has to be unanimous. Here, a node wins both although another has a better log, and an entry is lost as a result.',
     teaches:
-      "A leader's log has to be at least as up to date as those of a quorum, not the best in the cluster (§5.4.1). That protects every committed entry, because such an entry is on a quorum, and one of those nodes would have had to vote for C. A pre-vote asks for the same quorum (thesis §9.6). If it took everybody, one crashed node would block all elections.",
+      "A leader's log has to be at least as up to date as those of a quorum, not the best in the cluster (§5.4.1). That protects every committed entry: the quorum that committed it refuses a candidate that lacks it, and a winner needs one of those votes. A pre-vote asks for the same quorum (thesis §9.6). If it took everybody, one crashed node would block all elections.",
   },
   repeats: 'clean-pre-vote',
   nodes: ['A', 'B', 'C', 'D', 'E'],
@@ -126,7 +126,7 @@ export const outvoted: Scenario = {
     run.deliver('RequestVote', 'C', 'B');
     run.turningPoint(
       'B refuses to vote for C',
-      "D and E said yes in the pre-vote, so C has started term 2. B says no, because its log is more up to date than C's.",
+      "D and E said yes in the pre-vote, so C has started term 2. Now C asks for real votes, and B says no, because its log is more up to date than C's.",
     );
     run.deliver('RequestVoteReply', 'B', 'C');
     run.note('D and E vote for C.', { E: { votedFor: 'C' } });

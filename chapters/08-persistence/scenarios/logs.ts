@@ -24,7 +24,7 @@ export const replyTooEarly: Scenario = {
   about: 'B acknowledges an entry before it writes it to disk.',
   story: {
     stake:
-      'A leader commits a write once a majority has acknowledged it. Waiting for a disk is slow, so these followers take a shortcut that Raft forbids: they acknowledge an entry first, and write it afterward. Two crashes later, a write is gone that the client was told is done.',
+      'A leader commits an entry once a majority has acknowledged it. Waiting for a disk is slow, so these followers take a shortcut that Raft forbids: they acknowledge an entry first, and write it afterward. Two crashes later, a committed entry is gone.',
     teaches:
       'An acknowledgment is a promise to still have the entry at the next election. Every quorum includes a node that made this promise, and that node refuses a candidate without the entry (§5.4.1). B promised something that was only in its memory. In Raft, an entry is durable before it counts toward a quorum (Fig. 2, thesis §3.8).',
   },
@@ -35,7 +35,7 @@ export const replyTooEarly: Scenario = {
     crashesWhileStoring(run, 'B acknowledges x=1, and crashes before it has written it to disk.');
     run.turningPoint(
       'B acknowledges x=1 before it writes it',
-      'Raft requires the write to come first, but the nodes in this run reply first. B crashes in between, so its reply is on its way, and its x=1 is not durable. The copy for C was lost.',
+      'B crashes between the reply and the write, so its reply is on its way, and its x=1 is not durable. The copy for C was lost.',
     );
     run.note(
       'A believes that two of three nodes store x=1, so it commits it and tells the client.',

@@ -62,10 +62,10 @@ export const changedAtOnce: Scenario = {
   script(run) {
     addTwoThenElectB(
       run,
-      'Unlike in Raft, a leader in this run may switch to any list of voters in one step.',
+      'They get its log first, and then A will add both at once.',
       () =>
         run.ask(
-          'D and E have caught up, so A switches to the new list of voters. How many nodes must store an entry now?',
+          'Once D and E have caught up, A switches to the new list of voters. How many nodes must store an entry now?',
           'Any three of the five will do. A, D, and E are enough, and B and C know nothing about it.',
           ['Any three of the five', 'Any two of A, B, and C', 'All five of them'],
         ),

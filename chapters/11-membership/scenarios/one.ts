@@ -167,7 +167,7 @@ export const unawareVoter: Scenario = {
     stake:
       'Each node reads the list of voters from its own log, so during a change, nodes disagree about who belongs to the cluster. It seems sensible for a node to stay out of elections until it has been added. In this run, that would leave the cluster without a leader forever.',
     teaches:
-      'A node answers requests without consulting its own list of voters, because that list may be stale (thesis §4.1). That is safe, since the candidate or leader counts only the replies of those who are voters in its list. For the same reason, a new node accepts entries from a leader that it has never heard of.',
+      'A node grants votes and accepts entries without consulting its own list of voters, because that list may be stale (thesis §4.1). That is safe, since the candidate or leader counts only the replies of those who are voters in its list.',
   },
   ...ledByA(['A'], ['B'], (run) => {
     run.change('A', 'A', 'B');
@@ -195,7 +195,7 @@ export const unawareVoter: Scenario = {
     run.deliver('RequestVote', 'A', 'B');
     run.mainPoint(
       'B votes anyway',
-      "B doesn't check whether it is a voter, because the candidate decides whose votes count. If B kept silent, nobody could ever be elected.",
+      "B doesn't check whether it is a voter, because the candidate decides whose votes count. A needs this vote, and B can learn of the change only from a leader.",
     );
     run.deliver('RequestVoteReply', 'B', 'A');
     run.note("B gets A's log, and with it the configuration that makes it a voter.");

@@ -119,7 +119,7 @@ const replaceANode: Scenario = {
     run.prologue(() => run.destroy('B'));
     run.turningPoint(
       'B has lost its disk, and stays down',
-      'A and B had committed x=1, so A now has the only copy. With an empty log, B could help elect a leader that lacks it. So the operator will replace B with D, a new node.',
+      'A and B had committed x=1, so A now has the only copy. The operator will replace B with D, a new node.',
     );
     run.note('First, the operator removes B.');
     run.change('A', 'A', 'C');

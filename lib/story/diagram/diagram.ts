@@ -84,9 +84,16 @@ const onlyVotes =
 
 /** The step numbers and times at the left, the sentences at the right, and a faint line between them. */
 function drawRows({ header }: Trace, { rows, stepsEnd, left, right, top }: Layout): string[] {
-  const gutter = (y: number, steps: string, time: string) => [
+  // A range of times takes two lines, since a phone has no room for a wider column.
+  const gutter = (y: number, steps: string, ...times: string[]) => [
     textElement('text', { class: 'time end', x: stepsEnd, y }, steps),
-    textElement('text', { class: 'time end', x: left - 4, y }, time),
+    ...times.map((time, place) =>
+      textElement(
+        'text',
+        { class: 'time end', x: left - 4, y: y + (place - (times.length - 1) / 2) * lineHeight },
+        time,
+      ),
+    ),
   ];
   return [
     ...gutter(top - 9, 'step', header.log ? 'line' : 'ms'),
@@ -94,12 +101,14 @@ function drawRows({ header }: Trace, { rows, stepsEnd, left, right, top }: Layou
       const first = steps[0];
       const last = steps.at(-1);
       const numbers = first === last ? `${first?.step}` : `${first?.step}–${last?.step}`;
+      const [from, to] = [first, last].map((each) => Math.round(each?.time ?? 0));
+      const times = from === to ? [`${from}`] : [`${from}–`, `${to}`];
       const firstLine = y + 4 - (lineHeight * (lines.length - 1)) / 2;
       return element(
         'g',
         { 'data-step': first?.step },
         element('path', { class: 'guide', d: `M${left},${y} H${right - 8}` }),
-        ...gutter(y + 4, numbers, String(Math.round(first?.time ?? 0))),
+        ...gutter(y + 4, numbers, ...times),
         ...lines.map((line, place) =>
           textElement('text', { x: right, y: firstLine + place * lineHeight }, line),
         ),

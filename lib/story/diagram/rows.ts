@@ -5,7 +5,7 @@ import type { VerbPhrase } from '../narrator/changes.ts';
 import { sayPhrases } from '../narrator/changes.ts';
 import { gistOf } from '../narrator/messages.ts';
 import { sayDisk, tell } from '../narrator/narrator.ts';
-import { phrasesIn, sayOutcome } from '../narrator/outcome.ts';
+import { phrasesIn, sayAcknowledged, sayOutcome } from '../narrator/outcome.ts';
 import { refusalIn } from '../narrator/refusals.ts';
 import type { FactRecord } from '../../trace/trace.gen.ts';
 import type { Trace, TraceStep } from '../../trace/trace.ts';
@@ -55,7 +55,7 @@ export function rowsOf(
       .map(({ step, says }) => `Step ${step}: ${says}.`);
     // The narrator has no words for a step that changes nothing, and that may be the point.
     const point = trace.header.turningPoints?.find(({ step }) => step === row.at(-1)?.step);
-    const says = sayRow(trace, row) || (point ? `${point.title}.` : '');
+    const says = sayRow(trace, row, senders) || (point ? `${point.title}.` : '');
     return { steps: row, says: [says, ...found].filter(Boolean).join(' ') };
   });
 }
@@ -70,8 +70,8 @@ const areAlike = ({ message: one }: SentMessage, { message: other }: SentMessage
   one.term === other.term &&
   gistOf(one) === gistOf(other);
 
-/** The arrows show who receives what, so only what comes of it is said: `B and C vote for A.` */
-function sayRow(trace: Trace, steps: readonly TraceStep[]): string {
+/** The arrows show who receives what, so only what comes of it is said: `B and C vote for A.` `senders` are the steps at which an arrow begins. */
+function sayRow(trace: Trace, steps: readonly TraceStep[], senders: ReadonlySet<number>): string {
   const worlds = worldsOf(trace);
   const sentences: string[] = [];
   const doers = new Map<string, { readonly phrases: VerbPhrase[]; readonly nodes: string[] }>();
@@ -99,7 +99,10 @@ function sayRow(trace: Trace, steps: readonly TraceStep[]): string {
     else if (refusal?.why && latest.size === 1) sentences.push(`${node} ${key}: ${refusal.why}.`);
     else if (phrases.length > 0)
       doers.set(key, { phrases, nodes: [...(doers.get(key)?.nodes ?? []), node] });
-    else if (latest.size === 1) sentences.push(sayOutcome(happened, was, is));
+    else if (latest.size === 1)
+      sentences.push(
+        (senders.has(step) && sayAcknowledged(happened, is)) || sayOutcome(happened, was, is),
+      );
     if (act.type === 'deliver' && crashesWithin(happened))
       sentences.push(`${node} crashes before it is done with this message.`);
     if (happened.disk) sentences.push(sayDisk(happened));

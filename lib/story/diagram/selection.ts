@@ -1,6 +1,6 @@
 // Decides which steps and messages of a run matter. A diagram leaves out the rest.
 
-import { fieldOf, recordIn } from '../moment/happened.ts';
+import { fieldOf, isNo, recordIn } from '../moment/happened.ts';
 import { changesOf } from '../narrator/changes.ts';
 import { collected, hasGrown } from '../narrator/outcome.ts';
 import { refusalIn } from '../narrator/refusals.ts';
@@ -76,6 +76,8 @@ function judgeOf(trace: Trace): (step: TraceStep) => boolean {
     // The step before a turning point is often just the last of many. But a late message may be what it is about.
     if (points.has(step) && (sent.isCopy || term < (before.currentTerm ?? 0))) return true;
     if (isCounted(before, after, from)) return true;
+    // A refusal changes nothing where it arrives, but the story has just stopped for it.
+    if (points.has(sent.sentAt) && isNo(sent.message)) return true;
     // That a node has no vote left is plain from the vote that it gave.
     const isSpent = type === 'RequestVote' && term === before.currentTerm && before.votedFor;
     if (prologue || isSpent || !refusalIn(record, after)) return false;

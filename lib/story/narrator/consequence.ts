@@ -58,7 +58,7 @@ function sayStopped(world: World): string {
   const cause = down.length > 0 ? `${list(down)} down and ${cut}` : cut;
   const count = areApart
     ? `With ${cause}, a node can get at most ${some?.toLowerCase()} of ${all} votes.`
-    : `${some} of ${all} is no majority.`;
+    : `Only ${some?.toLowerCase()} of ${all} ${running[0] && membersOf(running[0])} ${most === 1 ? 'is' : 'are'} running.`;
   const fact =
     running.length === 0
       ? 'No node is running.'

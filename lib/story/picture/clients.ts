@@ -122,7 +122,7 @@ export function exchangesShown({ moment, topics }: Scene): Shown[] {
     .map((each) => ({
       ...each,
       isPast: !isMarked(each) && isOvertaken(each, exchanges),
-      isNumbered: topics.sessions === true && each.sequence !== undefined,
+      isNumbered: topics.retrier !== undefined && each.sequence !== undefined,
       round: topics.rounds ? roundAwaited(each, moment) : undefined,
     }));
 }

@@ -128,10 +128,10 @@ function saySnapshot({ state }: Row, { members, stores }: Scene['topics']): stri
 function sayWhose(
   { client, sequence }: Entry,
   { entries }: Row,
-  { sessions }: Scene['topics'],
+  { retrier }: Scene['topics'],
 ): string | undefined {
   const alike = entries.filter((each) => each.client === client && each.sequence === sequence);
-  return sequence !== undefined && (sessions || alike.length > 1)
+  return sequence !== undefined && (retrier || alike.length > 1)
     ? `${client} #${sequence}`
     : undefined;
 }

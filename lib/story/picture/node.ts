@@ -52,9 +52,9 @@ function noteLinesOf({ topics, moment, clockRates }: Scene): number {
   const hasValues = Object.values(moment.world.states).some(
     (state) => fieldOf(state, 'chosen') !== undefined,
   );
-  const { members, leases, contact, rounds, sessions } = topics;
+  const { members, leases, contact, rounds, retrier } = topics;
   const usual = members || leases || contact || rounds || hasValues || clockRates ? 2 : 1;
-  return sessions ? usual + 2 : usual;
+  return retrier ? usual + 2 : usual;
 }
 
 /** The room for a node. */

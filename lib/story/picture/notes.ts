@@ -3,14 +3,12 @@
 import { groupsOf, isSame } from '../../checks/quorums.ts';
 import { electionTimeout } from '../../cluster/random.ts';
 import { islandsOf } from '../../cluster/world.ts';
-import { administrator } from '../moment/clients.ts';
 import { fieldOf, recordIn, roundOf } from '../moment/happened.ts';
 import { holdsLease } from '../moment/leases.ts';
 import { storeOf } from '../moment/past.ts';
 import { leadersIn } from '../moment/reach.ts';
 import type { Tally } from '../moment/tallies.ts';
 import type { NodeState } from '../../node/contract.ts';
-import { isRead } from '../../node/key-value.ts';
 import { isEntry } from '../../trace/words.ts';
 import { color, termColor } from './colors.ts';
 import type { Point } from './geometry.ts';
@@ -18,6 +16,7 @@ import { votersIn } from './groups.ts';
 import { check, clock, hourglass, shield } from './icons.ts';
 import type { Scene } from './scene.ts';
 import type { Shape } from './shapes.ts';
+import { retrierIn } from './topics.ts';
 
 export interface Note {
   readonly says: string;
@@ -184,14 +183,11 @@ const round: Finder = (state, { topics }) =>
     paint: termColor(state.currentTerm),
   };
 
-/** In two lines, the session of the client that has repeated a command, or else of the last one to send one. */
+/** In two lines, the session of the client that has repeated a command, or else of the one that will. */
 export function sessionOf(state: NodeState, { topics, moment }: Scene): Note[] {
-  if (!topics.sessions || moment.world.down.has(state.id)) return [];
-  const writes = moment.exchanges.filter(
-    ({ client, command }) => client && !isRead(command) && client !== administrator,
-  );
-  const { client } = writes.findLast(({ isRetry }) => isRetry) ?? writes.at(-1) ?? {};
-  if (client === undefined) return [];
+  if (!topics.retrier || moment.world.down.has(state.id)) return [];
+  const client = retrierIn(moment) ?? topics.retrier;
+  if (!moment.exchanges.some((each) => each.client === client)) return [];
   const session = fieldOf(fieldOf(state, 'sessions'), client);
   const sequence = fieldOf(session, 'sequence');
   const result = fieldOf(session, 'result');

@@ -12,7 +12,7 @@ export function settingOf(trace: Trace, moments: readonly Moment[], node?: RaftN
   const topics = topicsOf(moments.slice(prologueOf(trace)), hasDisks(trace), shows);
   const told = trace.steps.filter(
     ({ act, step, note, question, prologue }) =>
-      act.type === 'deliver' &&
+      (act.type === 'deliver' || act.type === 'drop') &&
       !prologue &&
       (note ?? question ?? turningPoints.find((each) => each.step === step)),
   );

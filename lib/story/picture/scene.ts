@@ -11,7 +11,7 @@ import type { Topics } from './topics.ts';
 /** What is the same in all pictures of a run. */
 export interface Setting extends Pick<TraceHeader, 'sites' | 'clockRates'> {
   readonly topics: Topics;
-  /** The ids of the messages whose arrival the story tells of. They never are mere routine. */
+  /** The ids of the messages whose arrival or loss the story tells of. They never are mere routine. */
   readonly awaited?: ReadonlySet<number> | undefined;
   /** The ids of the messages that are still in flight at the end. A still picture shows each only once. */
   readonly leftover?: ReadonlySet<number> | undefined;

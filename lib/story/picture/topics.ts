@@ -15,13 +15,17 @@ export type Topics = Shows & {
   readonly lastIndex?: number;
   /** True if an entry is replaced or contradicted, for which the logs need more room. */
   readonly conflicts?: boolean;
-  /** True if a client repeats a command, and the nodes have sessions to recognize it by. */
-  readonly sessions?: boolean;
+  /** The client that repeats a command, if the nodes have sessions to recognize it by. */
+  readonly retrier?: string | undefined;
   /** True if a read waits for a round. */
   readonly rounds?: boolean;
   /** True if a change is committed while a node still uses the configuration before it. */
   readonly overlap?: boolean;
 };
+
+/** The last client that has repeated a write. */
+export const retrierIn = ({ exchanges }: Moment): string | undefined =>
+  exchanges.findLast(({ isRetry, command }) => isRetry && !isRead(command))?.client;
 
 /** What a moment is about. `hasDisks` is true if the nodes write to theirs. */
 export function topicsIn(moment: Moment, hasDisks: boolean): Topics {
@@ -68,9 +72,7 @@ export function topicsIn(moment: Moment, hasDisks: boolean): Topics {
     members: states.some(
       ({ configuration }) => configuration && !isSame(configuration, [world.nodes.toSorted()]),
     ),
-    sessions:
-      exchanges.some(({ isRetry, command }) => isRetry && !isRead(command)) &&
-      states.some((state) => fieldOf(state, 'sessions')),
+    retrier: states.some((state) => fieldOf(state, 'sessions')) ? retrierIn(moment) : undefined,
     rounds: states.some((state) => recordIn(state, 'waitingReads').length > 0),
     overlap: overlapIn(moment)?.isCommitted === true,
     conflicts:

@@ -52,7 +52,9 @@ export const elections: readonly Harm[] = [
     nodes: three,
     script(run) {
       rivals(run);
-      run.note('B times out and starts term 2, where its old vote no longer matters.');
+      run.note(
+        "A's heartbeat is late, so B times out and starts term 2, where its old vote no longer matters.",
+      );
       run.timeout('B');
       run.note(
         "Then C's request from term 1 arrives. B goes back to that term, no longer knows that it voted there, and votes for C.",

@@ -65,6 +65,9 @@ export function lead(run: Run, leader: NodeId, ...voters: NodeId[]): void {
 
 /** The network cuts these nodes off from the others, and they choose the first of them as their leader. */
 export function leadApart(run: Run, leader: NodeId, ...voters: NodeId[]): void {
+  // Later in a run, the story tells of the split by itself.
+  if (run.acts.length === 0)
+    run.note(`${list([leader, ...voters].toSorted())} can reach only each other.`);
   connect(run, leader, ...voters);
   lead(run, leader, ...voters);
 }

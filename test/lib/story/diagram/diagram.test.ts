@@ -10,7 +10,7 @@ import { widthOf } from '../../../../lib/story/diagram/words.ts';
 import { gistOf } from '../../../../lib/story/narrator/messages.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { prologueOf } from '../../../../lib/trace/trace.ts';
-import { shownRuns, traceOf } from '../../../support.ts';
+import { runNamed, shownRuns, traceOf } from '../../../support.ts';
 
 /** GitHub shrinks wider pictures, in pixels. */
 const githubWidth = 830;
@@ -37,6 +37,48 @@ test('heartbeats and replies that change nothing are left out, and the key says 
   t.same(drawn, ['AB vote for me', 'AC vote for me', 'BA my vote', 'AB x=1', 'AC x=1', 'BA ok']);
   t.same(rows.slice(1, 3), ['B and C vote for A.', 'A becomes leader in term 1.']);
   t.match(diagramOf(trace), /Routine messages, and most that never arrive, are left out/);
+  t.end();
+});
+
+function rowsIn(chapter, scenario) {
+  const { layout, arrows } = partsOf(runNamed(chapter, scenario).trace);
+  return { says: layout.rows.map(({ says }) => says).join('\n'), arrows };
+}
+
+test('a row names the time of its first step and that of its last', (t) => {
+  const wrong = recorded.flatMap(({ trace, layout }) => {
+    const drawn = diagramOf(trace);
+    return layout.rows.flatMap(({ steps }) => {
+      const row = drawn.split(`<g data-step="${steps[0].step}">`)[1].split('</g>')[0];
+      const [, ...gutter] = Array.from(
+        row.matchAll(/class="time end"[^>]*>(\d+)/g),
+        ([, ms]) => ms,
+      );
+      const times = new Set([steps[0], steps.at(-1)].map(({ time }) => Math.round(time)));
+      return gutter.join() === [...times].join() ? [] : `${trace.header.scenario} ${steps[0].step}`;
+    });
+  });
+  t.same(wrong, []);
+  t.end();
+});
+
+test('a follower whose acknowledgment is drawn is not said to only reset its timer', (t) => {
+  t.match(
+    rowsIn('08-persistence', 'reply-too-early').says,
+    /B replies that its log matches up to entry 2\. B crashes/,
+  );
+  t.match(
+    rowsIn('05-conflict-backoff', 'figure-8').says,
+    /B replies that its log matches up to entry 2/,
+  );
+  t.end();
+});
+
+test('a refusal at a turning point is drawn, although it changes nothing where it arrives', (t) => {
+  const { arrows } = rowsIn('07-prevote', 'outvoted');
+  t.ok(
+    arrows.some(({ sent: { message } }) => message.from === 'B' && message.voteGranted === false),
+  );
   t.end();
 });
 

@@ -139,7 +139,9 @@ test('a running cluster says that the majority is gone for as long as it is', (t
   }
   t.deepEqual(
     [...said],
-    ['Two of five is no majority. Raft needs a majority to elect a leader or commit an entry.'],
+    [
+      'Only two of five nodes are running. Raft needs a majority to elect a leader or commit an entry.',
+    ],
   );
   simulation.make(`restart ${others[0]}`);
   t.match(look(), /^Now a majority is up and connected/);

@@ -107,6 +107,16 @@ test('a run with a retry shows the number of the command, and the session on eac
   t.end();
 });
 
+test('the session is that of the client who will retry, even if another has written since', (t) => {
+  has(t, drawn('10-snapshots', 'retry-after-snapshot', 33), 'Ann’s session:', '#1, result a');
+  t.end();
+});
+
+test('a heartbeat that the story is about to lose is in the picture', (t) => {
+  has(t, drawn('01-roles', 'lost-heartbeat', 2), 'heartbeat');
+  t.end();
+});
+
 test('a read shows the round that it waits for, and a late reply its older one', (t) => {
   const at = (step) => drawn('09-clients', 'read-waits', step);
   has(t, at(44), 'waits for round 7', 'sent round 7', 'lost: round 7', 'ok, round 3');
