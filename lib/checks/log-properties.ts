@@ -99,7 +99,7 @@ export const leaderCompleteness = agreement<Leadership>({
     if (!by) return undefined;
     const later = claim.elected
       ? `${claim.says} without the entry at index ${by.committed?.index}`
-      : `${claim.says}, which the leader of term ${by.term} lacks`;
+      : `${claim.says}, which the leader of term ${by.term} lacked when it was elected`;
     return { by, later };
   },
 });

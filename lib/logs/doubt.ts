@@ -23,7 +23,7 @@ export function sayDoubt(text: string, { logs, possible }: Analysis): string {
     return isImpossible || hasSpareLine
       ? 'If the first row has the indexes, begin it with the word "index".'
       : '';
-  return isImpossible && countsUp(logs.map(([term = 0]) => term))
+  return countsUp(logs.map(([term = 0]) => term))
     ? 'If the first column numbers the nodes, put a colon after each number.'
     : '';
 }

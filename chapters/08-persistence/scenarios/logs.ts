@@ -24,7 +24,7 @@ export const replyTooEarly: Scenario = {
   about: 'B acknowledges an entry before it writes it to disk.',
   story: {
     stake:
-      'A leader commits an entry once a majority has acknowledged it. Waiting for a disk is slow, so these followers take a shortcut that Raft forbids: they acknowledge an entry first, and write it afterward. Two crashes later, a committed entry is gone.',
+      'A leader commits an entry of its own term once a majority has acknowledged it. Waiting for a disk is slow, so these followers take a shortcut that Raft forbids: they acknowledge an entry first, and write it afterward. Two crashes later, a committed entry is gone.',
     teaches:
       'An acknowledgment is a promise to still have the entry at the next election. Every quorum includes a node that made this promise, and that node refuses a candidate without the entry (§5.4.1). B promised something that was only in its memory. In Raft, an entry is durable before it counts toward a quorum (Fig. 2, thesis §3.8).',
   },

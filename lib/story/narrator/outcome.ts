@@ -129,14 +129,13 @@ export function sayOutcome(step: Happened, before?: NodeState, after?: NodeState
 
 /** What a follower's reply claims, which may be more than is true. Empty if the node has only got entries again, or claims nothing. */
 export function sayAcknowledged(step: Happened, after: NodeState): string {
-  const { event, effects = [] } = step;
-  if (!event || !isMessage(event) || hasAll(step, after)) return '';
-  const upTo = Number(fieldOf(event, 'prevLogIndex')) + entriesIn(event).length;
-  const agrees = effects.some(
-    (each) =>
-      each.type === 'send' && each.message.type === 'AppendEntriesReply' && !isNo(each.message),
-  );
-  return agrees && upTo > 0 ? `${after.id} replies that its log matches up to entry ${upTo}.` : '';
+  const reply = step.effects
+    ?.flatMap((each) => (each.type === 'send' ? [each.message] : []))
+    .find((message) => message.type === 'AppendEntriesReply' && !isNo(message));
+  const upTo = Number(fieldOf(reply, 'lastIndex'));
+  return upTo > 0 && !hasAll(step, after)
+    ? `${after.id} replies that its log matches up to entry ${upTo}.`
+    : '';
 }
 
 /** True for a message with entries, all of which are in the node's log. */

@@ -95,7 +95,7 @@ const cases: Readonly<Record<string, readonly (readonly [states: string[], says?
         'B follows 4',
         'A leads 2 with 1a 2b, commits 2',
       ],
-      '2: B leads term 3; 4: A leads term 2 and commits b (term 2) at index 2, which the leader of term 3 lacks',
+      '2: B leads term 3; 4: A leads term 2 and commits b (term 2) at index 2, which the leader of term 3 lacked when it was elected',
     ],
     // Figure 8: A counts an entry of an older term as committed.
     [

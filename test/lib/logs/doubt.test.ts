@@ -19,11 +19,26 @@ test('numbers that may not be terms get a hint, even if the logs can occur', (t)
   t.end();
 });
 
+test('a reader who follows a hint gets the logs that they meant, and no more hints', (t) => {
+  const meant = [[1, 1], [1, 1], [1]];
+  for (const [text, follow] of Object.entries({
+    '1 2 3\n1 1\n1 1\n1': (typed) => `index ${typed}`,
+    '1\t1\t1\n2\t1\t1\n3\t1': (typed) => typed.replace(/^\d/gm, '$&:'),
+    '11, 11, 1': (typed) => typed.replaceAll('11', /write "(.*)"/.exec(doubtAbout(typed))[1]),
+  })) {
+    t.ok(doubtAbout(text), text);
+    t.deepEqual(parseLogs(follow(text)).logs, meant);
+    t.equal(doubtAbout(follow(text)), '');
+  }
+  t.end();
+});
+
 test('ordinary logs get no hint, and neither do rows with names or below indexes', (t) => {
   for (const text of [
     '1 2 3\n1 2\n1',
     '1 2 3, 1 2, 1, 1',
     '1 11, 1, 1',
+    '1 2 3\n1 1 1 1\n1\n1',
     '10, 10, -',
     'A: 1 2 3 4\nB: 1 1 2\nC: 1 1',
     'index 1 2 3 4\n1 2 3 4\n1 1 2\n1 1',

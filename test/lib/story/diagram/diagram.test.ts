@@ -74,6 +74,25 @@ test('a follower whose acknowledgment is drawn is not said to only reset its tim
   t.end();
 });
 
+test('an acknowledgment is told as its sender wrote it, even if that is wrong', (t) => {
+  const trace = structuredClone(runNamed('08-persistence', 'reply-too-early').trace);
+  trace.steps[2].effects.find(({ type }) => type === 'send').message.lastIndex = 7;
+  t.match(partsOf(trace).layout.rows[2].says, /^B replies that its log matches up to entry 7/);
+  t.end();
+});
+
+test('an acknowledgment is told only beside its arrow, and not in place of keeping a log', (t) => {
+  const told = recorded.flatMap(({ layout, arrows }) =>
+    layout.rows.map(({ says, steps }) => ({
+      says,
+      hasArrow: arrows.some(({ sent }) => sent.sentAt === steps.at(-1).step),
+    })),
+  );
+  t.notOk(told.some(({ says, hasArrow }) => says.includes('replies that') && !hasArrow));
+  t.ok(told.some(({ says, hasArrow }) => says.includes('keeps its log') && hasArrow));
+  t.end();
+});
+
 test('a refusal at a turning point is drawn, although it changes nothing where it arrives', (t) => {
   const { arrows } = rowsIn('07-prevote', 'outvoted');
   t.ok(

@@ -112,6 +112,28 @@ test('the session is that of the client who will retry, even if another has writ
   t.end();
 });
 
+test('no session is drawn before its client has asked, and each retry shows its own', (t) => {
+  const ends = [];
+  const trace = traceOf('09-clients', (run) => {
+    run.timeout('A');
+    run.settle();
+    ends.push(run.acts.length);
+    for (const client of ['Ann', 'Ben']) {
+      for (let tries = 0; tries < 2; tries++) {
+        run.request('A', { command: 'x+=a', client, sequence: 1 });
+        run.settle();
+      }
+      ends.push(run.acts.length);
+    }
+  });
+  const sessionAt = (step) =>
+    wordsIn(svgOf(sceneOf(chapterNamed('09-clients'), trace, step), 'own')).find((words) =>
+      words.includes('session'),
+    );
+  t.deepEqual(ends.map(sessionAt), [undefined, 'Ann’s session:', 'Ben’s session:']);
+  t.end();
+});
+
 test('a heartbeat that the story is about to lose is in the picture', (t) => {
   has(t, drawn('01-roles', 'lost-heartbeat', 2), 'heartbeat');
   t.end();
