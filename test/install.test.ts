@@ -55,6 +55,14 @@ test('.ci/run uses sudo only without root, and otherwise says what to install', 
   t.end();
 });
 
+test('.ci/run ends with a total if an install runs out of time', (t) => {
+  t.equal(
+    ciAs(0, '', { timeout: 'exit 124' }),
+    'Could not install the packages.\n0 passed, 1 failed\n',
+  );
+  t.end();
+});
+
 test('.ci/run installs the Delve that fits its Go, from conda-forge or else from source', (t) => {
   const go = '[ "$1" = version ] && echo go1.24.3 || echo go "$@"';
   t.match(ciAs(0, '', { go, micromamba: 'echo "$@"' }), /conda-forge delve=1\.24\n1 passed/);

@@ -26,13 +26,20 @@ function ownFolder(): string {
 /** A folder that the first process to ask for it fills, while the others wait. Tests must not change it. */
 export async function builtOnce(name: string, build: (folder: string) => Promise<void>) {
   const home = join((process.env.TESTS_SHARE ??= ownFolder()), name);
-  const [folder, outcome] = [join(home, 'built'), join(home, 'outcome')];
+  const [folder, builder, outcome] = ['built', 'builder', 'outcome'].map((each) =>
+    join(home, each),
+  );
   // Only the call that makes a folder returns its path.
   if (mkdirSync(home, { recursive: true }) !== undefined) {
+    writeFileSync(builder, String(process.pid));
     const problem = await build(folder).then(() => '', String);
     writeFileSync(outcome, problem);
   }
-  while (!existsSync(outcome)) await sleep(100);
+  while (!existsSync(outcome)) {
+    // This throws if the builder has been killed, so that no test waits for it in vain.
+    if (existsSync(builder)) process.kill(Number(readFileSync(builder, 'utf8')), 0);
+    await sleep(100);
+  }
   const problem = readFileSync(outcome, 'utf8');
   if (problem !== '') throw new Error(`the ${name} could not be built: ${problem}`);
   return folder;

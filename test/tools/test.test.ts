@@ -1,16 +1,17 @@
 // `npm test` must not take a broken run for a good one.
 
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import test from 'tape';
 import { sayArea, sayFailures } from '../../tools/test-report.ts';
 import { longTest } from '../tiers.ts';
-import { runFiles } from '../../tools/test.ts';
+import { runFiles } from '../../tools/test-processes.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
 
-async function resultsOf(t, ...texts) {
+async function resultsOf(t, texts, testLimitSeconds = 300) {
   const folder = emptyFolder(t);
   const files = texts.map((text, place) => {
     const file = join(folder, `${place}.ts`);
@@ -21,19 +22,19 @@ async function resultsOf(t, ...texts) {
     return file;
   });
   const results = [];
-  await runFiles(files, (result) => (results[files.indexOf(result.file)] = result));
+  const onResult = (result) => (results[files.indexOf(result.file)] = result);
+  await runFiles(files, { testLimitSeconds, onResult });
   return results;
 }
 
 test('a file that exits, throws, or never ends has failed, and the other files still run', async (t) => {
-  const results = await resultsOf(
-    t,
+  const results = await resultsOf(t, [
     'process.exit(0);',
     "throw new Error('it does not load');",
     "test('hangs', () => {});",
     "test('adds', async (t) => { t.pass(); t.equal(1 + 1, 3, 'the sum'); t.fail('too'); });",
     "test('passes', async (t) => t.pass()); test('needs Go', { skip: true }, () => {});",
-  );
+  ]);
   t.deepEqual(
     results.map(({ failures }) => failures.length > 0),
     [true, true, true, true, false],
@@ -62,9 +63,50 @@ longTest('a file has failed if its process fails after the last test', async (t)
     ['{}', 0],
   ]) {
     const text = `test('ends', async (t) => { t.pass(); process.once('beforeExit', () => ${late}); });`;
-    const [result] = await resultsOf(t, text);
+    const [result] = await resultsOf(t, [text]);
     t.deepEqual([result.passed, result.failures.length], [1, failures], late);
   }
+});
+
+const withPs = { skip: process.platform === 'win32' };
+
+longTest(
+  'a test that hangs is killed with its processes, and the failure names them',
+  withPs,
+  async (t) => {
+    const [blocked, leftBehind] = await resultsOf(
+      t,
+      [
+        `test('installs', async () => {
+        const { spawn, spawnSync } = require('node:child_process');
+        spawn('sleep', ['1001'], { detached: true });
+        spawnSync('sh', ['-c', 'sleep 1002; true']);
+      });`,
+        `test('serves', async (t) => {
+        require('node:child_process').spawnSync('sh', ['-c', 'sleep 1003 &'], { stdio: 'inherit' });
+        t.pass();
+      });`,
+      ],
+      15,
+    );
+    t.deepEqual(
+      blocked.failures.map(({ test }) => test),
+      ['installs'],
+    );
+    t.match(blocked.failures[0].text, /within 10 s[^]*sleep 1001[^]*sleep 1002/);
+    t.match(leftBehind.failures[0].text, /sleep 1003/, 'also one whose parent has ended');
+    t.doesNotMatch(String(spawnSync('ps', ['-A', '-o', 'args=']).stdout), /^sleep 100[123]$/m);
+  },
+);
+
+longTest('a run that is stopped still ends with its total, and has failed', withPs, async (t) => {
+  const child = spawn(process.execPath, ['--require', 'tsx/cjs', 'tools/test.ts']);
+  let said = '';
+  child.stdout.on('data', (part) => (said += part));
+  await once(child.stdout, 'data');
+  child.kill('SIGTERM');
+  t.deepEqual(await once(child, 'close'), [1, null]);
+  t.match(said, /The run was stopped[^]*did not run.*\n\n[1-9]\d* passed, [1-9]\d* failed\n$/);
 });
 
 longTest('npm test -- 7 tests that chapter, and nothing else', async (t) => {
