@@ -13,7 +13,7 @@ import { chapterNamed } from '../support.ts';
 import { filesOf, typed } from './files.ts';
 
 /** Earlier releases have not stored all of these lists. Since 0f9dca37, a list may have only what is new. */
-const latest = ['41a1adc4', 'f3cd4f9e', '0f9dca37', '957ba086'];
+const latest = ['41a1adc4', 'f3cd4f9e', '0f9dca37', '957ba086', '5a701095'];
 
 test('every public import path exports all that it did', (t) => {
   const exported = latest.flatMap((release) =>
@@ -86,6 +86,7 @@ for (const release of latest) {
     const released = Object.entries<string[]>(storedJson('lesson-anchors.json'));
     t.equal(released.length, 15);
     for (const [lesson, anchors] of released) {
+      if (anchors.length === 0) continue;
       // The website leaves out what is for terminals.
       const text = textOf(lessonFile(lesson)).replace(/<!-- terminal -->.*?\/terminal -->/gs, '');
       const ids = [];

@@ -60,6 +60,7 @@ const duringTransfer = [
 ].map((rule) => ({ rule, condition: 'leadership is not being transferred' }));
 
 for (const [release, corrections] of [
+  ['5a701095', []],
   ['957ba086', []],
   ['0f9dca37', []],
   ['f3cd4f9e', []],

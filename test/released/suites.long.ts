@@ -1,5 +1,6 @@
 // A tape suite that somebody has copied from a release still passes with our solution.
 
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
@@ -10,12 +11,14 @@ import { textOf } from '../../lib/root.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
 import { filesOf } from './files.ts';
 
-for (const release of ['0f9dca37', '957ba086']) {
-  const { chapterNames, stored } = filesOf(release);
+for (const release of ['0f9dca37', '957ba086', '5a701095']) {
+  const { chapterNames, pathOf, stored } = filesOf(release);
 
   test(`a copy of a tape suite of ${release} passes`, async (t) => {
     const folder = releasedFolder(t, `${release}/suites`);
     for (const chapter of chapterNames()) {
+      // A suite that has not changed is stored, and tested, with the release before.
+      if (!existsSync(pathOf(`suites/${chapter}.ts.gz`))) continue;
       const text = stored(`suites/${chapter}.ts.gz`);
       // test/suites.long.ts runs those that have not changed.
       if (text === textOf(`suites/${chapter}.ts`)) {
