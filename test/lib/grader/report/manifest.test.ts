@@ -95,3 +95,19 @@ test('what the manifest does not list, or has twice, is an error', (t) => {
   t.throws(settling(['03-voting'], [twice, twice]), /one result for each test/);
   t.end();
 });
+
+test('a pass earns its share of the points, rounded down to a hundredth', (t) => {
+  for (const [worth, status, share, points] of [
+    [0, 'passed', undefined, 0],
+    [0.125, 'passed', undefined, 0.125],
+    [3, 'passed', 0.5, 1.5],
+    [2, 'passed', 1 / 3, 0.66],
+    [3, 'passed', 0, 0],
+    [3, 'failed', 0.5, 0],
+  ]) {
+    const written = readManifest({ a: { b: worth } }, 'points.json');
+    const [settled] = settle(written, ['a'], [{ ...result('a/b', status), share }]);
+    t.deepEqual([settled.points, settled.maxPoints], [points, worth]);
+  }
+  t.end();
+});
