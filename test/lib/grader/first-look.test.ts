@@ -29,9 +29,11 @@ test('it stops at the first unsafe run, and tells its cause but no points', (t) 
   );
   let runs = 0;
   const options = { ...firstLookAt(voting), beforeRun: () => runs++ };
-  const { failure } = firstLookIn(assess(voting, bug.node, 1, options).explained().results);
+  const { results } = assess(voting, bug.node, 1, options).explained();
+  const { failure, ...rest } = firstLookIn(results);
   t.ok(runs < options.plans.length);
-  t.deepEqual(Object.keys(failure), ['says', 'facts', 'code', 'rules', 'background']);
+  t.ok(failure.says && failure.facts.length > 0);
+  t.deepEqual([rest, failure.points, failure.status], [{}, undefined, undefined]);
   t.ok(bug.damages.includes(failure.rules[0]));
   t.end();
 });

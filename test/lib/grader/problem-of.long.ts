@@ -26,7 +26,7 @@ function screenOf(t, problem, text: string): string {
   return layOutProblem('✗', problem, { columns: 80, rows: 19 }).map(plainText).join('\n');
 }
 
-async function judged(t, text: string, chapter = voting): Promise<string> {
+async function problemIn(text: string, chapter = voting) {
   const submitted = submittedText(chapter, text);
   const { results } = await judgeJob({
     kind: 'runs',
@@ -35,8 +35,11 @@ async function judged(t, text: string, chapter = voting): Promise<string> {
     skipsSandbox: true,
     submitted,
   });
-  return screenOf(t, results.find(({ problem }) => problem).problem, text);
+  return results.find(({ problem }) => problem).problem;
 }
+
+const judged = async (t, text: string, chapter = voting): Promise<string> =>
+  screenOf(t, await problemIn(text, chapter), text);
 
 test('a wrong condition comes with its values and its helpers, also while our rules stand in', async (t) => {
   const text = solution
@@ -44,9 +47,18 @@ test('a wrong condition comes with its values and its helpers, also while our ru
     .replace('me.votedFor = me.id;', "todo('start-election');");
   const helpers =
     'function isFree(me) {\n  return isAny(me.votedFor);\n}\nconst isAny = (vote) => vote !== 0;\n';
-  const screen = await judged(t, todo + text + helpers);
-  t.match(screen, /grant-vote\. It fires.*votedFor\s+is.*\.ts:\d+ in isFree.*vote !== 0/s);
-  t.doesNotMatch(screen, /request\.from;|afterward/, 'the action is not at fault');
+  const problem = await problemIn(todo + text + helpers);
+  const screen = screenOf(t, problem, todo + text + helpers);
+  t.deepEqual(problem.rules, ['grant-vote']);
+  const values = problem.facts.filter((fact) => fact.includes('votedFor'));
+  t.deepEqual(
+    values.map((fact) => fact.includes('has not voted for another')),
+    [true],
+    'the values are those that the condition reads, and not those that the action leaves',
+  );
+  t.match(screen, /isFree\(me\),.*isAny\(me\.votedFor\).*vote !== 0/s);
+  const action = 'me.votedFor = request.from;';
+  t.ok(text.includes(action) && !screen.includes(action), 'the action is not at fault');
 });
 
 test('a throw has its error, its line, and its caller', async (t) => {
