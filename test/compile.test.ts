@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import test from 'tape';
 import { within } from '../apps/website/markdown/files.ts';
 import { root, textOf } from '../lib/root.ts';
+import { longTest } from './tiers.ts';
 
 test('no file exports a variable, because its importers would keep its first value', (t) => {
   const folders = ['apps', 'chapters', 'compat', 'lib', 'myths'];
@@ -15,11 +16,14 @@ test('no file exports a variable, because its importers would keep its first val
   t.end();
 });
 
-test('an ES module imports by name what the package passes on, and gets the same class by both paths', (t) => {
-  const script = `import { Log } from 'raft-notebook';
+longTest(
+  'an ES module imports by name what the package passes on, and gets the same class by both paths',
+  (t) => {
+    const script = `import { Log } from 'raft-notebook';
 import { Log as Same } from 'raft-notebook/lib/node/log.ts';
 console.log(Log === Same, Log.empty.lastIndex);`;
-  const args = ['--input-type=module', '--eval', script];
-  t.equal(execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' }), 'true 0\n');
-  t.end();
-});
+    const args = ['--input-type=module', '--eval', script];
+    t.equal(execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' }), 'true 0\n');
+    t.end();
+  },
+);

@@ -61,11 +61,10 @@ test('the guide to grading shows what its commands print', (t) => {
   isShownIn(t, samples.story, printed(story));
   isShownIn(t, samples.tap, printed(suite));
   isShownIn(t, samples.fixed, printed(grade.replace('ada', 'fixed')));
-  for (const runner of [tsx, tape]) {
-    const { status, stdout } = ran([runner, voting], { SUBMISSION: 'ada.ts' });
-    t.equal(status, 1);
-    isShownIn(t, samples.tap, stdout);
-  }
+  // test/three-uses.test.ts runs the same suite under tsx.
+  const { status, stdout } = ran([tape, voting], { SUBMISSION: 'ada.ts' });
+  t.equal(status, 1);
+  isShownIn(t, samples.tap, stdout);
   t.end();
 });
 

@@ -30,14 +30,20 @@ const emptyResult = (file = ''): FileResult => ({
   ...{ failures: [], comments: [], output: '' },
 });
 
+const v8Flags = [
+  // Judging makes much short-lived garbage.
+  '--max-semi-space-size=64',
+  // Most code in a test is hot only briefly, so optimizing it costs more than it saves. Later versions of V8 lack this flag.
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []),
+];
+
 /** Runs the waiting files in one process, which asks for the next one when it has time. */
 const runProcess = (waiting: string[], options: RunOptions): Promise<void> =>
   new Promise((resolve) => {
     const { testLimitSeconds, stopped, onResult } = options;
     const child = fork(`${root}/tools/run-tests.ts`, {
       cwd: root,
-      // Judging makes much short-lived garbage.
-      execArgv: ['--max-semi-space-size=64', '--require', `${root}/tools/register.js`],
+      execArgv: [...v8Flags, '--require', `${root}/tools/register.js`],
       env: { ...process.env, NODE_TAPE_NO_ONLY_TEST: 'true' },
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       // In a process group of its own, we can still find a process whose parent has ended.

@@ -6,6 +6,7 @@ import { flawOf } from '../../lib/chapter/challenge.ts';
 import { preventionIn, sayRealOutcome } from '../../lib/chapter/game/prevention.ts';
 import { findingOf } from '../../lib/chapter/game/win.ts';
 import { gameNamed, games } from './challenges-search.ts';
+import { longTest } from '../tiers.ts';
 
 function endingOf(name: string, moves?: readonly string[]) {
   const { chapter, challenge } = gameNamed(name);
@@ -136,7 +137,7 @@ const findings = {
   'lost-disk-write': 'A2 C2: A committed x=1 at index 2, but C leads term 2 without that entry.',
 };
 
-test('a win marks the entries or nodes that contradict each other, and says how', (t) => {
+longTest('a win marks the entries or nodes that contradict each other, and says how', (t) => {
   for (const { challenge } of games) {
     const found = findingOf(endingOf(challenge.name).won);
     const marks = found?.marks.map(({ node, index = '' }) => `${node}${index}`).join(' ');

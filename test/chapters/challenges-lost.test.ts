@@ -4,6 +4,7 @@ import test from 'tape';
 import { attempt } from '../../lib/chapter/game/attempt.ts';
 import { hintsFor } from '../../lib/chapter/game/hints.ts';
 import { gameNamed, games } from './challenges-search.ts';
+import { longTest } from '../tiers.ts';
 
 const split = (moves) => (moves === '' ? [] : moves.split(', '));
 
@@ -100,7 +101,7 @@ test('hints say how far to go back if the position is lost, or if they know no w
   t.end();
 });
 
-test('a second Figure 8 at a later index does not win, because x=1 is safe', (t) => {
+longTest('a second Figure 8 at a later index does not win, because x=1 is safe', (t) => {
   const names = ['timeout A', 'talk A B C', 'talk A B C D E'];
   const played = () => play('figure-8', names.join(', '));
   const world = () => played().worlds.at(-1);

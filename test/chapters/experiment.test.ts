@@ -4,6 +4,7 @@ import test from 'tape';
 import { drawChart } from '../../chapters/experiment/chart.ts';
 import { downtimes } from '../../chapters/experiment/downtime.ts';
 import { cautionAbout, sayPaper, sayResult, summaryOf } from '../../chapters/experiment/result.ts';
+import { longTest } from '../tiers.ts';
 
 const range = (lowMs, highMs = lowMs) => ({ lowMs, highMs });
 
@@ -33,7 +34,7 @@ test('a downtime is a timeout, a vote, and a heartbeat, less the time from the l
   t.end();
 });
 
-test('no randomness is far worse than a little, and more makes split votes rarer', (t) => {
+longTest('no randomness is far worse than a little, and more makes split votes rarer', (t) => {
   t.equal(summaryOf([...downtimes(range(150))]).median, Infinity);
   const [little, more] = [155, 200].map((highMs) => first(200, range(150, highMs)));
   t.ok(summaryOf(little).worst < 1000);

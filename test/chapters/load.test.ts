@@ -8,6 +8,7 @@ import { Run } from '../../lib/cluster/run.ts';
 import { mustHold } from '../../lib/chapter/scenario.ts';
 import { nodesNamed } from '../../lib/trials/trial.ts';
 import { chapterNamed } from '../support.ts';
+import { longTest } from '../tiers.ts';
 
 function ledByA(node, size, options = {}) {
   const run = new Run(node, { nodes: nodesNamed(size), seed: 1, ...options });
@@ -24,34 +25,39 @@ function write(run, count, everyMs, keys = 1) {
   }
 }
 
-test('a follower that has lost its disk gets no more messages than a healthy one, and stays empty', (t) => {
-  const thirdSecondOf = (node, losesDisk) => {
-    const run = ledByA(node, 3);
-    write(run, 1, 60);
-    if (losesDisk) {
-      run.crash('B');
-      run.act({ type: 'restart', node: 'B', disk: 'lost' });
+longTest(
+  'a follower that has lost its disk gets no more messages than a healthy one, and stays empty',
+  (t) => {
+    const thirdSecondOf = (node, losesDisk) => {
+      const run = ledByA(node, 3);
+      write(run, 1, 60);
+      if (losesDisk) {
+        run.crash('B');
+        run.act({ type: 'restart', node: 'B', disk: 'lost' });
+      }
+      write(run, 1, 2000);
+      let messages = 0;
+      run.listen(({ sent = [] }) => (messages += sent.length));
+      run.runFor(1000);
+      return { messages, lastIndex: run.stateOf('B').log.lastIndex };
+    };
+    const names = ['05-conflict-backoff', '08-persistence', '09-clients', '10-snapshots'];
+    for (const name of [...names, '11-membership', '13-database']) {
+      const { node } = chapterNamed(name);
+      const { messages } = thirdSecondOf(node, false);
+      t.deepEqual(thirdSecondOf(node, true), { messages, lastIndex: 0 }, name);
+      const repeats = node.without('catch-up', 'it would not repeat a rejected attempt');
+      t.ok(thirdSecondOf(repeats, true).messages > 1.5 * messages, `${name} without the condition`);
     }
-    write(run, 1, 2000);
-    let messages = 0;
-    run.listen(({ sent = [] }) => (messages += sent.length));
-    run.runFor(1000);
-    return { messages, lastIndex: run.stateOf('B').log.lastIndex };
-  };
-  const names = ['05-conflict-backoff', '08-persistence', '09-clients', '10-snapshots'];
-  for (const name of [...names, '11-membership', '13-database']) {
-    const { node } = chapterNamed(name);
-    const { messages } = thirdSecondOf(node, false);
-    t.deepEqual(thirdSecondOf(node, true), { messages, lastIndex: 0 }, name);
-    const repeats = node.without('catch-up', 'it would not repeat a rejected attempt');
-    t.ok(thirdSecondOf(repeats, true).messages > 1.5 * messages, `${name} without the condition`);
-  }
-  const [then, now] = [3, 4].map((revision) => thirdSecondOf(databaseAt(revision), true).messages);
-  t.ok(then > 1.5 * now, 'a record of revision 3 is replayed without it');
-  t.end();
-});
+    const [then, now] = [3, 4].map(
+      (revision) => thirdSecondOf(databaseAt(revision), true).messages,
+    );
+    t.ok(then > 1.5 * now, 'a record of revision 3 is replayed without it');
+    t.end();
+  },
+);
 
-test('a write every 10 ms costs about ten messages', (t) => {
+longTest('a write every 10 ms costs about ten messages', (t) => {
   const messagesPerWrite = (node) => {
     const run = ledByA(node, 3);
     let count = 0;

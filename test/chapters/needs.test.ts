@@ -8,35 +8,39 @@ import { namesOf, parse } from '../../lib/exercise/syntax.ts';
 import { textOf } from '../../lib/root.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import { chapterNamed } from '../support.ts';
+import { longTest } from '../tiers.ts';
 
-test('each thing that a gap needs has a signature without our inner types, a sentence, and an import', (t) => {
-  for (const chapter of chapters) {
-    const [needs, text] = [needsIn(chapter), textOf(exerciseFile(chapter))];
-    const { statements } = parse({ file: 'exercise.ts', text });
-    const imported = text
-      .match(/^import [^;]*;$/gm)
-      .join(' ')
-      .split(/\W+/);
-    const inScope = [...imported, ...statements.flatMap(namesOf)];
-    const faults = gapsOf(chapter).flatMap(({ rule }) =>
-      needs[rule.name].filter(({ signature, says }) => {
-        const types =
-          signature.replace(/'[^']*'/g, '').match(/\b[A-Z]\w*|\bany\b|__|\.\.\./g) ?? [];
-        const [, called] = /^(chapter\d+(?=\.)|\w+(?=\())/.exec(signature) ?? [];
-        return (
-          types.some(
-            (type) => !/^(NodeId|Entry|Log|Configuration|Snapshot|Readonly|Record)$/.test(type),
-          ) ||
-          !says.endsWith('.') ||
-          !text.includes(`//   ${signature}\n`) ||
-          (called !== undefined && !inScope.includes(called))
-        );
-      }),
-    );
-    t.deepEqual(faults, [], chapter.name);
-  }
-  t.end();
-});
+longTest(
+  'each thing that a gap needs has a signature without our inner types, a sentence, and an import',
+  (t) => {
+    for (const chapter of chapters) {
+      const [needs, text] = [needsIn(chapter), textOf(exerciseFile(chapter))];
+      const { statements } = parse({ file: 'exercise.ts', text });
+      const imported = text
+        .match(/^import [^;]*;$/gm)
+        .join(' ')
+        .split(/\W+/);
+      const inScope = [...imported, ...statements.flatMap(namesOf)];
+      const faults = gapsOf(chapter).flatMap(({ rule }) =>
+        needs[rule.name].filter(({ signature, says }) => {
+          const types =
+            signature.replace(/'[^']*'/g, '').match(/\b[A-Z]\w*|\bany\b|__|\.\.\./g) ?? [];
+          const [, called] = /^(chapter\d+(?=\.)|\w+(?=\())/.exec(signature) ?? [];
+          return (
+            types.some(
+              (type) => !/^(NodeId|Entry|Log|Configuration|Snapshot|Readonly|Record)$/.test(type),
+            ) ||
+            !says.endsWith('.') ||
+            !text.includes(`//   ${signature}\n`) ||
+            (called !== undefined && !inScope.includes(called))
+          );
+        }),
+      );
+      t.deepEqual(faults, [], chapter.name);
+    }
+    t.end();
+  },
+);
 
 test('the needs of a rule have its functions, but neither its answer nor its withheld guard', (t) => {
   const signatures = (chapter: string, rule: string) =>

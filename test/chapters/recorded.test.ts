@@ -10,6 +10,7 @@ import { differsAt } from '../../lib/chapter/replay.ts';
 import { allScenarios, nodeOf, record } from '../../lib/chapter/scenario.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
 import { ownRuns, runsOf, shownRuns } from '../support.ts';
+import { longTest } from '../tiers.ts';
 
 test('every chapter has the tests that replay its stored traces, and no other folder of traces looks like a chapter', (t) => {
   const names = chapters.map(({ name }) => name);
@@ -22,7 +23,7 @@ test('every chapter has the tests that replay its stored traces, and no other fo
   t.end();
 });
 
-test('a run that only the tests need can be stored and replayed, too', (t) => {
+longTest('a run that only the tests need can be stored and replayed, too', (t) => {
   for (const { chapter, scenario, trace } of chapters.flatMap(runsOf)) {
     if (chapter.scenarios.includes(scenario)) continue;
     formatTrace(trace, scenario.name);

@@ -13,7 +13,7 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { withRules } from '../apps/cli/solutions.ts';
 import { filesOf } from '../released/files.ts';
 import { chapterNamed } from '../support.ts';
-import { isLong } from '../tiers.ts';
+import { isLong, longTest } from '../tiers.ts';
 
 const chapters = gradedChapters.filter(({ steps }) => steps);
 
@@ -67,20 +67,23 @@ async function worksIn(chapter: Chapter, text: string) {
   return steps.map(({ works }) => works);
 }
 
-test('a student is told that a step works once it is written, although our rules stand in for the rest', async (t) => {
-  for (const chapter of isLong ? chapters : chapters.slice(0, 1)) {
-    for (const count of chapter.steps.keys()) {
-      const text = afterSteps(chapter, count);
-      t.deepEqual(
-        await worksIn(chapter, text),
-        chapter.steps.map((_, place) => place < count || undefined),
-        `${chapter.name} after ${count}`,
-      );
-      const left = chapter.steps.slice(count).flatMap(({ rules }) => rules);
-      t.deepEqual(filledInExercise(chapter, text).unwritten, left);
+longTest(
+  'a student is told that a step works once it is written, although our rules stand in for the rest',
+  async (t) => {
+    for (const chapter of isLong ? chapters : chapters.slice(0, 1)) {
+      for (const count of chapter.steps.keys()) {
+        const text = afterSteps(chapter, count);
+        t.deepEqual(
+          await worksIn(chapter, text),
+          chapter.steps.map((_, place) => place < count || undefined),
+          `${chapter.name} after ${count}`,
+        );
+        const left = chapter.steps.slice(count).flatMap(({ rules }) => rules);
+        t.deepEqual(filledInExercise(chapter, text).unwritten, left);
+      }
     }
-  }
-});
+  },
+);
 
 test('a step whose rule is wrong does not work', async (t) => {
   const chapter = chapterNamed('04-replication');
@@ -90,16 +93,19 @@ test('a step whose rule is wrong does not work', async (t) => {
 
 const backoff = chapterNamed('05-conflict-backoff');
 
-test('a helper is checked with its rule, also before the earlier steps are written', async (t) => {
-  const text = withRules(
-    textOf(exerciseFile(backoff)),
-    ['check-consistency'],
-    solutionText(backoff),
-  );
-  const ignoresShortLog = text.replace(/if \(conflictTerm === 0\) return .*/, '');
-  t.deepEqual(await worksIn(backoff, text), [undefined, true, undefined, undefined]);
-  t.deepEqual(await worksIn(backoff, ignoresShortLog), [undefined, false, undefined, undefined]);
-});
+longTest(
+  'a helper is checked with its rule, also before the earlier steps are written',
+  async (t) => {
+    const text = withRules(
+      textOf(exerciseFile(backoff)),
+      ['check-consistency'],
+      solutionText(backoff),
+    );
+    const ignoresShortLog = text.replace(/if \(conflictTerm === 0\) return .*/, '');
+    t.deepEqual(await worksIn(backoff, text), [undefined, true, undefined, undefined]);
+    t.deepEqual(await worksIn(backoff, ignoresShortLog), [undefined, false, undefined, undefined]);
+  },
+);
 
 test('a late rejection shows what jump-back and catch-up lack, without a lost disk', (t) => {
   const firstToFail = (rule: string, condition: string) =>

@@ -8,6 +8,7 @@ import { stops } from '../../chapters/tour/stops.ts';
 import { termColor } from '../../lib/story/picture/colors.ts';
 import { pictureOf } from '../../lib/story/picture/picture.ts';
 import { sceneOf } from '../../apps/website/browser/tour/scene.ts';
+import { longTest } from '../tiers.ts';
 
 const labelsIn = (visit) => visit.choices.filter(({ isOff }) => !isOff).map(labelOf);
 
@@ -93,41 +94,51 @@ const tasks = stops.flatMap(({ name, steps }) =>
   steps.flatMap(({ task }, place) => (task && !task.hint ? { name, place } : [])),
 );
 
-test('each choice does what its caption says, however long the reader waits before and after it', (t) => {
-  for (const { name, place } of tasks) {
-    for (const rounds of [0, 1, 30]) {
-      const found = labelsIn(visitAt(name, place)).map((label) => {
-        const visit = visitAt(name, place);
-        rest(visit, rounds);
-        visit.choose(label);
-        rest(visit, rounds);
-        return summaryOf(visit);
-      });
-      t.deepEqual(found, expected[`${name} ${place}`], `${name} ${place}, after ${rounds} rounds`);
-    }
-  }
-  t.end();
-});
-
-test('after any choice, a reader can try again, be shown, and reach the end of the stop', (t) => {
-  for (const { name, place } of tasks) {
-    for (const label of labelsIn(visitAt(name, place))) {
-      const visit = visitAt(name, place);
-      const before = summaryOf(visit);
-      visit.choose(label);
-      visit.tryAgain();
-      t.equal(summaryOf(visit), before, `${name}: ${label} is taken back`);
-      visit.choose(label);
-      for (;;) {
-        if (/choosing|failed/.test(visit.state)) visit.showMe();
-        if (visit.isLast || !/won|reading/.test(visit.state)) break;
-        visit.goOn();
+longTest(
+  'each choice does what its caption says, however long the reader waits before and after it',
+  (t) => {
+    for (const { name, place } of tasks) {
+      for (const rounds of [0, 1, 30]) {
+        const found = labelsIn(visitAt(name, place)).map((label) => {
+          const visit = visitAt(name, place);
+          rest(visit, rounds);
+          visit.choose(label);
+          rest(visit, rounds);
+          return summaryOf(visit);
+        });
+        t.deepEqual(
+          found,
+          expected[`${name} ${place}`],
+          `${name} ${place}, after ${rounds} rounds`,
+        );
       }
-      t.ok(visit.isLast && /won|reading/.test(visit.state), `${name}: ${label} leads on`);
     }
-  }
-  t.end();
-});
+    t.end();
+  },
+);
+
+longTest(
+  'after any choice, a reader can try again, be shown, and reach the end of the stop',
+  (t) => {
+    for (const { name, place } of tasks) {
+      for (const label of labelsIn(visitAt(name, place))) {
+        const visit = visitAt(name, place);
+        const before = summaryOf(visit);
+        visit.choose(label);
+        visit.tryAgain();
+        t.equal(summaryOf(visit), before, `${name}: ${label} is taken back`);
+        visit.choose(label);
+        for (;;) {
+          if (/choosing|failed/.test(visit.state)) visit.showMe();
+          if (visit.isLast || !/won|reading/.test(visit.state)) break;
+          visit.goOn();
+        }
+        t.ok(visit.isLast && /won|reading/.test(visit.state), `${name}: ${label} leads on`);
+      }
+    }
+    t.end();
+  },
+);
 
 test('while the reader waits, time passes, and a leader sends heartbeats', (t) => {
   for (const { name, place } of tasks.filter((each) => each.name !== 'why')) {
@@ -153,7 +164,7 @@ function movesToWin(visit) {
   return moves;
 }
 
-test('the challenge takes five moves, and no three moves make it hard to win', (t) => {
+longTest('the challenge takes five moves, and no three moves make it hard to win', (t) => {
   t.equal(movesToWin(challengeAfter([])), 5);
   let ways = [[]];
   for (let count = 1; count <= 3; count++) {
@@ -207,53 +218,61 @@ test('the challenge has only moves that earlier stops have had', (t) => {
 const stringsIn = (value) =>
   typeof value === 'object' && value ? Object.values(value).flatMap(stringsIn) : [String(value)];
 
-test('a stop names at most two words, and no caption or picture has one before that stop', (t) => {
-  const words = [
-    'log',
-    'leader',
-    'heartbeat',
-    'timed out',
-    'majority',
-    'committed',
-    'term',
-    'behind',
-  ];
-  const named = [];
-  for (const { name, steps } of stops) {
-    const seen = steps
-      .flatMap(({ says, task }, place) => [
-        says,
-        task?.goal,
-        ...labelsIn(visitAt(name, place)).flatMap((label) => {
-          const visit = visitAt(name, place);
-          visit.play.takeFrames();
-          visit.choose(label);
-          const frames = visit.play.takeFrames();
-          const pictures = [...frames.map(({ moment }) => moment), visit.play.moment].map(
-            (moment) => pictureOf({ ...sceneOf(visit, moment), wayOf: () => 0.5 }, 900).shape,
-          );
-          return [label, visit.outcome, ...frames.map((each) => each.says), ...stringsIn(pictures)];
-        }),
-      ])
-      .join('\n');
-    const bold = words.filter((word) => seen.includes(`**${word}`));
-    t.ok(bold.length <= 2, name);
-    named.push(...bold);
-    const unknown = [
-      ...words.filter((word) => !named.includes(word)),
-      'no-op',
-      'quorum',
-      'applied',
+longTest(
+  'a stop names at most two words, and no caption or picture has one before that stop',
+  (t) => {
+    const words = [
+      'log',
+      'leader',
+      'heartbeat',
+      'timed out',
+      'majority',
+      'committed',
+      'term',
+      'behind',
     ];
-    t.deepEqual(
-      unknown.filter((word) => new RegExp(`\\b${word}`).test(seen)),
-      [],
-      name,
-    );
-  }
-  t.deepEqual(named, words);
-  t.end();
-});
+    const named = [];
+    for (const { name, steps } of stops) {
+      const seen = steps
+        .flatMap(({ says, task }, place) => [
+          says,
+          task?.goal,
+          ...labelsIn(visitAt(name, place)).flatMap((label) => {
+            const visit = visitAt(name, place);
+            visit.play.takeFrames();
+            visit.choose(label);
+            const frames = visit.play.takeFrames();
+            const pictures = [...frames.map(({ moment }) => moment), visit.play.moment].map(
+              (moment) => pictureOf({ ...sceneOf(visit, moment), wayOf: () => 0.5 }, 900).shape,
+            );
+            return [
+              label,
+              visit.outcome,
+              ...frames.map((each) => each.says),
+              ...stringsIn(pictures),
+            ];
+          }),
+        ])
+        .join('\n');
+      const bold = words.filter((word) => seen.includes(`**${word}`));
+      t.ok(bold.length <= 2, name);
+      named.push(...bold);
+      const unknown = [
+        ...words.filter((word) => !named.includes(word)),
+        'no-op',
+        'quorum',
+        'applied',
+      ];
+      t.deepEqual(
+        unknown.filter((word) => new RegExp(`\\b${word}`).test(seen)),
+        [],
+        name,
+      );
+    }
+    t.deepEqual(named, words);
+    t.end();
+  },
+);
 
 test('until terms have their name, nothing has the color of a later one', (t) => {
   for (const [name, place] of [

@@ -10,6 +10,7 @@ import { Store } from '../../apps/database/store.ts';
 import { withSessionsKept } from '../../compat/unlimited-sessions.ts';
 import { withCluster } from '../apps/database/clusters.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
+import { longTest } from '../tiers.ts';
 
 const entries = [
   { command: 'no-op' },
@@ -42,13 +43,20 @@ function stateFrom({ saved: { snapshot, log } }) {
   return { x: store.machine.x, sessions: JSON.stringify(store.sessions.since()) };
 }
 
-test('a late copy that the first release skipped is skipped by all nodes, also after a restart', (t) => {
-  const first = [0, 3, 1000, entries.length].map((index) => opened(diskCompactedAt(index)));
-  const states = [...first, ...first.map(({ body }) => opened(header + body))].map(stateFrom);
-  t.deepEqual([...new Set(states.map(({ x }) => x))], ['acknowledged']);
-  t.equal(new Set(states.map(({ sessions }) => sessions)).size, 1, 'they forget in the same order');
-  t.end();
-});
+longTest(
+  'a late copy that the first release skipped is skipped by all nodes, also after a restart',
+  (t) => {
+    const first = [0, 3, 1000, entries.length].map((index) => opened(diskCompactedAt(index)));
+    const states = [...first, ...first.map(({ body }) => opened(header + body))].map(stateFrom);
+    t.deepEqual([...new Set(states.map(({ x }) => x))], ['acknowledged']);
+    t.equal(
+      new Set(states.map(({ sessions }) => sessions)).size,
+      1,
+      'they forget in the same order',
+    );
+    t.end();
+  },
+);
 
 test('a node that joins before the first compaction makes the same of the entries', (t) => {
   const { saved } = opened(diskCompactedAt(0));
@@ -63,7 +71,7 @@ test('the second release executed that copy, so it still counts there', (t) => {
   t.end();
 });
 
-test('a cluster that starts with such disks keeps the acknowledged write', async (t) => {
+longTest('a cluster that starts with such disks keeps the acknowledged write', async (t) => {
   const data = emptyFolder(t);
   // C has no disk, and gets everything from the leader.
   for (const [node, index] of Object.entries({ A: 0, B: 1000 })) {

@@ -2,6 +2,7 @@
 
 import test from 'tape';
 import { linesOf } from '../../lib/lines.ts';
+import { longTest } from '../tiers.ts';
 
 async function read(bytes: Uint8Array, size: number): Promise<string[]> {
   async function* chunks() {
@@ -31,7 +32,7 @@ test('every line ending and encoding gives the same lines in chunks of any size'
   t.deepEqual(await read(Buffer.from('a'), 1), ['a']);
 });
 
-test('a line of many megabytes is read whole', async (t) => {
+longTest('a line of many megabytes is read whole', async (t) => {
   const lines = await read(Buffer.from(`${'x'.repeat(40e6)}\nb`), 1 << 16);
   t.deepEqual(
     lines.map(({ length }) => length),

@@ -12,6 +12,7 @@ import { parseTrace } from '../../lib/trace/format.ts';
 import { statesOf } from '../../lib/trace/trace.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
 import { wrappedPython } from './wrapped.ts';
+import { longTest } from '../tiers.ts';
 
 /** A leads, and commits a command. Then B restarts. */
 function runWith(t, edits = []) {
@@ -74,7 +75,7 @@ class Large extends JsonNode {
   }
 }
 
-test('$private does not count toward the size of all states, but has its own limit', (t) => {
+longTest('$private does not count toward the size of all states, but has its own limit', (t) => {
   t.throws(() => new Large('notes').answers(1100), /states are too large: more than 300,000,000/);
   const node = new Large('$private');
   t.doesNotThrow(() => node.answers(1100));

@@ -53,7 +53,7 @@ test('a log is read however it was saved, and a damaged archive is refused', asy
   t.match(await read(gzipSync(log).fill(255, 10, 20)).catch(String), /damaged gzip file/);
 });
 
-test('line endings and the layout of JSON change nothing in the result', async (t) => {
+longTest('line endings and the layout of JSON change nothing in the result', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'check-log-'));
   t.teardown(() => rmSync(folder, { recursive: true }));
   const read = async (text: string) => {

@@ -131,7 +131,7 @@ test('a mistake on a command line is answered with what is right', async (t) => 
   }
 });
 
-test('the help of grade names every milestone, and loads no chapter', (t) => {
+longTest('the help of grade names every milestone, and loads no chapter', (t) => {
   const code = `process.argv = ['node', 'raft-notebook', 'grade', '--help'];
     process.on('exit', () => console.error(Object.keys(require.cache).join('\\n')));
     require('./dist/apps/cli/main.js');`;

@@ -9,6 +9,7 @@ import { textOf } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
 import { typedIn } from './command.ts';
+import { longTest } from '../../tiers.ts';
 
 const voting = chapterNamed('03-voting');
 const plain = (text: string) => text.replace(/\s+/g, ' ');
@@ -55,14 +56,14 @@ test('the list has every gap of an exercise from an earlier release', (t) => {
 const listed = (chapter: string, text: string) =>
   typedIn(holding({ [`chapters/${chapter}/exercise.ts`]: text }), ['hint', chapter]).stdout;
 
-test('a solved exercise has no gaps, but its rules still have hints', (t) => {
+longTest('a solved exercise has no gaps, but its rules still have hints', (t) => {
   const list = listed('03-voting', textOf('chapters/03-voting/voting.ts'));
   t.match(list, /no gaps are left in/);
   t.match(list, /watch 3\n[^]*become-leader[^]*hint 3 start-election/);
   t.end();
 });
 
-test('a rule that is written is no gap, and the rest of its step keeps the heading', (t) => {
+longTest('a rule that is written is no gap, and the rest of its step keeps the heading', (t) => {
   const chapter = chapterNamed('04-replication');
   const step = chapter.steps?.find(({ rules }) => rules.length > 1);
   const [written, next] = step?.rules ?? [];

@@ -7,6 +7,7 @@ import test from 'tape';
 import { missingSettings, npmSettings, sourceFor } from '../../../apps/cli/package-source.ts';
 import { root } from '../../../lib/root.ts';
 import { scratchFolder } from '../stress/command.ts';
+import { longTest } from '../../tiers.ts';
 
 function asVersion(version: string, file: string) {
   const code = `Object.defineProperty(process.versions, 'node', { value: '${version}' });
@@ -15,7 +16,7 @@ function asVersion(version: string, file: string) {
   return spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
 }
 
-test('a Node.js that is too old gets one sentence before anything else is loaded', (t) => {
+longTest('a Node.js that is too old gets one sentence before anything else is loaded', (t) => {
   for (const version of ['18.20.8', '20.18.3', '21.7.3', '22.0.0', '22.11.0']) {
     const { status, stdout, stderr } = asVersion(version, 'raft-notebook.js');
     t.match(stderr, new RegExp(`^raft-notebook needs Node.js .* this is ${version}.*\n$`));

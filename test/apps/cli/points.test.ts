@@ -12,6 +12,7 @@ import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
 import { graded, gradedInSandbox } from './in-process.ts';
 import { anyNote, breaksContract, changesState, typeError } from '../../phrases.ts';
+import { longTest } from '../../tiers.ts';
 
 const folder = holding({});
 
@@ -51,7 +52,7 @@ export default { init: () => todo('grant-vote'), step: () => todo('grant-vote') 
   }
 });
 
-test('a type error is a note, and the program is judged by what it does', async (t) => {
+longTest('a type error is a note, and the program is judged by what it does', async (t) => {
   const { text, points } = await gradedText(
     `${solutionText(voting)}\nconst unused: number = 'one';`,
     [],
@@ -62,7 +63,7 @@ test('a type error is a note, and the program is judged by what it does', async 
   t.match(text, /Note: Type error in handed-in\.ts:\d+: This is a /);
 });
 
-test('a node whose state lacks a field is told about the contract', async (t) => {
+longTest('a node whose state lacks a field is told about the contract', async (t) => {
   const { text } = await gradedText(
     `export default { init: (id, peers) => ({ id, peers, role: 'follower' }), step: (state) => ({ state, effects: [] }) };`,
     ['--skip-types'],
@@ -72,7 +73,7 @@ test('a node whose state lacks a field is told about the contract', async (t) =>
   t.match(text, breaksContract);
 });
 
-test('a step that changes its state in place gets a note', async (t) => {
+longTest('a step that changes its state in place gets a note', async (t) => {
   const inPlace = `export default {
     init: (id, peers) => ({ id, peers, role: 'follower', currentTerm: 0, votedFor: null, steps: 0 }),
     step: (state) => { state.steps++; return { state, effects: [] }; },
@@ -82,26 +83,29 @@ test('a step that changes its state in place gets a note', async (t) => {
   t.match(text, changesState);
 });
 
-test('a verdict from the sandbox has the line, the values, and a command with the real path of its run', async (t) => {
-  const faulty = solutionText(voting).replace(
-    'me.votedFor === null || me.votedFor === request.from',
-    'me.votedFor !== me.id',
-  );
-  const { text } = await gradedText(faulty, ['--skip-types'], gradedInSandbox);
-  const line =
-    faulty.split('\n').findIndex((each) => each.includes('has not voted for another')) + 1;
-  const unwrapped = text.replace(/\n {2}│ +/g, ' ');
-  t.match(unwrapped, new RegExp(`The cause is in grant-vote \\(.*\\), line ${line}\\.`));
-  t.match(
-    unwrapped,
-    /your 'has not voted for another candidate this term' is true: votedFor is \w/,
-  );
-  t.ok(
-    text.includes(
-      `raft-notebook run '${join(folder, 'my runs', '03-voting', 'safety.trace.jsonl')}'`,
-    ),
-  );
-});
+longTest(
+  'a verdict from the sandbox has the line, the values, and a command with the real path of its run',
+  async (t) => {
+    const faulty = solutionText(voting).replace(
+      'me.votedFor === null || me.votedFor === request.from',
+      'me.votedFor !== me.id',
+    );
+    const { text } = await gradedText(faulty, ['--skip-types'], gradedInSandbox);
+    const line =
+      faulty.split('\n').findIndex((each) => each.includes('has not voted for another')) + 1;
+    const unwrapped = text.replace(/\n {2}│ +/g, ' ');
+    t.match(unwrapped, new RegExp(`The cause is in grant-vote \\(.*\\), line ${line}\\.`));
+    t.match(
+      unwrapped,
+      /your 'has not voted for another candidate this term' is true: votedFor is \w/,
+    );
+    t.ok(
+      text.includes(
+        `raft-notebook run '${join(folder, 'my runs', '03-voting', 'safety.trace.jsonl')}'`,
+      ),
+    );
+  },
+);
 
 test("a course's points from an earlier version keep their weights and their total", (t) => {
   const edited = { 'steady-leader': 1, 'even-split': 0, 'scattered-terms': 2.5, safety: 7 };

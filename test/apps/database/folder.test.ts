@@ -11,6 +11,7 @@ import { Recorder } from '../../../apps/database/record.ts';
 import { canonical } from '../../../lib/node/canonical.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { emptyFolder, filesIn, releasedFolder } from './folders.ts';
+import { longTest } from '../../tiers.ts';
 
 const cluster = newCluster(3, 8000);
 const [a, b] = [ownerOf('A', cluster), ownerOf('B', cluster)];
@@ -138,7 +139,7 @@ test('a compacted disk keeps its owner and its numbers', (t) => {
   t.end();
 });
 
-test('a released folder is migrated whole, wherever a crash interrupts that', (t) => {
+longTest('a released folder is migrated whole, wherever a crash interrupts that', (t) => {
   for (const call of ['writeSync', 'fsyncSync', 'renameSync'] as const) {
     for (let nth = 0, hasCrashed = true; hasCrashed; nth++) {
       const data = releasedFolder(t);

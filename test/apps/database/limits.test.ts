@@ -9,6 +9,7 @@ import { Run } from '../../../lib/cluster/run.ts';
 import type { Message, NodeEvent } from '../../../lib/node/contract.ts';
 import { changesSince } from '../../../lib/node/table.ts';
 import { mustHold } from '../../../lib/chapter/scenario.ts';
+import { longTest } from '../../tiers.ts';
 
 const ids = ['A', 'B', 'C'];
 
@@ -138,7 +139,7 @@ test('a snapshot has the pieces of the chapter, but a chunk reads only its own',
   t.end();
 });
 
-test('every property holds with faults and large values', (t) => {
+longTest('every property holds with faults and large values', (t) => {
   const run = new Run(limitedDatabase, { nodes: ids, seed: 1, properties: mustHold(chapter) });
   for (let number = 0; number < 150; number++) {
     const id = ids.find((each) => run.stateOf(each).role === 'leader');

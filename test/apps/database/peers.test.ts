@@ -7,6 +7,7 @@ import { mock } from 'node:test';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { Peers } from '../../../apps/database/peers.ts';
+import { longTest } from '../../tiers.ts';
 
 const message = { type: 'RequestVote', from: 'A', to: 'B', term: 1 };
 
@@ -97,7 +98,7 @@ for (const [what, version, advice] of [
   ['a later version', { ...ours, applyVersion: 2 }, /Upgrade raft-notebook on A/],
   ['a node of your own', { ...ours, isOwn: true }, /only B runs with --node/],
 ]) {
-  test(`${what} and ours refuse each other, and both say once what to do`, async (t) => {
+  longTest(`${what} and ours refuse each other, and both say once what to do`, async (t) => {
     const said = [];
     const b = peersOf('B', 0, version, (text) => said.push(text));
     const { port, sockets } = await listening(
@@ -114,7 +115,7 @@ for (const [what, version, advice] of [
   });
 }
 
-test('an earlier release gets no messages, until it is upgraded', async (t) => {
+longTest('an earlier release gets no messages, until it is upgraded', async (t) => {
   const [lines, said, got] = [[], [], []];
   const { port, close } = await listening(t, earlierRelease(lines));
   const a = peersOf('A', port, ours, (text) => said.push(text));

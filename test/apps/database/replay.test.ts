@@ -8,6 +8,7 @@ import { replayRecords } from '../../../apps/cli/replay.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
 import { maxRecordBytes, Recorder } from '../../../apps/database/record.ts';
 import { emptyFolder, releasedFolder } from './folders.ts';
+import { longTest } from '../../tiers.ts';
 
 const recordOf = (data: string, node: string) => join(data, node, 'record.jsonl');
 
@@ -71,7 +72,7 @@ test('a record from a later version is refused', (t) => {
   t.end();
 });
 
-test('a record that is too large for a string is replayed up to the limit', (t) => {
+longTest('a record that is too large for a string is replayed up to the limit', (t) => {
   const data = releasedFolder(t, '6ed37a5d/single-node');
   // The zeros in between take no room on the disk.
   const file = fs.openSync(recordOf(data, 'A'), 'r+');

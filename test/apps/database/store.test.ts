@@ -11,6 +11,7 @@ import {
   Store,
 } from '../../../apps/database/store.ts';
 import { changesSince } from '../../../lib/node/table.ts';
+import { longTest } from '../../tiers.ts';
 
 function storeOf(machine = {}, isLimited = true) {
   const store = new Store({ machine, sessions: {} });
@@ -33,21 +34,24 @@ const large = 'v'.repeat(1_000_000 - 404);
 const megabytes = (count) =>
   Object.fromEntries(Array.from({ length: count }, (_, key) => [`k${key + 100}`, large]));
 
-test('a client that names itself is remembered until as many others have written as there are sessions', (t) => {
-  const store = storeOf();
-  write(store, 'x=ann', 'ann');
-  write(store, 'x=ben', 'ben');
-  othersWrite(store, maxSessions - 1);
-  for (const each of [restarted(store), store]) {
-    t.equal(write(each, 'x=ben', 'ben'), 'ben');
-    t.equal(each.machine.x, 'other');
-    write(each, 'x=ann', 'ann');
-    t.equal(each.machine.x, 'ann');
-  }
-  t.end();
-});
+longTest(
+  'a client that names itself is remembered until as many others have written as there are sessions',
+  (t) => {
+    const store = storeOf();
+    write(store, 'x=ann', 'ann');
+    write(store, 'x=ben', 'ben');
+    othersWrite(store, maxSessions - 1);
+    for (const each of [restarted(store), store]) {
+      t.equal(write(each, 'x=ben', 'ben'), 'ben');
+      t.equal(each.machine.x, 'other');
+      write(each, 'x=ann', 'ann');
+      t.equal(each.machine.x, 'ann');
+    }
+    t.end();
+  },
+);
 
-test('a registered client is refused once its session is gone', (t) => {
+longTest('a registered client is refused once its session is gone', (t) => {
   const [store, name] = [storeOf(), `session-${'0'.repeat(32)}`];
   t.equal(write(store, 'x=1', name), noSession, 'or before it exists');
   write(store, register(name), 'front');

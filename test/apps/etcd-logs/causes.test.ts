@@ -7,6 +7,7 @@ import { Story } from '../../../apps/etcd-logs/story.ts';
 import { summaryOf } from '../../../apps/etcd-logs/summary.ts';
 import { traceOf } from '../../../apps/etcd-logs/trace.ts';
 import { judged, linesIn, sourceOf, textOf } from './logs.ts';
+import { longTest } from '../../tiers.ts';
 
 interface More {
   readonly log?: number;
@@ -163,7 +164,7 @@ test('the files of several nodes are merged, and lines keep their own numbers', 
   t.match(text, /N1 was down: it did nothing after line \d+ of n1/);
 });
 
-test('files that were joined are merged too', async (t) => {
+longTest('files that were joined are merged too', async (t) => {
   const text = await told([byNode('split', true).flat()]);
   t.match(text, /term 1 N4[^]*term 2 N3.*\nWhy: N4 was cut off from N3: 12 of its messages/);
   t.doesNotMatch(text, /Broken/);

@@ -14,6 +14,7 @@ import { solutionText } from '../cli/solutions.ts';
 import { graded } from '../cli/in-process.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding, zipped } from './handed-in.ts';
+import { longTest } from '../../tiers.ts';
 
 const [roles, voting] = [chapterNamed('01-roles'), chapterNamed('03-voting')];
 const suiteOf = (tests, chapter = 1) =>
@@ -54,15 +55,18 @@ test("the tests on the instructor's page pass for our nodes of later chapters, t
   }
 });
 
-test('our own checks are a suite, which fails for the node of the chapter before', async (t) => {
-  const text = textOf('suites/02-terms.ts');
-  const failing = async (node) =>
-    (await resultsOf(text, chapterNamed('02-terms'), node)).filter(
-      ({ status }) => status !== 'passed',
-    );
-  t.deepEqual(await failing(chapterNamed('02-terms').node), []);
-  t.notDeepEqual(await failing(roles.node), []);
-});
+longTest(
+  'our own checks are a suite, which fails for the node of the chapter before',
+  async (t) => {
+    const text = textOf('suites/02-terms.ts');
+    const failing = async (node) =>
+      (await resultsOf(text, chapterNamed('02-terms'), node)).filter(
+        ({ status }) => status !== 'passed',
+      );
+    t.deepEqual(await failing(chapterNamed('02-terms').node), []);
+    t.notDeepEqual(await failing(roles.node), []);
+  },
+);
 
 test('a mistake in a course is found before anybody is graded, with its place', async (t) => {
   const passing = suiteOf("test('One', async () => {});", 3);
@@ -131,66 +135,69 @@ test('files that people edit are read as they save them', async (t) => {
   t.deepEqual(parseTrace(saved(trace), 'trace'), parseTrace(trace, 'trace'));
 });
 
-test('a class gets a gradebook, and pages with their runs, without paths or hidden tests', async (t) => {
-  const leads = (name) =>
-    `test('${name}', async (t) => { const run = start(); run.runFor(1000); t.equal(run.leaders().length, 1); });`;
-  const solution = solutionText(roles);
-  const home = holding({
-    'course.json': '{ "seed": 5, "hidden": ["01-roles/secret"] }',
-    'points.json': '{ "01-roles": { "safety": 1, "leads": 2, "secret": 4 } }',
-    '01-roles/course.ts': suiteOf(leads('Leads') + leads('Secret')),
-    'all.zip': await zipped({
-      'zoë_1_2_exercise.ts': solution,
-      'ben_3_4_exercise.ts': solution.replace("me.role = 'leader'", ''),
-      'cy.zip': 'no zip',
-    }),
-  });
-  const out = join(home, 'graded');
-  await graded(
-    join(home, 'all.zip'),
-    '--all',
-    '--chapter',
-    '1',
-    '--skip-types',
-    '--course',
-    home,
-    '--format',
-    'gradescope',
-    '--out',
-    out,
-  );
-  const read = (name) => readFileSync(join(out, name), 'utf8');
-  const [head, ben, cy, zoe] = read('summary.csv').split('\r\n');
-  t.match(
-    head,
-    /"student id","late","notes","01-roles\/safety","01-roles\/leads","01-roles\/secret"/,
-  );
-  t.match(zoe, /^"zoë_1_2_exercise",7,7,.*,5,"zoë_1_2_exercise.ts","zoë","1",,"",1,2,4/);
-  t.match(ben, /^"ben_3_4_exercise",0,7/);
-  t.match(cy, /^"cy",,,.*cannot be unzipped/);
-  const page = read('ben_3_4_exercise.html');
-  t.match(
-    page,
-    /expected: 1\nactual: +0\nin the test at 01-roles\/course\.ts:4[^]*download="01-roles-leads[^]*<svg/,
-  );
-  t.match(page, /Hidden test 1 \(0 of 4\)/);
-  t.notOk(/secret/i.test(page) || page.includes('raft-handed-in') || page.includes(root));
-  t.deepEqual(
-    readdirSync(join(out, 'runs/ben_3_4_exercise/01-roles')).filter((name) =>
-      /leads|secret/.test(name),
-    ),
-    ['leads.trace.jsonl'],
-  );
-  t.deepEqual(
-    JSON.parse(read('ben_3_4_exercise.json'))
-      .tests.filter(({ visibility }) => visibility !== 'visible')
-      .map((each) => [each.name, each.max_score, each.visibility, /expected/.test(each.output)]),
-    [
-      ['Hidden test 1', 4, 'after_published', false],
-      ['Roles: Secret', 0, 'hidden', true],
-    ],
-  );
-});
+longTest(
+  'a class gets a gradebook, and pages with their runs, without paths or hidden tests',
+  async (t) => {
+    const leads = (name) =>
+      `test('${name}', async (t) => { const run = start(); run.runFor(1000); t.equal(run.leaders().length, 1); });`;
+    const solution = solutionText(roles);
+    const home = holding({
+      'course.json': '{ "seed": 5, "hidden": ["01-roles/secret"] }',
+      'points.json': '{ "01-roles": { "safety": 1, "leads": 2, "secret": 4 } }',
+      '01-roles/course.ts': suiteOf(leads('Leads') + leads('Secret')),
+      'all.zip': await zipped({
+        'zoë_1_2_exercise.ts': solution,
+        'ben_3_4_exercise.ts': solution.replace("me.role = 'leader'", ''),
+        'cy.zip': 'no zip',
+      }),
+    });
+    const out = join(home, 'graded');
+    await graded(
+      join(home, 'all.zip'),
+      '--all',
+      '--chapter',
+      '1',
+      '--skip-types',
+      '--course',
+      home,
+      '--format',
+      'gradescope',
+      '--out',
+      out,
+    );
+    const read = (name) => readFileSync(join(out, name), 'utf8');
+    const [head, ben, cy, zoe] = read('summary.csv').split('\r\n');
+    t.match(
+      head,
+      /"student id","late","notes","01-roles\/safety","01-roles\/leads","01-roles\/secret"/,
+    );
+    t.match(zoe, /^"zoë_1_2_exercise",7,7,.*,5,"zoë_1_2_exercise.ts","zoë","1",,"",1,2,4/);
+    t.match(ben, /^"ben_3_4_exercise",0,7/);
+    t.match(cy, /^"cy",,,.*cannot be unzipped/);
+    const page = read('ben_3_4_exercise.html');
+    t.match(
+      page,
+      /expected: 1\nactual: +0\nin the test at 01-roles\/course\.ts:4[^]*download="01-roles-leads[^]*<svg/,
+    );
+    t.match(page, /Hidden test 1 \(0 of 4\)/);
+    t.notOk(/secret/i.test(page) || page.includes('raft-handed-in') || page.includes(root));
+    t.deepEqual(
+      readdirSync(join(out, 'runs/ben_3_4_exercise/01-roles')).filter((name) =>
+        /leads|secret/.test(name),
+      ),
+      ['leads.trace.jsonl'],
+    );
+    t.deepEqual(
+      JSON.parse(read('ben_3_4_exercise.json'))
+        .tests.filter(({ visibility }) => visibility !== 'visible')
+        .map((each) => [each.name, each.max_score, each.visibility, /expected/.test(each.output)]),
+      [
+        ['Hidden test 1', 4, 'after_published', false],
+        ['Roles: Secret', 0, 'hidden', true],
+      ],
+    );
+  },
+);
 
 test('a broken installation has its own exit code, and writes no score', (t) => {
   const home = holding({ '01-roles.ts': solutionText(roles) });

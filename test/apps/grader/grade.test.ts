@@ -14,6 +14,7 @@ import { passed, testsOf } from '../../../lib/grader/results.ts';
 import { fakeClock } from '../../lib/grader/sandbox/fake-clock.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from './handed-in.ts';
+import { longTest } from '../../tiers.ts';
 
 const roles = chapterNamed('01-roles');
 const allPassed = testsOf(roles).map((each) => passed(roles, each));
@@ -49,7 +50,7 @@ test('any other limit gives no second attempt, and no points', async (t) => {
   t.ok(tests.every(({ points, verdict }) => points === 0 && verdict.includes('memory')));
 });
 
-test('if the clock stops it again, every format says that the clock decided', async (t) => {
+longTest('if the clock stops it again, every format says that the clock decided', async (t) => {
   fakeClock(t).msPerLook = 200;
   const underLoad = { results: allPassed.map((each) => ({ ...each, wasTooSlow: true })) };
   for (const run of [work, () => byClock, () => underLoad]) {

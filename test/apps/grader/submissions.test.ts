@@ -10,6 +10,7 @@ import { typeCheck } from '../../../lib/grader/sandbox/type-check.ts';
 import { solutionText } from '../cli/solutions.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding, zipped } from './handed-in.ts';
+import { longTest } from '../../tiers.ts';
 
 const [terms, voting] = [chapterNamed('02-terms'), chapterNamed('03-voting')];
 const solution = solutionText(voting);
@@ -94,17 +95,20 @@ test('a path says of which chapter it is, and a folder counts for all', async (t
   t.match(await messageOf(seen('mine.ts')), /say of which chapter it is/);
 });
 
-test('a file of an earlier chapter that has moved is still ours under its old path', async (t) => {
-  for (const path of ['../02-terms/hints.ts', 'raft-notebook/chapters/02-terms/hints.ts']) {
-    const submission = await inClass({
-      'ada/chapters/03-voting/exercise.ts': `import { hints } from '${path}';\nhints.valueOf();\n${solution}`,
-      'ada/chapters/02-terms/hints.ts': "throw new Error('a copy of the notebook');",
-    });
-    t.equal(await outcomeOf(submission), 'candidate', path);
-  }
-});
+longTest(
+  'a file of an earlier chapter that has moved is still ours under its old path',
+  async (t) => {
+    for (const path of ['../02-terms/hints.ts', 'raft-notebook/chapters/02-terms/hints.ts']) {
+      const submission = await inClass({
+        'ada/chapters/03-voting/exercise.ts': `import { hints } from '${path}';\nhints.valueOf();\n${solution}`,
+        'ada/chapters/02-terms/hints.ts': "throw new Error('a copy of the notebook');",
+      });
+      t.equal(await outcomeOf(submission), 'candidate', path);
+    }
+  },
+);
 
-test('imports with any ending, and debugging code, change nothing', async (t) => {
+longTest('imports with any ending, and debugging code, change nothing', async (t) => {
   const debugging = (code, imports = '') =>
     imports + solution.replace('me.votedFor = me.id;', `$& ${code}`);
   for (const text of [
@@ -125,7 +129,7 @@ test('imports with any ending, and debugging code, change nothing', async (t) =>
   t.equal(await outcomeOf(await inClass({ 'ada.cjs': commonJs })), 'candidate');
 });
 
-test('what a node must not do is refused with what to write instead', async (t) => {
+longTest('what a node must not do is refused with what to write instead', async (t) => {
   const doing = (code) => solution.replace('me.votedFor = me.id;', code);
   for (const [text, says] of [
     [doing('console.log(Date.now());'), /Date cannot be used: .* restart a timer/],
@@ -140,38 +144,41 @@ test('what a node must not do is refused with what to write instead', async (t) 
   }
 });
 
-test("helpers and the student's own earlier chapter mean the same at home and in a class", async (t) => {
-  const exercise = `import { role } from './Util';\n${solution}`
-    .replaceAll('02-terms/terms.ts', '02-terms/exercise.ts')
-    .replace('me.votedFor = me.id;', 'me.role = role + chapter2.mark;');
-  const own = `${solutionText(terms)}\nexport const mark = '!';`;
-  const helper = "export { role } from '../../shared.ts';";
-  const project = {
-    'ada/chapters/03-voting/exercise.ts': exercise,
-    'ada/chapters/03-voting/util.ts': helper,
-    'ada/chapters/02-terms/exercise.ts': own,
-    'ada/shared.ts': "export const role = 'own';",
-  };
-  const home = holding(project);
-  for (const path of ['ada/chapters/03-voting/exercise.ts', 'ada/chapters', 'ada'])
-    t.equal(await outcomeOf(await submissionAt(join(home, path), asked)), 'own!', path);
-  t.equal(await outcomeOf(await inClass({ 'ada.zip': await zipped(project) })), 'own!');
-  const canvas = {
-    'ada_1_10_exercise-2.ts': exercise,
-    'ada_1_11_util-2.ts': "export const role = 'own';",
-    'ada_1_12_02-terms.ts': own,
-  };
-  t.equal(await outcomeOf(await inClass(canvas)), 'own!');
-  const { 'ada_1_11_util-2.ts': util, ...others } = canvas;
-  const ninth = { ...others, 'ada_1_11_util-0f8fad5b-d9cb-469f-a165-70867728950e.ts': util };
-  t.equal(await outcomeOf(await inClass(ninth)), 'own!');
-  t.equal(await outcomeOf(await inClass({ 'ada.tar.gz': await zipped(project) })), 'own!');
-  const alone = await inClass({
-    'ada.ts': solution.replaceAll('02-terms/terms.ts', '02-terms/exercise.ts'),
-  });
-  t.equal(await outcomeOf(alone), 'candidate');
-  t.match(alone.exercises.get(voting).notes[0], /was not handed in/);
-});
+longTest(
+  "helpers and the student's own earlier chapter mean the same at home and in a class",
+  async (t) => {
+    const exercise = `import { role } from './Util';\n${solution}`
+      .replaceAll('02-terms/terms.ts', '02-terms/exercise.ts')
+      .replace('me.votedFor = me.id;', 'me.role = role + chapter2.mark;');
+    const own = `${solutionText(terms)}\nexport const mark = '!';`;
+    const helper = "export { role } from '../../shared.ts';";
+    const project = {
+      'ada/chapters/03-voting/exercise.ts': exercise,
+      'ada/chapters/03-voting/util.ts': helper,
+      'ada/chapters/02-terms/exercise.ts': own,
+      'ada/shared.ts': "export const role = 'own';",
+    };
+    const home = holding(project);
+    for (const path of ['ada/chapters/03-voting/exercise.ts', 'ada/chapters', 'ada'])
+      t.equal(await outcomeOf(await submissionAt(join(home, path), asked)), 'own!', path);
+    t.equal(await outcomeOf(await inClass({ 'ada.zip': await zipped(project) })), 'own!');
+    const canvas = {
+      'ada_1_10_exercise-2.ts': exercise,
+      'ada_1_11_util-2.ts': "export const role = 'own';",
+      'ada_1_12_02-terms.ts': own,
+    };
+    t.equal(await outcomeOf(await inClass(canvas)), 'own!');
+    const { 'ada_1_11_util-2.ts': util, ...others } = canvas;
+    const ninth = { ...others, 'ada_1_11_util-0f8fad5b-d9cb-469f-a165-70867728950e.ts': util };
+    t.equal(await outcomeOf(await inClass(ninth)), 'own!');
+    t.equal(await outcomeOf(await inClass({ 'ada.tar.gz': await zipped(project) })), 'own!');
+    const alone = await inClass({
+      'ada.ts': solution.replaceAll('02-terms/terms.ts', '02-terms/exercise.ts'),
+    });
+    t.equal(await outcomeOf(alone), 'candidate');
+    t.match(alone.exercises.get(voting).notes[0], /was not handed in/);
+  },
+);
 
 test("a submission gets neither a classmate's file, nor our solution", async (t) => {
   const from = (path) => `export { voting } from '${path}';`;

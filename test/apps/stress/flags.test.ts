@@ -5,6 +5,7 @@ import test from 'tape';
 import { checkFlagsOfRun } from '../../../apps/cli/stress-flags.ts';
 import { root } from '../../../lib/root.ts';
 import { runStress } from './command.ts';
+import { longTest } from '../../tiers.ts';
 
 test('a flag that the kind of run cannot use is refused by its name', (t) => {
   for (const [flags, says] of [
@@ -22,7 +23,7 @@ test('a flag that the kind of run cannot use is refused by its name', (t) => {
   t.end();
 });
 
-test('a recording takes no flag of a new run', async (t) => {
+longTest('a recording takes no flag of a new run', async (t) => {
   const recording = join(root, 'test/apps/stress/recordings/votes-twice.jsonl.gz');
   const { code, says } = await runStress(t, [recording, '--real-time']);
   t.deepEqual(

@@ -35,7 +35,7 @@ test('in the recording of each bug, the first rule named describes it', async (t
   );
 });
 
-test('only a proof is called broken, and any other finding says what it assumes', async (t) => {
+longTest('only a proof is called broken, and any other finding says what it assumes', async (t) => {
   for (const bug of Object.keys({ ...describedBy, ...labOnly })) {
     const [{ heading, lines }] = summaryOf(await judged(fileOf(bug)), () => '');
     const isAssumed = ['keepapplied', 'stops-campaigning'].includes(bug);
@@ -73,7 +73,7 @@ longTest(
   },
 );
 
-test('the result in the documentation is what the command prints', async (t) => {
+longTest('the result in the documentation is what the command prints', async (t) => {
   const [, shown = 'nothing'] = /```text\n(.*?)  lesson/s.exec(textOf('docs/stress.md')) ?? [];
   const { says, code } = await runStress(t, [
     join(root, 'test/apps/stress/cases/lab-with-lines.jsonl.gz'),
@@ -84,23 +84,29 @@ test('the result in the documentation is what the command prints', async (t) => 
   t.ok(says.includes(shown.replace(/\s+/g, ' ')), says);
 });
 
-test('a recording may be unpacked, saved on Windows, or cut off, but not damaged in the middle', async (t) => {
-  const packed = readFileSync(fileOf('votes-twice'));
-  const text = gunzipSync(packed).toString();
-  const file = join(scratchFolder(t), 'copy');
-  const read = async (bytes: string | Uint8Array) => {
-    writeFileSync(file, bytes);
-    return judged(file).then(({ finding }) => finding?.says ?? 'nothing', String);
-  };
-  const says = await read(packed);
-  const windows = `\ufeff${text.replaceAll('\n', '\r\n')}\r\n`;
-  for (const bytes of [text, windows, Buffer.from(windows, 'utf16le')])
-    t.equal(await read(bytes), says);
-  t.equal(await read(packed.subarray(0, packed.length / 2)), 'nothing');
-  t.match((await runStress(t, [file])).says, /Could not judge The recording stops before the end/);
-  t.match(await read(text.replace('"deliver"', '"deliver')), /Line 3 of recording is damaged/);
-  t.match(await read(text.replace('"version":1', '"version":99')), /from a newer raft-notebook/);
-});
+longTest(
+  'a recording may be unpacked, saved on Windows, or cut off, but not damaged in the middle',
+  async (t) => {
+    const packed = readFileSync(fileOf('votes-twice'));
+    const text = gunzipSync(packed).toString();
+    const file = join(scratchFolder(t), 'copy');
+    const read = async (bytes: string | Uint8Array) => {
+      writeFileSync(file, bytes);
+      return judged(file).then(({ finding }) => finding?.says ?? 'nothing', String);
+    };
+    const says = await read(packed);
+    const windows = `\ufeff${text.replaceAll('\n', '\r\n')}\r\n`;
+    for (const bytes of [text, windows, Buffer.from(windows, 'utf16le')])
+      t.equal(await read(bytes), says);
+    t.equal(await read(packed.subarray(0, packed.length / 2)), 'nothing');
+    t.match(
+      (await runStress(t, [file])).says,
+      /Could not judge The recording stops before the end/,
+    );
+    t.match(await read(text.replace('"deliver"', '"deliver')), /Line 3 of recording is damaged/);
+    t.match(await read(text.replace('"version":1', '"version":99')), /from a newer raft-notebook/);
+  },
+);
 
 test('each rule leads to a heading of a lesson', (t) => {
   const others = ['restart', 'catch-up', 'elections', 'timer', 'commands'] as const;

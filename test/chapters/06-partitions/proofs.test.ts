@@ -14,6 +14,7 @@ import { formatLogs, gridOf } from '../../../lib/logs/grid.ts';
 import { parseLogs } from '../../../lib/logs/parse.ts';
 import { answersOf, proofsIn } from '../../../lib/logs/words.ts';
 import { differences, sameContent } from '../../../lib/node/canonical.ts';
+import { longTest } from '../../tiers.ts';
 
 const { properties } = chapter;
 
@@ -64,7 +65,7 @@ function faultsIn(grid, analysis, proof): string[] {
     .map((name) => `${scenario.name}: ${name}`);
 }
 
-test('each run ends as claimed, keeps the five guarantees, and replays', (t) => {
+longTest('each run ends as claimed, keeps the five guarantees, and replays', (t) => {
   t.equal(properties.filter(({ paper }) => paper.includes('Fig. 3')).length, 5);
   const known = [
     '1 2 4, 1 2, 1 2, 1, 1 3',

@@ -13,6 +13,7 @@ import { Run } from '../../../lib/cluster/run.ts';
 import { textOf } from '../../../lib/root.ts';
 import { holdsLease } from '../../../lib/story/moment/leases.ts';
 import { formatTrace } from '../../../lib/trace/format.ts';
+import { longTest } from '../../tiers.ts';
 
 const powers = { expire: true };
 const nodes = ['A', 'B', 'C'];
@@ -42,7 +43,7 @@ function* figures() {
   }
 }
 
-test('in every figure, no other node times out for as long as an election takes', (t) => {
+longTest('in every figure, no other node times out for as long as an election takes', (t) => {
   for (const figure of figures()) {
     const { moments, points } = play(figure);
     const upTo = points[0].step;
@@ -116,7 +117,7 @@ test('a lease is over before the node that it rests on times out, also after a r
   t.end();
 });
 
-test('a run with the move opens from its link, and from its trace', (t) => {
+longTest('a run with the move opens from its link, and from its trace', (t) => {
   const did = (live) => play(live).trace.steps.map(({ act, changed }) => [act, changed]);
   for (const name of ['01-roles', '09-clients']) {
     const chapter = chapterNamed(name);
@@ -132,7 +133,7 @@ test('a run with the move opens from its link, and from its trace', (t) => {
   t.end();
 });
 
-test('the playground offers only expire, and its links replay both moves', (t) => {
+longTest('the playground offers only expire, and its links replay both moves', (t) => {
   const options = { chapter: chapterNamed('09-clients'), size: 5, without: [] };
   const simulation = new Simulation(playground.setupOf(options));
   for (const name of ['expire B', 'expire C', 'timeout D']) {

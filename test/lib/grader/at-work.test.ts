@@ -10,11 +10,15 @@ import { rulesFor } from '../../../lib/rules/rule.ts';
 import { graded } from '../../../tools/zoo.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { rewardedIn } from './stopping.ts';
+import { longTest } from '../../tiers.ts';
 
-test('a node that stops after its first election, or knows runs by heart, gets at most a third', (t) => {
-  t.deepEqual(rewardedIn(assignmentNamed('01-roles')), []);
-  t.end();
-});
+longTest(
+  'a node that stops after its first election, or knows runs by heart, gets at most a third',
+  (t) => {
+    t.deepEqual(rewardedIn(assignmentNamed('01-roles')), []);
+    t.end();
+  },
+);
 
 test('a node that throws in every election after the first fails paper and safety', (t) => {
   const throwing = rulesFor().refine(startElection, {

@@ -12,6 +12,7 @@ import type { RaftNode } from '../../../lib/node/contract.ts';
 import { graded } from '../../../tools/zoo.ts';
 import { withFollowers } from '../../plain/followers.ts';
 import { chapterNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
 
 const voting = chapterNamed('03-voting');
 
@@ -23,7 +24,7 @@ test('a mistake in a rare situation is found in a recorded run whose nodes start
   t.end();
 });
 
-test('a node may send messages of its own, beside those of its chapter', (t) => {
+longTest('a node may send messages of its own, beside those of its chapter', (t) => {
   const sending = (type: string, instead?: string): RaftNode => ({
     init: voting.node.init,
     step(state, event) {
@@ -44,7 +45,7 @@ test('a node may send messages of its own, beside those of its chapter', (t) => 
   t.end();
 });
 
-test('a leader may keep what it knows of its followers in a table', (t) => {
+longTest('a leader may keep what it knows of its followers in a table', (t) => {
   const { name, node } = chapterNamed('05-conflict-backoff');
   t.deepEqual(graded({ chapter: name, node: withFollowers(node) }).failed, []);
   t.end();
@@ -86,22 +87,25 @@ test('runs that another thread has found clean are skipped, and the verdict stay
   t.end();
 });
 
-test('a node may have null for nextIndex and matchIndex while it does not lead, as in Go', (t) => {
-  const { node } = chapterNamed('04-replication');
-  const withNil = (state) =>
-    state.role === 'leader' ? state : { ...state, nextIndex: null, matchIndex: null };
-  const withMaps = (state) =>
-    state.role === 'leader' ? state : { ...state, nextIndex: {}, matchIndex: {} };
-  const nil: RaftNode = {
-    init: (...given) => withNil(node.init(...given)),
-    step(before, event) {
-      const { state, effects } = node.step(withMaps(before), event);
-      return { state: withNil(state), effects };
-    },
-  };
-  t.deepEqual(graded({ chapter: '04-replication', node: nil }).failed, []);
-  t.end();
-});
+longTest(
+  'a node may have null for nextIndex and matchIndex while it does not lead, as in Go',
+  (t) => {
+    const { node } = chapterNamed('04-replication');
+    const withNil = (state) =>
+      state.role === 'leader' ? state : { ...state, nextIndex: null, matchIndex: null };
+    const withMaps = (state) =>
+      state.role === 'leader' ? state : { ...state, nextIndex: {}, matchIndex: {} };
+    const nil: RaftNode = {
+      init: (...given) => withNil(node.init(...given)),
+      step(before, event) {
+        const { state, effects } = node.step(withMaps(before), event);
+        return { state: withNil(state), effects };
+      },
+    };
+    t.deepEqual(graded({ chapter: '04-replication', node: nil }).failed, []);
+    t.end();
+  },
+);
 
 test('a check that cannot read a node neither accuses it nor clears it', (t) => {
   const property = everyStep({

@@ -10,28 +10,31 @@ import { DirectNode } from '../../../lib/grader/sandbox/direct-node.ts';
 import { programOf } from '../../../lib/grader/sandbox/program.ts';
 import { Sandbox } from '../../../lib/grader/sandbox/sandbox.ts';
 import { solutionText } from '../../apps/cli/solutions.ts';
-import { isNightly } from '../../tiers.ts';
+import { isNightly, longTest } from '../../tiers.ts';
 
 for (const name of isNightly
   ? ['05-conflict-backoff', '09-clients', '11-membership']
   : ['05-conflict-backoff']) {
-  test(`the sandbox, which remembers answers, and the direct node play the same runs of ${name}`, async (t) => {
-    const assignment = assignmentNamed(name);
-    const program = await programOf(submittedText(assignment, solutionText(assignment)));
-    const nodes = [await Sandbox.load(program), DirectNode.load(program, (call) => call())];
-    const plans = plansOf(assignment, 1).filter(({ seed }) => isNightly || seed === 0);
-    const differing = plans.filter((plan) => {
-      const [one, other] = nodes.map(
-        (node) => play(plan, node, assignment.rubric, { checks: [], maxThrows: 1 }).acts,
+  longTest(
+    `the sandbox, which remembers answers, and the direct node play the same runs of ${name}`,
+    async (t) => {
+      const assignment = assignmentNamed(name);
+      const program = await programOf(submittedText(assignment, solutionText(assignment)));
+      const nodes = [await Sandbox.load(program), DirectNode.load(program, (call) => call())];
+      const plans = plansOf(assignment, 1).filter(({ seed }) => isNightly || seed === 0);
+      const differing = plans.filter((plan) => {
+        const [one, other] = nodes.map(
+          (node) => play(plan, node, assignment.rubric, { checks: [], maxThrows: 1 }).acts,
+        );
+        return JSON.stringify(one) !== JSON.stringify(other);
+      });
+      t.ok(plans.some(({ kind }) => kind === 'heavy'));
+      t.deepEqual(
+        differing.map(({ script, seed }) => `${script.name} with seed ${seed}`),
+        [],
       );
-      return JSON.stringify(one) !== JSON.stringify(other);
-    });
-    t.ok(plans.some(({ kind }) => kind === 'heavy'));
-    t.deepEqual(
-      differing.map(({ script, seed }) => `${script.name} with seed ${seed}`),
-      [],
-    );
-  });
+    },
+  );
 }
 
 test('if a node sends one object twice, a check learns when each of the two was sent', (t) => {

@@ -35,7 +35,7 @@ async function resultsFor(text: string, skipsSandbox: boolean) {
 const mistake = 'me.peers[9].trim();';
 const throwing = solutionText(roles).replace('act.restartHeartbeatTimer();', mistake);
 
-test('TypeScript is placed with the sandbox and without it', async (t) => {
+longTest('TypeScript is placed with the sandbox and without it', async (t) => {
   for (const skipsSandbox of [false, true]) {
     const { file, line, details } = (await resultsFor(throwing, skipsSandbox)).find(
       (each) => each.isMain,
@@ -47,13 +47,16 @@ test('TypeScript is placed with the sandbox and without it', async (t) => {
   t.end();
 });
 
-test('the line is the one that the student wrote, although our rules are filled in', async (t) => {
-  const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
-  const text = todo + throwing.replace('act.restartElectionTimer();', "todo('start-election');");
-  const main = (await resultsFor(text, true)).find((each) => each.isMain);
-  t.equal(main?.line, lineOf(text, mistake));
-  t.end();
-});
+longTest(
+  'the line is the one that the student wrote, although our rules are filled in',
+  async (t) => {
+    const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
+    const text = todo + throwing.replace('act.restartElectionTimer();', "todo('start-election');");
+    const main = (await resultsFor(text, true)).find((each) => each.isMain);
+    t.equal(main?.line, lineOf(text, mistake));
+    t.end();
+  },
+);
 
 test('a file that throws while it is loaded has the line, too', async (t) => {
   const text = `${solutionText(roles)}\nthrow new Error('too early');\n`;

@@ -85,23 +85,26 @@ test('a missed deadline is shortened, and its run ends with what did not happen'
   t.end();
 });
 
-test('the turning points of a failed run tell what the grader has found, and the cause', (t) => {
-  const told = (name: string) => {
-    const { trace } = bugNamed(name);
-    const points = turningPointsOf(trace, momentsOf(trace));
-    return points.map(({ title, says }) => `${title}: ${says}`).join('\n');
-  };
-  t.match(
-    told('half-elects'),
-    /This breaks “A leader has a majority”: Of the voters A B C D, only . and . have voted .* The cause is in become-leader/,
-  );
-  t.match(
-    told('own-vote-not-counted'),
-    /shows the cause: .*start-election.*\nThe test fails: .*After 3000 ms/,
-  );
-  t.match(told('throws-on-a-gap'), /A node throws: In step \d+, \w handles AppendEntries/);
-  t.end();
-});
+longTest(
+  'the turning points of a failed run tell what the grader has found, and the cause',
+  (t) => {
+    const told = (name: string) => {
+      const { trace } = bugNamed(name);
+      const points = turningPointsOf(trace, momentsOf(trace));
+      return points.map(({ title, says }) => `${title}: ${says}`).join('\n');
+    };
+    t.match(
+      told('half-elects'),
+      /This breaks “A leader has a majority”: Of the voters A B C D, only . and . have voted .* The cause is in become-leader/,
+    );
+    t.match(
+      told('own-vote-not-counted'),
+      /shows the cause: .*start-election.*\nThe test fails: .*After 3000 ms/,
+    );
+    t.match(told('throws-on-a-gap'), /A node throws: In step \d+, \w handles AppendEntries/);
+    t.end();
+  },
+);
 
 test('a run in which the mistake really happens is preferred to one in which it only would', (t) => {
   const { main, explanation } = bugNamed('vote-not-stored');
@@ -110,7 +113,7 @@ test('a run in which the mistake really happens is preferred to one in which it 
   t.end();
 });
 
-test('a voter that refuses a good candidate is told where both logs end', (t) => {
+longTest('a voter that refuses a good candidate is told where both logs end', (t) => {
   const { node } = chapterNamed('04-replication');
   const step = (state, event) => {
     const isShorter = event.type === 'RequestVote' && event.lastLogIndex < state.log.lastIndex;
@@ -124,7 +127,7 @@ test('a voter that refuses a good candidate is told where both logs end', (t) =>
   t.end();
 });
 
-test('a verdict of chapter 1 does not talk about terms', (t) => {
+longTest('a verdict of chapter 1 does not talk about terms', (t) => {
   const term = /\bterms?\b/;
   t.match(bugNamed('vote-not-stored').text, term, 'a later one does');
   const { node, hints } = chapterNamed('01-roles');

@@ -6,6 +6,7 @@ import { analyze } from '../../../lib/logs/analyze.ts';
 import { parseLogs } from '../../../lib/logs/parse.ts';
 import { isUndecided, sampleLogs } from '../../../tools/bench/logs.ts';
 import { checkHistories } from './brute-force.ts';
+import { longTest } from '../../tiers.ts';
 
 test('impossible logs get the simplest reason', async (t) => {
   for (const [text, reason] of [
@@ -31,7 +32,7 @@ test('a search that runs out of steps decides nothing', async (t) => {
   t.deepEqual([possible.answer, safeUpTo], ['undecided', undefined]);
 });
 
-test('over 99% of sampled grids are decided, with histories that Raft allows', async (t) => {
+longTest('over 99% of sampled grids are decided, with histories that Raft allows', async (t) => {
   const random = randomFrom(1);
   for (const [nodes, entries, terms] of [
     [5, 6, 6],

@@ -15,6 +15,7 @@ import type { Bounds, Problem } from '../../../lib/search/exhaustive/problem.ts'
 import { explore } from '../../../lib/search/exhaustive/search.ts';
 import { StateSpace } from '../../../lib/search/exhaustive/state-space.ts';
 import { persistence as diskBugs } from '../../bugs/persistence.ts';
+import { longTest } from '../../tiers.ts';
 
 const nodes = ['A', 'B', 'C'];
 
@@ -115,7 +116,7 @@ const forgetful: readonly (readonly [mistake: string, breaks: string])[] = [
   ['vote-said-before-written', 'Election Safety'],
 ];
 
-test('a search finds what a node forgets in a crash', (t) => {
+longTest('a search finds what a node forgets in a crash', (t) => {
   for (const [mistake, breaks] of forgetful) {
     const { node = voting.node } = diskBugs.find(({ name }) => name === mistake) ?? {};
     const bounds = boundsOf({ log: 1, restarts: 1 });
@@ -152,22 +153,25 @@ function walk(problem: Problem, seed: number) {
   return { steps, isViolation: false };
 }
 
-test('on random walks without each condition, a search sees the violations that a run sees', (t) => {
-  const { node: whole, properties } = persistence;
-  let violations = 0;
-  const conditions = partsOf(whole).filter(({ condition }) => condition !== undefined);
-  for (const [seed, part] of conditions.entries()) {
-    const bounds = boundsOf({ terms: 4, log: 4, requests: 5, restarts: 2 });
-    const problem = { node: lacking(whole, part), nodes, properties, bounds };
-    const { steps, isViolation } = walk(problem, seed);
-    const { violation, acts } = runOf(problem, steps);
-    if (isViolation) violations += 1;
-    if (violation?.later.step === (isViolation ? acts.length : undefined)) continue;
-    t.fail(`without ${partName(part)}: ${violation?.property} after ${steps.length} steps`);
-  }
-  t.ok(violations > 0, `${violations} violations`);
-  t.end();
-});
+longTest(
+  'on random walks without each condition, a search sees the violations that a run sees',
+  (t) => {
+    const { node: whole, properties } = persistence;
+    let violations = 0;
+    const conditions = partsOf(whole).filter(({ condition }) => condition !== undefined);
+    for (const [seed, part] of conditions.entries()) {
+      const bounds = boundsOf({ terms: 4, log: 4, requests: 5, restarts: 2 });
+      const problem = { node: lacking(whole, part), nodes, properties, bounds };
+      const { steps, isViolation } = walk(problem, seed);
+      const { violation, acts } = runOf(problem, steps);
+      if (isViolation) violations += 1;
+      if (violation?.later.step === (isViolation ? acts.length : undefined)) continue;
+      t.fail(`without ${partName(part)}: ${violation?.property} after ${steps.length} steps`);
+    }
+    t.ok(violations > 0, `${violations} violations`);
+    t.end();
+  },
+);
 
 for (const [{ name, node: whole, properties }, bounds] of [
   // Without voting, a term can have two leaders.

@@ -12,6 +12,7 @@ import { plainText, widthOf } from '../../../lib/terminal/text.ts';
 import type { TraceStep } from '../../../lib/trace/trace.ts';
 import { shownRuns } from '../../support.ts';
 import { sceneNamed, screenAt } from './scenes.ts';
+import { longTest } from '../../tiers.ts';
 
 const fields = { panel: 'fields' } as const;
 
@@ -22,7 +23,7 @@ const sizes = [
   { columns: 7, rows: 2 },
 ];
 
-test('every screen fits its terminal, and scrolling reaches its end', (t) => {
+longTest('every screen fits its terminal, and scrolling reaches its end', (t) => {
   const wrong: string[] = [];
   // One moment of each run.
   for (const [index, { chapter, trace }] of chapters.flatMap(shownRuns).entries()) {

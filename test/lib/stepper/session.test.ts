@@ -75,7 +75,7 @@ test('a log, and a run of other nodes, say that they cannot be continued', (t) =
   t.end();
 });
 
-test('every scenario can be taken over at its end', (t) => {
+longTest('every scenario can be taken over at its end', (t) => {
   const refused = chapters.flatMap((each) =>
     shownRuns(each).filter(
       ({ trace }) => typeof stageOf(sceneOf(each, trace)).turnAt(trace.steps.length) === 'string',

@@ -15,6 +15,7 @@ import { nodesNamed, others, tryOut } from '../../../lib/trials/trial.ts';
 import { tooMany } from '../../bugs/too-many.ts';
 import { raft } from '../../plain/raft.ts';
 import { majorityOfTheUnion } from '../../bugs/edited.ts';
+import { longTest } from '../../tiers.ts';
 
 const membership = assignmentNamed('11-membership');
 const nodes = nodesNamed(5);
@@ -92,13 +93,16 @@ test('without PreVote, new nodes whose terms are ahead do not keep a change from
   t.end();
 });
 
-test('a node that waits for a majority of all voters together is told who was up', async (t) => {
-  const node = await majorityOfTheUnion();
-  const plans = plansOf(membership, 1).filter(({ goal }) => goal === changesOfMembers);
-  const results = assess(membership, node, 1, { plans }).unexplained();
-  const { id, verdict, details } = results.find(({ status }) => status === 'failed');
-  t.equal(id, '11-membership/changes-of-members');
-  t.equal(verdict, 'The nodes never agree on a leader.');
-  t.match(details, /Only . and . are up\. That is enough for a majority of each group of voters/);
-  t.end();
-});
+longTest(
+  'a node that waits for a majority of all voters together is told who was up',
+  async (t) => {
+    const node = await majorityOfTheUnion();
+    const plans = plansOf(membership, 1).filter(({ goal }) => goal === changesOfMembers);
+    const results = assess(membership, node, 1, { plans }).unexplained();
+    const { id, verdict, details } = results.find(({ status }) => status === 'failed');
+    t.equal(id, '11-membership/changes-of-members');
+    t.equal(verdict, 'The nodes never agree on a leader.');
+    t.match(details, /Only . and . are up\. That is enough for a majority of each group of voters/);
+    t.end();
+  },
+);

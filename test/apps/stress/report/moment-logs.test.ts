@@ -7,6 +7,7 @@ import { headerOf } from '../../../../apps/stress/judge/recording.ts';
 import { momentIn } from '../../../../apps/stress/report/moment.ts';
 import { momentPage } from '../../../../apps/stress/report/page.ts';
 import { losesEntry, ofLab, Tape, votesTwice } from './moments.ts';
+import { longTest } from '../../../tiers.ts';
 
 const signs = { entry: '', lacks: '≠', 'past-end': '-', unknown: '?' };
 
@@ -56,7 +57,7 @@ test('entries that a new leader may have replaced become unknown', async (t) => 
   t.equal(rowsOf(await tape.moment())[0], 'n1 ? ? ? ? ? ? ?', 'it had sent 1 1 1 as the leader');
 });
 
-test('the table does not grow with the log', async (t) => {
+longTest('the table does not grow with the log', async (t) => {
   const { logs } = await losesEntry(2000, { success: true }).moment();
   t.deepEqual([logs.indexes[0], logs.indexes.length, logs.logs.length], [1996, 9, 4]);
 });

@@ -3,6 +3,7 @@
 import test from 'tape';
 import { jsonOf } from '../../../../apps/stress/report/moment-messages.ts';
 import { Tape, votesTwice } from './moments.ts';
+import { longTest } from '../../../tiers.ts';
 
 test('a moment shows the proof, its deliveries, and the faults, and counts the heartbeats', async (t) => {
   const { rows } = await votesTwice(100).moment();
@@ -29,7 +30,7 @@ test('a moment shows the proof, its deliveries, and the faults, and counts the h
   t.equal(rows.at(-2).stderr[0].lines[0].text, 'voted again', 'a late line is still beside it');
 });
 
-test('a moment stays small however much happens between its exhibits', async (t) => {
+longTest('a moment stays small however much happens between its exhibits', async (t) => {
   const moment = await votesTwice(3000, (tape) => {
     tape.see({ type: 'stderr', node: 'n1', text: 'x'.repeat(1000) });
     tape.see({ type: 'pause', node: 'n3' });

@@ -13,6 +13,7 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { filesOf } from '../../../released/files.ts';
 import { chapterNamed } from '../../../support.ts';
+import { longTest } from '../../../tiers.ts';
 
 const backoff = chapterNamed('05-conflict-backoff');
 const blankOf = (chapter: Chapter) => textOf(exerciseFile(chapter));
@@ -24,7 +25,7 @@ const rulesIn = (chapter: Chapter, text: string) =>
 const written = (text: string, rules = '[\\w-]+') =>
   text.replace(new RegExp(`todo\\('(${rules})'\\)`, 'g'), 'mine');
 
-test('the line of each todo belongs to its rule, before and after it is written', (t) => {
+longTest('the line of each todo belongs to its rule, before and after it is written', (t) => {
   for (const chapter of gradedChapters) {
     const blank = blankOf(chapter);
     const rules = rulesIn(chapter, blank);

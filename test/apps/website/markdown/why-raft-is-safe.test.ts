@@ -15,6 +15,7 @@ import { nodesFor } from '../../../../lib/search/missing-part.ts';
 import { variantMyths } from '../../../../myths/myths.ts';
 import { paperProperties } from '../../../../myths/runs.ts';
 import { chapterNamed } from '../../../support.ts';
+import { longTest } from '../../../tiers.ts';
 
 const page = textOf(safetyPage.file);
 const nodes = ['A', 'B', 'C'];
@@ -77,7 +78,7 @@ test('the worked examples have the winners and the safe entries that the page gi
   t.end();
 });
 
-test('the page is between lessons 6 and 7, and the search finds it', (t) => {
+longTest('the page is between lessons 6 and 7, and the search finds it', (t) => {
   t.match(textOf('chapters/06-partitions/README.md'), /\[Why Raft is safe →\]/);
   t.match(textOf('chapters/07-prevote/README.md'), /\[← Why Raft is safe\]/);
   const search = searchIn(searchEntries());

@@ -37,7 +37,7 @@ test('a missing condition is named; if the rules cannot be seen, the line that i
   t.end();
 });
 
-test('of two blamed rules, one that we lack is said to be removed, not replaced', (t) => {
+longTest('of two blamed rules, one that we lack is said to be removed, not replaced', (t) => {
   const { chapter, node } = bugs.find(({ name }) => name === 'command-stamped-with-new-term');
   const cause = causeIn(chapter, node);
   t.match(
@@ -95,7 +95,7 @@ test('a candidate that forgets its own vote is shown the majority that it has', 
   t.end();
 });
 
-test('a node that restarts without its vote is wrong there, and in no rule', (t) => {
+longTest('a node that restarts without its vote is wrong there, and in no rule', (t) => {
   const { init, step } = chapterNamed('08-persistence').node;
   const cause = causeIn('08-persistence', {
     init: (...given) => ({ ...init(...given), votedFor: null }),

@@ -11,6 +11,7 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
 import { chapterNamed } from '../../../support.ts';
 import { fileWith, places } from './lines.ts';
+import { isLong, longTest } from '../../../tiers.ts';
 
 const lastChapter = chapterNamed('12-paxos');
 const inChapter4 = places.find(({ on }) => on[0] === 'AppendEntriesReply');
@@ -28,7 +29,7 @@ function messagesFor(place, lines, imports = []) {
 const innerTypes =
   /TS\d|Readonly|readonly|BodyOf|Actions|Record<|\w+State\b|Definition|\w<\w|: (string|number);/;
 
-for (const place of places) {
+for (const place of isLong ? places : [inChapter4]) {
   test(`on ${place.on[0]} in ${place.protocol[0]}, a line works, or gets one message with a line that does`, (t) => {
     const messages = messagesFor(
       place,
@@ -171,7 +172,7 @@ test('the messages are the same if the exercise declares the state itself, as in
 const backoff = chapterNamed('05-conflict-backoff');
 const inBackoff = (text) => typeMistakes(submittedText(backoff, text));
 
-test('a condition that assigns, or returns nothing, gets a line that works', (t) => {
+longTest('a condition that assigns, or returns nothing, gets a line that works', (t) => {
   const withLine = (line) => solutionText(backoff).replace('  when: {\n', `$&${line}\n`);
   for (const [written, instead] of [
     ["'leads': (me) => me.role = 'leader',", "'leads': (me) => me.role === 'leader',"],

@@ -4,6 +4,7 @@ import test from 'tape';
 import { oneLine, severalLines } from '../../../../lib/grader/report/clean.ts';
 import { formatNames, formats } from '../../../../lib/grader/report/formats.ts';
 import { everyReport } from './reports.ts';
+import { longTest } from '../../../tiers.ts';
 
 test('terminal sequences go, and a character that cannot be shown is marked', (t) => {
   t.equal(severalLines('\u001b[31mred\u001b[0m and \u001b]0;title\u0007plain'), 'red and plain');
@@ -35,17 +36,20 @@ test('long text is cut, and the note says how much is left out', (t) => {
   t.end();
 });
 
-test('no format writes a control character, a lone surrogate or a command of GitHub Actions', (t) => {
-  for (const name of formatNames) {
-    const wrong = everyReport.filter(([, report]) => {
-      const text = formats[name].write(report);
-      return /(?![\t\n])[\p{Cc}\p{Cs}]|##\[|^\s*::/mu.test(text);
-    });
-    t.deepEqual(
-      wrong.map(([which]) => which),
-      [],
-      name,
-    );
-  }
-  t.end();
-});
+longTest(
+  'no format writes a control character, a lone surrogate or a command of GitHub Actions',
+  (t) => {
+    for (const name of formatNames) {
+      const wrong = everyReport.filter(([, report]) => {
+        const text = formats[name].write(report);
+        return /(?![\t\n])[\p{Cc}\p{Cs}]|##\[|^\s*::/mu.test(text);
+      });
+      t.deepEqual(
+        wrong.map(([which]) => which),
+        [],
+        name,
+      );
+    }
+    t.end();
+  },
+);

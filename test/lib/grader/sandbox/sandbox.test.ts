@@ -52,7 +52,7 @@ test('a host that asks for it gets the first lines that a step writes to the con
   t.equal(lines.length, 100, 'the same step prints again once its answer is forgotten');
 });
 
-test('nothing outlives a step but the state that it returns', async (t) => {
+longTest('nothing outlives a step but the state that it returns', async (t) => {
   const hidden = [
     ['a variable', 'let count = 0;', 'me.currentTerm = ++count'],
     [
@@ -87,7 +87,7 @@ test('a node gets its log back in the form in which it wrote it', async (t) => {
   t.end();
 });
 
-test('a step that does too much is stopped, and the next one works', async (t) => {
+longTest('a step that does too much is stopped, and the next one works', async (t) => {
   const attacks = [
     ['for (;;);', /takes too long: more than 3,000,000 jumps and calls in one step/],
     ['new Array(10_000_000).fill(0)', /memory.* 32 MB/],
@@ -118,7 +118,7 @@ test('a step that changes its state in place works on a copy, and is noted', asy
   t.deepEqual([state.role, node.mutates], ['follower', true]);
 });
 
-test('a program that cannot be loaded says why', async (t) => {
+longTest('a program that cannot be loaded says why', async (t) => {
   const broken = [
     ['for (;;);', /takes too long: more than 20,000,000 jumps and calls to load/],
     ['throw new Error("no")', /^no$/],
@@ -160,17 +160,20 @@ longTest('a loop is stopped 100 times, however long these steps take together', 
   t.deepEqual([errors.length, node.wasTooSlow, node.shareUsed()], [100, false, 1]);
 });
 
-test('the clock stops a step, or loading, after 5 s, and a node after two such steps', async (t) => {
-  const node = await stepping('for (;;);');
-  fakeClock(t).msPerLook = 200;
-  const errors = errorsOf(node, 10);
-  t.match(errors[0].message, /more than 5 s of CPU time in one step/);
-  t.deepEqual([errors.length, node.wasTooSlow], [2, true]);
-  t.equal(node.byRule(), undefined, 'an explanation goes without its rules');
-  const { message, wasTooSlow } = await load('for (;;);').catch((error) => error);
-  t.match(message, /more than 5 s of CPU time to load/);
-  t.ok(wasTooSlow);
-});
+longTest(
+  'the clock stops a step, or loading, after 5 s, and a node after two such steps',
+  async (t) => {
+    const node = await stepping('for (;;);');
+    fakeClock(t).msPerLook = 200;
+    const errors = errorsOf(node, 10);
+    t.match(errors[0].message, /more than 5 s of CPU time in one step/);
+    t.deepEqual([errors.length, node.wasTooSlow], [2, true]);
+    t.equal(node.byRule(), undefined, 'an explanation goes without its rules');
+    const { message, wasTooSlow } = await load('for (;;);').catch((error) => error);
+    t.match(message, /more than 5 s of CPU time to load/);
+    t.ok(wasTooSlow);
+  },
+);
 
 longTest('copying or searching a list counts by its length', async (t) => {
   fakeClock(t);
@@ -201,12 +204,15 @@ test(
   },
 );
 
-test('a file may export init and step themselves, but a node that it exports comes first', async (t) => {
-  const text = `export const init = (id) => ({ id, role: 'follower' });
+longTest(
+  'a file may export init and step themselves, but a node that it exports comes first',
+  async (t) => {
+    const text = `export const init = (id) => ({ id, role: 'follower' });
     export function step(state) { return { state, effects: [] }; }`;
-  const withNode = `${text} export const node = { init: (id) => ({ id, role: 'leader' }), step };`;
-  const roles = [await load(text), await load(withNode)].map(
-    (node) => node.step(node.init('A', []), timeout).state.role,
-  );
-  t.deepEqual(roles, ['follower', 'leader']);
-});
+    const withNode = `${text} export const node = { init: (id) => ({ id, role: 'leader' }), step };`;
+    const roles = [await load(text), await load(withNode)].map(
+      (node) => node.step(node.init('A', []), timeout).state.role,
+    );
+    t.deepEqual(roles, ['follower', 'leader']);
+  },
+);

@@ -5,6 +5,7 @@ import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../../support.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
+import { longTest } from '../../../tiers.ts';
 
 const chapter = chapterNamed('03-voting');
 const solution = solutionText(chapter);
@@ -43,7 +44,7 @@ export const length = (names: string[]): number => names[Role.Leader].length;
   t.deepEqual(await mistakesIn({ 'exercise.ts': loose }), []);
 });
 
-test('what one submission declares does not reach the next one', async (t) => {
+longTest('what one submission declares does not reach the next one', async (t) => {
   const declares = `declare global { interface Array<T> { sort: never } interface Object { votedFor: never } }
 declare module '../../lib/node/contract.ts' { interface NodeState { votedFor: never } }
 ${solution}`;

@@ -11,6 +11,7 @@ import { gistOf } from '../../../../lib/story/narrator/messages.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { prologueOf } from '../../../../lib/trace/trace.ts';
 import { runNamed, shownRuns, traceOf } from '../../../support.ts';
+import { longTest } from '../../../tiers.ts';
 
 /** GitHub shrinks wider pictures, in pixels. */
 const githubWidth = 830;
@@ -45,7 +46,7 @@ function rowsIn(chapter, scenario) {
   return { says: layout.rows.map(({ says }) => says).join('\n'), arrows };
 }
 
-test('a row names the time of its first step and that of its last', (t) => {
+longTest('a row names the time of its first step and that of its last', (t) => {
   const wrong = recorded.flatMap(({ trace, layout }) => {
     const drawn = diagramOf(trace);
     return layout.rows.flatMap(({ steps }) => {

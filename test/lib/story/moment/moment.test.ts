@@ -12,6 +12,7 @@ import { record, scenarioOf } from '../../../../lib/chapter/scenario.ts';
 import { flawOf } from '../../../../lib/chapter/challenge.ts';
 import { chapterNamed, runNamed, runsOf } from '../../../support.ts';
 import { games } from '../../../chapters/challenges-search.ts';
+import { longTest } from '../../../tiers.ts';
 
 const momentsIn = (chapter, name) => momentsOf(runNamed(chapter, name).trace);
 
@@ -52,29 +53,32 @@ test('each candidate has its own count, and a joint configuration has two', (t) 
   t.end();
 });
 
-test('a count is a majority in the step in which its leader commits, in every run of the real rules', (t) => {
-  const short = chapters.flatMap((chapter) =>
-    runsOf(chapter)
-      .filter(({ scenario }) => scenario.variant === undefined)
-      .flatMap(({ scenario, trace }) =>
-        momentsOf(trace).flatMap((moment) =>
-          talliesOf(moment, moment.before)
-            .filter(({ state, index }) => index <= state.commitIndex)
-            .filter(({ groups, counted }) =>
-              groups.some(
-                (group) => 2 * group.filter((id) => counted.has(id)).length <= group.length,
-              ),
-            )
-            .map(() => `${chapter.name}/${scenario.name}@${moment.step}`),
+longTest(
+  'a count is a majority in the step in which its leader commits, in every run of the real rules',
+  (t) => {
+    const short = chapters.flatMap((chapter) =>
+      runsOf(chapter)
+        .filter(({ scenario }) => scenario.variant === undefined)
+        .flatMap(({ scenario, trace }) =>
+          momentsOf(trace).flatMap((moment) =>
+            talliesOf(moment, moment.before)
+              .filter(({ state, index }) => index <= state.commitIndex)
+              .filter(({ groups, counted }) =>
+                groups.some(
+                  (group) => 2 * group.filter((id) => counted.has(id)).length <= group.length,
+                ),
+              )
+              .map(() => `${chapter.name}/${scenario.name}@${moment.step}`),
+          ),
         ),
-      ),
-  );
-  const showsCommit = (moment) =>
-    talliesOf(moment, moment.before).some(({ state, index }) => index <= state.commitIndex);
-  t.ok(chapters.flatMap(runsOf).some(({ trace }) => momentsOf(trace).some(showsCommit)));
-  t.deepEqual(short, []);
-  t.end();
-});
+    );
+    const showsCommit = (moment) =>
+      talliesOf(moment, moment.before).some(({ state, index }) => index <= state.commitIndex);
+    t.ok(chapters.flatMap(runsOf).some(({ trace }) => momentsOf(trace).some(showsCommit)));
+    t.deepEqual(short, []);
+    t.end();
+  },
+);
 
 test('only the runs that break a guarantee show a contradiction', (t) => {
   const alarms = chapters.flatMap((chapter) =>

@@ -12,6 +12,7 @@ import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
 import { endingOf } from '../../../../apps/website/browser/moves.ts';
 import { Simulation } from '../../../../apps/website/browser/playground/simulation.ts';
 import { chapterNamed, runNamed, traceOf } from '../../../support.ts';
+import { longTest } from '../../../tiers.ts';
 
 function sceneOf(chapter, trace, step = trace.steps.length) {
   const moments = momentsOf(trace);
@@ -260,27 +261,31 @@ test('what users have named stays text, and is cut to fit', (t) => {
   t.end();
 });
 
-test('every node and every message in flight has a place, for any size of cluster and any width', (t) => {
-  for (const [place, { node }] of [...chapters.entries()].filter(([place]) => place % 3 === 1)) {
-    const size = 1 + (place % 7);
-    const simulation = new Simulation({
-      node,
-      rules: node.rules,
-      size,
-      cutsLinks: true,
-      losesDisks: true,
-    });
-    const faults = [];
-    for (let round = 0; round < 25; round++) {
-      simulation.advance(37);
-      simulation.make(simulation.run.random.pick(simulation.moves).name);
-      const { scene } = simulation;
-      const { shape, nodes, parcels } = pictureOf(scene, round % 2 ? 340 : 900);
-      const flying = new Set(parcels.flatMap(({ messages }) => messages)).size;
-      const isWhole = nodes.length === size && flying === scene.moment.world.inFlight.length;
-      if (!isWhole || /NaN|Infinity|undefined|null/.test(JSON.stringify(shape))) faults.push(round);
+longTest(
+  'every node and every message in flight has a place, for any size of cluster and any width',
+  (t) => {
+    for (const [place, { node }] of [...chapters.entries()].filter(([place]) => place % 3 === 1)) {
+      const size = 1 + (place % 7);
+      const simulation = new Simulation({
+        node,
+        rules: node.rules,
+        size,
+        cutsLinks: true,
+        losesDisks: true,
+      });
+      const faults = [];
+      for (let round = 0; round < 25; round++) {
+        simulation.advance(37);
+        simulation.make(simulation.run.random.pick(simulation.moves).name);
+        const { scene } = simulation;
+        const { shape, nodes, parcels } = pictureOf(scene, round % 2 ? 340 : 900);
+        const flying = new Set(parcels.flatMap(({ messages }) => messages)).size;
+        const isWhole = nodes.length === size && flying === scene.moment.world.inFlight.length;
+        if (!isWhole || /NaN|Infinity|undefined|null/.test(JSON.stringify(shape)))
+          faults.push(round);
+      }
+      t.deepEqual(faults, [], `${size} nodes of chapter ${place + 1}`);
     }
-    t.deepEqual(faults, [], `${size} nodes of chapter ${place + 1}`);
-  }
-  t.end();
-});
+    t.end();
+  },
+);

@@ -201,7 +201,7 @@ test('an alarm points at the entries that are wrong, even if no two nodes have a
   t.end();
 });
 
-test('a run of thousands of steps gets a short page', (t) => {
+longTest('a run of thousands of steps gets a short page', (t) => {
   const trace = record(solution(4), { nodes: ['A', 'B', 'C'], seed: 1, chapter: 4 }, (run) => {
     for (let round = 0; round < 12; round++) {
       run.partition(['ABC'[round % 3]], ['A', 'B', 'C'].toSpliced(round % 3, 1));

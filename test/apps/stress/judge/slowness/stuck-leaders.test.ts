@@ -8,6 +8,7 @@ import { checks } from '../../../../../apps/stress/judge/checks.ts';
 import { runStress, scratchFolder, unzipped } from '../../command.ts';
 import type { TimedScript } from './timed-script.ts';
 import { led, times } from './timed-script.ts';
+import { longTest } from '../../../../tiers.ts';
 
 const isStuck = (run: TimedScript) => run.broken === checks.backsUp.name;
 
@@ -19,13 +20,16 @@ function refused(run: TimedScript, rounds = 40) {
 
 const brief = join(root, 'test/apps/stress/cases/stuck-backoff.jsonl.gz');
 
-test('200 ms of refusals prove nothing, because the leader may still be handling the first', async (t) => {
-  const { code, says } = await runStress(t, [brief, '--out', scratchFolder(t)]);
-  t.equal(code, 2, says);
-  t.match(says, /Could not judge/);
-});
+longTest(
+  '200 ms of refusals prove nothing, because the leader may still be handling the first',
+  async (t) => {
+    const { code, says } = await runStress(t, [brief, '--out', scratchFolder(t)]);
+    t.equal(code, 2, says);
+    t.match(says, /Could not judge/);
+  },
+);
 
-test('a stuck leader gets exit code 1, even without client operations', async (t) => {
+longTest('a stuck leader gets exit code 1, even without client operations', async (t) => {
   const file = join(scratchFolder(t), 'slower.jsonl');
   const text = unzipped(brief);
   writeFileSync(

@@ -9,6 +9,7 @@ import { play } from '../../../../../apps/website/browser/live-run.ts';
 import { endingOf } from '../../../../../apps/website/browser/moves.ts';
 import { hasPart } from '../../../../../lib/rules/node.ts';
 import { allFigures, mostPresses } from './figures.ts';
+import { longTest } from '../../../../tiers.ts';
 
 const switches = async () => (await allFigures()).filter(({ marker }) => marker.rule);
 
@@ -25,7 +26,7 @@ function seenAtEnd(run) {
   return [nodes, answers, [...violations.keys()]];
 }
 
-test('a run ends differently when the switch of its figure is off', async (t) => {
+longTest('a run ends differently when the switch of its figure is off', async (t) => {
   for (const { marker, original } of await switches()) {
     const { run, rule } = marker;
     const { live } = original;
@@ -39,26 +40,29 @@ test('a run ends differently when the switch of its figure is off', async (t) =>
   t.end();
 });
 
-test('a switch shows the decision that differs, and Next leads from there to its result', async (t) => {
-  for (const figure of await switches()) {
-    const { name, original } = figure;
-    let position = flipped(figure, original);
-    const { live, step } = position;
-    const [on, off] = [original.live, live].map((run) => play(run).trace.steps[step - 1].act);
-    t.deepEqual(off, on, `${name}: the same thing happens to the node`);
-    t.match(
-      pointsIn(figure, live).find((each) => each.step === step).says,
-      /with(out)? the rule/i,
-      name,
-    );
-    for (let press = 0; press < mostPresses; press++) position = afterNext(figure, position);
-    t.equal(position.step, endingOf(live).step, `${name} stops at its result`);
-    t.equal(promptAt(figure, position, 'done').kind, 'without rule');
-    const back = flipped(figure, position);
-    t.ok(back.live === original.live && back.step === step, `${name} goes back to the decision`);
-  }
-  t.end();
-});
+longTest(
+  'a switch shows the decision that differs, and Next leads from there to its result',
+  async (t) => {
+    for (const figure of await switches()) {
+      const { name, original } = figure;
+      let position = flipped(figure, original);
+      const { live, step } = position;
+      const [on, off] = [original.live, live].map((run) => play(run).trace.steps[step - 1].act);
+      t.deepEqual(off, on, `${name}: the same thing happens to the node`);
+      t.match(
+        pointsIn(figure, live).find((each) => each.step === step).says,
+        /with(out)? the rule/i,
+        name,
+      );
+      for (let press = 0; press < mostPresses; press++) position = afterNext(figure, position);
+      t.equal(position.step, endingOf(live).step, `${name} stops at its result`);
+      t.equal(promptAt(figure, position, 'done').kind, 'without rule');
+      const back = flipped(figure, position);
+      t.ok(back.live === original.live && back.step === step, `${name} goes back to the decision`);
+    }
+    t.end();
+  },
+);
 
 test('a marker with an unknown field, or with half a switch, is refused', (t) => {
   t.throws(() => figureMarker('late-vote | tyr: Click A.'), /but got tyr/);

@@ -41,7 +41,7 @@ test('what happens in the playground does not depend on the frame rate', (t) => 
   t.end();
 });
 
-test('a link opens the same moment, in every chapter and after any moves', (t) => {
+longTest('a link opens the same moment, in every chapter and after any moves', (t) => {
   chapters.forEach((chapter, seed) => {
     const without = seed % 2 ? [{ rule: chapter.node.rules.at(-1).name }] : [];
     const options = { chapter, size: 3 + (seed % 5), without };
@@ -53,7 +53,7 @@ test('a link opens the same moment, in every chapter and after any moves', (t) =
   t.end();
 });
 
-test('a rewound run looks as it did, also after a new move has replaced its future', (t) => {
+longTest('a rewound run looks as it did, also after a new move has replaced its future', (t) => {
   const fresh = ({ made, steps }) => new Simulation(setupOf(usual), made).at(steps);
   const drawn = (simulation) =>
     svgOf(simulation.scene, simulation.news) + simulation.scene.moment.step;
