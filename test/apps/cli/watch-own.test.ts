@@ -17,16 +17,16 @@ const ownRaft = (count: number, standIns = []) => ({
   share: { ownRules: 17, allRules: 19, standIns },
 });
 
-/** `mistakes` has the faulty rule by the number of its chapter, with 0 for the one at hand. A report blames the latest. */
+/** `mistakes` has the faulty rule by the number of its chapter, with 0 for the one at hand. A report blames the latest, unless it is `unknown`. */
 function grading(mistakes: Record<number, string>, code = []) {
-  const calls: number[] = [];
+  const calls: { count: number; writesRun: boolean }[] = [];
   const regrade = async (count: number, { writesRun }) => {
-    calls.push(count);
+    calls.push({ count, writesRun });
     if (calls.length > 20) throw new Error('the search does not end');
     const [, rule] = Object.entries(mistakes).findLast(([number]) => number <= count) ?? [];
     const failure = rule && {
       status: 'failed',
-      finding: { rule },
+      ...(rule !== 'unknown' && { finding: { rule } }),
       problem: { says: 'It is wrong.', facts: [], rules: [rule], code },
       ...(writesRun && { trace: 'the run' }),
     };
@@ -40,7 +40,8 @@ async function searched(count: number, mistakes: Record<number, string>, code = 
   const { regrade, calls } = grading(mistakes, code);
   const report = await regrade(count, { writesRun: true });
   const finding = await earlierMistake(chapter, ownRaft(count), report, regrade);
-  return { finding, gradings: calls.length - 1 };
+  const lastWritten = calls.findLast(({ writesRun }) => writesRun).count;
+  return { finding, gradings: calls.length - 1, lastWritten };
 }
 
 /** The first number that a finding says. */
@@ -55,9 +56,10 @@ test('wherever the faulty chapter is, a few gradings find it', async (t) => {
     [7, 4],
   ])
     for (let faulty = 1; faulty <= count; faulty++) {
-      const { finding, gradings } = await searched(count, { [faulty]: 'a-rule' });
+      const { finding, gradings, lastWritten } = await searched(count, { [faulty]: 'unknown' });
       t.equal(chapterIn(finding), faulty, `chapter ${faulty} of ${count}`);
       t.ok(gradings <= mostGradings, `${gradings} gradings`);
+      t.equal(lastWritten, count, 'the search does not overwrite the run that is shown');
     }
 });
 
@@ -68,7 +70,11 @@ test('no earlier chapter is blamed for a todo, or for a mistake in the chapter a
     [7, { 0: 'a-rule' }, 1],
     [7, { 0: 'a-rule', 3: 'grant-vote' }, 1],
   ])
-    t.deepEqual(await searched(count, mistakes), { finding: undefined, gradings });
+    t.deepEqual(await searched(count, mistakes), {
+      finding: undefined,
+      gradings,
+      lastWritten: count,
+    });
 });
 
 test('the first faulty chapter comes with its own rule, run, and hints, whatever fails later', async (t) => {

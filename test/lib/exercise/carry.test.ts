@@ -7,6 +7,7 @@ import {
   isBlank,
   ownRule,
   ownSource,
+  ruleIn,
   sayShare,
   shareOf,
 } from '../../../lib/exercise/carry.ts';
@@ -52,7 +53,7 @@ test('an exercise is blank only while every rule has a todo', (t) => {
 test('an exercise is left out if it has no rules, or keeps the node from loading', async (t) => {
   const texts = { a: 'rule({})', b: 'refine(a, {})', c: 'rule({})', d: 'overrule(step)' };
   const candidates = Object.entries(texts).map(([chapter, text]) => ({ chapter, text }));
-  const namesOf = (some) => some.map(({ chapter }) => chapter).join('');
+  const namesOf = (some) => some.map(({ chapter }) => `${chapter}`).join('');
   for (const [about, loads, kept] of [
     ['all load', () => true, 'abc'],
     ['the first is broken', (names) => !names.includes('a'), 'bc'],
@@ -92,6 +93,11 @@ function built(action: string, written?: string) {
   return { carried, source: ownSource('chapters/02-b/exercise', carried, (place) => files[place]) };
 }
 
+const placesOf = (rule) =>
+  partsOf(rule)
+    .map(({ file, line }) => `${file}:${line}`)
+    .sort();
+
 test("the parts of a rule are the student's in each chapter in which it has no todo", (t) => {
   const ofFirst = ['one.ts:3', 'one.ts:4', 'one.ts:5'];
   for (const [about, action, written, places, ownRules] of [
@@ -103,8 +109,7 @@ test("the parts of a rule are the student's in each chapter in which it has no t
     ['only another rule is written', todo, first(todo, done), [], 1],
   ]) {
     const { source, carried } = built(action, written);
-    const parts = partsOf(ownRule('vote', source)).map(({ file, line }) => `${file}:${line}`);
-    t.deepEqual(parts.toSorted(), places, about);
+    t.deepEqual(placesOf(ownRule('vote', source)), places, about);
     const choice = { below: [], candidates: carried, carried };
     t.deepEqual(
       shareOf(chapterOf('02-b', [vote], [count, beat]), source, choice),
@@ -115,9 +120,15 @@ test("the parts of a rule are the student's in each chapter in which it has no t
   t.end();
 });
 
-test('a rule keeps its line, also below one for which ours stands in', (t) => {
-  const { file, line } = ownRule('count', built(done, first(todo, todo)).source);
-  t.deepEqual([file, line], ['one.ts', 7]);
+test('an earlier rule with a todo leads to ours, and the rules below it keep their lines', (t) => {
+  const { source } = built(done, first(done, todo));
+  t.deepEqual(placesOf(ruleIn('vote', source)), [
+    'ours.ts:3',
+    'ours.ts:4',
+    'ours.ts:5',
+    'two.ts:3',
+  ]);
+  t.deepEqual(placesOf(ruleIn('count', source)), ['one.ts:7']);
   t.end();
 });
 

@@ -110,10 +110,23 @@ test('only the explained failure is the main one, and has the run, the rule, and
   t.end();
 });
 
+test('a node without a mistake gets no notes and no details', (t) => {
+  t.deepEqual(
+    namesWith(resultsFor({}), ({ notes, details }) => notes ?? details),
+    [],
+  );
+  t.end();
+});
+
 test('the notes on the explained run stay beside the others', (t) => {
   const explanation = { of: departure, shortest: departure };
-  const context = { explanation, shown: { notes: ['run'] }, notes: ['types'] };
-  t.deepEqual(resultsFor({ departures: [departure] }, context)[3].notes, ['run', 'types']);
+  for (const [shown, notes] of [
+    [{}, ['types']],
+    [{ notes: ['run'] }, ['run', 'types']],
+  ]) {
+    const context = { explanation, shown, notes: ['types'] };
+    t.deepEqual(resultsFor({ departures: [departure] }, context)[3].notes, notes);
+  }
   t.end();
 });
 
@@ -155,7 +168,6 @@ test('a pass of safety says how many small runs got to their case, unless all di
     t.deepEqual(details(count).match(/\d+/g), numbers);
   }
   t.notOk(details(56, { unsafe }).includes(voting.covers), 'a failure covers nothing');
-  t.equal(resultsFor({})[4].details, '', 'nor does a chapter without small cases');
   t.end();
 });
 

@@ -71,13 +71,10 @@ test('a student sees the points of a hidden test, and nothing that gives it away
   t.deepEqual(scores(seen.tests), scores(tests));
   t.deepEqual([seen.submission, seen.tests[0], seen.tests[2].verdict], ['ada', tests[0], 'fine']);
   t.doesNotMatch(JSON.stringify(seen), /secret/);
-  t.deepEqual(
-    seen.tests.slice(1).map(({ id, name }) => `${id} ${name}`.match(/-?\d/g).map(Math.abs)),
-    [
-      [1, 1],
-      [2, 2],
-    ],
-    'they are numbered',
-  );
+  for (const number of [1, 2]) {
+    const { id, name, details } = seen.tests[number];
+    t.ok(id.endsWith(`${number}`) && name.endsWith(` ${number}`), 'they are numbered');
+    t.equal(details, '');
+  }
   t.end();
 });
