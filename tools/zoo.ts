@@ -7,9 +7,12 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { assignmentNamed } from '../chapters/assignments.ts';
 import { explain } from '../lib/grader/explain.ts';
+import type { Plan } from '../lib/grader/plans.ts';
+import { plansOf } from '../lib/grader/plans.ts';
 import type { Verdict } from '../lib/grader/verdict.ts';
 import { judge } from '../lib/grader/judge-by-rubric.ts';
 import { resultsOf } from '../lib/grader/results.ts';
+import { sameContent } from '../lib/node/canonical.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
 import { settle } from '../lib/grader/report/manifest.ts';
 import type { Score } from '../lib/grader/report/report.ts';
@@ -38,10 +41,14 @@ export interface Graded extends Score {
   readonly notes: readonly string[];
 }
 
-export function graded({ chapter, node }: Entry, seed = 1): Graded {
+const nameOfRun = ({ script, seed }: Plan): string => `${script.name} ${seed}`;
+
+/** Grades by all runs, or only by those with these names. */
+export function graded({ chapter, node }: Entry, seed = 1, runs?: readonly string[]): Graded {
   const assignment = assignmentNamed(chapter);
   if (!assignment) throw new Error(`there is no chapter ${chapter}`);
-  const verdict = judge(assignment, node, seed);
+  const plans = runs && plansOf(assignment, seed).filter((plan) => runs.includes(nameOfRun(plan)));
+  const verdict = judge(assignment, node, seed, plans && { plans });
   const tests = settle(pointsFor([assignment]), [chapter], resultsOf(assignment, verdict));
   const failed = tests.flatMap((test) => (counts(test) ? [] : test.id.slice(chapter.length + 1)));
   return {
@@ -55,9 +62,25 @@ export function graded({ chapter, node }: Entry, seed = 1): Graded {
 
 const row = (cells: readonly (string | number)[]) => `| ${cells.join(' | ')} |`;
 
+/** What a mistake costs, as cells of its row: its points, the tests that it fails, and the worst check that it breaks. */
+export const costOf = ({ points, maxPoints, failed, verdict }: Graded): string[] => [
+  `${points} of ${maxPoints}`,
+  failed.join(', '),
+  (verdict.unsafe ?? verdict.departures[0])?.violation?.property ?? '',
+];
+
+/** The runs that expose a mistake, so that CI can skip the others. Undefined if the mistake costs something else without the others. */
+function witnessesOf(bug: Bug, whole: Graded): string[] | undefined {
+  const { unsafe, threw, missed, departures } = whole.verdict;
+  const failures = [unsafe, threw, ...missed.values(), ...departures];
+  const runs = [...new Set(failures.flatMap((each) => (each ? nameOfRun(each.plan) : [])))];
+  return sameContent(costOf(graded(bug, 1, runs)), costOf(whole)) ? runs : undefined;
+}
+
 /** Each mistake is blamed twice: as it is, and as if it were a plain program whose rules nobody can see. */
-export function resultOf(bug: Bug) {
-  const { assignment, verdict, points, maxPoints, failed } = graded(bug);
+export function resultOf(bug: Bug, runs?: readonly string[]) {
+  const result = graded(bug, 1, runs);
+  const { assignment, verdict, points, maxPoints } = result;
   const blame = (rules?: () => undefined) => explain(assignment, bug.node, verdict, rules)?.cause;
   const cause = blame();
   const [rule = '', hidden = ''] = [
@@ -66,7 +89,6 @@ export function resultOf(bug: Bug) {
   ].map((each) => each?.rule);
   const said = (name: string) =>
     name === '' ? 'none' : bug.damages.includes(name) ? name : `~~${name}~~`;
-  const broken = (verdict.unsafe ?? verdict.departures[0])?.violation?.property ?? '';
   return {
     isCaught: points < maxPoints,
     isNamed: bug.damages.includes(rule),
@@ -75,11 +97,10 @@ export function resultOf(bug: Bug) {
     row: row([
       bug.chapter,
       bug.name,
-      `${points} of ${maxPoints}`,
-      failed.join(', '),
-      broken,
+      ...costOf(result),
       said(rule),
       said(hidden),
+      (runs ?? witnessesOf(bug, result))?.join(', ') ?? '',
     ]),
   };
 }
@@ -164,7 +185,8 @@ async function gradeZoo(texts: readonly string[]): Promise<void> {
     ].join('\n');
   const parts = [
     '# The results of the zoo',
-    'Written by `npm run zoo`, with seed 1 and the default points. A rule that is wrongly blamed is struck through.',
+    'Written by `npm run zoo`, with seed 1 and the default points. A rule that is wrongly blamed is struck through. ' +
+      "A mistake's witnesses are the runs that expose it, each with its seed. Where none are listed, its grade takes all runs.",
     summary,
     '## Mistakes',
     table(
@@ -176,6 +198,7 @@ async function gradeZoo(texts: readonly string[]): Promise<void> {
         'broken check',
         'blamed',
         'with rules hidden',
+        'witnesses',
       ],
       wrong,
     ),

@@ -3,13 +3,23 @@
 import { textOf } from '../../lib/root.ts';
 import { resultsFile } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';
-import { stalls } from './stalls.ts';
 import { variants } from './variants/variants.ts';
 
 export const rows = textOf(resultsFile).split('\n');
 
 export const rowOf = ({ chapter, name }): string =>
   rows.find((row) => row.startsWith(`| ${chapter} | ${name} |`)) ?? '';
+
+/** The cells of a mistake's row. */
+export function recordOf(bug) {
+  const [, , , points, failed, broken, , , witnesses] = rowOf(bug)
+    .split('|')
+    .map((cell) => cell.trim());
+  return {
+    cost: [points, failed, broken],
+    witnesses: witnesses ? witnesses.split(', ') : undefined,
+  };
+}
 
 /** Those for `npm test`. */
 export const quickMistakes = bugs.slice(0, 2);
@@ -26,19 +36,11 @@ function firstWithEach(entries, traitsOf) {
     });
 }
 
-const forBreadth = firstWithEach(bugs, (bug) => {
-  const [, chapter, , , failedTests = '', brokenCheck] = rowOf(bug).split(/ ?\| ?/);
-  return [chapter, brokenCheck, ...failedTests.split(', ')];
+/** The first mistake of each chapter, of each broken check, and of each failed test. */
+export const mistakesToBlame = firstWithEach(bugs, (bug) => {
+  const [, failed, broken] = recordOf(bug).cost;
+  return [bug.chapter, broken, ...failed.split(', ')];
 });
-
-/** The first mistake of each chapter, of each broken check, and of each failed test, and most of the quick ones. */
-export const mistakesToRegrade = bugs.filter(
-  (bug, place) =>
-    !quickMistakes.includes(bug) &&
-    (forBreadth.includes(bug) ||
-      (!stalls.includes(bug) &&
-        (bug.chapter < '05' || (bug.chapter === 'figure-2' && place % 4 === 0)))),
-);
 
 const oneOfEach = firstWithEach(variants, ({ chapter }) => [chapter]);
 const early = variants

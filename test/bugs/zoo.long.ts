@@ -1,18 +1,27 @@
-// Regrades a part of the zoo, because all of it takes as long as the rest of CI. The part has every chapter, and every check and
-// test that some mistake fails.
+// Checks every known mistake by its witnesses, the runs that expose it. A correct variant needs every run, so only some are
+// graded here. zoo.nightly.ts regrades the whole zoo.
 
 import { join } from 'node:path';
 import test from 'tape';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { root } from '../../lib/root.ts';
 import { bugFile } from '../../lib/chapter/files.ts';
-import { graded, resultOf, resultOfVariant } from '../../tools/zoo.ts';
+import { costOf, graded, resultOf, resultOfVariant } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';
-import { mistakesToRegrade, rowOf, variantsToRegrade } from './results.ts';
+import { mistakesToBlame, recordOf, rowOf, variantsToRegrade } from './results.ts';
 import { variants } from './variants/variants.ts';
 
-test('mistakes get the points and the blame that the results say', (t) => {
-  for (const bug of mistakesToRegrade) t.equal(resultOf(bug).row, rowOf(bug), bug.name);
+test('the witnesses of each mistake cost it what the results say; if runs have changed, npm run zoo', (t) => {
+  for (const bug of bugs) {
+    const { cost, witnesses } = recordOf(bug);
+    t.deepEqual(costOf(graded(bug, 1, witnesses)), cost, bug.name);
+  }
+  t.end();
+});
+
+test('mistakes of every kind get the blame that the results say', (t) => {
+  for (const bug of mistakesToBlame)
+    t.equal(resultOf(bug, recordOf(bug).witnesses).row, rowOf(bug), bug.name);
   t.end();
 });
 

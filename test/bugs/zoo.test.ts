@@ -1,4 +1,4 @@
-// The grader and the zoo: the committed results are what the grader says today. zoo.long.ts regrades entries of every chapter.
+// The grader and the zoo: the committed results are what the grader says today. zoo.long.ts checks every mistake.
 
 import test from 'tape';
 import { assignmentNamed } from '../../chapters/assignments.ts';

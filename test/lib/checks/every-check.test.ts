@@ -5,16 +5,17 @@ import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { plansOf } from '../../../lib/grader/plans.ts';
 import { play } from '../../../lib/grader/play.ts';
+import { bugs } from '../../bugs/bugs.ts';
 import { harms } from '../../bugs/harm/harms.ts';
-import { mistakesToRegrade, quickMistakes, rowOf } from '../../bugs/results.ts';
+import { rowOf } from '../../bugs/results.ts';
 import { failingNodes } from './failing-nodes.ts';
 
 const checks = chapters.flatMap(({ rubric }) => rubric.checks);
 const hasHarmRun = (name: string) => harms.some(({ property }) => property.name === name);
 
 test('every check of every rubric has a node that fails it', (t) => {
-  // harm.test.ts plays the runs, and the tests of the zoo grade these mistakes again.
-  const rows = [...quickMistakes, ...mistakesToRegrade].map(rowOf).join('\n');
+  // harm.test.ts plays the runs, and zoo.long.ts plays the witnesses of each mistake.
+  const rows = bugs.map(rowOf).join('\n');
   const leftOut = checks
     .map(({ property }) => property.name)
     .filter(

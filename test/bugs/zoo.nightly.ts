@@ -1,0 +1,15 @@
+// Regrades the whole zoo with all runs. Witnesses can't show that a mistake has begun to fail another test, too.
+
+import test from 'tape';
+import { resultOf, resultOfVariant } from '../../tools/zoo.ts';
+import { bugs } from './bugs.ts';
+import { rowOf } from './results.ts';
+import { variants } from './variants/variants.ts';
+
+for (const bug of bugs)
+  test(`${bug.name} gets the points, the blame, and the witnesses that the results say`, async (t) =>
+    t.equal(resultOf(bug).row, rowOf(bug)));
+
+for (const variant of variants)
+  test(`${variant.name} gets full marks, and the notes that the results say`, async (t) =>
+    t.equal(resultOfVariant(variant).row, rowOf(variant)));
