@@ -29,6 +29,7 @@ import { filesIn } from './apps/database/folders.ts';
 import { forgetful, isShownIn, samples } from './grading-guide.ts';
 import { anyNote } from './phrases.ts';
 import { chapterNamed } from './support.ts';
+import { nightlyTest } from './tiers.ts';
 
 const home = realpathSync.native(mkdtempSync(join(tmpdir(), 'raft-package-')));
 // Windows keeps a folder until the last process in it has ended.
@@ -261,20 +262,24 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   t.deepEqual(stamps(), before, 'nothing has written into the installation');
 });
 
-test('installed from a git URL, it has the files of the tarball, and a project reuses its build', (t) => {
-  const folder = installedFrom(gitUrl(), 'from a git URL', '--allow-git=root');
-  const [fromGit, fromTarball] = [folder, join(home, 'from a tarball')].map((each) =>
-    filesIn(join(each, 'node_modules/raft-notebook')),
-  );
-  const differing = [...new Set([...fromGit.keys(), ...fromTarball.keys()])].filter(
-    (file) => !fromGit.get(file)?.equals(fromTarball.get(file) ?? Buffer.of(0)),
-  );
-  t.ok(fromGit.has(join('dist/site/notebook/notebook.js')));
-  // The names of the website's chunks depend on where node_modules was during the build.
-  t.deepEqual(
-    differing.filter((file) => !/^dist.site.*\.js$/.test(file)),
-    [],
-  );
-  followInit(t, folder, join(folder, 'node_modules/raft-notebook/bin/raft-notebook.js'), true);
-  t.end();
-});
+// This installs every tool for the build again, and then builds what the tarball has.
+nightlyTest(
+  'installed from a git URL, it has the files of the tarball, and a project reuses its build',
+  (t) => {
+    const folder = installedFrom(gitUrl(), 'from a git URL', '--allow-git=root');
+    const [fromGit, fromTarball] = [folder, join(home, 'from a tarball')].map((each) =>
+      filesIn(join(each, 'node_modules/raft-notebook')),
+    );
+    const differing = [...new Set([...fromGit.keys(), ...fromTarball.keys()])].filter(
+      (file) => !fromGit.get(file)?.equals(fromTarball.get(file) ?? Buffer.of(0)),
+    );
+    t.ok(fromGit.has(join('dist/site/notebook/notebook.js')));
+    // The names of the website's chunks depend on where node_modules was during the build.
+    t.deepEqual(
+      differing.filter((file) => !/^dist.site.*\.js$/.test(file)),
+      [],
+    );
+    followInit(t, folder, join(folder, 'node_modules/raft-notebook/bin/raft-notebook.js'), true);
+    t.end();
+  },
+);

@@ -11,7 +11,7 @@ import { gradedChapters } from '../chapters/chapters.ts';
 import { runSuite } from '../lib/grader/suite.ts';
 import { writeTap } from '../lib/grader/report/tap.ts';
 import { root, textOf } from '../lib/root.ts';
-import { outsideNpm } from './apps/cli/command.ts';
+import { outsideNpm, typedIn } from './apps/cli/command.ts';
 import { holding } from './apps/grader/handed-in.ts';
 import { forgetful, isShownIn, samples } from './grading-guide.ts';
 import { everyReport } from './lib/grader/report/reports.ts';
@@ -56,7 +56,7 @@ test('the guide to grading shows what its commands print', (t) => {
   const [grade, story, suite] = [
     ...textOf('docs/grading.md').matchAll(/^npx raft-notebook (.*)/gm),
   ].map(([, args]) => args);
-  const printed = (args: string) => ran([bin, ...args.split(' ')]).stdout;
+  const printed = (args: string) => typedIn(cwd, args.split(' ')).stdout;
   isShownIn(t, `${samples.list}\n${samples.verdict}`, printed(grade));
   isShownIn(t, samples.story, printed(story));
   isShownIn(t, samples.tap, printed(suite));

@@ -16,6 +16,8 @@ export const isLong = tier !== 'test';
 /** For a test in a quick file that belongs to CI, such as one that starts the command or another language. */
 export const longTest = isLong ? test : () => {};
 
+export const nightlyTest = isNightly ? test : () => {};
+
 /** For a test file that is run by itself. */
 function ownFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'raft-tests-'));

@@ -6,6 +6,8 @@ import type { Browser } from 'playwright-core';
 /** Where a browser may be. CHROMIUM can name another place. */
 const places = [
   process.env.CHROMIUM ?? '',
+  // It has no window to draw around each page, so it takes far less CPU time.
+  '/usr/bin/chromium-headless-shell',
   '/usr/bin/chromium',
   '/usr/bin/google-chrome',
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',

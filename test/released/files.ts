@@ -1,6 +1,5 @@
 // Reads the files that a release has written. They are in the folder that is named after its commit.
 
-import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -9,6 +8,7 @@ import { sameContent } from '../../lib/node/canonical.ts';
 import { root } from '../../lib/root.ts';
 import { traceText } from '../../lib/trace/format.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
+import { typedIn } from '../apps/cli/command.ts';
 import { happenedIn } from './steps.ts';
 
 export function filesOf(release: string) {
@@ -35,5 +35,4 @@ export function filesOf(release: string) {
   };
 }
 
-export const typed = (...args: string[]) =>
-  spawnSync(process.execPath, [join(root, 'bin/raft-notebook.js'), ...args], { encoding: 'utf8' });
+export const typed = (...args: string[]) => typedIn(root, args);

@@ -129,6 +129,8 @@ test('an earlier rule with a todo leads to ours, and the rules below it keep the
     'two.ts:3',
   ]);
   t.deepEqual(placesOf(ruleIn('count', source)), ['one.ts:7']);
+  const other = first(done, done).replace('then() {}', "then() { todo('count'); }");
+  t.deepEqual(placesOf(ruleIn('count', built(done, other).source)), ['ours.ts:7']);
   t.end();
 });
 

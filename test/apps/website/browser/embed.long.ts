@@ -4,6 +4,7 @@ import type { Frame, Page } from 'playwright-core';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { challengePage } from '../../../../lib/chapter/files.ts';
 import { variantMyths } from '../../../../myths/myths.ts';
+import { isNightly } from '../../../tiers.ts';
 import {
   barriersIn,
   click,
@@ -171,7 +172,7 @@ const faultsIn = (page: Page, presses: string) =>
   page.evaluate(`(async () => { ${helpers} ${presses}; return [...faults]; })()`);
 
 visit(
-  'every figure fits into its frame at every stop',
+  'a figure fits into its frame at every stop',
   'index.html',
   async (t, live, page, { address }) => {
     await page.setViewportSize(size);
@@ -182,7 +183,8 @@ visit(
       ),
       ...variantMyths.map(({ name }) => `myths/${name}`),
     ];
-    for (const name of pages) {
+    // Nearly all the time goes into loading the pages, of which there are about 150.
+    for (const name of pages.filter((_, place) => isNightly || place % 4 === 0)) {
       await page.goto(`${address}traces/${name}.html?embed`);
       await live.waitFor();
       t.deepEqual(await faultsIn(page, 'while (await press(/^(Next|Reveal)$/));'), [], name);

@@ -65,19 +65,22 @@ for (const { name } of chapters) {
   const lesson = `chapters/${name}/index.html`;
   visit(
     `every figure of ${name} is seen whole, or on a phone at least its caption and its controls`,
-    lesson,
-    async (t, _, page, { address }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      for (const screen of screens) {
-        await page.setViewportSize(screen);
-        await page.goto('about:blank');
+    'about.html',
+    async (t, _, __, { address, browser }) => {
+      // Both at once, because most of the time goes into waiting for frames.
+      const readings = screens.map(async (screen) => {
+        const page = await browser.newPage({ viewport: screen, reducedMotion: 'reduce' });
+        t.teardown(() => page.close());
+        const faults = [];
+        page.on('pageerror', ({ message }) => faults.push(message));
+        page.on('console', (said) => said.type() === 'error' && faults.push(said.text()));
         await page.goto(address + lesson);
         await page.locator('main img[src*=".step-"]').first().waitFor({ state: 'detached' });
-        const faults = [];
         for (const figure of await page.locator('.live.figure').all())
           faults.push(...(await inPage(figure)));
         t.deepEqual(faults, [], `at ${screen.width}×${screen.height}`);
-      }
+      });
+      await Promise.all(readings);
     },
   );
 }

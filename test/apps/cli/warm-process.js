@@ -1,0 +1,36 @@
+// Runs one compiled command after another, and keeps its modules and its grading threads warm. warm.ts starts it.
+
+const { readFileSync, writeFileSync } = require('node:fs');
+const { join } = require('node:path');
+require('../../../bin/refresh.js');
+const { Workers } = require('../../../dist/apps/grader/workers.js');
+
+const [requests, replies] = process.argv.slice(2);
+const commands = join(__dirname, '../../../dist/apps/cli');
+
+const shared = new Workers(2);
+const { run } = Workers.prototype;
+Workers.prototype.run = function (...given) {
+  const result = run.apply(this.size === 0 ? this : shared, given);
+  // An idle thread must not look like a command that is still at work.
+  return result.finally(() => shared.all.forEach((thread) => thread.unref()));
+};
+
+function runNext() {
+  const { cwd, args } = JSON.parse(readFileSync(requests, 'utf8'));
+  process.chdir(cwd);
+  process.argv.splice(2, Infinity, ...args);
+  process.exitCode = undefined;
+  // These modules hold the flags of the last command, and main.js starts a command when it loads.
+  for (const file of Object.keys(require.cache))
+    if (file.startsWith(commands)) delete require.cache[file];
+  setImmediate(() => require(join(commands, 'main.js')));
+}
+
+// A command has ended when it has nothing left to wait for, just as in a process of its own.
+process.on('beforeExit', () => {
+  writeFileSync(replies, JSON.stringify({ status: process.exitCode ?? 0 }));
+  runNext();
+});
+process.stdout.setMaxListeners(0);
+runNext();
