@@ -2,13 +2,13 @@
 
 import type { Configuration } from '../node/log.ts';
 import type { NodeId, NodeState, Snapshot } from '../node/contract.ts';
-import { isMessage, isReply } from '../node/contract.ts';
+import { isMessage } from '../node/contract.ts';
 import { Log, logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
 import type { NodeStep } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { follows, isEnough, isMajority, isSame, sayVoters, tooFew } from './quorums.ts';
-import { decidesCommits, ledBefore, Successors, termOf } from './steps.ts';
+import { decidesCommits, field, ledBefore, Successors, termIn, termOf } from './steps.ts';
 
 /**
  * The latest configuration in a log up to an index, or else the snapshot's, with its index. Entries may stay behind a snapshot. If
@@ -116,19 +116,26 @@ export const leaderStaysUntilRemoved = everyStep({
   paper: '§6, thesis §4.2.2',
   says: 'A leader that has removed itself leads until that configuration is committed.',
   watch() {
-    /** Who has replied to each node since its latest heartbeat, and in the interval before. */
+    /** Who has accepted a request of each leader since its latest heartbeat, and in the interval before. */
     const heard = new Map<NodeId, readonly [Set<NodeId>, Set<NodeId>]>();
     return ({ node, state, event }, before) => {
-      const [lately, earlier] = heard.get(node) ?? [new Set<NodeId>(), new Set<NodeId>()];
-      if (event && isMessage(event) && isReply(event)) lately.add(event.from);
-      heard.set(node, event?.type === 'HeartbeatTimeout' ? [new Set(), lately] : [lately, earlier]);
-      const { configuration, commitIndex = 0 } = state;
-      const stepsDown = state.role !== 'leader' && ledBefore(before?.state, state);
-      if (!configuration || !stepsDown || !event || event.type === 'ElectionTimeout')
+      if (!ledBefore(before?.state, state)) {
+        heard.delete(node);
         return undefined;
-      // A leader that has lost its quorum may step down (CheckQuorum, thesis §6.2), on any of its timers.
-      const lacksQuorum = !isMajority(configuration, new Set([...lately, ...earlier]));
-      if (lacksQuorum && event.type.endsWith('Timeout')) return undefined;
+      }
+      const [lately, earlier] = heard.get(node) ?? [new Set<NodeId>(), new Set<NodeId>()];
+      // Designs differ in what else counts as contact, such as a vote or a rejection.
+      const accepts = event && isMessage(event) && field(event, 'success') === true;
+      if (accepts && termIn(event, state) === termOf(state)) lately.add(event.from);
+      const isHeartbeat = event?.type === 'HeartbeatTimeout';
+      heard.set(node, isHeartbeat ? [new Set(), lately] : [lately, earlier]);
+      const { configuration, commitIndex = 0 } = state;
+      if (!configuration || state.role === 'leader' || !event) return undefined;
+      // A leader that has lost its quorum may step down (CheckQuorum, thesis §6.2). These two timers measure an election timeout
+      // by themselves, however few heartbeats it has sent meanwhile.
+      if (event.type === 'ElectionTimeout' || event.type === 'ContactTimeout') return undefined;
+      if (isHeartbeat && !isMajority(configuration, new Set([...lately, ...earlier])))
+        return undefined;
       const found = latest(logOf(state), state.snapshot);
       // A leader that is a voter may step down at any time.
       if (configuration.flat().includes(node) || found.index <= commitIndex) return undefined;

@@ -114,12 +114,15 @@ export class Command {
   index: number | undefined;
   answer: ClientAnswer | undefined;
   private readonly run: Run;
+  /** Its client knows that nothing is lost, so it asks again only if it is refused. */
+  private readonly isPatient: boolean;
   private asked: (Leader & { readonly atMs: number }) | undefined;
 
-  constructor(run: Run, request: string | ClientCommand) {
+  constructor(run: Run, request: string | ClientCommand, { isPatient = false } = {}) {
     this.run = run;
+    this.isPatient = isPatient;
     this.request = typeof request === 'string' ? { command: request } : request;
-    const { command } = this.request;
+    const { command, client } = this.request;
     run.listen(({ node, before, after, effects = [] }) => {
       if (node !== this.asked?.id || !after || this.answer?.applied) return;
       const log = logOf(after);
@@ -128,7 +131,8 @@ export class Command {
       }
       for (const effect of effects) {
         if (effect.type === 'apply' && effect.command === command) this.index ??= effect.index;
-        if (effect.type === 'answer' && effect.command === command) this.answer = effect;
+        if (effect.type !== 'answer' || effect.command !== command) continue;
+        if (client === undefined || (effect.client ?? client) === client) this.answer = effect;
       }
     });
   }
@@ -147,6 +151,9 @@ export class Command {
     const { index, answer, request } = this;
     const leader = `after ${waitedMs} ms, the leader ${id}`;
     if (answer) return miss(`${leader} refuses ${request.command}`);
+    // Other clients may have sent the same command, so no entry shows what has become of this one.
+    if (this.isPatient && request.client !== undefined)
+      return miss(`${leader} has not answered ${request.client}, who has sent ${request.command}`);
     if (index === undefined)
       return miss(`${leader} has neither appended nor answered ${request.command}`);
     if (index > commitIndex) return miss(`${leader} has not committed ${request.command}`);
@@ -200,7 +207,7 @@ export class Command {
   private asksAgain(): boolean {
     const waitedMs = this.run.cluster.now - (this.asked?.atMs ?? 0);
     if (this.answer) return !this.answer.applied && waitedMs >= 100;
-    return this.request.client !== undefined && waitedMs >= 300;
+    return this.request.client !== undefined && !this.isPatient && waitedMs >= 300;
   }
 }
 

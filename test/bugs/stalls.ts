@@ -3,6 +3,7 @@
 import * as chapter4 from '../../chapters/04-replication/replication.ts';
 import * as chapter9 from '../../chapters/09-clients/clients.ts';
 import type { Clients } from '../../chapters/09-clients/state.ts';
+import { confirmedRound } from '../../chapters/09-clients/state.ts';
 import * as elections from '../../chapters/11-membership/elections.ts';
 import * as majorities from '../../chapters/11-membership/majorities.ts';
 import { isMajority } from '../../chapters/11-membership/state.ts';
@@ -29,6 +30,34 @@ export const stalls: readonly Bug[] = [
     ...inChapter4(chapter4.applyCommitted, {
       also(me) {
         me.machine = {};
+      },
+    }),
+  },
+  {
+    name: 'follower-ignores-clients',
+    wrong: 'A node that does not lead says nothing to a client.',
+    origin: '§8, thesis §6.2',
+    ...inChapter4(chapter4.appendCommand, { otherwise() {} }),
+  },
+  {
+    name: 'refusal-names-no-client',
+    wrong: 'A refusal lacks the client and the sequence number, so no client takes it for its own.',
+    origin: '§8, thesis §6.2, §6.3',
+    ...inChapter9(chapter9.appendCommand, {
+      otherwise(me, request, act) {
+        act.answer(request.command, false, me.leaderId);
+      },
+    }),
+  },
+  {
+    name: 'answers-only-the-last-read',
+    wrong: 'Of the reads that are confirmed together, only the last one is answered.',
+    origin: 'thesis §6.4',
+    ...inChapter9(chapter9.answerReads, {
+      then(me, event, act) {
+        const ready = me.waitingReads.filter(({ round }) => round <= confirmedRound(me));
+        me.waitingReads = me.waitingReads.slice(ready.length - 1);
+        chapter9.answerReads.then(me, event, act as Actions);
       },
     }),
   },
