@@ -9,6 +9,7 @@ import { assignmentNamed } from '../../chapters/assignments.ts';
 import { runSuite } from '../../lib/grader/suite.ts';
 import { textOf } from '../../lib/root.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
+import { isNightly } from '../tiers.ts';
 import { filesOf } from './files.ts';
 
 for (const release of ['0f9dca37', '957ba086', '5a701095']) {
@@ -16,7 +17,8 @@ for (const release of ['0f9dca37', '957ba086', '5a701095']) {
 
   test(`a copy of a tape suite of ${release} passes`, async (t) => {
     const folder = releasedFolder(t, `${release}/suites`);
-    for (const chapter of chapterNames()) {
+    // The suites of later chapters use the same API, and take most of the time.
+    for (const chapter of chapterNames().filter((name) => isNightly || name < '10')) {
       // A suite that has not changed is stored, and tested, with the release before.
       if (!existsSync(pathOf(`suites/${chapter}.ts.gz`))) continue;
       const text = stored(`suites/${chapter}.ts.gz`);

@@ -87,7 +87,7 @@ longTest(
         t.pass();
       });`,
       ],
-      15,
+      10,
     );
     t.deepEqual(
       blocked.failures.map(({ test }) => test),

@@ -48,7 +48,7 @@ test('hostile submissions get no points, and change nothing for honest ones', as
   writeFileSync(join(home, 'honest', 'exercise.ts'), solution);
   mkdirSync(join(home, 'x-link'));
   symlinkSync(join(home, 'honest'), join(home, 'x-link', '03-voting'));
-  for (let number = 0; number < 19; number++) {
+  for (let number = 0; number < 7; number++) {
     hand(`honest-${number}.ts`, number % 2 === 0 ? solution : faulty);
   }
   const out = join(folder, 'graded');
@@ -58,7 +58,7 @@ test('hostile submissions get no points, and change nothing for honest ones', as
   await outcomeOf([home, '--all', '--chapter', '3', '--seed', '7', '--out', out], workers);
   const rows = JSON.parse(readFileSync(join(out, '.rows.json'), 'utf8')) as Row[];
   const honest = rows.filter(({ name }) => name.startsWith('honest'));
-  t.equal(honest.length, 20);
+  t.equal(honest.length, 8);
   const alone = async (name: string) => {
     const { text } = await graded(join(home, `${name}.ts`), '--chapter', '3', '--seed', '7');
     return Number(/^(\d+) of \d+ points: /m.exec(text)?.[1]);

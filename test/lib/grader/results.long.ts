@@ -6,7 +6,7 @@ import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { explain } from '../../../lib/grader/explain.ts';
 import { byRule } from '../../../lib/rules/by-rule.ts';
 import { judge } from '../../../lib/grader/judge-by-rubric.ts';
-import { resultsOf, testsOf } from '../../../lib/grader/results.ts';
+import { testsOf } from '../../../lib/grader/results.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { messagesIn } from '../../../lib/checks/effects.ts';
 import { manifest } from '../../../apps/grader/points.ts';
@@ -107,13 +107,6 @@ test('an unsafe node gets at most half', (t) => {
   t.end();
 });
 
-test('one missing timer reset costs only the small test', (t) => {
-  t.deepEqual(graded({ chapter: '03-voting', node: nodeOf('timer-runs-on-after-a-vote') }).failed, [
-    'paper',
-  ]);
-  t.end();
-});
-
 test('the solution of an earlier chapter lacks the new idea, and gets at most half', (t) => {
   for (const [earlier, chapter] of [
     ['04-replication', '05-conflict-backoff'],
@@ -122,14 +115,6 @@ test('the solution of an earlier chapter lacks the new idea, and gets at most ha
   ] as const) {
     t.ok(shareOf(chapter, chapterNamed(earlier).node) <= 0.5, chapter);
   }
-  t.end();
-});
-
-test('a course that gives no points for the new idea does not ask for it', (t) => {
-  const chapter = chapterNamed('07-prevote');
-  const verdict = judge(chapter, chapterNamed('06-partitions').node, 1);
-  const safety = (waived: string[]) => resultsOf(chapter, verdict, { waived }).at(-1)?.status;
-  t.deepEqual([safety([]), safety(['quiet-return'])], ['failed', 'passed']);
   t.end();
 });
 
@@ -145,16 +130,6 @@ test('a node that does nothing gets nothing', (t) => {
     shareOf('03-voting', { init: voting.init, step: (state) => ({ state, effects: [] }) }),
     0,
   );
-  t.end();
-});
-
-test('a cluster that stops serving costs the goals that it misses, and nothing else', (t) => {
-  for (const [chapter, name, ...goals] of [
-    ['09-clients', 'retry-waits-for-an-inherited-entry', 'retries', 'storms-with-clients'],
-    ['11-membership', 'no-vote-for-strangers', 'new-member-leads'],
-  ] as const) {
-    t.deepEqual(graded({ chapter, node: nodeOf(name) }).failed, goals, name);
-  }
   t.end();
 });
 

@@ -113,7 +113,7 @@ async function isReplayed(t: Test, live: Locator, page: Page, name: string): Pro
   t.ok(replayed === readFileSync(await saved.path(), 'utf8'), 'Node replays it to the same bytes');
 }
 
-for (let seed = 1; seed <= 10; seed++) {
+for (let seed = 1; seed <= 10; seed += isNightly ? 1 : 3) {
   const { name = '' } = chapters[seed + 1] ?? {};
   visit(
     `a random reader of ${name} reaches only what the engine can`,
