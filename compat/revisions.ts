@@ -2,7 +2,7 @@
 // without what came later.
 
 /** A link that names none has revision 1. */
-export const latestRevision = 4;
+export const latestRevision = 5;
 
 /** By the name of a rule, or `rule / condition`, the revision that added it to every chapter that has it. */
 const additions: Readonly<Record<string, number>> = {
@@ -10,6 +10,13 @@ const additions: Readonly<Record<string, number>> = {
   'read-alone': 3,
   'postpone-compaction': 3,
   'catch-up / it would not repeat a rejected attempt': 4,
+  'skip-old-acknowledgment / is the leader': 5,
+  ...Object.fromEntries(
+    ['step-back', 'jump-back', 'catch-up', 'send-more'].flatMap((rule) => [
+      [`${rule} / is the leader`, 5],
+      [`${rule} / the reply is from the current term`, 5],
+    ]),
+  ),
 };
 
 const sinceMembership = { 'send-more': 2, 'transfer-leadership': 2, 'note-slow-round': 3 };
@@ -36,18 +43,19 @@ interface Chapter extends Named {
   readonly node: Node;
 }
 
-/** The rules and conditions of a node that are newer than a revision. */
+/** The rules of a node that are newer than a revision, and the newer conditions of its other rules. */
 export function partsAddedTo(
   { rules }: Node,
   revision: number,
 ): { readonly rule: string; readonly condition?: string }[] {
   const isNewer = (name: string) => (additions[name] ?? 1) > revision;
-  return rules.flatMap(({ name: rule, conditions }) => [
-    ...(isNewer(rule) ? [{ rule }] : []),
-    ...conditions
-      .filter(({ name }) => isNewer(`${rule} / ${name}`))
-      .map(({ name: condition }) => ({ rule, condition })),
-  ]);
+  return rules.flatMap(({ name: rule, conditions }) =>
+    isNewer(rule)
+      ? [{ rule }]
+      : conditions
+          .filter(({ name }) => isNewer(`${rule} / ${name}`))
+          .map(({ name: condition }) => ({ rule, condition })),
+  );
 }
 
 /** The same for a chapter. Without them, an older link leads to the same run as before. */

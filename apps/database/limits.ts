@@ -159,8 +159,7 @@ export const limitedDatabase = limited(rules);
 
 const limitedAt = (revision: number) =>
   limited(
-    // From the end, so that a condition goes before its rule does.
-    partsAddedTo(rules, revision).reduceRight(
+    partsAddedTo(rules, revision).reduce(
       (node, { rule, condition }) => node.without(rule, condition),
       rules,
     ),

@@ -83,6 +83,8 @@ type Reply = MessageOf<ConflictBackoff, 'AppendEntriesReply'>;
 
 /** The conditions under which a rejection makes the leader go back. */
 const refusedInTime = {
+  'is the leader': (me: Me) => me.role === 'leader',
+  'the reply is from the current term': (me: Me, reply: Reply) => reply.term === me.currentTerm,
   'the entries were rejected': (me: Me, reply: Reply) => !reply.success,
   'the reply is about the latest attempt': (me: Me, reply: Reply) =>
     reply.prevLogIndex + 1 === me.nextIndex[reply.from],
@@ -124,6 +126,8 @@ export const catchUp = rule({
   says: 'As long as a follower lacks entries, the leader sends more after each of its replies.',
   on: 'AppendEntriesReply',
   when: {
+    'is the leader': (me) => me.role === 'leader',
+    'the reply is from the current term': (me, reply) => reply.term === me.currentTerm,
     'the follower lacks entries': (me, reply) =>
       (me.nextIndex[reply.from] ?? Infinity) <= me.log.lastIndex,
     'it would not repeat a rejected attempt': (me, reply) =>
@@ -140,6 +144,7 @@ export const skipOldAcknowledgment = rule({
   says: 'If a follower acknowledges entries a second time, the leader does nothing. It has sent the next ones already.',
   on: 'AppendEntriesReply',
   when: {
+    'is the leader': (me) => me.role === 'leader',
     'the reply acknowledges some entries': (me, reply) =>
       reply.success && reply.lastIndex > reply.prevLogIndex,
     'the leader knew that the follower has them': (me, reply) =>

@@ -95,6 +95,8 @@ export const sendMore = rule({
   says: 'After the reply to a chunk, the leader sends the next one, or the entries after the snapshot.',
   on: 'InstallSnapshotReply',
   when: {
+    'is the leader': (me) => me.role === 'leader',
+    'the reply is from the current term': (me, reply) => reply.term === me.currentTerm,
     'the follower lacks entries': (me, reply) =>
       (me.nextIndex[reply.from] ?? Infinity) <= me.log.lastIndex,
     'it does not ask for the same chunk again': (me, reply) => !asksAgain(me, reply),

@@ -7,6 +7,7 @@ import { chapterNamed } from '../support.ts';
 test('a link without a revision keeps the rules that its chapter began with', (t) => {
   const lacking = (name) => partsSince(1, chapterNamed(name)).map(({ rule }) => rule);
   t.ok(lacking('11-membership').includes('read-alone'));
-  t.deepEqual(lacking('14-operations'), ['catch-up']);
+  t.notOk(lacking('14-operations').includes('read-alone'));
+  t.ok(lacking('14-operations').includes('catch-up'));
   t.end();
 });

@@ -13,6 +13,7 @@ import { addressOf, correctionIn, placeIn } from '../../apps/website/browser/add
 import { play } from '../../apps/website/browser/live-run.ts';
 import { open } from '../../apps/website/browser/playground/address.ts';
 import { chapterNamed } from '../support.ts';
+import { filesOf } from './files.ts';
 
 const chapters = ['11-membership', '13-database'].map(chapterNamed);
 
@@ -147,6 +148,19 @@ test('a link from before catch-up got its second condition opens without it, if 
     t.deepEqual(placeIn(link + revision, chapter).live.without, [], 'a run without a lost disk');
     t.deepEqual(placeIn(`${link}&moves=${moves}&rules=4`, chapter).live.without, [], 'a new link');
   }
+  t.end();
+});
+
+test('a link in which a leader heeded a reply from an older term opens as it was, and says so', (t) => {
+  const chapter = chapterNamed('09-clients');
+  const { runs } = filesOf('6ed37a5d').storedJson('steps/09-clients.json.gz');
+  const { acts } = runs.find(({ name }) => name === 'scenario leads-again');
+  const link = `run=fresh-3&step=2&up-to=0&moves=${encodeURIComponent(JSON.stringify(acts))}`;
+  const place = placeIn(`${link}&rules=4`, chapter);
+  const condition = 'the reply is from the current term';
+  t.deepEqual(place.live.without, [{ rule: 'catch-up', condition }]);
+  t.match(correctionIn(place), /current term” of catch-up is newer/);
+  t.deepEqual(placeIn(`${link}&rules=5`, chapter).live.without, [], 'a new link');
   t.end();
 });
 

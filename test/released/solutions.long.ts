@@ -32,7 +32,14 @@ function solvedIn(t: test.Test, release: string) {
   };
 }
 
-function takesSameSteps(t: test.Test, release: string, chapter: string, node): void {
+/** Our leader now ignores replies from older terms. That corrects every release, and each exercise that imports these rules. */
+const oldReplies = ['jump-back', 'catch-up', 'send-more'].map((rule) => ({
+  rule,
+  condition: 'the reply is from the current term',
+}));
+
+function takesSameSteps(t: test.Test, release: string, chapter: string, corrected): void {
+  const node = without(corrected, ...oldReplies);
   const differences = stepsOf(release, chapter).runs.flatMap(
     (run) => differenceFrom(run, new Run(node, { nodes: run.nodes, start: run.start })) ?? [],
   );

@@ -92,6 +92,9 @@ export function runAsShared<Played>(
   let run = runWithout(newer);
   if (newer.length === 0) return run;
   const shared = outcomeOf(run);
+  // Most links need none of them switched off, and one run shows that.
+  const today = runWithout([]);
+  if (sameContent(outcomeOf(today), shared)) return today;
   for (const part of newer) {
     const others = off.filter((each) => each !== part);
     const tried = runWithout(others);

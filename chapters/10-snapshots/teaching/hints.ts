@@ -80,7 +80,7 @@ export const hints: Hints = {
   ],
   'send-more': [
     'A follower has replied to a chunk. What can it need next?',
-    'It needs the chunk at reply.offset, or entries. sendNext finds that chunk in me.nextChunk. The first condition is the same as in catch-up. For the second one, see asksAgain.',
+    'It needs the chunk at reply.offset, or entries. sendNext finds that chunk in me.nextChunk. The first three conditions are the same as in catch-up. For the last one, see asksAgain.',
     "The follower's nextIndex is at most me.log.lastIndex, and asksAgain(me, reply) is false. Then set me.nextChunk[from] to the lastIncludedIndex and offset of the reply, and call sendNext(me, from, act).",
   ],
   'follow-snapshot-leader': [
