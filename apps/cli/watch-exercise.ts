@@ -96,19 +96,23 @@ function nextRule(graded: Graded): Finding | undefined {
   return withHints({ kind: 'task', problem }, [name], graded);
 }
 
-function solved({ chapter, next, text, isBugHunt }: Graded): Finding {
+function solved({ chapter, next, text, report, isBugHunt }: Graded): Finding {
   if (isBugHunt) return { kind: 'solved', problem: saying('You fixed the bug.') };
   const rules = listsRules(text) ? gapsOf(chapter, text).map(({ rule }) => rule.name) : [];
-  const unchecked = sayUnchecked(chapter.name, rules);
+  const notes = report.tests.flatMap((test) => test.notes ?? []);
+  const remarks = [
+    ...notes.map((note) => `Note, at no cost in points: ${note}`),
+    ...sayUnchecked(chapter.name, rules),
+  ];
   const says = `Chapter ${chapterNumber(chapter.name)} is solved.`;
   if (!next)
-    return { kind: 'solved', problem: saying(`${says} It has the last exercise.`, ...unchecked) };
+    return { kind: 'solved', problem: saying(`${says} It has the last exercise.`, ...remarks) };
   const number = chapterNumber(next.name);
   return {
     kind: 'solved',
     problem: saying(
       says,
-      ...unchecked,
+      ...remarks,
       `Next: chapter ${number}, ${next.title}.`,
       `The lesson: ${pageCommand(number)}`,
     ),

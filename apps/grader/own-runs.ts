@@ -12,7 +12,7 @@ import { sayShare } from '../../lib/exercise/carry.ts';
 import { sourceIn, withText } from '../../lib/grader/sandbox/submitted.ts';
 import type { Opening } from '../../lib/stepper/open.ts';
 import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';
-import { aboutOf, mustHold, record, recordRun } from '../../lib/chapter/scenario.ts';
+import { aboutOf, faultsOf, record, recordRun } from '../../lib/chapter/scenario.ts';
 import { describeViolation } from '../../lib/checks/property.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
@@ -50,7 +50,7 @@ export async function openingOf(
     const { trace, run } = recordRun(
       about,
       node,
-      { ...scenario, properties: mustHold(chapter) },
+      { ...scenario, properties: faultsOf(chapter) },
       (run) => {
         for (const act of acts) run.attempt(act);
       },

@@ -12,7 +12,7 @@ export const rowOf = ({ chapter, name }): string =>
 
 /** The cells of a mistake's row. */
 export function recordOf(bug) {
-  const [, , , points, failed, broken, , , witnesses] = rowOf(bug)
+  const [, , , points, failed = '', broken, , , witnesses] = rowOf(bug)
     .split('|')
     .map((cell) => cell.trim());
   return {

@@ -55,6 +55,7 @@ import {
 } from '../../../lib/checks/heartbeat-properties.ts';
 import { exchangesEnd, nextIndexIsAnIndex } from '../../../lib/checks/reply-properties.ts';
 import { departure, difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
+import { finishesAtOnce } from '../../../lib/checks/task-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { lateRejections, sentTooFarBack } from '../../../lib/trials/late-rejections.ts';
@@ -62,6 +63,7 @@ import { longerButOlder, replicates, successor } from '../../../lib/trials/logs.
 import { oldTail } from '../../../lib/trials/old-tail.ts';
 import { smallCommits, smallVotes } from '../../../lib/trials/small-cases.ts';
 import { rubric as before } from '../../03-voting/teaching/rubric.ts';
+import { advanceCommitIndex, applyCommitted } from '../committing.ts';
 
 const wrongState = 'A state machine can end up with the wrong values.';
 
@@ -119,8 +121,21 @@ const replication: Feature = {
   shortRuns: [oldTail, lateRejections, sentTooFarBack],
 };
 
+/** For each chapter whose exercise asks for the rule. */
+export const appliesAtOnce = difference(
+  finishesAtOnce(applyCommitted),
+  'A node leaves committed entries for later events to apply, so it falls far behind after many writes.',
+);
+
 export const rubric = rubricOf([...before.features, replication], {
   idea: [replicates],
+  checks: [
+    appliesAtOnce,
+    difference(
+      finishesAtOnce(advanceCommitIndex),
+      'A leader commits less than a majority has stored, so its clients wait for later events.',
+    ),
+  ],
   goals: [successor],
   // From chapter 5 on, these runs go on to the repair.
   smallCases: [smallVotes],

@@ -19,6 +19,10 @@ import {
   writtenBeforeSaid,
 } from '../../../lib/checks/persistence-properties.ts';
 import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
+import {
+  leaderWritesBeforeSending,
+  oldVoteLeavesDisk,
+} from '../../../lib/checks/task-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { powerFailure } from '../../../lib/trials/restarts.ts';
@@ -49,5 +53,15 @@ export const persistence: Feature = {
 
 export const rubric = rubricOf([...before.features, persistence], {
   idea: [powerFailure],
+  checks: [
+    difference(
+      leaderWritesBeforeSending,
+      'A leader sends entries before it writes them. That is safe here, but the task is to write them first.',
+    ),
+    difference(
+      oldVoteLeavesDisk,
+      'A node writes a new term beside its old vote, so after a crash it refuses votes that it could grant.',
+    ),
+  ],
   goals: [stormsWithRestarts],
 });

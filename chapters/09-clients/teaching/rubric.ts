@@ -8,13 +8,16 @@ import {
 } from '../../../lib/checks/client-properties.ts';
 import { staleRead, wrongAnswer } from '../../../lib/checks/harms.ts';
 import { readsAreConfirmed } from '../../../lib/checks/read-properties.ts';
-import { guarantee, unsafe } from '../../../lib/checks/stakes.ts';
+import { difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
+import { finishesAtOnce } from '../../../lib/checks/task-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { exactlyOnce, readsAtOldLeader, retries, usesLeases } from '../../../lib/trials/clients.ts';
 import { readsAfterElection } from '../../../lib/trials/re-election.ts';
 import { stormsWithClients } from '../../../lib/trials/survive-storms.ts';
+import { appliesAtOnce } from '../../04-replication/teaching/rubric.ts';
 import { rubric as before } from '../../08-persistence/teaching/rubric.ts';
+import { answerReads } from '../clients.ts';
 
 export const sessions: Feature = {
   abilities: { clients: true },
@@ -31,5 +34,12 @@ export const sessions: Feature = {
 
 export const rubric = rubricOf([...before.features, sessions], {
   idea: [exactlyOnce],
+  checks: [
+    appliesAtOnce,
+    difference(
+      finishesAtOnce(answerReads),
+      'A leader leaves reads that it could answer for later events, so their clients wait.',
+    ),
+  ],
   goals: [stormsWithClients],
 });

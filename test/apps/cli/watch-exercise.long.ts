@@ -33,6 +33,21 @@ test('a syntax error comes before a type error, and that before a failing run', 
   t.end();
 });
 
+test('a safe solution that does not do its task is solved, is told so, and can be stepped through', (t) => {
+  const ours = solutionText(chapterNamed('04-replication'));
+  const lazy = ours.replace('while (me.lastApplied < me.commitIndex)', 'while (me.id === "")');
+  const { status, list, problem } = watched('4', lazy);
+  t.equal(status, 0);
+  t.match(list, /45 of 45 points/);
+  t.match(problem, /is solved[^]*Note, at no cost in points: A node leaves committed entries/);
+  t.doesNotMatch(watched('4', ours).problem, /Note, /);
+  const home = holding({ 'exercise.ts': lazy });
+  const { stdout } = typedIn(home, ['run', '4', '--exercise', 'exercise.ts', '--print']);
+  t.match(stdout, /Your node took/);
+  t.doesNotMatch(stdout, /apply-committed has more to do/, 'a note stops no run');
+  t.end();
+});
+
 test('a blank exercise names one rule to write, and shows its todo', (t) => {
   const chapter = chapterNamed('04-replication');
   const { status, list, problem } = watched('4', textOf('chapters/04-replication/exercise.ts'));

@@ -12,6 +12,7 @@ import { persistence } from './persistence.ts';
 import { snapshots } from './snapshots.ts';
 import { released } from './released.ts';
 import { sending } from './sending.ts';
+import { unfinishedTasks } from './unfinished-tasks.ts';
 
 export const variants: readonly Variant[] = [
   ...elections,
@@ -25,4 +26,5 @@ export const variants: readonly Variant[] = [
   ...snapshots,
   ...members,
   ...others,
+  ...unfinishedTasks,
 ];

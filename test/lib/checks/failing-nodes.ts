@@ -117,7 +117,7 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Subjec
   'A node restarts as a follower': ['power-failure 0', zoo('starts-as-leader')],
   'A candidate writes its own vote': ['power-failure 0', zoo('own-vote-not-written')],
   'A snapshot is applied': ['left-behind 0', zoo('installed-and-not-committed')],
-  'A successor is a voter': ['constant-changes 0', zoo('handed-over-to-a-stranger')],
+  'A successor is a voter': ['constant-changes 1', zoo('handed-over-to-a-stranger')],
   'A pre-vote from an older term is refused': [
     'recovery 0',
     without('07-prevote', 'grant-pre-vote', "the candidate's next term is newer than mine"),
@@ -130,6 +130,11 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Subjec
     'found-by-search 0',
     without('11-membership', 'transfer-leadership', 'leadership is not being transferred'),
   ],
+  'One step finishes apply-committed': ['recovery 0', zoo('applies-one-entry-per-event')],
+  'One step finishes advance-commit-index': ['recovery 0', zoo('commits-one-entry-per-event')],
+  'One step finishes answer-reads': ['steady-leader 0', zoo('answers-one-read-per-event')],
+  'A leader writes before it sends': ['power-failure 0', zoo('leader-writes-in-parallel')],
+  'A new term is written without the old vote': ['recovery 2', zoo('old-vote-stays-on-disk')],
   'Members stay during a transfer': [
     'found-by-search 0',
     without('11-membership', 'enter-joint', 'leadership is not being transferred'),

@@ -1,0 +1,58 @@
+// Safe nodes that don't do what the task of their exercise says. They keep their points, and get a note.
+
+import * as chapter4 from '../../../chapters/04-replication/replication.ts';
+import * as chapter7 from '../../../chapters/07-prevote/prevote.ts';
+import * as chapter8 from '../../../chapters/08-persistence/persistence.ts';
+import * as chapter9 from '../../../chapters/09-clients/clients.ts';
+import type { Variant } from '../bug.ts';
+import { inChapter4, inChapter8, inChapter9 } from '../in-chapter.ts';
+
+export const unfinishedTasks: readonly Variant[] = [
+  {
+    name: 'applies-one-entry-per-event',
+    allowed: 'It applies one committed entry in each step.',
+    origin: 'Fig. 2 All Servers 1',
+    ...inChapter4(chapter4.applyCommitted, {
+      then(me, event, act) {
+        const { commitIndex } = me;
+        me.commitIndex = me.lastApplied + 1;
+        chapter4.applyCommitted.then(me, event, act);
+        me.commitIndex = commitIndex;
+      },
+    }),
+  },
+  {
+    name: 'commits-one-entry-per-event',
+    allowed: 'Its leader commits one more entry in each step.',
+    origin: 'Fig. 2 Leaders 4',
+    ...inChapter4(chapter4.advanceCommitIndex, {
+      then(me) {
+        me.commitIndex += 1;
+      },
+    }),
+  },
+  {
+    name: 'old-vote-stays-on-disk',
+    allowed: 'It writes a newer term without clearing the vote on its disk.',
+    origin: 'Fig. 2 Persistent state',
+    ...inChapter8(chapter8.adoptNewerTerm, {
+      then(me, message, act) {
+        chapter7.adoptNewerTerm.then(me, message, act);
+        act.persist({ currentTerm: me.currentTerm });
+      },
+    }),
+  },
+  {
+    name: 'answers-one-read-per-event',
+    allowed: 'Its leader answers one confirmed read in each step.',
+    origin: 'thesis §6.4',
+    ...inChapter9(chapter9.answerReads, {
+      then(me, event, act) {
+        const later = me.waitingReads.slice(1);
+        me.waitingReads = me.waitingReads.slice(0, 1);
+        chapter9.answerReads.then(me, event, act);
+        me.waitingReads = later;
+      },
+    }),
+  },
+];
