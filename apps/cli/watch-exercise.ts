@@ -5,7 +5,7 @@ import { chapterNumber } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { gapsOf, lineOf, listsRules, todosIn, whyMoreGaps } from '../../lib/exercise/gaps.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
-import { brokenIn, newsIn, sayStep } from '../../lib/exercise/steps.ts';
+import { brokenIn, newsIn, sayRun, sayStep } from '../../lib/exercise/steps.ts';
 import type { ShownCode } from '../../lib/exercise/problem.ts';
 import { counts, mainFailureOf, scoreIn } from '../../lib/grader/report/report.ts';
 import { writeText } from '../../lib/grader/report/text.ts';
@@ -64,10 +64,10 @@ function brokenStep(graded: Graded): Finding | undefined {
   const { chapter, steps, exercise } = graded;
   const broken = brokenIn(steps);
   if (!broken) return undefined;
-  const { about, rules } = broken.step;
+  const { rules } = broken.step;
   const problem = {
     says: `${sayStep(broken)}. That costs no points.`,
-    facts: [`The run to get working: ${about}`],
+    facts: sayRun(broken),
     code: rules.map((rule) => codeOf(rule, graded)),
   };
   const stepper = exercise && {

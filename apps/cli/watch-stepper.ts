@@ -3,7 +3,7 @@
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { recordRun } from '../../lib/chapter/scenario.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
-import { sayStep } from '../../lib/exercise/steps.ts';
+import { sayRun, sayStep } from '../../lib/exercise/steps.ts';
 import type { Exercise } from '../../lib/stepper/exercise.ts';
 import { forExercise, unsolved } from '../../lib/stepper/exercise.ts';
 import { viewOf } from '../../lib/stepper/keys.ts';
@@ -33,8 +33,9 @@ export async function openStep(
     chapter: chapter.name,
     scenario: `step-${tried.number}`,
     title: sayStep(tried),
-    about: `The run to get working: ${tried.step.about}`,
-    outcome: { says: 'This is as far as your node gets.', nodes: {} },
+    about: sayRun(tried).join(' '),
+    ...(tried.step.shows && { shows: tried.step.shows }),
+    outcome: { says: tried.wrong ?? tried.step.about, nodes: {} },
   };
   const { trace } = recordRun(about, exercise.own.node, tried.step, (run) => {
     for (const act of tried.acts) run.attempt(act);

@@ -61,8 +61,10 @@ export interface ExerciseStep extends ClusterOptions {
   readonly rules: readonly string[];
   /** What happens in the run if it works, in a sentence or two. */
   readonly about: string;
-  /** Plays the run, and returns whether it has worked. It must not depend on the order in which a rule sends its messages. */
-  readonly works: (run: Run) => boolean;
+  /** What its pictures have to draw, so that a student sees the values that it asks for. */
+  readonly shows?: Shows;
+  /** Plays the run, and throws at the first wrong value. It must not depend on the order in which a rule sends its messages. */
+  readonly play: (run: Run) => void;
 }
 
 export interface Chapter {

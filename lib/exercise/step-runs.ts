@@ -1,8 +1,13 @@
 // What the runs of an exercise's steps are made of.
 
+import { messagesIn } from '../checks/effects.ts';
 import type { Run } from '../cluster/run.ts';
 import type { Step } from '../cluster/step.ts';
+import { differences, sameContent } from '../node/canonical.ts';
 import type { NodeId } from '../node/contract.ts';
+import { logOf } from '../node/log.ts';
+import { sayValue } from '../trace/words.ts';
+import { miss } from '../trials/trial.ts';
 
 /** A node's timer runs out, and every message arrives until the cluster is quiet. */
 export function timeOut(run: Run, node: NodeId, timer?: 'heartbeat' | 'contact'): void {
@@ -28,8 +33,42 @@ export function resultsIn(run: Run, play: () => void): (string | null)[] {
     );
 }
 
-/** True if a step sends a message with these fields. */
-export const sends = ({ sent = [] }: Step, fields: object): boolean =>
-  sent.some(({ message }) =>
-    Object.entries(fields).every(([name, value]) => Reflect.get(message, name) === value),
+/** Ends the run if a value is wrong. `name` begins a sentence: `A's nextIndex for B`. */
+export function expectValue(name: string, value: unknown, right: unknown): void {
+  if (sameContent(value, right)) return;
+  // Such as the number 1 and the text "1".
+  const say = sayValue(value) === sayValue(right) ? JSON.stringify : sayValue;
+  miss(`${name} is ${say(value)}, but should be ${say(right)}`);
+}
+
+export const expectField = (run: Run, id: NodeId, field: string, right: unknown): void =>
+  expectValue(`${id}'s ${field}`, Reflect.get(run.stateOf(id), field), right);
+
+export const expectIndex = (
+  run: Run,
+  leader: NodeId,
+  field: 'nextIndex' | 'matchIndex',
+  follower: NodeId,
+  right: number,
+): void =>
+  expectValue(
+    `${leader}'s ${field} for ${follower}`,
+    run.stateOf(leader)[field]?.[follower],
+    right,
   );
+
+export const expectEntry = (run: Run, id: NodeId, index: number, command: string): void =>
+  expectValue(
+    `${id}'s entry at index ${index}`,
+    logOf(run.stateOf(id)).entryAt(index)?.command,
+    command,
+  );
+
+/** Ends the run unless a step sends a message of this type with these fields. */
+export function expectMessage({ node, event, effects }: Step, type: string, fields: object): void {
+  const sent = messagesIn(effects).filter((message) => message.type === type);
+  if (sent.some((message) => differences(fields, message).length === 0)) return;
+  const message = sent[0] ?? miss(`${node} receives ${event?.type}, but sends no ${type}`);
+  for (const { field, actual, expected } of differences(fields, message))
+    expectValue(`In the ${type} from ${node} to ${message.to}, ${field}`, actual, expected);
+}

@@ -1,10 +1,12 @@
 // How far an exercise has come: which of its steps are written, and whether their runs work with the student's rules.
 
 import { lacksStep } from '../../compat/revisions.ts';
+import { sayViolation } from '../checks/property.ts';
 import { Run } from '../cluster/run.ts';
 import type { Act } from '../cluster/step.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Chapter, ExerciseStep } from '../chapter/scenario.ts';
+import { miss, Missed } from '../trials/trial.ts';
 import { importsFinished, listsRules, todosIn } from './gaps.ts';
 
 export interface TriedStep {
@@ -13,6 +15,8 @@ export interface TriedStep {
   readonly number: number;
   /** Undefined while one of its rules has a todo, because then the run would show our rules. */
   readonly works: boolean | undefined;
+  /** If it does not work: the value that is wrong at the end of its run, as a sentence. */
+  readonly wrong?: string;
   /** The run, as far as it went. */
   readonly acts: readonly Act[];
 }
@@ -20,21 +24,22 @@ export interface TriedStep {
 /** Several times the longest run of our own nodes. */
 const maxSteps = 500;
 
-export function playStep(
-  step: ExerciseStep,
-  node: RaftNode,
-): { readonly works: boolean; readonly acts: readonly Act[] } {
+export function playStep(step: ExerciseStep, node: RaftNode): Omit<TriedStep, 'step' | 'number'> {
   let acts: readonly Act[] = [];
   try {
     const run = new Run(node, step);
     acts = run.acts;
     run.listen(() => {
-      if (run.violation || run.steps > maxSteps) throw new Error('the run cannot go on');
+      if (run.violation) miss(sayViolation(run.violation).slice(0, -1));
+      if (run.steps > maxSteps) miss(`After ${maxSteps} steps, the nodes still send messages`);
     });
-    return { works: step.works(run), acts };
-  } catch {
-    // A message or a timer is missing, or a rule throws. The grader's verdict explains that.
-    return { works: false, acts };
+    step.play(run);
+    return { works: true, acts };
+  } catch (error) {
+    const why = error instanceof Error ? error.message : String(error);
+    // Otherwise, a message or a timer is missing.
+    const wrong = error instanceof Missed ? `${why}.` : `The run cannot go on. ${why}.`;
+    return { works: false, wrong, acts };
   }
 }
 
@@ -69,6 +74,12 @@ export const brokenIn = (steps: readonly TriedStep[]): TriedStep | undefined =>
 /** `Step 1 works: A write reaches the followers` */
 export const sayStep = ({ step, number, works }: TriedStep): string =>
   `Step ${number}${works === undefined ? '' : works ? ' works' : ' does not work yet'}: ${step.goal}`;
+
+/** What is wrong in the run of a step, if anything, and what should happen in it. */
+export const sayRun = ({ step, wrong }: TriedStep): string[] => [
+  ...(wrong === undefined ? [] : [wrong]),
+  `The run to get working: ${step.about}`,
+];
 
 /** The step to speak of: the first whose run fails, or else the last that works, until a rule of the next one is written. */
 export function newsIn(steps: readonly TriedStep[], text: string): TriedStep | undefined {

@@ -116,6 +116,40 @@ test('a late rejection shows what jump-back and catch-up lack, without a lost di
   t.end();
 });
 
+test('a step that fails says which value is wrong', (t) => {
+  const wrongWithout = (name: string, number: number, rule: string) => {
+    const chapter = chapterNamed(name);
+    return playStep(chapter.steps[number - 1], nodeWithout(chapter, [rule])).wrong;
+  };
+  for (const [chapter, number, rule, wrong] of [
+    ['04-replication', 1, 'count-acknowledgment', "A's matchIndex for B is 0, but should be 1."],
+    ['04-replication', 2, 'learn-commit-index', "B's commitIndex is 0, but should be 1."],
+    [
+      '05-conflict-backoff',
+      2,
+      'check-consistency',
+      'In the AppendEntriesReply from B to A, conflictTerm is missing, but should be 0.',
+    ],
+    ['05-conflict-backoff', 3, 'jump-back', "A's nextIndex for B is 6, but should be 2."],
+    [
+      '05-conflict-backoff',
+      4,
+      'catch-up',
+      "A's nextIndex for B stays at 2, and its log ends at index 5, but it sends B nothing more.",
+    ],
+    ['09-clients', 1, 'answer-again', 'A gives Ann no result for the third x+=a.'],
+    [
+      '10-snapshots',
+      2,
+      'ask-for-chunk',
+      'A receives InstallSnapshotReply, but sends no InstallSnapshot.',
+    ],
+    ['11-membership', 3, 'resign', "A's role is leader, but should be follower."],
+  ])
+    t.equal(wrongWithout(chapter, number, rule), wrong);
+  t.end();
+});
+
 test('an exercise that never asked for a condition does not get the step that needs it', async (t) => {
   const solvedIn = (release: string) =>
     filesOf(release).stored(`solved/${exerciseFile(backoff)}.gz`);

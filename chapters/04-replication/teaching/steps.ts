@@ -1,9 +1,16 @@
 // The steps of chapter 4's exercise.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import { resultsIn, timeOut } from '../../../lib/exercise/step-runs.ts';
-import { logOf } from '../../../lib/node/log.ts';
+import {
+  expectEntry,
+  expectField,
+  expectIndex,
+  expectValue,
+  resultsIn,
+  timeOut,
+} from '../../../lib/exercise/step-runs.ts';
 import type { ExerciseStep } from '../../../lib/chapter/scenario.ts';
+import { miss } from '../../../lib/trials/trial.ts';
 
 const nodes = ['A', 'B', 'C'];
 
@@ -25,14 +32,13 @@ export const steps: readonly ExerciseStep[] = [
     ],
     about: 'A is elected and gets x=1. B and C store it, and A knows that they do.',
     nodes,
-    works(run) {
+    play(run) {
       timeOut(run, 'A');
       write(run);
-      return ['B', 'C'].every(
-        (id) =>
-          logOf(run.stateOf(id)).entryAt(1)?.command === 'x=1' &&
-          run.stateOf('A').matchIndex?.[id] === 1,
-      );
+      for (const id of ['B', 'C']) {
+        expectEntry(run, id, 1, 'x=1');
+        expectIndex(run, 'A', 'matchIndex', id, 1);
+      }
     },
   },
   {
@@ -41,11 +47,16 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'A commits x=1 and answers the client. After its next heartbeat, B and C have applied it, too.',
     nodes,
-    works(run) {
+    play(run) {
       timeOut(run, 'A');
       const answers = resultsIn(run, () => write(run));
       timeOut(run, 'A', 'heartbeat');
-      return answers.length === 1 && nodes.every((id) => run.stateOf(id).lastApplied === 1);
+      for (const id of nodes) {
+        // Without a commit, nothing is applied, so that is the value to look at.
+        if (run.stateOf(id).lastApplied !== 1) expectField(run, id, 'commitIndex', 1);
+        expectField(run, id, 'lastApplied', 1);
+      }
+      expectValue('The number of answers that x=1 was applied', answers.length, 1);
     },
   },
   {
@@ -54,15 +65,15 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'C misses x=1, and then A is cut off. B refuses to vote for C, and then wins with the vote of C.',
     nodes,
-    works(run) {
+    play(run) {
       timeOut(run, 'A');
       run.partition(['A', 'B'], ['C']);
       write(run);
       run.partition(['A'], ['B', 'C']);
       timeOut(run, 'C');
-      if (run.stateOf('C').role === 'leader') return false;
+      if (run.stateOf('C').role === 'leader') miss('C leads, although its log lacks x=1');
       timeOut(run, 'B');
-      return run.stateOf('B').role === 'leader';
+      expectField(run, 'B', 'role', 'leader');
     },
   },
 ];

@@ -1,10 +1,11 @@
 // The steps of chapter 9's exercise.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import { electA, resultsIn } from '../../../lib/exercise/step-runs.ts';
+import { electA, expectValue, resultsIn } from '../../../lib/exercise/step-runs.ts';
 import type { ClientCommand } from '../../../lib/node/contract.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import type { ExerciseStep } from '../../../lib/chapter/scenario.ts';
+import { miss } from '../../../lib/trials/trial.ts';
 import { readByAnn, setByAnn } from '../scenarios/requests.ts';
 
 const nodes = ['A', 'B', 'C'];
@@ -16,6 +17,12 @@ const ask = (run: Run, ...requests: ClientCommand[]) =>
     run.settle();
   });
 
+/** `which` says what the first of these results answers. */
+function expectResult([result]: readonly (string | null)[], which: string, right: string): void {
+  if (result === undefined) miss(`A gives Ann no result for ${which}`);
+  expectValue(`The result that A gives Ann for ${which}`, result, right);
+}
+
 export const steps: readonly ExerciseStep[] = [
   {
     goal: 'A command that is sent again is executed once',
@@ -23,12 +30,14 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'Ann sends x+=a twice before it is committed, and once more afterward. She always hears that x is "a", the last time at once.',
     nodes,
-    works(run) {
+    play(run) {
       const append = { command: 'x+=a', client: 'Ann', sequence: 1 };
       electA(run);
       const early = ask(run, append, append);
-      const [late] = resultsIn(run, () => run.request('A', append));
-      return early.length > 0 && [...early, late].every((result) => result === 'a');
+      expectResult(early, 'x+=a', 'a');
+      for (const result of early) expectResult([result], 'the second x+=a', 'a');
+      const late = resultsIn(run, () => run.request('A', append));
+      expectResult(late, 'the third x+=a', 'a');
     },
   },
   {
@@ -37,15 +46,14 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'Ann sets x to 1 and reads it. A answers after a round of messages, and adds nothing to its log.',
     nodes,
-    works(run) {
+    play(run) {
       electA(run);
       ask(run, setByAnn);
       const { lastIndex } = logOf(run.stateOf('A'));
       const atOnce = resultsIn(run, () => run.request('A', readByAnn));
-      const [later] = ask(run);
-      return (
-        atOnce.length === 0 && later === '1' && logOf(run.stateOf('A')).lastIndex === lastIndex
-      );
+      if (atOnce.length > 0) miss('A answers the read before it has received any reply');
+      expectResult(ask(run), 'the read', '1');
+      expectValue("The last index of A's log", logOf(run.stateOf('A')).lastIndex, lastIndex);
     },
   },
   {
@@ -54,10 +62,11 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'A majority has just replied to A. Ann reads x, and A answers without waiting for a message.',
     nodes,
-    works(run) {
+    play(run) {
       electA(run);
       ask(run, setByAnn);
-      return resultsIn(run, () => run.request('A', { ...readByAnn, read: 'lease' }))[0] === '1';
+      const atOnce = resultsIn(run, () => run.request('A', { ...readByAnn, read: 'lease' }));
+      expectResult(atOnce, 'the read in the step in which it arrives', '1');
     },
   },
 ];

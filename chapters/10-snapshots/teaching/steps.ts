@@ -1,7 +1,14 @@
 // The steps of chapter 10's exercise.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import { electA, sends, timeOut } from '../../../lib/exercise/step-runs.ts';
+import {
+  electA,
+  expectField,
+  expectIndex,
+  expectMessage,
+  expectValue,
+  timeOut,
+} from '../../../lib/exercise/step-runs.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import type { ExerciseStep } from '../../../lib/chapter/scenario.ts';
 
@@ -32,13 +39,18 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'A applies four entries and discards them. After a crash, it has x, y, and z back from its snapshot.',
     nodes,
-    works(run) {
+    play(run) {
       electA(run);
       writeThreeKeys(run);
       run.crash('A');
       run.restart('A');
       const a = run.stateOf('A');
-      return logOf(a).lastIncludedIndex === 4 && a.snapshot?.machine.z === '3';
+      expectValue(
+        "After the restart, the lastIncludedIndex of A's log",
+        logOf(a).lastIncludedIndex,
+        4,
+      );
+      expectValue("After the restart, z in A's snapshot", a.snapshot?.machine.z, '3');
     },
   },
   {
@@ -47,12 +59,9 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'C needs entries that A has discarded. It stores the first chunk of the snapshot, and A sends the second.',
     nodes,
-    works(run) {
+    play(run) {
       leaveBehind(run);
-      return sends(run.roundTrip('InstallSnapshot', 'A', 'C'), {
-        type: 'InstallSnapshot',
-        offset: 2,
-      });
+      expectMessage(run.roundTrip('InstallSnapshot', 'A', 'C'), 'InstallSnapshot', { offset: 2 });
     },
   },
   {
@@ -60,15 +69,15 @@ export const steps: readonly ExerciseStep[] = [
     rules: ['discard-log', 'install-snapshot', 'count-snapshot'],
     about: 'C installs the snapshot. A goes on with the entry after it, and C applies that, too.',
     nodes,
-    works(run) {
+    play(run) {
       leaveBehind(run);
       run.settle();
-      const isKnown = run.stateOf('A').matchIndex?.C === 4;
+      expectIndex(run, 'A', 'matchIndex', 'C', 4);
       run.request('A', 'x=4');
       run.settle();
       timeOut(run, 'A', 'heartbeat');
-      const c = run.stateOf('C');
-      return isKnown && c.snapshot?.machine.z === '3' && c.lastApplied === 5;
+      expectValue("z in C's snapshot", run.stateOf('C').snapshot?.machine.z, '3');
+      expectField(run, 'C', 'lastApplied', 5);
     },
   },
   {
@@ -77,7 +86,7 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'After C has caught up, an old chunk arrives, and then a heartbeat from before the snapshot. Both times, C replies that it has everything up to index 4.',
     nodes,
-    works(run) {
+    play(run) {
       electA(run);
       // A heartbeat from before the snapshot is held up, and all else to C is lost.
       run.timeout('A', 'heartbeat');
@@ -92,10 +101,13 @@ export const steps: readonly ExerciseStep[] = [
       run.roundTrip('InstallSnapshot', 'A', 'C');
       run.deliver('InstallSnapshot', 'A', 'C', 2);
       run.deliver('InstallSnapshotReply', 'C', 'A');
-      return (
-        sends(run.deliver('InstallSnapshot', 'A', 'C'), { installed: true }) &&
-        sends(run.deliver('AppendEntries', 'A', 'C'), { success: true, lastIndex: 4 })
-      );
+      expectMessage(run.deliver('InstallSnapshot', 'A', 'C'), 'InstallSnapshotReply', {
+        installed: true,
+      });
+      expectMessage(run.deliver('AppendEntries', 'A', 'C'), 'AppendEntriesReply', {
+        success: true,
+        lastIndex: 4,
+      });
     },
   },
 ];

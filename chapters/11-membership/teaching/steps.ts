@@ -1,9 +1,10 @@
 // The steps of chapter 11's exercise.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import { electA, timeOut } from '../../../lib/exercise/step-runs.ts';
+import { electA, expectField, timeOut } from '../../../lib/exercise/step-runs.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { ExerciseStep } from '../../../lib/chapter/scenario.ts';
+import { miss } from '../../../lib/trials/trial.ts';
 import { foundedBy } from '../state.ts';
 
 const founders = ['A', 'B', 'C'];
@@ -14,23 +15,20 @@ function beside(...others: NodeId[]) {
   return { nodes, start: foundedBy(founders, nodes) };
 }
 
-/** A is asked to make these the voters. Returns whether they all know in the end that they are. */
-function changesTo(run: Run, ...voters: NodeId[]): boolean {
+/** A is asked to make these the voters. In the end, they all have to know that they are. */
+function changesTo(run: Run, ...voters: NodeId[]): void {
   electA(run);
   run.change('A', ...voters);
   run.settle();
-  return voters.every((id) => {
-    const [group, joint] = run.stateOf(id).configuration ?? [];
-    return joint === undefined && group?.join() === voters.join();
-  });
+  for (const id of voters) expectField(run, id, 'configuration', [voters]);
 }
 
-/** These nodes lose contact with their leader, and the first of them asks for votes. Returns whether it wins. */
-function wins(run: Run, candidate: NodeId, ...others: NodeId[]): boolean {
+/** These nodes lose contact with their leader, and the first of them has to win the election. */
+function wins(run: Run, candidate: NodeId, ...others: NodeId[]): void {
   for (const id of [candidate, ...others])
     run.attempt({ type: 'timeout', node: id, timer: 'contact' });
   timeOut(run, candidate);
-  return run.stateOf(candidate).role === 'leader';
+  expectField(run, candidate, 'role', 'leader');
 }
 
 export const steps: readonly ExerciseStep[] = [
@@ -40,7 +38,7 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'An administrator asks A to add D. D catches up, and then all four nodes count it as a voter.',
     ...beside('D'),
-    works: (run) => changesTo(run, 'A', 'B', 'C', 'D'),
+    play: (run) => changesTo(run, 'A', 'B', 'C', 'D'),
   },
   {
     goal: 'Several nodes change at once',
@@ -48,10 +46,10 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'D and E replace B and C, through a joint configuration. Then A is cut off, and the new voters elect D.',
     ...beside('D', 'E'),
-    works(run) {
-      if (!changesTo(run, 'A', 'D', 'E')) return false;
+    play(run) {
+      changesTo(run, 'A', 'D', 'E');
       run.partition(['A', 'B', 'C'], ['D', 'E']);
-      return wins(run, 'D', 'E');
+      wins(run, 'D', 'E');
     },
   },
   {
@@ -60,10 +58,13 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'A removes itself and steps down. When its election timer runs out, it asks nobody for a vote. B takes over.',
     ...beside(),
-    works(run) {
-      if (!changesTo(run, 'B', 'C') || run.stateOf('A').role !== 'follower') return false;
-      const { sent = [] } = run.timeout('A');
-      return sent.length === 0 && wins(run, 'B', 'C');
+    play(run) {
+      changesTo(run, 'B', 'C');
+      expectField(run, 'A', 'role', 'follower');
+      const [sent] = run.timeout('A').sent ?? [];
+      if (sent)
+        miss(`A is no voter, but sends ${sent.message.type} when its election timer runs out`);
+      wins(run, 'B', 'C');
     },
   },
   {
@@ -72,11 +73,11 @@ export const steps: readonly ExerciseStep[] = [
     about:
       'An administrator asks A to hand over to B. B leads the next term, and no election timer had to run out.',
     ...beside(),
-    works(run) {
+    play(run) {
       electA(run);
       run.transfer('A', 'B');
       run.settle();
-      return run.stateOf('B').role === 'leader';
+      expectField(run, 'B', 'role', 'leader');
     },
   },
 ];

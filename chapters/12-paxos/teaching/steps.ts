@@ -1,6 +1,6 @@
 // The steps of chapter 12's exercise.
 
-import { sends, timeOut } from '../../../lib/exercise/step-runs.ts';
+import { expectField, expectMessage, timeOut } from '../../../lib/exercise/step-runs.ts';
 import type { ExerciseStep } from '../../../lib/chapter/scenario.ts';
 
 const nodes = ['A', 'B', 'C'];
@@ -11,10 +11,10 @@ export const steps: readonly ExerciseStep[] = [
     rules: ['note-request', 'prepare', 'adopt-newer-term', 'promise', 'count-promise', 'propose'],
     about: 'A wants x=1 and starts a term. With the promise of B, it proposes that value.',
     nodes,
-    works(run) {
+    play(run) {
       run.request('A', 'x=1');
       run.timeout('A');
-      return sends(run.roundTrip('Prepare', 'A', 'B'), { type: 'Accept', value: 'x=1' });
+      expectMessage(run.roundTrip('Prepare', 'A', 'B'), 'Accept', { value: 'x=1' });
     },
   },
   {
@@ -22,10 +22,10 @@ export const steps: readonly ExerciseStep[] = [
     rules: ['accept', 'count-acceptance', 'choose', 'learn'],
     about: 'B and C accept x=1, and all three nodes learn that it is chosen.',
     nodes,
-    works(run) {
+    play(run) {
       run.request('A', 'x=1');
       timeOut(run, 'A');
-      return nodes.every((id) => Reflect.get(run.stateOf(id), 'chosen') === 'x=1');
+      for (const id of nodes) expectField(run, id, 'chosen', 'x=1');
     },
   },
 ];

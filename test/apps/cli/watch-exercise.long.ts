@@ -70,7 +70,10 @@ test('a step that fails where every test passes is the problem, and the help exp
     text.replace(/(const catchUp[^]*?)sendEntries\(.*?\)/, '$1void 0'),
   );
   t.equal(status, 0);
-  t.match(problem, /^✗ Step \d does not work yet[^]*costs no points[^]*:\d+ in catch-up\n/);
+  t.match(
+    problem,
+    /^✗ Step \d does not work yet[^]*costs no points\.\s+A's nextIndex for B stays at 2,[^]*:\d+ in catch-up\n/,
+  );
   t.match(
     typedIn('.', ['watch', '--help']).stdout.replace(/\s+/g, ' '),
     /0 if no todo is left and every test passes/,

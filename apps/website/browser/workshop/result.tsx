@@ -93,9 +93,13 @@ const liveRunOf = (run: FailingRun, chapter: Chapter, node: RaftNode): LiveRun =
   verdict: { violation: run.violation, isTold: run.isTold },
 });
 
-function runOfStep({ step, acts, works }: TriedStep, chapter: Chapter, node: RaftNode): LiveRun {
-  const { goal: title, about, nodes, start } = step;
-  const outcome = works ? about : 'The run does not reach its goal.';
-  const scenario = { ...scenarioOf({ title, nodes, acts, outcome }), ...(start && { start }) };
+function runOfStep({ step, acts, wrong }: TriedStep, chapter: Chapter, node: RaftNode): LiveRun {
+  const { goal: title, about, nodes, start, shows } = step;
+  const outcome = wrong ?? about;
+  const scenario = {
+    ...scenarioOf({ title, nodes, acts, outcome }),
+    ...(start && { start }),
+    ...(shows && { shows }),
+  };
   return { ...asRecorded(chapter, scenario), own: node, verdict: { violation: undefined } };
 }

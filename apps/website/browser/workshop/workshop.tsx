@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { gapsOf, lineOf, todosIn, whyMoreGaps } from '../../../../lib/exercise/gaps.ts';
 import { ruleAt } from '../../../../lib/exercise/rule-at.ts';
-import { newsIn, sayStep, triedSteps } from '../../../../lib/exercise/steps.ts';
+import { newsIn, sayRun, sayStep, triedSteps } from '../../../../lib/exercise/steps.ts';
 import type { Mistake } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { setSolved } from '../solved.ts';
@@ -241,8 +241,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
                 {news.works && '✓ '}
                 {sayStep(news)}.
               </b>{' '}
-              {!news.works && 'The run to get working: '}
-              {news.step.about}
+              {news.works ? news.step.about : sayRun(news).join(' ')}
             </p>
           )}
           <Says
