@@ -82,6 +82,11 @@ export function argumentsFor(
   const left = new Set(given);
   const around = parametersAround(at).map(({ name }) => name);
   const inScope = checker.getSymbolsInScope(at, ts.SymbolFlags.Variable);
+  const hasSessions = fieldIn(around, ['sessions'], code) !== undefined;
+  /** An optional argument that the student has tried to give, or that names the client where clients have sessions. */
+  const isMeant = (type: ts.Type) =>
+    (left.size > 0 && given.length >= signature.parameters.length) ||
+    (hasSessions && type.getNonNullableType().getProperty('client') !== undefined);
   return parametersOf(signature, code).flatMap(
     ({ name, type, isOptional }): (ts.Node | string)[] => {
       const isObject = partsOf(type).every(
@@ -95,7 +100,8 @@ export function argumentsFor(
           : checker.isTypeAssignableTo(typeOf(node), type);
       const found = [...left].find(fits);
       if (found) left.delete(found);
-      if (found || isOptional) return found ? [found] : [];
+      if (found) return [found];
+      if (isOptional) return isMeant(type) ? ['…'] : [];
       // The message that has arrived would fit, but is not the one to send.
       const parameter = isObject && !methodCall(at) ? around.find(fits) : undefined;
       if (parameter || name === undefined) return [parameter?.getText() ?? '…'];
@@ -144,17 +150,11 @@ const calls: Fixer = (node, code) => {
     typeof each === 'string' && !parametersAround(node).some(({ name }) => name.getText() === each);
   if (call && (isSame || (!isMiscounted && given.some(isLost) && all.some(isGuess))))
     return undefined;
-  const names = parameters
-    .filter(({ isOptional }) => !isOptional)
-    .map(
-      ({ name, type }, place) =>
-        name ??
-        (typeof all[place] === 'string'
-          ? all[place]
-          : checker.isArrayType(type)
-            ? 'list'
-            : 'object'),
-    );
+  const names = parameters.map(({ name, type, isOptional }, place) => {
+    const written = all[place];
+    const kind = checker.isArrayType(type) ? 'list' : 'object';
+    return `${name ?? (typeof written === 'string' && !isOptional ? written : kind)}${isOptional ? '?' : ''}`;
+  });
   return {
     why: `\`${callee.getText()}\` takes ${names.length > 0 ? `\`(${names.join(', ')})\`` : 'no arguments'}.`,
     write: (show) => `${call ? show(callee) : callee.getText()}(${shown(all, show)})`,

@@ -122,15 +122,22 @@ const listValues: Fixer = (node, code) => {
 export const byName = (record: ts.Node): string =>
   `\`${record.getText()}\` is a plain object with names as keys, and no array or \`Map\`.`;
 
-/** A record with the same value for all peers. */
-function filled(record: ts.Node, value: ts.Node, code: Code, peer = 'peer'): Fix | undefined {
+/** A record with a value for each peer, or for each of the names that the student maps. */
+function filled(
+  record: ts.Node,
+  value: ts.Node,
+  code: Code,
+  [peer = 'peer', ...more]: readonly string[] = [],
+  names?: ts.Node,
+): Fix | undefined {
   if (!ts.isPropertyAccessExpression(record) || !/Index$/.test(record.name.text)) return undefined;
   const peers = `${record.expression.getText()}.peers`;
   return replaced(
     record,
     byName(record),
     code,
-    (show) => `Object.fromEntries(${peers}.map((${peer}) => [${peer}, ${show(value)}]))`,
+    (show) =>
+      `Object.fromEntries(${names ? show(names) : peers}.map((${[peer, ...more].join(', ')}) => [${peer}, ${show(value)}]))`,
   );
 }
 
@@ -187,11 +194,13 @@ const recordValues: Fixer = (node, code) => {
   if (/^(\[\]|new Map(<.*>)?\(\))$/.test(right.getText()))
     return replaced(record, byName(record), code, () => '{}');
   if (isNumber(right, code)) return filled(record, right, code);
-  const { name, given: [first] = [] } = methodCall(right) ?? {};
+  const { owner, name, given: [first] = [] } = methodCall(right) ?? {};
   if (first && name === 'fill') return filled(record, first, code);
   if (!first || name !== 'map' || !ts.isArrowFunction(first) || ts.isBlock(first.body))
     return undefined;
-  return filled(record, first.body, code, first.parameters[0]?.name.getText());
+  const isNames = owner && code.typeOf(owner).getNumberIndexType() === code.checker.getStringType();
+  const parameters = first.parameters.map((each) => each.name.getText());
+  return filled(record, first.body, code, parameters, isNames ? owner : undefined);
 };
 
 const inPlace: Fixer = (node, code) => {

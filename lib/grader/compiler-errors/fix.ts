@@ -76,6 +76,13 @@ export const isNumber = (node: ts.Node, { typeOf }: Code): boolean =>
 export const partsOf = (type: ts.Type): readonly ts.Type[] =>
   type.isUnion() ? type.types : [type];
 
+export const isOptional = ({ flags }: ts.Symbol): boolean =>
+  (flags & ts.SymbolFlags.Optional) !== 0;
+
+/** Each between backticks, and an optional one with a question mark. */
+export const sayFields = (fields: readonly ts.Symbol[]): string =>
+  fields.map((each) => `\`${each.name}${isOptional(each) ? '?' : ''}\``).join(', ');
+
 /** The parameters of the functions around a node, the innermost first. */
 export function parametersAround(node: ts.Node): ts.ParameterDeclaration[] {
   const outer = ts.findAncestor(node.parent, ts.isFunctionLike);

@@ -54,10 +54,10 @@ function listOf(items: readonly ts.Expression[], show: Show): string {
   return `[${items.map(show).join(', ')}]`;
 }
 
-const compacted = (log: ts.Node, cut: ts.Expression): Fix => ({
+const compacted = (log: ts.Node, cut: ts.Expression, from = log): Fix => ({
   why: '`compactedTo(i, term)` discards the entries up to and including index i. The others keep their indexes.',
   write: (show) =>
-    `${show(log)} = ${show(log)}.compactedTo(${before(cut, show)}, ${show(log)}.termAt(${before(cut, show)}) ?? 0)`,
+    `${show(log)} = ${show(from)}.compactedTo(${before(cut, show)}, ${show(log)}.termAt(${before(cut, show)}) ?? 0)`,
 });
 
 const isLength = (node: ts.Node, code: Code): node is ts.PropertyAccessExpression =>
@@ -173,7 +173,7 @@ const assigning: Fixer = (node, code) => {
   if (!isLog(left, code)) return undefined;
   const call = methodCall(right);
   const [cut, end] = call?.name === 'slice' && isLog(call.owner, code) ? call.given : [];
-  if (cut && !end) return compacted(left, cut);
+  if (cut && !end) return compacted(left, cut, call?.owner);
   if (call?.name === 'filter') return becomes(left, upTo, () => 'upTo(…)');
   if (!ts.isArrayLiteralExpression(right)) return undefined;
   const [first, ...rest] = right.elements;
@@ -204,17 +204,24 @@ const methods: Fixer = (node, code) => {
   if (!first) return undefined;
   const isOneEntry = code.typeOf(first).getProperty('term') !== undefined;
   if (name === 'concat' || (name === 'append' && (isOneEntry || ts.isSpreadElement(first)))) {
-    const isList = !isOneEntry && !ts.isSpreadElement(first);
-    return gives(
-      '`append` takes a list of entries.',
-      (show) => `append(${isList ? show(first) : listOf(given, show)})`,
+    const isList = (each: ts.Node) =>
+      !ts.isSpreadElement(each) && !code.typeOf(each).getProperty('term');
+    const joined = (show: Show) =>
+      given.map((each) => `${isList(each) ? '...' : ''}${show(each)}`).join(', ');
+    return gives('`append` takes a list of entries.', (show) =>
+      second
+        ? `append([${joined(show)}])`
+        : `append(${isList(first) ? show(first) : listOf(given, show)})`,
     );
   }
   if (name === 'splice' && isZero(first) && second && items.length === 0)
     return compacted(log, second);
   if (name === 'splice' || name === 'truncate') {
     const more = (show: Show) => (items.length > 0 ? `.append(${listOf(items, show)})` : '');
-    return gives(upTo, (show) => `upTo(${before(first, show)})${more(show)}`);
+    const why = second
+      ? `${upTo} It takes no count, because all later entries have to go, too.`
+      : upTo;
+    return gives(why, (show) => `upTo(${before(first, show)})${more(show)}`);
   }
   if (name !== 'slice') return undefined;
   if (isZero(first) && second) return gives(upTo, (show) => `upTo(${before(second, show)})`);

@@ -3,7 +3,7 @@
 import ts from 'typescript';
 import { argumentsFor, exportsFor, importOf, shown, signatureOf } from './calls.ts';
 import type { Code, Fix, Fixer, Show } from './fix.ts';
-import { methodCall, parametersAround, partsOf } from './fix.ts';
+import { isOptional, methodCall, parametersAround, partsOf, sayFields } from './fix.ts';
 import { synonymsOf } from './names.ts';
 
 function typeNameOf(message: ts.Type, { checker }: Code): string | undefined {
@@ -12,8 +12,13 @@ function typeNameOf(message: ts.Type, { checker }: Code): string | undefined {
   return type?.isStringLiteral() ? type.value : undefined;
 }
 
-/** A call of the one function of ours that makes this message of these values. */
-function madeBy(message: ts.Type, node: ts.ObjectLiteralExpression, code: Code): Fix | undefined {
+/** A call of the one function of ours that makes this message of these values. The other fields that the student wrote stay. */
+function madeBy(
+  message: ts.Type,
+  node: ts.ObjectLiteralExpression,
+  kept: ReadonlyMap<string, Fix['write']>,
+  code: Code,
+): Fix | undefined {
   const makers = exportsFor(code).filter(({ symbol }) => {
     const made = symbol.flags & ts.SymbolFlags.Value && signatureOf(symbol, code)?.getReturnType();
     return made && typeNameOf(made, code) && code.checker.isTypeAssignableTo(made, message);
@@ -31,15 +36,21 @@ function madeBy(message: ts.Type, node: ts.ObjectLiteralExpression, code: Code):
     .map(({ initializer }) => initializer);
   const all = argumentsFor(signature, values, node, code);
   if (all.includes('…')) return undefined;
+  const isFilledIn = (field: string) =>
+    ['type', 'term'].includes(field) || signature.parameters.some((each) => each.name === field);
+  const others = [...kept].flatMap(([field, write]) => (isFilledIn(field) ? [] : write));
   const isImported = code.checker.resolveName(name, node, ts.SymbolFlags.Value, true) !== undefined;
   return {
     why: `This message has more fields here than in Figure 2, and \`${name}\` fills them in.`,
-    write: (show) => `${name}(${shown(all, show)})`,
+    write(show) {
+      const call = `${name}(${shown(all, show)})`;
+      return others.length === 0
+        ? call
+        : `{ ...${call}, ${others.map((each) => each(show)).join(', ')} }`;
+    },
     ...(!isImported && { needs: importOf(maker, code) }),
   };
 }
-
-const quotedList = (names: readonly string[]) => names.map((each) => `\`${each}\``).join(', ');
 
 export const messageFixer: Fixer = (node, code) => {
   const call = methodCall(node.parent);
@@ -76,27 +87,31 @@ export const messageFixer: Fixer = (node, code) => {
         .map((each) => [name, each] as const),
     ),
   );
-  const fields = kind
-    .getProperties()
-    .filter(({ flags }) => !(flags & ts.SymbolFlags.Optional))
+  const kept = new Map<string, Fix['write']>();
+  for (const [name, field] of given) {
+    const meant = renamed.get(name);
+    const value = ts.isPropertyAssignment(field) ? field.initializer : field;
+    if (meant) kept.set(meant, (show) => `${meant}: ${show(value)}`);
+    else if (!extra.includes(name)) kept.set(name, (show) => show(field));
+  }
+  const isSender = (name: string) => [name, ...synonymsOf(name)].includes('from');
+  const fields = kind.getProperties();
+  const missing = fields
+    .filter((each) => !kept.has(each.name) && !isOptional(each))
     .map(({ name }) => name);
-  const missing = fields.filter(
-    (name) => !given.has(name) && ![...renamed.values()].includes(name),
-  );
   if (extra.length + missing.length === 0) return undefined;
   const open = missing.filter((name) => name !== 'type');
-  const made = open.length > 0 ? madeBy(kind, node, code) : undefined;
+  // A field that has to go may be the student's name for one that a function of ours would fill in differently.
+  const losesField = extra.some((name) => !renamed.has(name) && !isSender(name));
+  const made = open.length > 0 && !losesField ? madeBy(kind, node, kept, code) : undefined;
   const type = typeNameOf(kind, code);
-  const sender = extra.some((name) => [name, ...synonymsOf(name)].includes('from'))
+  const sender = extra.some(isSender)
     ? ' The receiver finds the sender in `from`, which is filled in for you.'
     : '';
   const write = (show: Show) => {
-    const kept = [...given].flatMap(([name, field]) => {
-      if (!renamed.has(name)) return extra.includes(name) ? [] : show(field);
-      return `${renamed.get(name)}: ${show(ts.isPropertyAssignment(field) ? field.initializer : field)}`;
-    });
+    const written = [...kept.values()].map((each) => each(show));
     const start = given.has('type') ? [] : [`type: '${type}'`];
-    return `{ ${[...start, ...kept, ...open.map((name) => `${name}: …`)].join(', ')} }`;
+    return `{ ${[...start, ...written, ...open.map((name) => `${name}: …`)].join(', ')} }`;
   };
-  return made ?? { why: `The fields of \`${type}\` are ${quotedList(fields)}.${sender}`, write };
+  return made ?? { why: `The fields of \`${type}\` are ${sayFields(fields)}.${sender}`, write };
 };

@@ -3,10 +3,10 @@
 import ts from 'typescript';
 import { errorCode } from './error-codes.ts';
 import type { Code } from './fix.ts';
-import { isOurs } from './fix.ts';
+import { isOurs, sayFields } from './fix.ts';
 
 export function inPlainWords(diagnostic: ts.Diagnostic, code: Code): string {
-  const { start = 0, messageText } = diagnostic;
+  const { start = 0, length = 0, messageText } = diagnostic;
   const { file } = code;
   const raw = ts.flattenDiagnosticMessageText(messageText, '\n');
   const kindOf = (type: string) => kinds.get(type) ?? described(type, code) ?? quoted(type);
@@ -78,7 +78,7 @@ export function inPlainWords(diagnostic: ts.Diagnostic, code: Code): string {
         return 'A condition must return `true` or `false`.';
       if (kindOf(first) === kindOf(second))
         return `This is ${kindOf(first)}, but not of the kind that is needed here.`;
-      return `This is ${kindOf(first)}, but it must be ${kindOf(second)}.${guess}`;
+      return `This is ${kindOf(first)}, but it must be ${kindOf(second)}${withFields(node, start + length, code)}.${guess}`;
     case errorCode.wrongArgumentCount:
       return raw.replace(
         /Expected (\S+) arguments, but got (\d+)/,
@@ -156,11 +156,17 @@ const shapes: readonly (readonly [RegExp, string])[] = [
 ];
 
 function itHas(type: ts.Type | undefined): string {
-  const fields = (type?.getProperties() ?? []).filter(
-    ({ flags }) => !(flags & ts.SymbolFlags.Optional),
-  );
-  if (fields.length === 0 || fields.length > 8) return '';
-  return ` It has ${fields.map(({ name }) => `\`${name}\``).join(', ')}.`;
+  const fields = type?.getProperties() ?? [];
+  return fields.length === 0 || fields.length > 8 ? '' : ` It has ${sayFields(fields)}.`;
+}
+
+/** The fields of the object that an argument has to be. The argument begins with this node, and has this end. */
+function withFields(node: ts.Node, end: number, { checker }: Code): string {
+  const argument = ts.findAncestor(node, (each) => each.end >= end);
+  if (!argument || !ts.isExpression(argument) || !ts.isCallExpression(argument.parent)) return '';
+  const wanted = checker.getContextualType(argument)?.getNonNullableType();
+  const fields = wanted && wanted.flags & ts.TypeFlags.Object ? wanted.getProperties() : [];
+  return fields.length === 0 || fields.length > 8 ? '' : ` with ${sayFields(fields)}`;
 }
 
 /** How to get a name that a rule has, but not in this place. */

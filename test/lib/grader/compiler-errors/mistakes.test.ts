@@ -121,6 +121,22 @@ test('a mistake without an obvious fix gets one message without our types', (t) 
   t.end();
 });
 
+longTest('what is optional is named, and a wrong optional argument is not dropped', (t) => {
+  const place = places.find(({ protocol }) => protocol[1] === 'Clients');
+  const [[wrong], [short], [unknown]] = messagesFor(place, [
+    'act.answer(request.command, true, me.id, me.sessions[peer].result);',
+    'act.answer(request.command);',
+    'console.log(request.number);',
+  ]);
+  t.equal(
+    wrong,
+    'This is a string or `null`, but it must be an object or `undefined` with `client?`, `sequence?`, `result?`.',
+  );
+  t.match(short, /takes `\(command, applied, leaderId, result\?\)`/);
+  t.match(unknown, /It has .*`sequence\?`/);
+  t.end();
+});
+
 test('a line that compiles and does nothing is found, although the fast compiler passes it', async (t) => {
   const text = fileWith(inChapter4, ['me.log.append([entry]);']);
   t.deepEqual(
