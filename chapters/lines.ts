@@ -86,6 +86,7 @@ export const lines: readonly Line[] = [
   graded(snapshot.oldSnapshotsChangeNothing, 'skip-old-snapshot'),
   graded(snapshot.snapshotKeepsWhatFollows, 'discard-log'),
   graded(snapshot.snapshotsReplaceConflicts, 'discard-log'),
+  line(servers.logsFollowSnapshots, 'discard-log', { explains: 'unsafety' }),
   graded(snapshot.snapshotCoversLog, culprit.ofSnapshot),
   graded(snapshot.snapshotIsApplied, culprit.ofSnapshot, { explains: 'unsafety', isEarlier: true }),
   graded(snapshot.chunkIsSignOfLife, 'follow-snapshot-leader'),

@@ -24,7 +24,7 @@ export const committedStays = everyStep({
     const log = logOf(before.state);
     const index = log.firstDifference(logOf(state));
     if (index > commitIndex || index > log.lastIndex) return undefined;
-    const knows = { step: before.step, says: `${node} knows that ${index} is committed` };
+    const knows = { step: before.step, says: `${node} knows that entry ${index} is committed` };
     return [knows, `${node} no longer stores the same entry at ${index}`];
   },
 });
@@ -70,8 +70,8 @@ export const appliesInOrder = everyStep({
         const applied = Math.max(before.index, Math.min(covered, index - 1));
         if (index === nextToApply(log, applied, index)) continue;
         return [
-          { step: before.step, says: `${node} has applied ${before.index}` },
-          `${node} applies ${index}`,
+          { step: before.step, says: `the state machine of ${node} is at index ${before.index}` },
+          `${node} applies entry ${index}`,
         ];
       }
       // Installing a snapshot counts as applying what it covers. A node that keeps those entries may apply them instead.
@@ -188,7 +188,7 @@ export const machinesAgree = agreement({
     // By Log Matching, an index and its term identify all entries up to there.
     const term = logOf(state).termAt(lastApplied) ?? 0;
     const about = `state after entry ${lastApplied} of term ${term}`;
-    const says = `${node} has applied ${lastApplied} and holds ${sayValue(state.machine)}`;
+    const says = `${node} has lastApplied ${lastApplied} and holds ${sayValue(state.machine)}`;
     return [{ about, is: canonical(state.machine), says }];
   },
 });

@@ -57,7 +57,7 @@ export const leadersHearQuorum = everyStep({
       const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
       return [
         `${node} has heard from no majority of the voters ${sayVoters([silent])}${joint} for ${patience.election} election timeouts`,
-        `${node} goes on leading`,
+        `${node} has not stepped down in all that time`,
       ];
     };
   },

@@ -128,7 +128,7 @@ export const machineFollowsLog = everyStep({
       const entries = sayValue(logOf(state).upTo(lastApplied));
       const once = executed.hasSkipped ? ' if each numbered command counts once' : '';
       return [
-        `${node} has applied ${entries}, which gives ${sayValue(executed.store)}${once}`,
+        `${node} has lastApplied ${lastApplied}, and the entries up to there, ${entries}, give ${sayValue(executed.store)}${once}`,
         `the machine of ${node} holds ${sayValue(state.machine)}`,
       ];
     };
@@ -192,7 +192,7 @@ export const readsAreFresh = everyStep({
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
         const required = asked.get(nameIn(effect) ?? '');
         if (!required || lastApplied >= required.index) continue;
-        const says = `${node} answers ${effect.command}, and has applied ${lastApplied}`;
+        const says = `${node} answers ${effect.command} with lastApplied ${lastApplied}`;
         return [required.fact, says];
       }
       if (!lost && index > committed.index) {
@@ -209,8 +209,8 @@ export const readsAreFresh = everyStep({
  */
 export const votersKeepQuiet = everyStep({
   name: 'A node that hears from a leader does not vote',
-  paper: 'thesis §4.2.3, §6.4.1; our own addition',
-  says: 'A node that has replied to a leader does not vote until one of its timers says that it has waited long enough.',
+  paper: 'thesis §4.2.3, §6.4.1; after a restart, our own addition',
+  says: 'A node that has replied to a leader does not vote until one of its timers says that it has waited long enough, unless the leader has handed over to that candidate.',
   needsHistory: true,
   watch() {
     const promised = new Map<NodeId, Fact & { readonly term: number }>();

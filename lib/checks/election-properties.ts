@@ -3,10 +3,21 @@
 
 import type { NodeId } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
+import { list } from '../trace/words.ts';
 import { messagesIn, resetsElectionTimer, startedTermOf } from './effects.ts';
+import type { NodeStep } from './property.ts';
 import { agreement, everyStep, ifCompleted } from './property.ts';
-import { groupsOf, isMajority, sayShare } from './quorums.ts';
-import { field, hasResigned, inTerm, isPreVote, ledBefore, termOf, transfers } from './steps.ts';
+import { groupsOf, isMajority } from './quorums.ts';
+import {
+  field,
+  hasResigned,
+  inTerm,
+  isPreVote,
+  isVote,
+  ledBefore,
+  termOf,
+  transfers,
+} from './steps.ts';
 
 /** Invariant: currentTerm increases monotonically (Fig. 2). By induction, it is enough to compare consecutive steps. */
 export const termsNeverDecrease = everyStep({
@@ -70,16 +81,24 @@ export const electionSafety = agreement({
   },
 });
 
+/** A votedFor for which no vote is sent may only be left over from an earlier term. */
+function sayVote({ node, state, effects }: NodeStep): string {
+  const { votedFor } = state;
+  const votes = votedFor === node || messagesIn(effects).some(isVote);
+  return `${node} ${votes ? 'votes for' : 'has votedFor'} ${votedFor} in term ${termOf(state)}`;
+}
+
 /** Invariant: one vote per node and term (§5.2). Any two quorums intersect, so two candidates can't both win a term. */
 export const oneVotePerTerm = agreement({
   name: 'One vote per term',
   paper: '§5.2, Fig. 2 votedFor',
   says: 'A node votes for at most one candidate in a term, itself included.',
-  shows({ node, state: { votedFor, currentTerm: term = 0 } }, before) {
+  shows(now, before) {
+    const { node } = now;
+    const { votedFor, currentTerm: term = 0 } = now.state;
     const voted = before?.state.votedFor === votedFor && before?.state.currentTerm === term;
     if (votedFor === null || votedFor === undefined || voted) return [];
-    const says = `${node} votes for ${votedFor} in term ${term}`;
-    return [{ about: `vote of ${node} in term ${term}`, is: votedFor, says }];
+    return [{ about: `vote of ${node} in term ${term}`, is: votedFor, says: sayVote(now) }];
   },
   // Terms never decrease, so a vote of an older term cannot be given again.
   forgets: ({ state: now }, { state: before }) =>
@@ -98,10 +117,7 @@ export const candidateVotesForItself = everyStep({
       if (messagesIn(effects).some((each) => isPreVote(each) && !isReply(each)))
         asked.set(node, term);
       if (role === 'candidate' && asked.get(node) === term) return undefined;
-      return [
-        `${node} is ${role} in term ${term}`,
-        `${node} has voted for ${votedFor ?? 'nobody'}`,
-      ];
+      return [`${node} is ${role} in term ${term}`, `${node} has votedFor ${votedFor ?? 'none'}`];
     };
   },
 });
@@ -113,8 +129,8 @@ export const voteIsKept = everyStep({
   breaks({ node, state: { votedFor, currentTerm: term = 0 } }, before) {
     const { votedFor: vote, currentTerm = 0 } = before?.state ?? {};
     if (!before || !vote || currentTerm !== term || votedFor) return undefined;
-    const voted = { step: before.step, says: `${node} votes for ${vote} in term ${term}` };
-    return [voted, `${node} has voted for nobody in term ${term}`];
+    const voted = { step: before.step, says: `${node} has votedFor ${vote} in term ${term}` };
+    return [voted, `${node} has votedFor none in term ${term}`];
   },
 });
 
@@ -135,7 +151,7 @@ export const candidatesWait = everyStep({
       const others = new Set([node, ...peers].filter((id) => !refusers.has(id)));
       const groups = groupsOf(state);
       if (role !== 'follower' || !isMajority(groups, others)) return undefined;
-      const says = `${sayShare(groups, 'nodes', others)} have not refused ${node} in term ${term}`;
+      const says = `${node} has received a refusal only from ${list([...refusers].sort())}, and can still win term ${term}`;
       return [says, `${node} gives up`];
     };
   },
@@ -168,13 +184,14 @@ export const voterResetsTimer = everyStep({
   name: 'A voter resets its election timer',
   paper: '§5.2, Fig. 2 Followers 2',
   says: 'A node that votes for another gives it a whole election timeout to win.',
-  breaks({ node, state: { votedFor, currentTerm: term = 0 }, event, effects }, before) {
+  breaks(now, before) {
+    const { node, event, effects } = now;
+    const { votedFor, currentTerm: term = 0 } = now.state;
     const isNew =
       before && (before.state.votedFor !== votedFor || before.state.currentTerm !== term);
     const isOther = votedFor !== null && votedFor !== undefined && votedFor !== node;
     if (!isNew || !isOther || !event || resetsElectionTimer(effects)) return undefined;
-    const votes = `${node} votes for ${votedFor} in term ${term}`;
-    return [votes, `${node} does not reset its election timer`];
+    return [sayVote(now), `${node} does not reset its election timer`];
   },
 });
 

@@ -27,7 +27,7 @@ export const followersOnlyLearn = everyStep({
       told.set(node, heard);
       if (role === 'leader' || was === 'leader') return undefined;
       if (commitIndex <= Math.max(known, heard, coveredBy(before))) return undefined;
-      const hears = `${node} is ${role} and hears that ${heard} is committed`;
+      const hears = `${node} is ${role}, and no message has reached it from a node with a commitIndex above ${heard}`;
       return [hears, `${node} raises its commitIndex to ${commitIndex}`];
     });
   },

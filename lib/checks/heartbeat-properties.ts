@@ -26,7 +26,7 @@ export const onlyMatchingEntriesCount = everyStep({
     // A shorter log is no conflict: the leader may have sent more entries since this message.
     if (index > Math.min(commitIndex, log.lastIndex, leaderLog.lastIndex)) return undefined;
     return [
-      `the logs of ${node} and ${sender.id}, which leads term ${termOf(sender)}, differ at index ${index}`,
+      `the logs of ${node} and ${sender.id}, the leader of term ${termOf(sender)}, differ at index ${index}`,
       `${node} commits up to index ${commitIndex}`,
     ];
   }),

@@ -26,7 +26,7 @@ export const matchIndexIsTrue = everyStep({
     const overclaim = (
       leader: NodeStep,
       follower: NodeId,
-      hasTruncated = false,
+      old?: Log,
     ): Contradiction | undefined => {
       const { state } = leader;
       const stored = state.matchIndex?.[follower] ?? 0;
@@ -46,11 +46,14 @@ export const matchIndexIsTrue = everyStep({
       if (isCompacted || (term !== undefined && mine.termAt(stored) === term)) return undefined;
       const says = `${state.id} counts ${follower} as storing its log up to ${stored}`;
       const counts = { step: leader.step, says };
+      const own = mine.termAt(stored);
+      const instead = own === undefined ? 'has none' : `has one of term ${own}`;
       const holds =
-        term === undefined
+        stored > theirs.lastIndex
           ? `the log of ${follower} ends at ${theirs.lastIndex}`
-          : `${follower} stores an entry of term ${term} at ${stored}`;
+          : `${follower} stores an entry${term === undefined ? '' : ` of term ${term}`} at ${stored}, where ${state.id} ${instead}`;
       // Then the mistake is the follower's, although the property is about the leader.
+      const hasTruncated = old && old.firstDifference(theirs) <= old.lastIndex;
       const deletes = hasTruncated ? `${follower} deletes entries, so ` : '';
       const stores = { step: other.step, says: deletes + holds };
       return leader.step <= other.step ? [counts, stores.says] : [stores, counts.says];
@@ -69,7 +72,8 @@ export const matchIndexIsTrue = everyStep({
         .filter((other) => other.state.currentTerm === state.currentTerm)
         .map((leader) => [leader, node] as const);
       for (const [leader, follower] of [...claims, ...counted]) {
-        const found = overclaim(leader, follower, follower === node && now.event !== undefined);
+        const old = follower === node && now.event && before ? logOf(before.state) : undefined;
+        const found = overclaim(leader, follower, old);
         if (found) return found;
       }
       return undefined;
@@ -85,8 +89,8 @@ export const nextIndexAfterMatchIndex = everyStep({
     if (role !== 'leader' || !nextIndex || !matchIndex) return undefined;
     const peer = peers.find((id) => (nextIndex[id] ?? Infinity) <= (matchIndex[id] ?? 0));
     if (peer === undefined) return undefined;
-    const knows = `${node} knows that ${peer} stores its log up to ${matchIndex[peer] ?? 0}`;
-    return [knows, `${node} has nextIndex ${nextIndex[peer]} for ${peer}`];
+    const counts = `${node} has matchIndex ${matchIndex[peer] ?? 0} for ${peer}`;
+    return [counts, `${node} has nextIndex ${nextIndex[peer]} for ${peer}`];
   },
 });
 
@@ -104,7 +108,7 @@ export const acknowledgmentsMoveOn = everyStep({
       return stored > (known?.[id] ?? 0) && (nextIndex[id] ?? Infinity) <= stored;
     });
     if (peer === undefined) return undefined;
-    const learns = `${node} learns that ${peer} stores its log up to ${matchIndex[peer]}`;
+    const learns = `${node} raises its matchIndex for ${peer} to ${matchIndex[peer]}`;
     return [learns, `${node} still has nextIndex ${nextIndex[peer]} for ${peer}`];
   },
 });
@@ -146,6 +150,12 @@ function commitWatch(
   };
 }
 
+/** A node that is no voter may store the entry, too, and so may one store another entry at that index. */
+function sayStorers(leader: NodeState, stored: ReadonlySet<NodeId>): string {
+  const share = sayShare(groupsOf(leader), leader.configuration ? 'voters' : 'nodes', stored);
+  return `${share} ever stored the entry that ${leader.id} has at ${leader.commitIndex}`;
+}
+
 /** Invariant: each committed entry was stored by some node of every quorum (§5.3). By Log Matching, checking the last suffices. */
 export const commitNeedsMajority = everyStep({
   name: 'A committed entry is stored',
@@ -156,7 +166,7 @@ export const commitNeedsMajority = everyStep({
       const { commitIndex = 0 } = leader;
       const stored = storedBy(commitIndex);
       if (meetsQuorums(stored)) return undefined;
-      return `${sayShare(groupsOf(leader), 'nodes', stored)} ever stored the entry at ${commitIndex}`;
+      return sayStorers(leader, stored);
     }),
 });
 
@@ -170,7 +180,7 @@ export const halfDoesNotCommit = everyStep({
       const { commitIndex = 0 } = leader;
       const stored = storedBy(commitIndex);
       if (!meetsQuorums(stored) || isMajority(groupsOf(leader), stored)) return undefined;
-      return `${sayShare(groupsOf(leader), 'nodes', stored)} ever stored the entry at ${commitIndex}`;
+      return sayStorers(leader, stored);
     });
     let isFixedAndEven = true;
     return (now, before) => {
@@ -204,7 +214,7 @@ export const commitNeedsOwnTerm = everyStep({
         if (log.termAt(index) !== currentTerm) break;
         if (meetsQuorums(storedBy(index))) return undefined;
       }
-      return `no entry of term ${currentTerm} from ${commitIndex} on is on a majority`;
+      return `no entry of term ${currentTerm} at index ${commitIndex} or later is on a majority`;
     });
     return (now, before) => {
       const { node, state, event, restarted } = now;
@@ -282,7 +292,7 @@ export const oldRepliesCountForNothing = everyStep({
     const is = state.matchIndex?.[follower] ?? 0;
     if (is <= was || state.role !== 'leader') return undefined;
     return [
-      `${follower} replies to a message of term ${termOf(asked)}`,
+      `${state.id} receives ${follower}'s reply to a message of term ${termOf(asked)}`,
       `${state.id} leads term ${termOf(state)} and sets matchIndex to ${is} for ${follower}`,
     ];
   }),

@@ -3,7 +3,7 @@
 
 import { Log, logOf } from '../node/log.ts';
 import type { Entry } from '../node/log.ts';
-import type { Claim } from './property.ts';
+import type { Claim, NodeStep } from './property.ts';
 import { agreement, everyStep } from './property.ts';
 import { decidesCommits, ledBefore } from './steps.ts';
 
@@ -110,30 +110,47 @@ function lacks({ elected, term }: Leadership, { committed, term: earlier }: Lead
   return elected.terms[committed.index - elected.after - 1] !== committed.entryTerm;
 }
 
+/** If a node has the state of a snapshot, but its log ends before that. */
+export function sayShortLog({ node, state, event, restarted }: NodeStep): string | undefined {
+  const { lastApplied = 0, snapshot } = state;
+  const { lastIndex } = logOf(state);
+  const end = snapshot?.lastIncludedIndex ?? 0;
+  if (Math.min(lastApplied, end) <= lastIndex) return undefined;
+  const has = restarted ? 'restarts with' : event?.type === 'InstallSnapshot' ? 'installs' : 'has';
+  return `${node} ${has} a snapshot up to ${end}, but its log ends at index ${lastIndex}`;
+}
+
 /** Invariant: all nodes apply the same entry at an index (Fig. 3). The first to apply it fixes its command and term for the run. */
 export const stateMachineSafety = agreement({
   name: 'State Machine Safety',
   paper: '§5.4.3, Fig. 3',
   says: 'No two nodes ever apply different entries at the same index.',
-  shows({ node, state, effects = [] }, before) {
+  shows(now, before) {
+    const { node, state, effects = [] } = now;
     const { lastApplied = 0 } = state;
     const log = logOf(state);
+    const isLoaded = now.restarted || now.event?.type === 'InstallSnapshot';
     const claims: Claim[] = [];
     for (let index = (before?.state.lastApplied ?? 0) + 1; index <= lastApplied; index++) {
-      const about = `command applied at ${index}`;
+      const effect = effects.find((each) => each.type === 'apply' && each.index === index);
+      const does = isLoaded && !effect ? 'loads a state that includes' : 'applies';
       if (index > log.lastIndex) {
-        const says = `${node} applies index ${index}, but its log ends at index ${log.lastIndex}`;
+        // This contradicts only itself, whatever other nodes have applied there.
+        const about = `missing entry of ${node}`;
+        const says =
+          sayShortLog(now) ??
+          `${node} ${does} index ${index}, but its log ends at index ${log.lastIndex}`;
         claims.push({ about, is: 'none', says }, { about, is: 'some', says });
         continue;
       }
+      const about = `command applied at ${index}`;
       // An entry may be compacted in the step that applies it. One that arrived in a snapshot was applied on another node.
-      const effect = effects.find((each) => each.type === 'apply' && each.index === index);
       const discarded = effect?.type === 'apply' ? effect.command : undefined;
       const command = log.entryAt(index)?.command ?? discarded;
       if (command === undefined) continue;
       const term = log.termAt(index);
       const from = term === undefined ? '' : ` (term ${term})`;
-      const says = `${node} applies ${command || 'nothing'}${from} at index ${index}`;
+      const says = `${node} ${does} ${command || 'nothing'}${from} at index ${index}`;
       // An empty command may be applied under any name, which is all that shows once its entry is compacted.
       if (log.entryAt(index)?.command !== '') claims.push({ about, is: command, says });
       if (term !== undefined) {

@@ -8,7 +8,7 @@ import { sayValue } from '../trace/words.ts';
 import type { NodeStep } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { follows, isEnough, isMajority, isSame, sayVoters, tooFew } from './quorums.ts';
-import { decidesCommits, field, ledBefore, Successors, termIn, termOf } from './steps.ts';
+import { decidesCommits, field, ledBefore, sayEnd, Successors, termIn, termOf } from './steps.ts';
 
 /**
  * The latest configuration in a log up to an index, or else the snapshot's, with its index. Entries may stay behind a snapshot. If
@@ -93,7 +93,8 @@ export const oneChangeAtATime = everyStep({
     const { id, commitIndex = 0, currentTerm, snapshot } = leader;
     const committed = Math.min(commitIndex, index - 1);
     const before = latest(log, snapshot, index - 1);
-    if (before.index > committed) return `${id} does not know that ${before.index} is committed`;
+    if (before.index > committed)
+      return `${id} does not know that the configuration at ${before.index} is committed`;
     // Joint consensus needs no entry of the leader's term: two rival joint configurations both need a majority of the old voters.
     const isJoint = next.length > 1 || (previous?.length ?? 0) > 1;
     if (isJoint || log.termAt(committed) === currentTerm) return undefined;
@@ -105,9 +106,11 @@ export const oneChangeAtATime = everyStep({
 export const changesOverlap = everyStep({
   name: 'Old and new voters overlap',
   paper: '§6, thesis §4.1, §4.3, Fig. 4.2, Fig. 4.3',
-  says: 'A configuration differs from the previous one by one voter, or one of the two is joint.',
+  says: 'A configuration differs from the previous one by at most one voter, or is joint and has the previous one as its old voters. After a joint configuration come its new voters alone.',
   breaks: configurationsAppended((leader, log, index, next, previous) =>
-    previous && !follows(previous, next) ? `the voters were ${sayVoters(previous)}` : undefined,
+    previous && !follows(previous, next)
+      ? `the voters were ${previous.length > 1 ? 'the joint groups ' : ''}${sayVoters(previous)}`
+      : undefined,
   ),
 });
 
@@ -166,8 +169,8 @@ export const removedLeaderLeaves = everyStep({
       heartbeats.set(`${node} ${currentTerm}`, count);
       if (count < heartbeatsToLeave) return undefined;
       return [
-        `${node} has committed the voters ${sayVoters(configuration)}`,
-        `${count} heartbeats later, ${node} still leads`,
+        `${node} committed the voters ${sayVoters(configuration)} at least ${count} heartbeats ago`,
+        `${node} still leads`,
       ];
     });
   },
@@ -219,7 +222,7 @@ export const newVotersHaveCaughtUp = everyStep({
           asked.delete(`${id} ${currentTerm} ${voter}`);
           if (!start || hasCaughtUp || voters.includes(voter) || voter === id) continue;
           const stored = logs.get(voter) ?? Log.empty;
-          return `the log of ${voter} ends at ${stored.lastIndex}, and ${id} was asked to add it at ${start.lastIndex}`;
+          return `the log of ${id} ended at ${sayEnd(start)} when it was asked to add ${voter}, whose log now ends at ${sayEnd(stored)}`;
         }
         return undefined;
       },
@@ -289,7 +292,8 @@ export const everyGroupCommits = everyStep({
     const { event } = now;
     if (event && isMessage(event) && (resigns || !(event.from in matchIndex)))
       indexes.push([event.from, Infinity]);
-    const stored = (index: number) => `the entry at ${index}, as far as ${node} knows`;
+    const stored = (index: number) => (others: string) =>
+      `does not count ${others} as storing the entry at ${index}`;
     const replicasOf = (index: number) =>
       new Set([
         ...indexes.flatMap(([id, upTo]) => (upTo >= index ? [id] : [])),

@@ -16,7 +16,7 @@ import {
   isPreVote,
   isUpToDate,
   ledBefore,
-  sayLog,
+  sayComparison,
   sayLogs,
   termOf,
 } from './steps.ts';
@@ -31,7 +31,7 @@ export const votesGoToGoodLogs = everyStep({
     if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
     const { sender } = received;
     if (!answerTo(effects, 'RequestVoteReply') || isUpToDate(sender, before)) return undefined;
-    return [`${sayLog(sender)}, and ${sayLog(before)}`, `${before.id} votes for ${sender.id}`];
+    return [sayComparison(sender, before), `${before.id} votes for ${sender.id}`];
   }),
 });
 
@@ -123,7 +123,7 @@ export const staleEntriesAreRejected = everyStep({
       if (index > Math.max(log.lastIndex, old.lastIndex)) return undefined;
       return [
         `${before.id} is in term ${termOf(before)}`,
-        `${before.id} changes its log at ${index} for ${sender.id}, which leads term ${termOf(sender)}`,
+        `${before.id} changes its log at ${index} for a message that ${sender.id} sent in term ${termOf(sender)}`,
       ];
     }),
   ),
@@ -157,10 +157,11 @@ export const staleLeadersChangeNothing = everyStep({
       const obeys = before.role !== 'leader' && (differs || takesCommit);
       const changed = state.role !== before.role || obeys;
       if (!changed && !resetsElectionTimer(effects)) return undefined;
-      const what = changed ? 'obeys' : 'restarts its election timer for';
+      const part = state.role !== before.role ? 'role' : differs ? 'log' : 'commitIndex';
+      const what = changed ? `changes its ${part}` : 'restarts its election timer';
       return [
         `${before.id} is in term ${termOf(before)}`,
-        `${before.id} ${what} ${received.sender.id}, which leads term ${term}`,
+        `${before.id} ${what} for a message that ${received.sender.id} sent in term ${term}`,
       ];
     });
     return unlessFromLeader(judge)();
@@ -178,7 +179,7 @@ export const leadersAreFollowed = everyStep({
     // Some leaders send messages to themselves, too, and step down before they arrive.
     const isOther = sender.role === 'leader' && sender.id !== before.id;
     if (!isOther || termOf(sender) < termOf(before)) return undefined;
-    const fact = `${before.id} hears from ${sender.id}, which leads${inTerm(sender)}`;
+    const fact = `${before.id} hears from ${sender.id}, the leader${inTerm(sender)}`;
     if (state.role !== 'follower') return [fact, `${before.id} is ${state.role}`];
     return resetsElectionTimer(effects)
       ? undefined

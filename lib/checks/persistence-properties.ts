@@ -9,7 +9,7 @@ import { startedTermOf, writtenBeforeSent } from './effects.ts';
 import type { NodeStep } from './property.ts';
 import { everyStep } from './property.ts';
 import { configurationsIn, groupsOf, meetsMajorities, sayShare } from './quorums.ts';
-import { decidesCommits, field, isPreVote, termOf } from './steps.ts';
+import { decidesCommits, field, isPreVote, sayEnd, termOf } from './steps.ts';
 
 /** The log that a disk stands for. A snapshot replaces a log that lacks its last entry, even if a later write discards that log. */
 function durableLog(saved: Saved): Log {
@@ -86,7 +86,9 @@ function missing(message: Message, memory: NodeState, saved: Saved): string | un
   const onDisk = durableLog(saved);
   // By Log Matching, two logs that end with the same index and term are the same.
   const isSame = inMemory.lastIndex === onDisk.lastIndex && inMemory.lastTerm === onDisk.lastTerm;
-  return isSame ? undefined : `a log that ends at ${onDisk.lastIndex} with term ${onDisk.lastTerm}`;
+  return isSame
+    ? undefined
+    : `a log that ends at ${sayEnd(onDisk)}, instead of ${sayEnd(inMemory)},`;
 }
 
 /** Invariant: every quorum has a node on which a committed entry is durable (thesis §3.8). Only synced writes count. */
@@ -112,7 +114,10 @@ export const committedIsOnDisk = everyStep({
       const groups = configurationsIn(now, before);
       if (groups.some((each) => meetsMajorities(each, written))) return undefined;
       const share = sayShare(groupsOf(state), 'disks', written);
-      return [`${share} hold the entry at ${commitIndex}`, `${node} commits up to ${commitIndex}`];
+      return [
+        `${share} would keep the entry at ${commitIndex} in a crash`,
+        `${node} commits up to ${commitIndex}`,
+      ];
     };
   },
 });

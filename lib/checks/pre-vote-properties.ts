@@ -2,10 +2,11 @@
 
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
+import { list } from '../trace/words.ts';
 import { messagesIn, resetsElectionTimer } from './effects.ts';
 import type { NodeStep } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
-import { groupsOf, isMajority, sayShare } from './quorums.ts';
+import { groupsOf, isMajority, tooFew } from './quorums.ts';
 import {
   answerTo,
   field,
@@ -13,7 +14,7 @@ import {
   isFromLeader,
   isPreVote,
   isUpToDate,
-  sayLog,
+  sayComparison,
   sayLogs,
   Successors,
   termOf,
@@ -30,15 +31,16 @@ export const preVotesChangeNothing = everyStep({
     // It may adopt a term that has begun (Fig. 2 All Servers 2), but not the one that the candidate asks about.
     const term = received ? termOf(received.sender) : 0;
     if (term > termOf(before) && term === termOf(state) && !state.votedFor) return undefined;
-    const changed =
-      termOf(state) !== termOf(before) ||
-      state.votedFor !== before.votedFor ||
-      state.role !== before.role;
-    if (!changed && !resetsElectionTimer(effects)) return undefined;
+    const changed = [
+      termOf(state) !== termOf(before) && `its term to ${termOf(state)}`,
+      state.votedFor !== before.votedFor && `its votedFor to ${state.votedFor ?? 'none'}`,
+      state.role !== before.role && `its role to ${state.role}`,
+    ].filter((each) => each !== false);
+    if (changed.length === 0 && !resetsElectionTimer(effects)) return undefined;
     return [
       `${state.id} is asked for a pre-vote`,
-      changed
-        ? `${state.id} changes its term, vote or role`
+      changed.length > 0
+        ? `${state.id} changes ${list(changed)}`
         : `${state.id} restarts its election timer`,
     ];
   }),
@@ -47,7 +49,7 @@ export const preVotesChangeNothing = everyStep({
 export const preVotesAreHonest = everyStep({
   name: 'A pre-vote says what a vote would be',
   paper: 'thesis §9.6, §4.2.3',
-  says: 'A node says yes to a pre-vote only if it hears from no leader and the log of the candidate is up to date. If it could vote for the candidate in its next term, it may say no only while it is a candidate itself.',
+  says: 'A node says yes to a pre-vote only if it neither leads nor hears from a leader, and the log of the candidate is up to date. If all of that holds, it may say no only if it is a candidate itself, or in a newer term.',
   needsHistory: true,
   watch() {
     const successors = new Successors();
@@ -67,7 +69,7 @@ export const preVotesAreHonest = everyStep({
       }
       if (granted === undefined) return undefined;
       if (!isUpToDate(sender, before))
-        return granted ? [`${sayLog(sender)}, and ${sayLog(before)}`, says] : undefined;
+        return granted ? [sayComparison(sender, before), says] : undefined;
       const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
       // The only voter wins in the step in which it asks, so its request is older than its state.
       if (granted || isBusy || sender.role === 'leader') return undefined;
@@ -112,7 +114,7 @@ export const stalePreVotesAreRefused = everyStep({
     if (!received || !event || !isPreVote(event) || isReply(event)) return undefined;
     const { sender } = received;
     if (termOf(sender) >= termOf(before)) return undefined;
-    const asks = `${sender.id} asks in term ${termOf(sender)}, and ${before.id} is in term ${termOf(before)}`;
+    const asks = `${sender.id} asked in term ${termOf(sender)}, and ${before.id} is in term ${termOf(before)}`;
     if (answerTo(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
     // A node that hears from a leader leaves it to the leader to tell the candidate.
     if (contact?.hears || before.role === 'leader' || tellsTerm(before, sender, effects))
@@ -167,10 +169,10 @@ export const electionsNeedPreVotes = everyStep({
           ([id, askedIn]) => `${id}'s yes answers a request that ${node} sent in term ${askedIn}`,
         );
       const aside = late.length > 0 ? ` (${late.join('; ')})` : '';
-      return [
-        `${sayShare(groups, 'nodes', voters)} said yes to ${node} in term ${term}${aside}`,
-        `${node} stands for election`,
-      ];
+      if (!granted) return [`${node} is not asking for pre-votes`, `${node} stands for election`];
+      const lacks = (others: string) =>
+        `since it last asked, it has received no yes from ${others} to a request of term ${term}${aside}`;
+      return tooFew(voters.add(node), state, lacks, 'stands for election');
     });
   },
 });
@@ -190,7 +192,7 @@ export const newerTermIsTold = everyStep({
     if (termOf(sender) >= termOf(before) || tellsTerm(before, sender, effects)) return undefined;
     return [
       `${before.id} is in term ${termOf(before)}`,
-      `${before.id} does not say so to ${sender.id}, which leads term ${termOf(sender)}`,
+      `${before.id} does not say so to ${sender.id}, the leader of term ${termOf(sender)}`,
     ];
   }),
 });

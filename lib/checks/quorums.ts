@@ -3,7 +3,6 @@
 import type { Configuration } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
 import type { NodeId, NodeState } from '../node/contract.ts';
-import { list } from '../trace/words.ts';
 import type { Contradiction, NodeStep } from './property.ts';
 
 /** The groups of voters in a node's configuration. Without a configuration, all nodes are one group. */
@@ -21,14 +20,14 @@ export const isMajority = (groups: Configuration, nodes: ReadonlySet<NodeId>): b
 export const meetsMajorities = (groups: Configuration, nodes: ReadonlySet<NodeId>): boolean =>
   groups.every((group) => 2 * count(group, nodes) >= group.length);
 
-/** `of 3 nodes, 1`; `of 3 nodes, 1 and of 5, 2` while two groups have a say. */
-export const sayShare = (groups: Configuration, what: string, nodes: ReadonlySet<NodeId>): string =>
-  groups
-    .map(
-      (group, place) =>
-        `of ${group.length}${place > 0 ? '' : ` ${group.length === 1 ? what.replace(/s$/, '') : what}`}, ${count(group, nodes)}`,
-    )
-    .join(' and ');
+/** `of 3 nodes, 1`; `in the joint configuration, of the nodes A B C, 1, and of A D E, 2`. */
+export function sayShare(groups: Configuration, what: string, nodes: ReadonlySet<NodeId>): string {
+  const [group = [], other] = groups;
+  const some = count(group, nodes);
+  return other
+    ? `in the joint configuration, of the ${what} ${sayVoters([group])}, ${some}, and of ${sayVoters([other])}, ${count(other, nodes)}`
+    : `of ${group.length} ${group.length === 1 ? what.replace(/s$/, '') : what}, ${some}`;
+}
 
 /** `A B C`; `A B C and A D E` while the configuration is joint. */
 export const sayVoters = (configuration: Configuration): string =>
@@ -69,20 +68,22 @@ export function configurationsIn({ state }: NodeStep, before?: NodeStep): Config
 export const isEnough = (nodes: ReadonlySet<NodeId>, now: NodeStep, before?: NodeStep): boolean =>
   configurationsIn(now, before).some((groups) => isMajority(groups, nodes));
 
-/** `of the voters A B C, only A has confirmed the read`. It names the first group that lacks a majority. */
+const either = new Intl.ListFormat('en-US', { type: 'disjunction' });
+
+/**
+ * `A needs a majority of A B C, and has received no vote from B or C`. It names the first group that lacks a majority. The sentence
+ * is about what has reached the node, because the others may have sent more.
+ */
 export function tooFew(
   nodes: ReadonlySet<NodeId>,
   state: NodeState,
-  have: string,
+  lacks: (others: string) => string,
   does: string,
 ): Contradiction {
-  const group = groupsOf(state).find((each) => !isMajority([each], nodes)) ?? [];
-  if (group.length === 1)
-    return [`the only voter, ${group[0]}, has not ${have}`, `${state.id} ${does}`];
-  const few = group.filter((voter) => nodes.has(voter));
-  const who = few.length === 0 ? 'none' : `only ${list(few)}`;
-  return [
-    `of the voters ${sayVoters([group])}, ${who} ${few.length > 1 ? 'have' : 'has'} ${have}`,
-    `${state.id} ${does}`,
-  ];
+  const groups = groupsOf(state);
+  const group = groups.find((each) => !isMajority([each], nodes))?.toSorted() ?? [];
+  const needs = `${group.length === 1 ? 'the only voter,' : 'a majority of'} ${sayVoters([group])}`;
+  const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
+  const others = either.format(group.filter((voter) => !nodes.has(voter)));
+  return [`${state.id} needs ${needs}${joint}, and ${lacks(others)}`, `${state.id} ${does}`];
 }

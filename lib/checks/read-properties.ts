@@ -15,7 +15,7 @@ import { configurationsIn, isEnough, tooFew } from './quorums.ts';
 export const readsAreConfirmed = everyStep({
   name: 'A majority confirms a read',
   paper: '§8, thesis §6.4',
-  says: 'A leader answers a read without the log or a lease only when a quorum has replied to something that it sent after the read arrived. Only a leader has a lease.',
+  says: 'A leader answers a read without the log or a lease only when it has the replies of a quorum to something that it sent after the read arrived. Only a leader has a lease.',
   watch() {
     /** For each message: the step that sent it, and the step that sent the latest message that its sender had from its receiver. */
     const sent = new WeakMap<object, readonly [step: number, heard: number]>();
@@ -71,7 +71,8 @@ export const readsAreConfirmed = everyStep({
         return tooFew(
           confirming(waiting.since),
           state,
-          'confirmed the read',
+          (others) =>
+            `has received no reply from ${others} to a message that it sent after the read arrived`,
           `answers ${effect.command}`,
         );
       }

@@ -126,8 +126,8 @@ export const oldRepliesDoNoHarm = everyStep({
     if (field(event, 'success') === true || termOf(asked) >= term || termOf(sender) > term)
       return undefined;
     return [
-      `${node} leads term ${term}, and ${sender.id} knows no newer one`,
-      `${node} steps down when ${sender.id} rejects its AppendEntries of term ${termOf(asked)}`,
+      `${node} leads term ${term}, and ${sender.id} knew no newer one when it replied`,
+      `${node} steps down when it receives ${sender.id}'s rejection of its AppendEntries of term ${termOf(asked)}`,
     ];
   }),
 });

@@ -20,21 +20,21 @@ export const snapshotCoversLog = everyStep({
   says: 'A node discards only entries that its snapshot covers, in memory and on disk.',
   isAboutDisks: true,
   breaks({ node, state, diskBefore, diskAfter, effects = [] }) {
-    const places: [string, NodeState | Saved][] = [[node, state]];
-    if (diskAfter) places.push([`the disk of ${node}`, diskAfter.synced]);
+    const places: [string, NodeState | Saved][] = [['in memory', state]];
+    if (diskAfter) places.push(['on disk', diskAfter.synced]);
     // A node may also crash between two writes of a step.
     let disk = diskBefore;
     for (const effect of effects) {
       if (effect.type !== 'persist' || !disk) continue;
       disk = afterWrite(disk, effect);
-      places.push([`the disk of ${node}`, disk.synced]);
+      places.push(['on disk between two writes, where a crash may come', disk.synced]);
     }
     for (const [where, held] of places) {
       const { lastIncludedIndex } = logOf(held);
       const covered = held.snapshot?.lastIncludedIndex ?? 0;
       if (lastIncludedIndex <= covered) continue;
-      const begins = `on ${where}, the log begins after ${lastIncludedIndex}`;
-      return [begins, `on ${where}, the snapshot ends at ${covered}`];
+      const begins = `${where}, the log of ${node} begins after ${lastIncludedIndex}`;
+      return [begins, covered === 0 ? 'it has no snapshot' : `its snapshot ends at ${covered}`];
     }
     return undefined;
   },
@@ -119,7 +119,7 @@ export const snapshotIsTrue = agreement({
     if (!('machine' in state) || !('sessions' in state)) return claims;
     const isKnown = before && 'machine' in before.state && before.state.machine === state.machine;
     if (lastApplied > 0 && !isKnown) {
-      const has = `${node} has applied ${lastApplied} and holds`;
+      const has = `${node} has lastApplied ${lastApplied} and holds`;
       claim(state, lastApplied, logOf(state).termAt(lastApplied), has);
     }
     return claims;
@@ -151,7 +151,7 @@ export const chunkIsSignOfLife = everyStep({
     if (event?.type !== 'InstallSnapshot' || !('term' in event)) return undefined;
     const resets = resetsElectionTimer(effects);
     if (event.term !== currentTerm || (resets && role === 'follower')) return undefined;
-    const receives = `${node} receives InstallSnapshot from its own term ${currentTerm}`;
+    const receives = `${node} receives InstallSnapshot from the leader of term ${currentTerm}`;
     return [receives, resets ? `${node} is ${role}` : `${node} does not reset its election timer`];
   },
 });
@@ -232,7 +232,7 @@ export const oldSnapshotsChangeNothing = everyStep({
       const holdsIt = (of: NodeState, name: string) => sameContent(Reflect.get(of, name), machine);
       if (!names.some((name) => holdsIt(state, name) && !holdsIt(before, name))) return undefined;
       return [
-        `${node} has applied ${lastApplied}`,
+        `${node} has lastApplied ${lastApplied}`,
         `${node} goes back to the state of a snapshot up to ${end}`,
       ];
     });

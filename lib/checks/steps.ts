@@ -2,6 +2,7 @@
 
 import type { Effect, Message, NodeEvent, NodeId, NodeState } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
+import type { Log } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
 import type { NodeStep } from './property.ts';
 
@@ -51,12 +52,19 @@ export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
     : theirs.lastTerm > mine.lastTerm;
 }
 
-export const sayLog = (state: NodeState) =>
-  `the log of ${state.id} ends at ${logOf(state).lastIndex} with term ${logOf(state).lastTerm}`;
+/** `3 with term 2`. The index alone would make two different logs read the same. */
+export const sayEnd = ({ lastIndex, lastTerm }: Log) => `${lastIndex} with term ${lastTerm}`;
 
-/** What a voter has to compare, in parentheses. Nothing for nodes that have no logs yet. */
+export const sayLog = (state: NodeState) =>
+  `the log of ${state.id} ends at ${sayEnd(logOf(state))}`;
+
+/** What a voter has to compare. The candidate's log may have changed since it asked. */
+export const sayComparison = (candidate: NodeState, voter: NodeState): string =>
+  `${candidate.id} asked with a log that ends at ${sayEnd(logOf(candidate))}, and ${sayLog(voter)}`;
+
+/** The same in parentheses. Nothing for nodes that have no logs yet. */
 export const sayLogs = (candidate: NodeState, voter: NodeState): string =>
-  voter.log ? ` (${sayLog(candidate)}, and ${sayLog(voter)})` : '';
+  voter.log ? ` (${sayComparison(candidate, voter)})` : '';
 
 export const field = (message: Message, name: string): unknown => Reflect.get(message, name);
 

@@ -8,7 +8,7 @@ import { nameOf } from './linearizability/operation.ts';
 import type { Fact } from './property.ts';
 import { everyStep } from './property.ts';
 import { groupsOf, isEnough, sayVoters } from './quorums.ts';
-import { answerTo, isUpToDate, termOf, transfers } from './steps.ts';
+import { answerTo, isUpToDate, sayEnd, termOf, transfers } from './steps.ts';
 
 export const successorIsComplete = everyStep({
   name: 'A successor stores the whole log',
@@ -35,8 +35,8 @@ export const successorIsComplete = everyStep({
         const isFine = isNewer || isRemoved || other.mayHold(log.lastIndex, log.lastTerm);
         if (isFine) told.add(about);
         if (told.has(about)) continue;
-        const tells = `${node} tells ${to}, whose log ends at ${other.lastIndex}, to start an election`;
-        const ends = `the log of ${node} ends at ${log.lastIndex}`;
+        const tells = `${node} tells ${to}, whose log ends at ${sayEnd(other)}, to start an election`;
+        const ends = `the log of ${node} ends at ${sayEnd(log)}`;
         return [ends, tells];
       }
       return undefined;
@@ -47,8 +47,8 @@ export const successorIsComplete = everyStep({
 /** Invariant: no lease read follows TimeoutNow in the same term. The successor can win before the lease expires (thesis §6.4.1). */
 export const noLeaseAfterTransfer = everyStep({
   name: 'A lease ends with a transfer',
-  paper: 'thesis §3.10, §6.4.1; our own addition',
-  says: 'A leader that has told another node to start an election no longer answers reads from its lease.',
+  paper: 'thesis §3.10, §6.4.1; its length is our own addition',
+  says: 'A leader that has told another node to start an election answers no read from a lease for the rest of its term, even if it gives the transfer up.',
   watch() {
     const told = new Map<NodeId, { step: number; term: number; to: NodeId }>();
     const logged = loggedCommands();

@@ -12,7 +12,7 @@ import { isPreVote, isVote, ledBefore, termIn, termOf } from './steps.ts';
 export const leadersAreElected = everyStep({
   name: 'A leader has a majority',
   paper: '§5.2, §6, Fig. 2 Candidates 2',
-  says: 'A candidate leads only when a quorum has sent it a vote in its term.',
+  says: 'A candidate leads only when it has received the votes of a quorum in its term.',
   needsHistory: true,
   watch() {
     const votes = new Map<string, Set<NodeId>>();
@@ -33,7 +33,8 @@ export const leadersAreElected = everyStep({
       if (state.role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
       const voters = votersOf(node, term);
       if (isEnough(voters, now, before)) return undefined;
-      return tooFew(voters, state, `voted for ${node} in term ${term}`, `leads term ${term}`);
+      const lacks = (others: string) => `has received no vote of term ${term} from ${others}`;
+      return tooFew(voters, state, lacks, `leads term ${term}`);
     };
   },
 });

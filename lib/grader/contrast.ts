@@ -28,8 +28,9 @@ export function sayLogDifference(...logs: readonly unknown[]): string | undefine
   if (!theirs || !ours || !before) return undefined;
   const index = theirs.firstDifference(ours);
   const [own, other, old] = [theirs, ours, before].map((log) => log.entryAt(index));
-  const upToEnd = ({ lastIndex }: Log) =>
-    lastIndex === index ? `entry ${index}` : `entries ${index} to ${lastIndex}`;
+  const upTo = (last: number) =>
+    last === index ? `entry ${index}` : `entries ${index} to ${last}`;
+  const upToEnd = ({ lastIndex }: Log) => upTo(lastIndex);
   if (own && other && own.term === other.term) return undefined;
   if (own && own.term === old?.term) {
     const instead = other ? `replaces it with one of term ${other.term}` : 'deletes it';
@@ -40,7 +41,7 @@ export function sayLogDifference(...logs: readonly unknown[]): string | undefine
   if (own) return `you appended ${upToEnd(theirs)}; our log ends at ${index - 1}`;
   if (!other) return undefined;
   return other.term === old?.term
-    ? `you deleted ${upToEnd(before)}; ours keeps entry ${index}`
+    ? `you deleted ${upToEnd(before)}; ours keeps ${upTo(before.firstDifference(ours) - 1)}`
     : `your log ends at ${index - 1}; ours appends ${upToEnd(ours)}`;
 }
 

@@ -19,6 +19,7 @@ import { judge } from './judge-by-rubric.ts';
 import type { Failure, Verdict } from './verdict.ts';
 import { play } from './play.ts';
 import { standstillIn } from './standstill.ts';
+import { isRenamedBy } from './words.ts';
 
 export interface Explanation {
   /** The failure as the verdict has it. */
@@ -66,10 +67,8 @@ export function explain(
     // Two more replays, whatever is left.
     budget.grant(Infinity);
     const broken = budget.outcomeOf(() => byLines(assignment, counted, cut ?? shortest));
-    const line = broken?.step === swapped?.step && broken?.line;
-    // Swapping proves its rule, so a line only adds to it.
     const cause = swapped
-      ? { ...withoutSpoiler(swapped, assignment), ...(line && { line }) }
+      ? withLine(withoutSpoiler(swapped, assignment), broken, shortest)
       : broken;
     return {
       of,
@@ -80,6 +79,20 @@ export function explain(
     if (budget.isSpent()) return { of, shortest };
     return { of, shortest, error: error instanceof Error ? error.message : String(error) };
   }
+}
+
+/** Swapping proves its rule, so a line only adds to it. But of two suspects, the one that breaks the line does the harm. */
+function withLine(
+  swapped: CauseBySwapping,
+  broken: Cause | undefined,
+  failure: Failure,
+): CauseBySwapping {
+  if (!broken?.line) return swapped;
+  const { line, step, rule } = broken;
+  const { alternative, ...first } = swapped;
+  if (alternative?.step === step && (first.step !== step || alternative.rule === rule))
+    return { ...alternative, line, alternative: first };
+  return first.step === step || isRenamedBy(line, failure) ? { ...swapped, line } : swapped;
 }
 
 interface Swapped {

@@ -48,8 +48,9 @@ export function isStoodInFor(rule: string, source: Source): boolean {
 
 /** The code of each rule that is blamed. If the student wrote none of that, those of the student's rules that see the event. */
 export function blamedCode(cause: Cause, source: Source, rules: readonly RuleInfo[]): ShownCode[] {
-  const { event, alternative } = cause;
-  const blamed = [cause, alternative ?? []]
+  const { event, alternative, line } = cause;
+  // If the first suspect breaks a line, its values need the room more than the code of the second.
+  const blamed = [cause, (!line && alternative) || []]
     .flat()
     .map((each) =>
       buildsOnEarlier(source) ? codeInAllChapters(each, source) : codeOfCause(each, source),

@@ -11,6 +11,7 @@ import {
   asSentence,
   brokenLineOf,
   eitherStep,
+  sayAlternative,
   sayConditions,
   sayDeed,
   sayDifferences,
@@ -40,7 +41,7 @@ export function problemOf(
     return { says: harm, facts: cause ? facts : sayFacts(shortest), ...where };
   const line = cause?.line ?? brokenLineOf(shortest);
   if (line) {
-    const background = [`What must hold (${line.paper}): ${line.says}`, sayOutcome(shortest)];
+    const background = [`What must hold (${line.paper}): ${line.says}`, sayOutcome(shortest, line)];
     return { says: sayDeed(line.facts), facts, ...where, background };
   }
   const says = [harm, ...sayFacts(shortest)].join(' ');
@@ -69,7 +70,8 @@ const rulesOf = ({ rule, alternative }: Cause) => (alternative ? [rule, alternat
 function sayBlame(cause: Cause, source: Source | undefined): string[] {
   const { rule, alternative, isInSubmission, line, says } = cause;
   const sayEvent = (each: Cause) => sayFact({ step: each.step, says: sayHandled(each) });
-  if (alternative) {
+  // Unless one of two suspects breaks a line, nothing tells which does the harm.
+  if (alternative && !line) {
     const both = [cause, alternative];
     return [
       `The cause is in ${rule} or in ${alternative.rule}.`,
@@ -81,9 +83,11 @@ function sayBlame(cause: Cause, source: Source | undefined): string[] {
     ];
   }
   const values = [sayEvent(cause), ...sayDecisive(cause, source)];
-  if (isInSubmission) return [`The cause is in ${rule}.${says ? ` ${says}` : ''}`, ...values];
+  const doubt = sayAlternative(cause, undefined);
+  if (isInSubmission)
+    return [`The cause is in ${rule}.${says ? ` ${says}` : ''}`, ...values, ...doubt];
   const other = line?.otherStep ? [eitherStep, sayFact(line.otherStep)] : [];
-  return [...other, ...values, sayRule(cause, source)];
+  return [...other, ...values, sayRule(cause, source), ...doubt];
 }
 
 /** If a rule fires at the wrong time, every difference in what it does only follows from that. */

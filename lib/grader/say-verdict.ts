@@ -89,7 +89,7 @@ export function sayExplained(
   }
   const failed = brokenLineOf(shortest);
   const line = cause?.line ?? failed;
-  const outcome = ['', sayOutcome(shortest)];
+  const outcome = ['', sayOutcome(shortest, line)];
   if (line) {
     const later = failed ? sayLaterLine(failed, line) : sayWait(shortest);
     return fitted([...sayLine(line), ...blame, ...outcome, ...later, ...end]);

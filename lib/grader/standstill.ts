@@ -3,7 +3,7 @@
 
 import { messagesIn } from '../checks/effects.ts';
 import type { Fact } from '../checks/property.ts';
-import { groupsOf, isMajority } from '../checks/quorums.ts';
+import { groupsOf, isMajority, sayVoters } from '../checks/quorums.ts';
 import { field, termOf } from '../checks/steps.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Step } from '../cluster/step.ts';
@@ -11,7 +11,7 @@ import { sameContent } from '../node/canonical.ts';
 import type { Message, NodeId, NodeState } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
-import { contentOf, sayMessage } from '../trace/words.ts';
+import { contentOf, list, sayMessage } from '../trace/words.ts';
 
 export interface Standstill {
   /** One sentence that sums it up. */
@@ -55,7 +55,7 @@ export function standstillIn(
     ...late.flatMap(({ node, before }) => (node === id && before ? [before] : [])),
     cluster.stateOf(id),
   ];
-  for (const { from, to, stuck } of stuckPairs(cluster, statesOf)) {
+  for (const { from, to, stuck } of stuckPairs(cluster, statesOf, late)) {
     const repeats = repeatsIn(exchangesIn(steps, from, to), half);
     const [first, second] = repeats;
     if (!first || !second) continue;
@@ -75,7 +75,7 @@ export function standstillIn(
 }
 
 /** A node that is cut off from a majority has every reason to stand still, so it is left out. */
-function stuckPairs(cluster: Cluster, statesOf: StatesOf): Pair[] {
+function stuckPairs(cluster: Cluster, statesOf: StatesOf, late: readonly Step[]): Pair[] {
   const up = cluster.nodes.filter((id) => cluster.isUp(id));
   const leads = ({ role }: NodeState) => role === 'leader';
   const pairs = up.flatMap((from) => {
@@ -86,7 +86,7 @@ function stuckPairs(cluster: Cluster, statesOf: StatesOf): Pair[] {
     const last = cluster.stateOf(from);
     if (!isMajority(groupsOf(last), new Set(side))) return [];
     if (!side.flatMap(statesOf).some(leads))
-      return reached.map((to) => ({ from, to, stuck: [`${from} does not become leader`] }));
+      return reached.map((to) => ({ from, to, stuck: [sayUnelected(last, late)] }));
     const own = statesOf(from);
     if (!own.every((state) => leads(state) && termOf(state) === termOf(last))) return [];
     return reached.map((to) => ({ from, to, stuck: stuckValues(own, statesOf(to)) }));
@@ -94,6 +94,26 @@ function stuckPairs(cluster: Cluster, statesOf: StatesOf): Pair[] {
   return pairs
     .filter(({ stuck }) => stuck.length > 0)
     .toSorted((one, other) => other.stuck.length - one.stuck.length);
+}
+
+/** Whether a yes is enough depends on the voters, which no message shows. */
+function sayUnelected(state: NodeState, late: readonly Step[]): string {
+  const { id } = state;
+  const replies = late.flatMap(({ node, event }) =>
+    node === id && event && isMessage(event) && 'voteGranted' in event ? event : [],
+  );
+  const grants = (peer: NodeId) => {
+    const own = replies.filter(({ from }) => from === peer);
+    return own.length > 0 && own.every(({ voteGranted }) => voteGranted === true);
+  };
+  const groups = groupsOf(state);
+  const yes = groups.flat().filter((voter) => voter === id || grants(voter));
+  const voters = `${groups.length > 1 ? 'its joint configuration,' : 'the voters'} ${sayVoters(groups)}`;
+  const stuck = `${id} does not become leader`;
+  const others = [...new Set(yes)].filter((voter) => voter !== id);
+  if (others.length > 0 && isMajority(groups, new Set(yes)))
+    return `${stuck}, although it receives a yes from ${list(others)}, and ${list([...new Set(yes)].sort())} are a quorum of ${voters}`;
+  return state.configuration ? `${stuck}, for which it needs a quorum of ${voters}` : stuck;
 }
 
 /** The indexes that lag all the time without moving, in the order in which an entry passes them. */

@@ -7,11 +7,12 @@ import { messagesIn } from '../checks/effects.ts';
 import { factsOf } from '../checks/property.ts';
 import type { Fact } from '../checks/property.ts';
 import { declarationOf } from '../exercise/gaps.ts';
+import { sameContent } from '../node/canonical.ts';
 import type { Effect } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
 import { changedFields } from '../rules/step.ts';
 import type { Place } from './sandbox/errors.ts';
-import { sayEffect, sayFields, sayMessage, sayValues } from '../trace/words.ts';
+import { list, sayEffect, sayFields, sayMessage, sayValues } from '../trace/words.ts';
 import { contrastOf, contrastOfParts, sayLogDifference } from './contrast.ts';
 import { sayBriefly } from './standstill.ts';
 import type { Failure } from './verdict.ts';
@@ -54,8 +55,18 @@ export const sayHarm = ({ harm, check }: Failure): string =>
   check?.stake === 'unsafe' ? `${harm} A safeguard against that fails.` : harm;
 
 /** A run ends at the first check that fails. Unless that is a guarantee, no harm need have been done yet. */
-export const sayOutcome = ({ harm, check }: Failure) =>
-  `The ${check && check.stake !== 'guarantee' ? 'risk' : 'harm'}: ${harm}`;
+export const sayOutcome = (failure: Failure, line?: BrokenLine) => {
+  const { harm, check } = failure;
+  const isRisk = check && (check.stake !== 'guarantee' || isRenamedBy(line, failure));
+  return `The ${isRisk ? 'risk' : 'harm'}: ${harm}`;
+};
+
+/** Whether a line has the very facts of the failed check. Then it is the better name for them, and they show no more than it says. */
+export const isRenamedBy = (line: BrokenLine | undefined, { violation }: Failure): boolean =>
+  !!line &&
+  !!violation &&
+  line.name !== violation.property &&
+  sameContent(line.facts, factsOf(violation));
 
 /** The check that has failed the run. */
 export const brokenLineOf = ({ check, violation }: Failure): BrokenLine | undefined =>
@@ -152,14 +163,13 @@ export function sayAlternative(cause: Cause, source: Source | undefined): string
 /** The lines after a message need room, too. */
 const maxCharactersOfEvent = 144;
 
-export function sayHandled({ node, event }: Cause): string {
+export function sayHandled({ node, event, crashes }: Cause): string {
   if (!event) return `${node} starts`;
   const said =
     [sayMessage(event), sayBriefly(event)].find(({ length }) => length <= maxCharactersOfEvent) ??
     event.type;
-  return isMessage(event)
-    ? `${node} receives ${said} from ${event.from}`
-    : `${node} handles ${said}`;
+  const handles = isMessage(event) ? `receives ${said} from ${event.from}` : `handles ${said}`;
+  return `${node} ${handles}${crashes ? ', and crashes midway' : ''}`;
 }
 
 /** What the node handles in the step of the cause, what its conditions say, and what it does differently. */
@@ -196,6 +206,7 @@ export function sayDifferences(cause: Cause): string[] {
   return [
     ...changes.slice(0, 1),
     ...(sayOtherValues(extra, missing) ??
+      sayOtherWrites(extra, missing) ??
       sayHiddenValues(extra, missing, node) ?? [
         ...sayFirst('only yours', extra),
         ...sayFirst('only ours', missing),
@@ -218,6 +229,19 @@ function sayOtherValues(extra: readonly Effect[], missing: readonly Effect[]) {
   );
   if (own === other) return undefined;
   return [`yours sends ${theirs.type} to ${theirs.to} with ${own}; ours, with ${other}`];
+}
+
+/** If both nodes write the same fields, but not in the same writes. A crash can come between two. */
+function sayOtherWrites(extra: readonly Effect[], missing: readonly Effect[]) {
+  const [theirs = [], ours = []] = [extra, missing].map((effects) =>
+    effects.flatMap((each) => (each.type === 'persist' ? [Object.keys(each.fields).sort()] : [])),
+  );
+  const fieldsIn = (writes: string[][]) => [...new Set(writes.flat())].sort();
+  if (theirs.length === ours.length || !sameContent(fieldsIn(theirs), fieldsIn(ours)))
+    return undefined;
+  const say = (writes: string[][]) =>
+    `${writes.map(list).join(', and then ')}${writes.length === 1 ? ' in one write' : ''}`;
+  return [`yours writes to disk: ${say(theirs)}; ours, ${say(ours)}`];
 }
 
 /** If two effects read the same: the part in which they differ. */

@@ -98,7 +98,8 @@ export const keepLeader = (run: Run, forMs: number, load: Load = {}): Leader =>
     const leader = currentLeader(run);
     for (let waitedMs = 0; waitedMs < forMs; waitedMs += 100) {
       run.runFor(100, load);
-      if (!stillLeads(run, leader)) miss(`no message was lost, but now ${sayRoles(run)}`);
+      if (!stillLeads(run, leader))
+        miss(`without a new fault, ${leader.id} stopped leading, and now ${sayRoles(run)}`);
     }
     return leader;
   });

@@ -256,6 +256,8 @@ export const shortLogs: Trial = {
       }
       const id = keepingAll();
       if (id)
-        miss(`${id} has applied ${run.stateOf(id).lastApplied} entries, and still keeps them all`);
+        miss(
+          `${id} has lastApplied ${run.stateOf(id).lastApplied}, and still keeps all of its entries`,
+        );
     }),
 };

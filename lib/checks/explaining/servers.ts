@@ -6,6 +6,7 @@ import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
 import { list } from '../../trace/words.ts';
 import { messagesIn, startedTermOf } from '../effects.ts';
+import { sayShortLog } from '../log-properties.ts';
 import type { Fact, Property } from '../property.ts';
 import { everyStep, ifCompleted } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
@@ -205,9 +206,19 @@ export const snapshotsNameTheirEnd = everyStep({
     if (term === said) return undefined;
     return [
       `entry ${index} has term ${term}`,
-      `${node} compacts up to it with lastIncludedTerm ${said}`,
+      `${node} has lastIncludedIndex ${index} with lastIncludedTerm ${said}`,
     ];
   }),
+});
+
+export const logsFollowSnapshots = everyStep({
+  name: 'The log continues after the snapshot',
+  paper: '§7, Fig. 13 InstallSnapshot 7',
+  says: 'A node discards a log that ends before its snapshot. Its next entry is the one after the snapshot.',
+  breaks(now) {
+    const says = sayShortLog(now);
+    return says === undefined ? undefined : [says, says];
+  },
 });
 
 export type Persistent = 'currentTerm' | 'votedFor' | 'log';

@@ -96,6 +96,7 @@ function causeIn(
     step,
     node,
     ...(event && { event }),
+    ...(now.lost && { crashes: true }),
   };
 }
 

@@ -57,6 +57,8 @@ interface BlamedStep {
   readonly node: NodeId;
   /** What the node handles; nothing if it starts. */
   readonly event?: NodeEvent;
+  /** Whether it crashes before it has carried out all effects of that step. */
+  readonly crashes?: true;
 }
 
 /** The first step that breaks a line. Nothing is known about the code that took it. */
@@ -119,6 +121,7 @@ export interface HandledStep extends StepResult<NodeState> {
   readonly event: NodeEvent;
   /** What it threw instead. */
   readonly error?: string;
+  readonly crashes?: true;
 }
 
 /** A node starts, or restarts from its disk. */
@@ -158,7 +161,7 @@ export function stepsIn(submitted: RaftNode, run: Schedule) {
       event,
       before,
       ...result,
-      ...(error !== undefined && { error }),
+      ...(error !== undefined ? { error } : lost && { crashes: true }),
     });
   });
   for (const act of acts) replay.attempt(act);

@@ -185,6 +185,28 @@ export const narrowedTo = (parts: readonly string[], found: RuleDifference): Rul
   extra: found.extra.filter((each) => parts.includes(kindOf(each))),
 });
 
+/**
+ * A verdict speaks of whole steps, and a later rule may do in the same step what this one leaves out. So this gives the same fields and
+ * kinds of effects as they are at the end, compared with the `cured` node. If none of them differs then, it gives all that does.
+ */
+export function inWholeStep(found: RuleDifference, cured: RaftNode): RuleDifference {
+  const { step } = found;
+  const parts = partsOf(found);
+  if (step.error !== undefined || parts.length === 0) return found;
+  let ours;
+  try {
+    ours = cured.step(step.before, step.event);
+  } catch {
+    return found;
+  }
+  const [missing, extra] = compareEffects(ours.effects, step.effects);
+  const names = differences(publicPart(ours.state), step.state).map(({ field }) => field);
+  const fields = valuesIn(names, step.state, ours.state, step.before);
+  const whole = { ...found, fields, missing, extra };
+  const narrowed = narrowedTo(parts, whole);
+  return partsOf(narrowed).length > 0 ? narrowed : whole;
+}
+
 const isWrite = ({ type }: Effect) => type === 'persist';
 
 /** A crash can come between two writes, so their order matters. */

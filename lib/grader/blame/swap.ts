@@ -11,7 +11,7 @@ import { LimitError } from '../sandbox/errors.ts';
 import type { CauseBySwapping, Evidence, HandledStep, Replay } from './evidence.ts';
 import { stepsIn } from './evidence.ts';
 import type { RuleDifference } from './mixer.ts';
-import { narrowedTo, partsOf, RuleMixer } from './mixer.ts';
+import { inWholeStep, narrowedTo, partsOf, RuleMixer } from './mixer.ts';
 import { wrongStart } from './wrong-start.ts';
 
 /** A long run repeats itself, so only the first and the last few steps that differ from ours in one way are taken apart. */
@@ -117,8 +117,15 @@ function causeAmong(
   const tried = evidence.violation && own.length > 1 ? own.slice(-stepsToTry) : [];
   const wrong = tried.findLast(isDecisive) ?? clearestOf(own);
   if (!wrong) return undefined;
-  const { step, event, fields, missing, extra } = wrong;
-  const at = { step: step.number, node: step.before.id, event };
+  const { step, event } = wrong;
+  const { fields, missing, extra } =
+    evidence.ifCheap?.(() => inWholeStep(wrong, mixer.with(swapped))) ?? wrong;
+  const at = {
+    step: step.number,
+    node: step.before.id,
+    event,
+    ...(step.crashes && { crashes: step.crashes }),
+  };
   return { foundBy: 'swapping', ...at, fields, missing, extra, ...about(mixer, wrong) };
 }
 

@@ -58,7 +58,7 @@ test('a node that counts an old pre-vote is told which one that was', (t) => {
     );
   t.equal(
     violationIfAskedIn(1)?.earlier.says,
-    "of 3 nodes, 1 said yes to A in term 2 (B's yes answers a request that A sent in term 1)",
+    "A needs a majority of A B C, and since it last asked, it has received no yes from B or C to a request of term 2 (B's yes answers a request that A sent in term 1)",
   );
   t.equal(violationIfAskedIn(2), undefined);
   t.end();

@@ -50,7 +50,7 @@ const cases: Readonly<Record<string, readonly (readonly [states: string[], says?
   'One vote per term': [
     [
       ['A follows 1, votes for B', 'A follows 1', 'A follows 1, votes for C'],
-      '1: A votes for B in term 1; 3: A votes for C in term 1',
+      '1: A has votedFor B in term 1; 3: A has votedFor C in term 1',
     ],
     [['A follows 1, votes for B', 'C follows 1, votes for C', 'A follows 2, votes for C']],
   ],

@@ -51,34 +51,34 @@ const notices = `
   A candidate writes its own vote | candidacy-not-written | A sends RequestVote
   A candidate writes its own vote | own-vote-not-written | A has a vote for nobody
   Nothing is promised before it is written | entries-not-written | sends AppendEntriesReply
-  A committed entry is on disk | entries-not-written | of 3 disks, 1 hold the entry
+  A committed entry is on disk | entries-not-written | of 3 disks, 1 would keep the entry
   A node restarts from its disk | starts-with-an-empty-disk | restarts in term 0
   A node restarts as a follower | starts-as-leader | leader
   A command is executed once | executed-each-time | holds {x aa}
   An answer is the result of the command | sessions-without-results | answers that x+=a gave none
-  A read sees what was committed before it | read-at-once | answers x?, and has applied
+  A read sees what was committed before it | read-at-once | answers x? with lastApplied
   A node that hears from a leader does not vote | lease-without-vote-block | votes for C in term 2
   Linearizability | read-at-once | Ann read x = 1 (request 2), although Ben was told that x=2 is done
   Linearizability | executed-each-time | was told that x+=a is done and gave aa
-  The snapshot covers what the log lacks | log-gone-before-its-snapshot | the snapshot ends at 0
+  The snapshot covers what the log lacks | log-gone-before-its-snapshot | begins after 4; it has no snapshot
   A snapshot is applied | installed-and-not-committed | C has lastApplied 0
   A snapshot is the state after its last entry | chunks-of-two-snapshots | has a snapshot up to 8 with the machine {x 6, y 2, z 3}
   A snapshot is the state after its last entry | snapshot-without-sessions | has a snapshot up to 4 with the sessions {}
   A snapshot deletes no entry that follows it | suffix-discarded | has a snapshot, and its log ends at
   A chunk is a sign of life | no-sign-of-life | does not reset its election timer
   The latest configuration is in force | no-way-back | uses the voters A B C and A B C D E
-  One change at a time | second-change-too-soon | does not know that 2 is committed
+  One change at a time | second-change-too-soon | does not know that the configuration at 2 is committed
   One change at a time | change-before-an-own-entry | knows no committed entry of term 2
   Old and new voters overlap | two-nodes-at-once | appends the voters A B C D E
   A leader stays until its removal is committed | removed-leader-goes-too-soon | steps down with commitIndex
   A snapshot holds the members of the cluster | later-members-in-the-snapshot | has a snapshot up to 4 with the voters
-  A leader has a majority | majority-set-up-once | have voted for A in term 3
-  Every group of voters commits | strangers-count | has the entry at
-  A new voter has caught up | a-vote-at-once | the log of D ends at 0, and A was asked to add it at 1
+  A leader has a majority | majority-set-up-once | has received no vote of term 3 from
+  Every group of voters commits | strangers-count | (one group of its joint configuration), and does not count B or C
+  A new voter has caught up | a-vote-at-once | ended at 1 with term 1 when it was asked to add D, whose log now ends at 0
   A successor gets votes | transfer-disregarded | C does not vote for it
   A leader is not disturbed | disturbed-by-anybody | adopts term 2 from a candidate
   A follower commits only what its leader has committed | only-voter-commits-as-follower | raises its commitIndex
-  A successor stores the whole log | handed-over-too-soon | whose log ends at 1, to start an election
+  A successor stores the whole log | handed-over-too-soon | whose log ends at 1 with term 1, to start an election
   A lease ends with a transfer | lease-kept-in-a-transfer | answers x? at once
   Nobody obeys a former leader | told-in-a-former-term | the leader of term 1 asks it to take over
 `;
@@ -147,7 +147,7 @@ test('a leader that commits is not accused for a reply that it has counted and f
     );
   t.equal(commitsWith({}), undefined);
   t.deepEqual(commitsWith(state.matchIndex), [
-    'of the voters B C, only C has the entry at 1, as far as A knows',
+    'A needs a majority of B C, and does not count B as storing the entry at 1',
     'A commits up to 1',
   ]);
   t.end();
@@ -173,11 +173,19 @@ test('a majority of two groups is a majority of each', (t) => {
   t.ok(meetsMajorities([['A', 'B']], new Set(['A'])), 'half of two share a node with both');
   t.notOk(meetsMajorities([['A', 'B', 'C']], new Set(['A'])));
   t.equal(sayShare([['B']], 'nodes', new Set(['A'])), 'of 1 node, 0');
-  t.deepEqual(tooFew(new Set(['A']), { id: 'A', configuration: [['B']] }, 'voted', 'leads'), [
-    'the only voter, B, has not voted',
-    'A leads',
-  ]);
-  t.equal(sayShare(joint, 'nodes', new Set(['C', 'D'])), 'of 3 nodes, 1 and of 3, 2');
+  t.deepEqual(
+    tooFew(
+      new Set(['A']),
+      { id: 'A', configuration: [['B']] },
+      (others) => `has no vote from ${others}`,
+      'leads',
+    ),
+    ['A needs the only voter, B, and has no vote from B', 'A leads'],
+  );
+  t.equal(
+    sayShare(joint, 'nodes', new Set(['C', 'D'])),
+    'in the joint configuration, of the nodes A B C, 1, and of C D E, 2',
+  );
   t.deepEqual(
     groupsOf({ id: 'A', peers: ['B', 'C'], role: 'follower' }),
     [['A', 'B', 'C']],

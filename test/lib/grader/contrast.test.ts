@@ -45,7 +45,7 @@ test('of two logs, only the difference is said', (t) => {
   for (const [before, theirs, ours, says] of [
     ['11', '11', '1', 'you kept entry 2, of term 1; ours deletes it'],
     ['11', '112', '12', 'you kept entry 2, of term 1; ours replaces it with one of term 2'],
-    ['111', '1', '111', 'you deleted entries 2 to 3; ours keeps entry 2'],
+    ['111', '1', '111', 'you deleted entries 2 to 3; ours keeps entries 2 to 3'],
     ['1', '12', '1', 'you appended entry 2; our log ends at 1'],
     ['1', '1', '122', 'your log ends at 1; ours appends entries 2 to 3'],
     ['1', '13', '12', 'your entry 2 is of term 3; ours, of term 2'],

@@ -91,6 +91,24 @@ test('elections without end show the request and its reply', (t) => {
   t.end();
 });
 
+test('a candidate that a quorum supports in vain is told that these are a quorum', (t) => {
+  const configuration = [
+    ['A', 'B', 'C'],
+    ['A', 'B'],
+  ];
+  const neverLeads = ours.without('become-leader');
+  const joint = { ...neverLeads, init: (...given) => ({ ...ours.init(...given), configuration }) };
+  const { standstill } = waitAfter(joint, (run) => {
+    run.crash('C');
+    run.timeout('A');
+  });
+  t.match(
+    standstill.says,
+    /although it receives a yes from [AB], and A and B are a quorum of its joint configuration, A B C and A B\.$/,
+  );
+  t.end();
+});
+
 test('the heartbeats of a healthy cluster are no stall', (t) => {
   t.equal(waitAfter(ours, loseReplies).standstill, undefined);
   t.end();

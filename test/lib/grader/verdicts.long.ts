@@ -37,7 +37,7 @@ test('a vote that only a heartbeat clears is not blamed on a newer term', { skip
   t.equal(cause?.rule, 'follow-leader');
   t.match(
     verdict,
-    /(.) votes for . in term (\d+)\. But in step \d+, \1 has voted for nobody in term \2/,
+    /(.) has votedFor . in term (\d+)\. But in step \d+, \1 has votedFor none in term \2/,
   );
 });
 

@@ -44,7 +44,7 @@ test("a wrong condition is shown with the student's own value, and its line", (t
   const { main, source } = bugNamed('half-elects');
   t.match(
     main.verdict,
-    /^In step \d+, of the voters A B C D, only . and . have voted .* leads term 1\.$/,
+    /^In step \d+, (.) needs a majority of A B C D, and has received no vote of term 1 from . or ., but \1 leads term 1\.$/,
   );
   t.match(
     main.details,
@@ -95,7 +95,7 @@ longTest(
     };
     t.match(
       told('half-elects'),
-      /This breaks “A leader has a majority”: Of the voters A B C D, only . and . have voted .* The cause is in become-leader/,
+      /This breaks “A leader has a majority”: . needs a majority of A B C D, and has received no vote .* The cause is in become-leader/,
     );
     t.match(
       told('own-vote-not-counted'),
@@ -122,7 +122,7 @@ longTest('a voter that refuses a good candidate is told where both logs end', (t
   const { main } = verdictOn('04-replication', { init: node.init, step });
   t.match(
     main.verdict,
-    /(.) could vote for (.) .*log of \2 ends at \d+ with term \d+, and the log of \1 ends at \d+ with term \d+/,
+    /(.) could vote for (.) .*\2 asked with a log that ends at \d+ with term \d+, and the log of \1 ends at \d+ with term \d+/,
   );
   t.end();
 });

@@ -12,6 +12,6 @@ test('a node that applies one entry per step gets the time to reach its first sn
     return missedIn(() => shortLogs.play(startOf(shortLogs, node, 0), 0, {}))?.message;
   };
   t.equal(missedWith(120), undefined);
-  t.match(missedWith(121), /has applied 120 entries, and still keeps them all/);
+  t.match(missedWith(121), /has lastApplied 120, and still keeps all of its entries/);
   t.end();
 });

@@ -45,11 +45,11 @@ test('if either of two rules cures a run, both are named, without their harmless
 });
 
 test('a step of the exercise decides between two rules', async (t) => {
-  const works = (run: Run) => {
+  const play = (run: Run) => {
     electA(run);
-    return run.cluster.timerDue('B', 'contact') !== undefined;
+    run.timeout('B', 'contact');
   };
-  const steps = [{ nodes: ['A', 'B', 'C'], rules: [], works }];
+  const steps = [{ nodes: ['A', 'B', 'C'], rules: [], play }];
   const { cause } = await judged({ ...preVote, steps }, noContactTimer);
   t.deepEqual([cause.rule, cause.alternative], ['follow-leader', undefined]);
 });
@@ -90,4 +90,25 @@ test('a broken contract has its rule and its line', async (t) => {
     t.ok(problem?.code[0].lines.some((line) => line.includes(write)));
     t.match(code ?? '', /const applyCommitted/);
   }
+});
+
+test('of two suspects, the one whose step breaks the line is explained', async (t) => {
+  const noOp = 'me.log = me.log.append([{ term: me.currentTerm, command: noOp }]);';
+  const { cause, problem } = await judged(chapterNamed('06-partitions'), [
+    // Harmless: the no-op goes out with the next heartbeat.
+    [noOp, ''],
+    ['act.restartHeartbeatTimer();', `$& ${noOp}`],
+    ['me.log.termAt(majorityIndex(me)) ===', 'me.log.lastTerm ==='],
+  ]);
+  t.deepEqual([cause.rule, cause.alternative?.rule], ['advance-commit-index', 'become-leader']);
+  t.deepEqual(problem.rules, ['advance-commit-index', 'become-leader']);
+  t.deepEqual(
+    problem.code.filter(({ label }) => label === 'in become-leader'),
+    [],
+  );
+  t.equal(problem.code[0].label, 'in advance-commit-index');
+  t.match(
+    problem.facts.join('\n'),
+    /^The cause is in advance-commit-index\. It fires, and must not/,
+  );
 });
