@@ -73,8 +73,11 @@ function unlistedIn(settled: readonly TestResult[], results: readonly Unscored[]
   return results.map(({ id }) => id).filter((id) => !listed.has(id));
 }
 
+/** In floating point, 1 - 4/5 is a little less than 0.2, which must not cost a hundredth. */
+const roundingError = 1e-6;
+
 const earned = (worth: number, { share }: Unscored) =>
-  share === undefined ? worth : Math.floor(100 * share * worth) / 100;
+  share === undefined ? worth : Math.floor(100 * share * worth + roundingError) / 100;
 
 const scored = (result: Unscored, worth: number): TestResult => ({
   ...result,

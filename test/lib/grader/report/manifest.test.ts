@@ -111,3 +111,17 @@ test('a pass earns its share of the points, rounded down to a hundredth', (t) =>
   }
   t.end();
 });
+
+test('a share of the points is rounded down to a hundredth, and loses no more than that', (t) => {
+  const pointsFor = (share: number, worth: number) =>
+    settle(
+      readManifest({ a: { b: worth } }, 'points.json'),
+      ['a'],
+      [{ ...result('a/b'), share }],
+    )[0].points;
+  t.deepEqual(
+    [pointsFor(1 - 4 / 5, 5), pointsFor(1 - 9 / 10, 3), pointsFor(1 - 1 / 3, 1)],
+    [1, 0.3, 0.66],
+  );
+  t.end();
+});
