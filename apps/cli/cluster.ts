@@ -15,6 +15,7 @@ import { readCluster, writeCluster } from '../database/cluster-file.ts';
 import { makeFolder } from '../database/files.ts';
 import { lockFolder } from '../database/folder.ts';
 import { tryLock } from '../database/lock.ts';
+import { sayOutlook } from '../database/outlook.ts';
 import { Processes } from '../database/processes.ts';
 import { objectionTo, plainText } from '../database/websites.ts';
 import { typed } from '../../lib/terminal/typed.ts';
@@ -111,18 +112,17 @@ async function launch(flags: Flags): Promise<void> {
     .on('error', ({ message }) => console.log(`Orders can only be typed here: ${message}`))
     .listen(orderPort(port), 'localhost');
   for (const id of leader?.voters ?? members) console.log(`${id}  ${processes.urlOf(id)}`);
+  const outlook = async () => sayOutlook(await processes.statuses());
   const url = leader && `${processes.urlOf(leader.id)}x`;
   console.log(
-    url
-      ? `\nTry: curl -X PUT ${url} -d 1\n     curl ${url}\n`
-      : '\nThere is no leader yet. A majority of the voters has to be running.\n',
+    url ? `\nTry: curl -X PUT ${url} -d 1\n     curl ${url}\n` : `\n${await outlook()}\n`,
   );
   process.stdout.write(canChangeMembers ? helpWithMembers : help);
   for await (const line of createInterface(process.stdin)) {
     const outcome = obey(running, wordsOf(line));
     const early = await Promise.race([outcome, setTimeout(patienceMs)]);
     console.log(
-      early?.says ?? `Still waiting for "${line}". Is a majority running? You can go on typing.`,
+      early?.says ?? `Still waiting for "${line}". ${await outlook()} You can go on typing.`,
     );
     if (!early) void outcome.then(({ says }) => console.log(`${line}: ${says}`));
   }

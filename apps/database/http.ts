@@ -234,7 +234,8 @@ export class Front {
   }
 
   private status(): string {
-    const { id, role, currentTerm, commitIndex, configuration, ...others } = this.host.state;
+    const { id, role, currentTerm, commitIndex, lastApplied, configuration, ...others } =
+      this.host.state;
     const leaderId: unknown = 'leaderId' in others ? others.leaderId : undefined;
     const voters = configuration?.at(-1) ?? this.cluster.voters;
     const { pid } = process;
@@ -243,7 +244,17 @@ export class Front {
       cpuMs: Math.round((user + system) / 1000),
       receivedBytes: this.peers.receivedBytes,
     };
-    const status = { id, role, currentTerm, leaderId, commitIndex, voters, pid, ...used };
+    const status = {
+      id,
+      role,
+      currentTerm,
+      leaderId,
+      commitIndex,
+      lastApplied,
+      voters,
+      pid,
+      ...used,
+    };
     const { applyVersion } = this.peers.version;
     const warnings = [...this.peers.refusals.values(), ...this.warnings()];
     return JSON.stringify({ ...status, applyVersion, ...(warnings.length > 0 && { warnings }) });

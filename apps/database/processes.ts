@@ -8,10 +8,12 @@ import type { NodeId, NodeState } from '../../lib/node/contract.ts';
 import type { ClusterFile } from './cluster-file.ts';
 
 /** What `GET /` says. */
-interface Status {
+export interface Status {
   readonly id: NodeId;
   readonly role: string;
   readonly currentTerm: number;
+  readonly commitIndex: number;
+  readonly lastApplied?: number;
   readonly voters: readonly NodeId[];
   readonly pid: number;
 }
@@ -115,12 +117,17 @@ export class Processes {
   async leader(withinMs = 10_000): Promise<Status> {
     const end = performance.now() + withinMs;
     while (performance.now() < end && this.running.size > 0) {
-      const all = await Promise.all([...this.running.keys()].map((id) => this.statusOf(id)));
-      const leader = all.find((status) => status?.role === 'leader');
+      const leader = (await this.statuses()).find(({ role }) => role === 'leader');
       if (leader) return leader;
       await setTimeout(50);
     }
     throw new Error('There is no leader.');
+  }
+
+  /** What each node that answers says about itself. */
+  async statuses(): Promise<Status[]> {
+    const all = await Promise.all([...this.running.keys()].map((id) => this.statusOf(id)));
+    return all.filter((status) => status !== undefined);
   }
 
   /** The state of each node that was ever started; null if it does not answer. */

@@ -25,6 +25,8 @@ test('the launcher serves only its own users, goes on without a majority, and re
   await first.type('set x a  b\nget x\n', /^a {2}b$/m);
   await launch(t, 'set', 'a key', ' 1 ').ended;
   t.equal((await launch(t, 'get', 'a key').ended).output, ' 1 \n');
+  const status = await (await fetch(`http://localhost:${port + 1}/`)).json();
+  t.equal(status.lastApplied, status.commitIndex, 'a node says how far it has applied');
 
   const watch = (origin: string) => fetch(`http://localhost:${port + 8}/`, { headers: { origin } });
   t.equal((await watch('https://example.org')).status, 403, 'another website');
@@ -37,7 +39,7 @@ test('the launcher serves only its own users, goes on without a majority, and re
   t.match(second.output, /^.*\n$/, 'in one line');
   t.notOk(existsSync(join(folder, 'second')), 'a second cluster writes nothing');
 
-  await first.type('crash A\nset x 2\nstart A\n', /Still waiting[^]*set x 2: OK/);
+  await first.type('crash A\nset x 2\nstart A\n', /Still waiting.*No node answers[^]*set x 2: OK/);
   await first.type('add B\nremove A\n', /OK[^]*OK/);
   await first.stop();
   const again = launch(t, ...flags);
