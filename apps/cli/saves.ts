@@ -1,9 +1,26 @@
 // Checks something now and after each save. A save cancels the check before it.
 
-import { watch } from 'node:fs';
+import { fstatSync, statSync, watch } from 'node:fs';
+import { join } from 'node:path';
 
-/** The files of a program, in any language, and not what a compiler makes of them. */
-const isSource = (name: string) => /^[^.].*\.(?!class$|exe$|o$|pyc$)\w+$/.test(name);
+/** What a compiler makes of a program, and what the program itself or `tee` may write during each check. */
+const byproduct = /\.(class|exe|o|pyc|log|out|err|jsonl)$|(?<!^CMakeLists)\.txt$/;
+
+/** The files of a program, in any language. */
+const isSource = (name: string) => /^[^.].*\.\w+$/.test(name) && !byproduct.test(name);
+
+/** True if our own output goes to this file, whatever it is called. */
+function isOutput(file: string): boolean {
+  try {
+    const { dev, ino } = statSync(file, { bigint: true });
+    return [process.stdout, process.stderr]
+      .map(({ fd }) => fstatSync(fd, { bigint: true }))
+      .some((output) => output.isFile() && output.dev === dev && output.ino === ino);
+  } catch {
+    // An editor may remove a file for a moment while it saves.
+    return false;
+  }
+}
 
 /** An editor does several things in one save. After this time without one, it is done. */
 const quietMs = 50;
@@ -35,12 +52,12 @@ export function checkEachSave(
           reject(error);
         });
     };
-    const onChange = (_: string, name: string | null) => {
-      if (name !== null && !isSource(name)) return;
+    const onChange = (folder: string, name: string | null) => {
+      if (name !== null && (!isSource(name) || isOutput(join(folder, name)))) return;
       clearTimeout(timer);
       timer = setTimeout(begin, quietMs);
     };
-    const watchers = folders.map((folder) => watch(folder, onChange));
+    const watchers = folders.map((folder) => watch(folder, (_, name) => onChange(folder, name)));
     const end = () => {
       latest.abort();
       clearTimeout(timer);
