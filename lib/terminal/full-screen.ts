@@ -39,7 +39,23 @@ export function fullScreen(
     output.write(begin + clear + drawn.join('') + end);
   };
   const drawAfresh = () => draw(`${escape}2J`);
-  const onKeypress = (text: string | undefined, key: Key) => onKey(nameOf(text, key));
+  const onKeypress = (text: string | undefined, key: Key) => {
+    const name = nameOf(text, key);
+    if (name === 'ctrl-z' && process.platform !== 'win32') suspend();
+    else onKey(name);
+  };
+  // In raw mode, the terminal sends no signal for Ctrl-Z.
+  const suspend = () => {
+    output.write(leave);
+    input.setRawMode(false);
+    // The shell waits for the whole process group, which may include npm. This call returns after `fg`.
+    process.kill(0, 'SIGTSTP');
+    input.setRawMode(true);
+    output.write(enter);
+    drawAfresh();
+    // If the window was resized meanwhile, only the shell has heard of it.
+    process.kill(process.pid, 'SIGWINCH');
+  };
   const onEnd = () => onKey('ctrl-d');
   const close = () => {
     process.off('exit', close).off('uncaughtExceptionMonitor', close);

@@ -43,3 +43,23 @@ test('a challenge is won with arrows and by typing, even a q', { skip }, async (
   await shows(/icanon\r\n$/);
   t.equal(sent().split(givenBack)[1], 'code 0\r\nicanon\r\n');
 });
+
+test('Ctrl-Z gives the shell its terminal until fg, also under npm', { skip }, async (t) => {
+  // Like npm, the inner shell waits for the stepper.
+  const job = `set -m; sh -c '${stepper}; true'; echo stopped; read wait; fg`;
+  const { terminal, sent, shows, forget } = inShell(t, job);
+  await shows(/Start of 7 steps/);
+  terminal.write('\u001b[C');
+  await shows(/Step 1 of 7/);
+  terminal.write('\u001a');
+  await shows(/stopped\r\n/);
+  t.match(sent().split(givenBack)[1], /stopped/);
+  forget();
+  terminal.resize(60, 20);
+  terminal.write('\r');
+  await shows(/Step 1 of 7[^]*[^─]─{60}[^─]/);
+  t.ok(sent().includes(taken));
+  terminal.write('q');
+  await shows(/icanon\r\n$/);
+  t.equal(sent().split(givenBack)[1], 'code 0\r\nicanon\r\n');
+});
