@@ -46,20 +46,42 @@ export const wordsForCut = (isAlone: boolean): string[] => [
 export const wordsForCommand = (command: string): string[] =>
   isRead(command) ? reading : ['write', 'set', 'put'];
 
-/** These mean nothing after the first word: `cut the link from a to b`. */
-const fillers = 'the to from and between on at by off out over node link network message'.split(
+/** After the first word, these are no part of a move's name: `cut the link from a to b`. */
+const fillers = 'the an to from and between on at by off out over node link network message'.split(
   ' ',
 );
+
+/** The moves whose names have a direction: first the node that something comes from, and then the one that it goes to. */
+const directed = ['deliver', 'drop', 'copy', 'cut', 'transfer', 'heartbeat'];
+
+/** After `a`, these show that it is no node: `kill a follower`. */
+const nouns = 'leader follower candidate node link message heartbeat client'.split(' ');
 
 const begins = (part: string, words: readonly string[]) =>
   words.some((word) => word.startsWith(part));
 
-/** The words of a move, without regard to case or to the order of those who talk. */
-export function wordsOf(name: string): string[] {
-  const [verb = '', ...all] = name.trim().toLowerCase().split(/\s+/);
-  const rest = all.filter((word) => !fillers.includes(word));
-  return [verb, ...(verb.length > 1 && 'talk'.startsWith(verb) ? rest.sort() : rest)];
+/** A typed word, and whether `from` or `to` stood before it. */
+interface Part {
+  readonly part: string;
+  readonly end: 'from' | 'to' | undefined;
 }
+
+function partsOf(typed: string): Part[] {
+  const [verb = '', ...all] = typed.trim().toLowerCase().split(/\s+/);
+  const rest: Part[] = [];
+  let end: Part['end'];
+  for (const word of all) {
+    if (word === 'from' || word === 'to') end = word;
+    if (fillers.includes(word)) continue;
+    rest.push({ part: word, end });
+    end = undefined;
+  }
+  if (verb.length > 1 && 'talk'.startsWith(verb)) rest.sort((a, b) => a.part.localeCompare(b.part));
+  return [{ part: verb, end: undefined }, ...rest];
+}
+
+/** The words of a move, without regard to case or to the order of those who talk. */
+export const wordsOf = (name: string): string[] => partsOf(name).map(({ part }) => part);
 
 /** Each further node doubles the number of groups. */
 const mostForGroups = 9;
@@ -77,18 +99,30 @@ export function groupsOf(nodes: readonly NodeId[]): NodeId[][] {
 const nodeNamed = ({ nodes }: World, word: string) =>
   nodes.find((node) => node.toLowerCase() === word.toLowerCase());
 
+/** Leaves out each `a` that is an article. Right after another node, as in `cut b a link`, it is none. */
+function withoutArticles(world: World, text: string): string {
+  const things = [...nouns, ...world.inFlight.map(({ message }) => message.type.toLowerCase())];
+  const words = text.trim().split(/\s+/);
+  const isArticle = (word: string, at: number) =>
+    word.toLowerCase() === 'a' &&
+    things.includes(words[at + 1]?.toLowerCase() ?? '') &&
+    !nodeNamed(world, words[at - 1] ?? '');
+  return words.filter((word, at) => !isArticle(word, at)).join(' ');
+}
+
 /** What the typed words can mean, the likeliest first: some of the listed choices, and moves that are in no list. */
-export function search(turn: Turn, listed: readonly Choice[], typed: string): Choice[] {
-  if (typed.trim() === '') return [...listed];
+export function search(turn: Turn, listed: readonly Choice[], text: string): Choice[] {
   const { world } = turn;
-  const parts = wordsOf(typed);
+  const typed = withoutArticles(world, text);
+  if (typed === '') return [...listed];
+  const parts = partsOf(typed);
   const { command, others } = commandIn(world, typed);
   const unlisted = [...requests(turn, 'x?'), ...linkCuts(turn)];
   const withCommand =
     command === undefined
       ? []
       : [...requests(turn, command), ...listed.filter(({ name }) => name.endsWith(` ${command}`))];
-  const asked = fitting(world, withCommand, wordsOf(`ask ${others}`));
+  const asked = fitting(world, withCommand, partsOf(`ask ${others}`));
   const found = [
     // `ask a x` may be the beginning of a listed command, but `x=1` must not become `x=10`.
     ...(keyOf(command ?? '') === undefined ? [] : asked),
@@ -100,8 +134,8 @@ export function search(turn: Turn, listed: readonly Choice[], typed: string): Ch
 }
 
 /** The choices that have words with these beginnings, in this order: `del a b` finds `deliver RequestVote A B`. */
-function fitting(world: World, choices: readonly Choice[], parts: readonly string[]): Choice[] {
-  const wanted = parts.map((part, place) => {
+function fitting(world: World, choices: readonly Choice[], parts: readonly Part[]): Choice[] {
+  const wanted = parts.map(({ part, end }, place) => {
     // After the verb, `a` is the node A and not AppendEntries.
     const isNode = place > 0 && nodeNamed(world, part) !== undefined;
     const inRole = world.nodes
@@ -109,7 +143,7 @@ function fitting(world: World, choices: readonly Choice[], parts: readonly strin
       .map((node) => node.toLowerCase());
     const fits = (word: string) =>
       isNode ? word === part : word.startsWith(part) || inRole.includes(word);
-    return { part, isNode, fits };
+    return { part, isNode, fits, end: isNode || inRole.length > 0 ? end : undefined };
   });
   const ranked = choices.flatMap((choice) => {
     const words = wordsOf(choice.name);
@@ -117,7 +151,12 @@ function fitting(world: World, choices: readonly Choice[], parts: readonly strin
     const otherVerbs = [verb, ...(synonyms[verb] ?? []), ...(choice.also ?? [])];
     let next = 0;
     let guesses = 0;
-    for (const { part, isNode, fits } of wanted) {
+    const [from = '', to = ''] = words.filter((word) => nodeNamed(world, word));
+    for (const { part, isNode, fits, end } of wanted) {
+      if (end && directed.includes(verb)) {
+        if (fits({ from, to }[end])) continue;
+        return [];
+      }
       const at = words.findIndex((word, index) => index >= next && fits(word));
       if (at >= 0) next = at + 1;
       else if (!isNode && begins(part, otherVerbs)) guesses++;

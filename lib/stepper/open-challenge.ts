@@ -50,10 +50,12 @@ function afterTyped(session: Session, typed: string, index: number): Session {
   const turn = lastTurn(session.stage);
   if (typeof turn === 'string') throw new UsageError(`${which} comes after the win. Leave it out.`);
   const choices = choicesOf(turn);
-  const choice = choices.find((each) => isNamed(typed, each));
+  const found = matching({ turn, typed }).map(({ name }) => name);
+  // The words of a name may be there, but with `to` and `from` the other way around.
+  const choice = choices.find((each) => isNamed(typed, each) && found.includes(each.name));
   if (choice) return afterMove(session, turn, choice.name);
   const names = choices.map(({ name }) => name);
-  const meant = matching({ turn, typed })[0]?.name;
+  const [meant] = found;
   const hint =
     names.length > 0 ? `Did you mean '${meant ?? nearestTo(typed, names)}'?` : 'No move is.';
   throw new UsageError(`${which} is not possible at that point. ${hint}`);

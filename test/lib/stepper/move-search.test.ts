@@ -53,6 +53,31 @@ test('ordinary words find the move that they mean first', (t) => {
   t.end();
 });
 
+test('to and from give the direction of a move, in either order', (t) => {
+  const { find, type } = readerOf('11-membership');
+  type('deliver b a');
+  t.deepEqual(find('drop message to b'), ['drop AppendEntriesReply A B']);
+  t.deepEqual(find('drop from a'), find('lose the message to the leader'));
+  t.deepEqual(find('copy to a'), []);
+  t.deepEqual(find('deliver to c from b'), ['deliver AppendEntries B C']);
+  t.deepEqual(find('cut to a from b'), ['cut B A', 'cut B A both']);
+  t.equal(find('cut to c')[0], 'cut A C');
+  t.deepEqual(['transfer to b', 'transfer to c'].map(find), [[], ['transfer B C']]);
+  t.deepEqual(['heartbeat to b', 'heartbeat from b'].map(find), [[], ['heartbeat B']]);
+  t.end();
+});
+
+test('before a noun, a is no node', (t) => {
+  const { find } = readerOf();
+  t.deepEqual(find('kill a follower'), ['crash A', 'crash C', 'crash D', 'crash E']);
+  t.deepEqual(find('kill a leader'), ['crash B']);
+  t.deepEqual(find('drop a message'), find('drop'));
+  t.equal(find('x=1 to a leader')[0], 'ask B x=1');
+  t.deepEqual(find('kill a'), ['crash A']);
+  t.equal(find('cut b a link')[0], 'cut B A');
+  t.end();
+});
+
 test('the name of a listed move finds that move first', (t) => {
   const { find, turn } = readerOf('11-membership');
   const names = choicesOf(turn()).map(({ name }) => name);

@@ -43,6 +43,7 @@ test('a wrong name or an impossible move gets one line', async (t) => {
     await after('timeout C, timout B'),
     "Move 2, 'timout B', is not possible at that point. Did you mean 'timeout B'?",
   );
+  t.match(await after('timeout C, deliver RequestVote to C from A'), /^Move 2, .* is not possible/);
   t.match(await after('crash A'), /^Move 1, 'crash A', is not possible/);
   t.match(await after(`${twice.solution.join()}, timeout A`), /^Move 4, .* after the win/);
   t.equal(
