@@ -1,7 +1,7 @@
 // Counts the round trips that a leader needs to find where a follower's log matches its own.
 
 import type { Exhibit } from '../checks.ts';
-import type { Sent } from '../message.ts';
+import type { AppendEntries, Sent } from '../message.ts';
 import { is } from '../message.ts';
 import type { Advice } from './advice.ts';
 import { Durations, sayMs } from './advice.ts';
@@ -18,13 +18,18 @@ const promptMs = 20;
 interface Search {
   readonly first: readonly [request: Sent, refusal: Sent];
   second?: Sent;
-  last: Sent;
+  last: Sent<AppendEntries>;
   prevIndex: number;
   /** Where and when the last refusal reached the leader. */
   heard: { readonly line: number; readonly ms: number };
   isRetried: boolean;
   refusals: number;
+  /** Those within one term of the leader's log. Any other may be the step back by a whole term. */
   singleSteps: number;
+  /** The steps back into another term of the leader's log. */
+  termSteps: number;
+  /** True once prevLogIndex has gone up again. */
+  hasRisen: boolean;
   readonly pauses: Durations;
   accepted?: Sent;
 }
@@ -54,21 +59,31 @@ export class CatchUps {
     if (!isRefusal(reply, request) || prevIndex === search?.prevIndex) return;
     const latest = { last: request, prevIndex, heard: { line, ms }, isRetried: false };
     if (!search) {
-      const counts = { refusals: 1, singleSteps: 0, pauses: new Durations() };
+      const counts = {
+        refusals: 1,
+        singleSteps: 0,
+        termSteps: 0,
+        hasRisen: false,
+        pauses: new Durations(),
+      };
       this.searches.set(key, { first: [request, reply], ...latest, ...counts });
       return;
     }
     search.refusals++;
-    if (prevIndex === search.prevIndex - 1) search.singleSteps++;
+    const isSameTerm = request.says.prev?.term === search.last.says.prev?.term;
+    if (isSameTerm && prevIndex === search.prevIndex - 1) search.singleSteps++;
+    search.hasRisen ||= prevIndex > search.prevIndex;
+    if (!isSameTerm && !search.hasRisen) search.termSteps++;
     search.second ??= request;
     Object.assign(search, latest);
-    const isSlow = search.singleSteps >= manySingleSteps || search.refusals >= manyRoundTrips;
+    const isSlow =
+      search.singleSteps >= manySingleSteps || search.refusals - search.termSteps >= manyRoundTrips;
     if (isSlow && search.refusals > (this.longest?.refusals ?? 0)) this.longest = search;
   }
 
   advice(): Advice | undefined {
     if (!this.longest) return undefined;
-    const { first, second, last, refusals, singleSteps, pauses, accepted } = this.longest;
+    const { first, second, last, refusals, singleSteps, hasRisen, pauses, accepted } = this.longest;
     const [request, refusal] = first;
     const { from: leader, to: follower } = request;
     const pauseMs = pauses.quantileMs(0.5);
@@ -77,13 +92,13 @@ export class CatchUps {
       accepted
         ? `${leader} needed ${refusals + 1} round trips to find where the log of ${follower} matches its own.`
         : `After ${refusals} round trips, ${leader} had still not found where the log of ${follower} matches its own.`,
-      isByOne && `It went back by a single entry ${singleSteps} times.`,
+      isByOne && `It went back by a single entry ${singleSteps} times within a term.`,
       pauseMs > promptMs && `After a refusal, it typically waited ${sayMs(pauseMs)} to try again.`,
     ];
     const remedy = [
       isByOne
         ? 'Figure 2 allows that, but it is slow. Let a refusal say where the conflicting term begins, or where the log ends, and go back there in one step (§5.3).'
-        : 'One round trip for each conflicting term is enough (§5.3). Check how a refusal changes nextIndex, and that nothing else sets it back.',
+        : `One round trip for each conflicting term is enough (§5.3). Check how a refusal changes nextIndex${hasRisen ? ', and what raises it again' : ''}.`,
       pauseMs > promptMs && 'Retry at once, without waiting for the next heartbeat.',
     ];
     const exhibits: (Exhibit | undefined)[] = [

@@ -2,6 +2,7 @@
 
 import type { Handed } from '../applies.ts';
 import type { Exhibit, Lesson } from '../checks.ts';
+import { endOf } from '../message.ts';
 import type { Circle, Step } from './circle-trail.ts';
 
 export interface Told {
@@ -17,11 +18,32 @@ const maxShownSteps = 3;
 const remedies = {
   discarded:
     "Check what AppendEntries does with a prevLogIndex that the follower's own snapshot covers. Those entries are committed, so they match the leader's, and the answer must not send the leader further back.",
-  install:
-    'Check that the answer to a snapshot moves nextIndex and matchIndex past it. Check the follower, too: it must accept a prevLogIndex at the end of its snapshot, where the term is lastIncludedTerm, and must not send the leader further back for one inside it.',
-  circle:
-    "Check that each refusal lowers nextIndex, whatever the follower's hint says, and that only entries that the follower has accepted raise it again.",
+  notPast: 'Check that the answer to a snapshot moves nextIndex and matchIndex past it.',
+  refusesEnd:
+    'Check that the follower accepts a prevLogIndex at the end of its snapshot, where the term is lastIncludedTerm, and does not send the leader further back for one inside it.',
+  notLowered: "Check that each refusal lowers nextIndex, whatever the follower's hint says.",
+  raised:
+    'Check that nextIndex goes up again only as far as the entries that the follower has accepted.',
 } as const;
+
+/** Only what the turn leaves open. A leader that asks about the end of its snapshot, for example, has moved past it. */
+function remedyOf(lesson: Lesson, steps: Circle['steps']): string {
+  if (lesson === 'discarded') return remedies.discarded;
+  const turn = steps.map((step, at) => ({ ...step, next: steps[at + 1] ?? steps[0] }));
+  const refusals = turn.filter(({ answer }) => answer === 'refusal');
+  const isNotPast = turn.some(
+    ({ request, answer, next }) => answer === 'snapshot' && !(Number(next.place) >= endOf(request)),
+  );
+  const isNotLowered = refusals.some(({ place, next }) => Number(next.place) >= Number(place));
+  return [
+    isNotPast && remedies.notPast,
+    lesson === 'install' && refusals.length > 0 && remedies.refusesEnd,
+    isNotLowered && remedies.notLowered,
+    lesson === 'circle' && steps.length > 1 && remedies.raised,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
 
 /** What the follower did. */
 function sayStep({ request: { says }, answer, place }: Step): string {
@@ -81,7 +103,7 @@ export function tell(
       ...shown.flatMap(exhibitsOf),
       [again, `${leader} is back where it began`],
     ],
-    remedy: remedies[lesson],
+    remedy: remedyOf(lesson, steps),
     lesson,
   };
 }

@@ -12,6 +12,8 @@ const minWrites = 8;
 const promptMs = 15;
 /** On a busy machine everything is slow, so the wait must also be this many times what a follower takes to answer. */
 const minRatio = 3;
+/** Entries that follow the previous request within this share of the time between heartbeats have not waited for one. */
+const offBeat = 0.75;
 /** Some writes are never answered. */
 const maxOpen = 100;
 
@@ -36,6 +38,8 @@ export class CommandWaits {
   private readonly leaders = new Map<NodeId, Leader>();
   private readonly waits = new Durations();
   private readonly answers = new Durations();
+  /** The time since the previous request to a follower that is ready, for a heartbeat and for new entries. */
+  private readonly gaps = { heartbeat: new Durations(), entries: new Durations() };
   /** The first writes that were measured, of which a typical one is shown. */
   private readonly examples: { write: Sent; next: Sent; waitMs: number }[] = [];
 
@@ -49,6 +53,9 @@ export class CommandWaits {
         ? known
         : { term, lastIndex: -1, asked: new Map(), ready: new Set(), writes: [] };
     this.leaders.set(sent.from, leader);
+    const previous = leader.asked.get(sent.to);
+    if (previous && leader.ready.has(sent.to))
+      this.gaps[count === 0 ? 'heartbeat' : 'entries'].add(sent.ms - previous.ms);
     leader.asked.set(sent.to, sent);
     leader.ready.delete(sent.to);
     if (prev.index + count <= leader.lastIndex) return;
@@ -95,6 +102,11 @@ export class CommandWaits {
     );
     if (!typical || this.waits.count < minWrites || medianMs <= usualMs) return undefined;
     const { write, next, waitMs } = typical;
+    const { heartbeat, entries } = this.gaps;
+    const cause =
+      entries.quantileMs(0.5) < offBeat * heartbeat.quantileMs(0.5)
+        ? "The entries don't wait for the next heartbeat, so look for a sleep or a batch that holds them back."
+        : 'The usual cause is that entries go out only with the next heartbeat.';
     return {
       topic: 'commands',
       says: `A write typically waited ${sayMs(medianMs)} at the leader before any new entry was sent, although a follower was ready for it. That is the median of ${this.waits.count} writes.`,
@@ -102,8 +114,7 @@ export class CommandWaits {
         [write, `a write for the leader, ${write.to}`],
         [next, `its first new entry, ${sayMs(waitMs)} after the write arrived`],
       ],
-      remedy:
-        'The usual cause is that entries go out only with the next heartbeat. Send AppendEntries as soon as a command is in the log; in a lab, let Start trigger it.',
+      remedy: `${cause} Send AppendEntries as soon as a command is in the log; in a lab, let Start trigger it.`,
     };
   }
 }

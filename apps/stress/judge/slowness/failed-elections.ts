@@ -5,6 +5,7 @@ import type { Exhibit } from '../checks.ts';
 import type { AppendEntries, Position, Reply, RequestVote, Sent } from '../message.ts';
 import { is, lastIn, termLedIn } from '../message.ts';
 import type { Advice } from './advice.ts';
+import { Durations, sayMs } from './advice.ts';
 
 /** Each reason in words. If the candidates of a term failed for different ones, the first counts. */
 const reasons = {
@@ -20,6 +21,10 @@ const ranks = Object.keys(reasons);
 
 /** A correct cluster has a few split votes or outdated candidates in a row now and then. */
 const manyFailures = 6;
+/** A reason gets a remedy only if it explains this many. */
+const minRepeats = 3;
+/** Timeouts that differ by less than this may be one fixed time on a busy machine. */
+const jitterMs = 20;
 /** A message that is on its way for longer than this was held up by the network. */
 const lateMs = 50;
 /** After this many later elections, no more is learned about one. */
@@ -69,6 +74,8 @@ export class FailedElections {
   private readonly open = new Map<number, Election>();
   /** An entry that each node has shown in its latest term. Its log is at least that up-to-date. */
   private readonly shown = new Map<NodeId, { readonly term: number; readonly last: Position }>();
+  /** For each node, the times from one of its elections that had no winner to its next. */
+  private readonly retries = new Map<NodeId, Durations>();
   private closed: Series = { failures: new Map() };
   private worst: Series = { failures: new Map() };
   /** The elections up to this term are counted. */
@@ -105,7 +112,7 @@ export class FailedElections {
   }
 
   /** If the cluster is down, the elections since its last leader matter, however few they are. */
-  advice(isDown: boolean): Advice | undefined {
+  advice(isDown: boolean, areTimersSuspect: boolean): Advice | undefined {
     // The latest election may still be going on.
     const current = this.seriesBefore(Math.max(...this.open.keys()));
     const isCurrent = (isDown && countIn(current) > 0) || ownIn(current) > ownIn(this.worst);
@@ -115,7 +122,11 @@ export class FailedElections {
     const failures = [...series.failures.values()].sort((a, b) => b.count - a.count);
     const why = failures.map(({ reason, count }) => `${count} with ${reasons[reason]}`).join(', ');
     const count = countIn(series);
-    const main = failures.find(({ reason }) => remedies[reason] !== undefined);
+    const remedies: Partial<Record<Reason, string>> = {
+      split: this.splitRemedy(series.failures.get('split')?.exhibits[0]?.[0].from),
+      ...(areTimersSuspect && { behind: timerRemedy }),
+    };
+    const main = failures.find((each) => each.count >= minRepeats && each.reason in remedies);
     return {
       topic: 'elections',
       says: winner
@@ -127,6 +138,16 @@ export class FailedElections {
     };
   }
 
+  private splitRemedy(node = ''): string {
+    const retries = this.retries.get(node) ?? new Durations();
+    const [shortMs, longMs] = [retries.quantileMs(0.25), retries.quantileMs(0.75)];
+    const advice =
+      longMs - shortMs > jitterMs
+        ? `The timeouts of ${node} already vary, typically from ${sayMs(shortMs)} to ${sayMs(longMs)}. Check that the nodes don't draw the same numbers, as with a fixed seed, that they look at their timers often, and that the range is much wider than a round trip`
+        : 'Draw a new random timeout for every election, from a range that is much wider than a round trip';
+    return `Votes split again and again when nodes time out together. ${advice} (§5.2).`;
+  }
+
   private ask(request: Sent<RequestVote>): void {
     const { term, last } = request.says;
     if (last) this.show(request.from, term, last);
@@ -134,6 +155,10 @@ export class FailedElections {
     const election: Election = this.open.get(term) ?? { candidacies: new Map(), votes: new Map() };
     this.open.set(term, election);
     if (election.candidacies.has(request.from)) return;
+    const previous = this.open.get(term - 1)?.candidacies.get(request.from)?.request;
+    const retries = this.retries.get(request.from) ?? new Durations();
+    if (previous) retries.add(request.ms - previous.ms);
+    this.retries.set(request.from, retries);
     const candidacy = { request, replies: new Map(), ahead: new Set<NodeId>(), lost: new Map() };
     election.candidacies.set(request.from, candidacy);
     election.votes.set(request.from, request.from);
@@ -219,9 +244,5 @@ export class FailedElections {
   }
 }
 
-const remedies: Partial<Record<Reason, string>> = {
-  split:
-    'Votes split again and again when nodes time out together. Draw a new random timeout for every election, from a range that is much wider than a round trip (§5.2).',
-  behind:
-    'It is right to refuse such a candidate (§5.4.1), but a node with a better log must then time out. Check that refusing a vote does not reset the election timer.',
-};
+const timerRemedy =
+  'It is right to refuse such a candidate (§5.4.1), but a node with a better log must then time out. Check that refusing a vote does not reset the election timer.';

@@ -81,19 +81,17 @@ export class HeldTimers {
     this.waits.delete(node);
   }
 
+  /** True if the waits so far, however few, point to timers that a refusal resets. */
+  get areSuspect(): boolean {
+    return this.heldWaits().length > 0;
+  }
+
   advice(): Advice | undefined {
-    const { timeouts, withRefusals } = this;
-    if (timeouts.count < minTimeouts) return undefined;
-    const shortMs = timeouts.quantileMs(shares.short);
-    const longMs = timeouts.quantileMs(shares.long);
-    const held = withRefusals.filter((wait) => lengthMs(wait) > tooLong * longMs);
-    // An election that comes this soon after a refusal shows that the timer kept running.
-    const unheld = withRefusals.filter(
-      ({ campaign, newTermMs = -Infinity }) =>
-        campaign && campaign.ms - newTermMs < shortMs / tooLong,
-    );
+    if (this.timeouts.count < minTimeouts) return undefined;
+    const longMs = this.timeouts.quantileMs(shares.long);
+    const held = this.heldWaits();
     const [worst] = held.sort((a, b) => lengthMs(b) - lengthMs(a));
-    if (!worst?.lastRefusal || held.length <= unheld.length) return undefined;
+    if (!worst?.lastRefusal) return undefined;
     if (held.length < minWaits && lengthMs(worst) < farTooLong * longMs) return undefined;
     const { start, refusals, lastRefusal, campaign } = worst;
     const node = lastRefusal.from;
@@ -109,6 +107,20 @@ export class HeldTimers {
       remedy:
         "The usual cause is resetting the election timer on every RequestVote, or on every newer term. Reset it only when you grant a vote, start an election, or hear from the current leader (Fig. 2). Otherwise, candidates that can't win hold back those that can.",
     };
+  }
+
+  /** The waits with a refusal that were too long. There are none if as many others show that the timers keep running. */
+  private heldWaits(): Wait[] {
+    const { timeouts, withRefusals } = this;
+    const shortMs = timeouts.quantileMs(shares.short);
+    const longMs = timeouts.quantileMs(shares.long);
+    const held = withRefusals.filter((wait) => lengthMs(wait) > tooLong * longMs);
+    // An election that comes this soon after a refusal shows that the timer kept running.
+    const unheld = withRefusals.filter(
+      ({ campaign, newTermMs = -Infinity }) =>
+        campaign && campaign.ms - newTermMs < shortMs / tooLong,
+    );
+    return held.length > unheld.length ? held : [];
   }
 
   private begin(node: NodeId, start: Exhibit, startMs: number): void {

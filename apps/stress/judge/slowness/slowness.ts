@@ -90,7 +90,7 @@ export class Slowness {
     return [
       this.lastCircle,
       this.catchUps.advice(),
-      this.elections.advice(isDown),
+      this.elections.advice(isDown, this.timers.areSuspect),
       this.timers.advice(),
       this.commands.advice(),
     ].filter((each) => each !== undefined);

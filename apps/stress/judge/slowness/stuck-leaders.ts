@@ -98,7 +98,13 @@ export class StuckLeaders {
     for (const link of this.links.values()) link.streak = undefined;
   }
 
-  private refuse(link: Link, request: Sent, refusal: Sent, line: number, ms: number) {
+  private refuse(
+    link: Link,
+    request: Sent<AppendEntries>,
+    refusal: Sent,
+    line: number,
+    ms: number,
+  ) {
     const { prevIndex, streak } = link;
     if (prevIndex === undefined || prevIndex <= link.matchIndex) return undefined;
     if (request.line < (streak?.heardLine ?? link.sinceLine)) return undefined;
@@ -123,12 +129,13 @@ export class StuckLeaders {
       (open) => open.line < streak.halfwayLine && ms < open.ms + maxWaitMs,
     );
     if (isInstalling || isWaiting || ms < link.excusedUntilMs) return undefined;
+    const orHeartbeat = request.says.count === 0 ? ', also that of a heartbeat,' : ',';
     return {
       rule: checks.backsUp,
       indexes: [prevIndex],
       says:
         `In term ${link.term}, ${leader} sent ${follower} prevLogIndex ${prevIndex} and received a refusal ${streak.rounds} times in a row, over ${sayMs(ms - streak.request.ms)}. ` +
-        `In that time it tried no earlier entry, so ${follower} can't catch up. Check that every refusal lowers nextIndex, also that of a heartbeat, and that a follower's hint can't lead back to the same index.`,
+        `In that time it tried no earlier entry, so ${follower} can't catch up. Check that every refusal lowers nextIndex${orHeartbeat} and that a follower's hint can't lead back to the same index.`,
       exhibits: [
         [streak.request, `${leader} asks whether ${follower} has entry ${prevIndex}`],
         [streak.refusal, `${follower} refuses in the same term, and this reaches ${leader}`],

@@ -78,6 +78,32 @@ test("a circle with a snapshot names the follower's own only if that covers the 
   t.end();
 });
 
+test('the remedy for a circle leaves out what the turn shows to be right', (t) => {
+  const adviceFor = (turn) => {
+    const run = turning(led(), 15, turn);
+    run.see({ type: 'end', reason: 'trouble' });
+    const { remedy } = run.advice('circle');
+    return ['past it', 'follower accepts', 'lowers', 'goes up'].filter((each) =>
+      remedy.includes(each),
+    );
+  };
+  const answered = (run) => run.answer(snapshot(run), {});
+  const refused = (index) => (run) => run.refuse(run.probe(index));
+  t.deepEqual(adviceFor(pingPong), ['follower accepts']);
+  t.deepEqual(adviceFor(answered), ['past it']);
+  t.deepEqual(
+    adviceFor((run) => [refused(60)(run), answered(run)]),
+    ['past it', 'follower accepts'],
+  );
+  t.deepEqual(adviceFor(refused(100)), ['lowers']);
+  t.deepEqual(adviceFor(alternate), ['lowers', 'goes up']);
+  t.deepEqual(
+    adviceFor((run) => [refused(100)(run), run.store('n1', 'n2', 2, [10, 1], [])]),
+    ['goes up'],
+  );
+  t.end();
+});
+
 test('a follower has time to install a snapshot', (t) => {
   t.equal(turning(led(), 95, pingPong).broken, 'nothing', 'if we do not see what it applies');
   t.equal(turning(led(), 110, pingPong).broken, circles, 'but not forever');

@@ -23,6 +23,17 @@ test('a leader that goes back one entry at a time is told how many round trips t
   t.end();
 });
 
+test('a catch-up is told to change only what it does', (t) => {
+  const byTerms = new TimedScript().elect('n1', 101, 'n3', [100, 100]);
+  for (const index of countdown(40))
+    byTerms.refuse(byTerms.append('n1', 'n2', 101, [index, index], []));
+  t.equal(byTerms.advice('catch-up'), undefined, 'each entry has a term of its own');
+  const byTwo = countdown(30).map((index) => 2 * index - 100);
+  t.doesNotMatch(backedUp(byTwo).advice('catch-up')!.remedy!, /again/);
+  t.match(backedUp([...byTwo, 100]).advice('catch-up')!.remedy!, /what raises it again/);
+  t.end();
+});
+
 const no = { vote_granted: false };
 
 const failures = {
@@ -63,6 +74,32 @@ test('many elections without a winner are counted, with the reason that the mess
   const unknown = failed(7, failures.refused).advice('elections');
   t.match(unknown!.says, /7 with no reason that the messages show/);
   t.equal(unknown!.remedy, undefined);
+  t.end();
+});
+
+test('the timer is blamed for outdated candidates only if it may be at fault', (t) => {
+  const remedyAfter = (fail) => {
+    const ahead = new TimedScript().elect('n2', 1, 'n3').store('n2', 'n3', 1, [0, 0], [1]);
+    return failed(7, fail, ahead).advice('elections')!.remedy;
+  };
+  t.match(remedyAfter(failures.refused), /does not reset the election timer/);
+  // n1 is refused after 300 ms. Then n3 runs on time, but nobody hears it.
+  const onTime = (run, round) => {
+    failures.refused(run, 2 * round);
+    run.drop(run.wait(20).ask('n3', 'n2', 2 * round + 1, [1, 1]));
+  };
+  t.equal(remedyAfter(onTime), undefined);
+  t.end();
+});
+
+test('random timeouts are advised only if the timeouts do not vary, and votes split often', (t) => {
+  const remedyAfter = (fail) => failed(10, fail).advice('elections')!.remedy;
+  t.match(remedyAfter(failures.split), /Draw a new/);
+  const varied = remedyAfter((run, term) => failures.split(run.wait(50 * (term % 3)), term));
+  t.match(varied, /n1 already vary, typically from 300 ms to 400 ms/);
+  t.doesNotMatch(varied, /Draw a new/);
+  const once = (run, term) => (term === 2 ? failures.split : failures.refused)(run, term);
+  t.equal(remedyAfter(once), undefined, 'a single split vote');
   t.end();
 });
 
@@ -126,9 +163,10 @@ test('a node that puts off its election after it refuses a vote is told about it
   t.end();
 });
 
-function written(waitMs: number, { answerMs = 1, isFollowerReady = true } = {}) {
+function written(waitMs: number, { answerMs = 1, isFollowerReady = true, heartbeatMs = 0 } = {}) {
   const run = new TimedScript().elect('n1', 1, 'n2').store('n1', 'n2', 1, [0, 0], [1]);
   times(10, (round) => {
+    if (heartbeatMs > 0) run.wait(heartbeatMs).store('n1', 'n2', 1, [round + 1, 1], []);
     if (!isFollowerReady) run.drop(run.append('n1', 'n2', 1, [round + 1, 1], []));
     const write = run.deliver(run.call('c1', 'n1', { type: 'write', key: 1, value: round }));
     const append = run.wait(waitMs).append('n1', 'n2', 1, [round + 1, 1], [1]);
@@ -147,5 +185,12 @@ test('a leader that keeps commands until its next heartbeat is told so, and stil
   t.notOk(written(80, { isFollowerReady: false }).advice('commands'), 'it waits for a lost reply');
   const headings = summaryOf(written(1).judge, () => 'lesson').map(({ heading }) => heading);
   t.notOk(headings.includes('Where the time went'), 'a healthy run has no such section');
+  t.end();
+});
+
+test('the heartbeat is blamed for waiting commands only if they go out at its pace', (t) => {
+  const remedyWith = (heartbeatMs) => written(40, { heartbeatMs }).advice('commands')!.remedy;
+  t.match(remedyWith(40), /^The usual cause .* next heartbeat/);
+  t.match(remedyWith(100), /^The entries don't wait for the next heartbeat/);
   t.end();
 });

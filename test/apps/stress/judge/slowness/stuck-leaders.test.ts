@@ -111,3 +111,14 @@ test('a leader is not blamed if the follower refuses what it has acknowledged, o
   t.notOk(isStuck(run));
   t.end();
 });
+
+test('heartbeats are suspected only if the refused requests are heartbeats', (t) => {
+  const saysWith = (entries: number[]) => {
+    const run = led();
+    times(40, () => run.refuse(run.wait(100).append('n1', 'n2', 2, [100, 1], entries)));
+    return run.judge.finding.says;
+  };
+  t.match(saysWith([]), /lowers nextIndex, also that of a heartbeat, and/);
+  t.match(saysWith([2]), /lowers nextIndex, and/);
+  t.end();
+});
