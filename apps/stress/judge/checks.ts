@@ -129,6 +129,10 @@ export const checks = {
     },
     'The service got a wrong snapshot',
   ),
+  conflictIsDiscarded: rule(
+    { name: 'A snapshot replaces a conflicting log', paper: '§7, Fig. 13 InstallSnapshot 6 and 7' },
+    'A log has entries after a snapshot that conflict with it',
+  ),
   linearizability: rule(
     linearizability,
     "No order of the clients' operations explains their answers",

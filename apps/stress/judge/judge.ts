@@ -22,6 +22,7 @@ import { Progress } from './progress.ts';
 import type { Body, Ending, Header, Recorded } from './recording.ts';
 import { isFault } from './recording.ts';
 import { Slowness } from './slowness/slowness.ts';
+import { SnapshotTails } from './snapshot-tails.ts';
 import type { Proof } from './checks.ts';
 import { Vocabulary } from './vocabulary.ts';
 
@@ -74,6 +75,7 @@ export class Judge {
   );
   private readonly leaders: LeaderLogs;
   private readonly followers: FollowerLogs;
+  private readonly tails = new SnapshotTails(this.numbering);
   private readonly backstory: Backstory;
   /** The latest term that each node has led. */
   private readonly led = new Map<NodeId, number>();
@@ -132,6 +134,7 @@ export class Judge {
       case 'compact':
         this.backstory.report(event, line);
         this.slowness.report(event, line);
+        this.tails.report(event, line);
         return this.finding ? undefined : this.applies.see({ ...event, line });
       case 'end':
         return (
@@ -172,9 +175,9 @@ export class Judge {
   }
 
   private kill(node: NodeId): void {
-    const { exchanges, elections, followers, progress, applies } = this;
+    const { exchanges, elections, followers, progress, applies, tails } = this;
     this.slowness.interrupt(node);
-    for (const part of [exchanges, elections, followers, progress, applies]) part.kill(node);
+    for (const part of [exchanges, elections, followers, progress, applies, tails]) part.kill(node);
   }
 
   private move(event: Extract<Recorded, { sent: number }>, line: number): Proof | undefined {
@@ -211,6 +214,7 @@ export class Judge {
     this.flying.set(line, { sent, request: asked?.request, stored, copies: 1 });
     if (this.finding) return undefined;
     this.messages++;
+    if (asked && is(sent, 'Reply')) this.tails.answer(asked, sent);
     this.backstory.send(sent, event, asked?.request);
     this.electionsOnly.send(sent, body);
     this.progress.send(sent);
@@ -232,6 +236,7 @@ export class Judge {
     if (term !== undefined)
       this.led.set(sent.from, Math.max(term, this.led.get(sent.from) ?? term));
     const proof = this.elections.send(sent) ?? this.followers.send(sent);
+    if (is(sent, 'RequestVote')) return this.tails.send(sent) ?? proof;
     if (proof || !is(sent, 'AppendEntries')) return proof;
     const isDeposed = this.followers.heardTerm(sent.from) > sent.says.term;
     return this.leaders.send(sent) ?? this.commits.send(sent, isDeposed);
@@ -252,6 +257,7 @@ export class Judge {
     this.followers.deliver(sent);
     this.backstory.deliver(sent);
     if (is(sent, 'AppendEntries')) this.applies.deliver(sent);
+    if (is(sent, 'InstallSnapshot')) this.tails.deliver(sent);
     if (stored) this.commits.deliver(sent, stored);
     return undefined;
   }

@@ -39,6 +39,14 @@ export interface AppendEntries {
   readonly because?: string;
 }
 
+export interface InstallSnapshot {
+  readonly kind: 'InstallSnapshot';
+  readonly term: number;
+  /** The index and the term of the last entry in the snapshot. */
+  readonly index: number;
+  readonly lastTerm: number | undefined;
+}
+
 export interface Reply {
   readonly kind: 'Reply';
   /** What its name says that it answers. */
@@ -58,7 +66,7 @@ export type Message =
   | RequestVote
   | AppendEntries
   | Reply
-  | { readonly kind: 'InstallSnapshot'; readonly term: number; readonly index: number }
+  | InstallSnapshot
   | { readonly kind: 'PreVote' | 'Client'; readonly term: number | undefined }
   | {
       readonly kind: 'Unknown';
@@ -217,7 +225,8 @@ export function messageOf(body: Body, fields: Fields, finder: FieldFinder): Mess
   if (kind === 'InstallSnapshot') {
     const index = whole(known.lastIncludedIndex);
     // A follower may ask for a snapshot, or confirm one, in a message with much the same name.
-    return index === undefined ? unknown('it has no lastIncludedIndex') : { kind, term, index };
+    if (index === undefined) return unknown('it has no lastIncludedIndex');
+    return { kind, term, index, lastTerm: whole(known.lastIncludedTerm) };
   }
   if (kind !== 'RequestVote') {
     // A follower may pass on a client's request under much the same name, with an entry in it.
@@ -343,7 +352,10 @@ const sayPosition = ({ index, term }: Position) => `${index} (term ${term})`;
 export function sayFields(says: Message): string {
   const words = says.term === undefined ? [] : [`term ${says.term}`];
   if (says.kind === 'RequestVote' && says.last) words.push(`last entry ${sayPosition(says.last)}`);
-  if (says.kind === 'InstallSnapshot') words.push(`up to ${says.index}`);
+  if (says.kind === 'InstallSnapshot') {
+    const { index, lastTerm: term } = says;
+    words.push(`up to ${term === undefined ? index : sayPosition({ index, term })}`);
+  }
   if (says.kind === 'AppendEntries') {
     const { prev, count, leaderCommit } = says;
     const first = (prev?.index ?? 0) + 1;

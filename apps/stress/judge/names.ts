@@ -33,6 +33,9 @@ const fieldSpellings = {
   lastIncludedIndex: list(
     'lastincludedindex lastincludedidx lastincludedlogindex lastsnapshotindex snapshotlastindex snapshotindex',
   ),
+  lastIncludedTerm: list(
+    'lastincludedterm lastincludedlogterm lastsnapshotterm snapshotlastterm snapshotterm',
+  ),
   preVote: list('prevote isprevote prevoting preelection ispre pre'),
   // `gob` is from our adapter for 6.5840. A vote after a transfer of leadership is a real one (thesis §4.2.3).
   ignore: list(

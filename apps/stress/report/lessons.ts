@@ -31,6 +31,7 @@ const places = new Map<Topic, Place>([
   [checks.stateMachineSafety, ['04-replication', 'state-machine-safety']],
   [checks.appliesInOrder, ['04-replication', 'state-machine-safety']],
   [checks.snapshotIsIntact, ['10-snapshots', 'send-a-snapshot']],
+  [checks.conflictIsDiscarded, ['10-snapshots', 'what-the-follower-keeps']],
   [checks.linearizability, ['09-clients', 'linearizability']],
   [checks.progress, ['03-voting', 'safety-and-liveness']],
   [checks.backsUp, ['05-conflict-backoff', 'the-idea']],

@@ -100,6 +100,7 @@ export const labOnly = {
 /** It takes virtual time to find these. The stale ones act on what they read before they released a lock. */
 export const virtualOnly = {
   'ping-pong': [checks.catchesUp],
+  'keeps-conflicting-tail': [checks.conflictIsDiscarded],
   'stale-vote': [checks.oneVote],
   'stale-role': [checks.electionSafety, checks.majority],
 };

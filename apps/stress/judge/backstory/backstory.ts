@@ -23,13 +23,13 @@ export class Backstory {
   }
 
   /** `request` is what it certainly answers. */
-  send(sent: Sent, { body, changed }: Recorded & { readonly type: 'send' }, request?: Sent): void {
+  send(sent: Sent, { changed }: Recorded & { readonly type: 'send' }, request?: Sent): void {
     this.isOn ||= sent.code !== undefined;
     if (!this.isOn) return;
     if (request && is(sent, 'Reply') && sent.says.success === false)
       this.carried.refuse(sent.from, request);
     if (request) return this.edges.reply(sent, request);
-    this.edges.request(sent, body);
+    this.edges.request(sent);
     if (!is(sent, 'AppendEntries')) return;
     if (changed) this.changes.send(sent, changed);
     else this.carried.add(sent.from, sent);

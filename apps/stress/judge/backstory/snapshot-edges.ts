@@ -6,8 +6,7 @@ import type { Exhibit, Proof } from '../checks.ts';
 import { checks } from '../checks.ts';
 import type { AppendEntries, Position, Sent } from '../message.ts';
 import { is } from '../message.ts';
-import { plain } from '../names.ts';
-import type { Body, Report } from '../recording.ts';
+import type { Report } from '../recording.ts';
 import type { Carried } from './carried.ts';
 import { termIn } from './carried.ts';
 
@@ -61,8 +60,8 @@ export class SnapshotEdges {
     this.addOwn(node, report.index, [call, shows]);
   }
 
-  request(sent: Sent, body: Body): void {
-    const quoted = quotedIn(sent, body);
+  request(sent: Sent): void {
+    const quoted = quotedIn(sent);
     const call = this.calls.get(sent.from);
     // A Raft that hides its no-ops from the service has other indexes than those passed to Snapshot.
     if (quoted && call && is(sent, 'InstallSnapshot')) {
@@ -148,13 +147,10 @@ export class SnapshotEdges {
 }
 
 /** The entry that a request names without carrying it. */
-function quotedIn({ says }: Sent, body: Body): { index: number; term?: number } | undefined {
+function quotedIn({ says }: Sent): { index: number; term: number | undefined } | undefined {
   if (says.kind === 'AppendEntries') return says.prev;
   if (says.kind === 'RequestVote') return says.last;
-  if (says.kind !== 'InstallSnapshot') return undefined;
-  const [, term] =
-    Object.entries(body).find(([name]) => /^lastinclud.*term$/.test(plain(name))) ?? [];
-  return { index: says.index, ...(typeof term === 'number' && { term }) };
+  return says.kind === 'InstallSnapshot' ? { index: says.index, term: says.lastTerm } : undefined;
 }
 
 const exhibitOf = ({ sent, term, edge }: Misquote): Exhibit => [

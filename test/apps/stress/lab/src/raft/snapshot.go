@@ -37,7 +37,7 @@ func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapsho
 
 func (rf *Raft) compact(index, term int, snapshot []byte) {
 	log := []Entry{{Term: term}}
-	if index <= rf.lastIndex() && rf.termAt(index) == term {
+	if index <= rf.lastIndex() && (rf.termAt(index) == term || bug == "keeps-conflicting-tail") {
 		log = append(log, rf.log[index+1-rf.base:]...)
 	}
 	rf.log, rf.base, rf.snapshot = log, index, snapshot

@@ -1,0 +1,92 @@
+// Finds a lab that installs a snapshot, and keeps later entries that conflict with it (Fig. 13, steps 6 and 7).
+//
+// The reply to InstallSnapshot does not prove that a snapshot is installed. It may be for a chunk, or come before the service has
+// called CondInstallSnapshot, and a crash may undo the rest. So this goes by what the service has got.
+
+import type { NodeId } from '../../../lib/node/contract.ts';
+import { handedIn } from './applies.ts';
+import type { Exhibit, Proof } from './checks.ts';
+import { checks } from './checks.ts';
+import type { Asked } from './exchanges.ts';
+import type { InstallSnapshot, Reply, RequestVote, Sent } from './message.ts';
+import { is } from './message.ts';
+import type { Numbering } from './numbering.ts';
+import type { Report } from './recording.ts';
+
+interface Installed {
+  readonly request: Sent<InstallSnapshot>;
+  readonly report: Sent;
+  /**
+   * A term that the node was still in afterward, and the reply that shows it. A thread may send a request for votes long after it
+   * was made, so only one of a later term is certain to be about the log after the snapshot.
+   */
+  since: { readonly term: number; readonly reply?: Sent } | undefined;
+}
+
+/** For each node. A service gets a snapshot late, but hardly after this many others have arrived. */
+const maxOffers = 8;
+
+export class SnapshotTails {
+  private readonly numbering: Numbering;
+  /** The latest snapshots that have reached each node. */
+  private readonly offers = new Map<NodeId, Sent<InstallSnapshot>[]>();
+  private readonly installed = new Map<NodeId, Installed>();
+
+  constructor(numbering: Numbering) {
+    this.numbering = numbering;
+  }
+
+  deliver(sent: Sent<InstallSnapshot>): void {
+    const others = this.offers.get(sent.to)?.filter(({ says }) => says.index !== sent.says.index);
+    this.offers.set(sent.to, [...(others ?? []), sent].slice(-maxOffers));
+  }
+
+  report(report: Report & { readonly ms: number }, line: number): void {
+    if (report.type !== 'install' && report.type !== 'boot') return;
+    const { node, takenAt } = report;
+    const request = this.offers.get(node)?.find(({ says }) => says.index === takenAt);
+    // No thread outlives a restart.
+    const since = report.type === 'boot' ? { term: -Infinity } : undefined;
+    if (request) this.installed.set(node, { request, report: handedIn(report, line), since });
+  }
+
+  kill(node: NodeId): void {
+    this.installed.delete(node);
+  }
+
+  answer({ request, line }: Asked, reply: Sent<Reply>): void {
+    const installed = this.installed.get(reply.from);
+    if (!installed || line < installed.report.line) return;
+    if (!is(request, 'RequestVote') && !is(request, 'AppendEntries')) return;
+    const { term = request.says.term, voteGranted, success } = reply.says;
+    // A refusal may only repeat the term of the request.
+    const isOwnTerm = (voteGranted ?? success) === true || term > request.says.term;
+    if (isOwnTerm) installed.since ??= { term, reply };
+  }
+
+  send(campaign: Sent<RequestVote>): Proof | undefined {
+    const { from: node, says } = campaign;
+    const installed = this.installed.get(node);
+    if (!installed?.since || says.term <= installed.since.term || !says.last) return undefined;
+    const { request, report, since } = installed;
+    const { index, lastTerm = -Infinity } = request.says;
+    // The service counts from 1, so with another numbering, it may have got another snapshot.
+    if (!this.numbering.startsAtOne) return undefined;
+    const end = this.numbering.endOf(says.last);
+    if (end.low <= index || end.term >= lastTerm) return undefined;
+    const later: Exhibit[] = since.reply
+      ? [[since.reply, `after that, ${node} is still in term ${since.term}`]]
+      : [];
+    return {
+      rule: checks.conflictIsDiscarded,
+      indexes: [index],
+      says: `${node} installed a snapshot that ends with entry ${index} of term ${lastTerm}, and later asked for votes with a log that ended with entry ${says.last.index} of term ${end.term}. The terms in a log never decrease, so that entry can't follow the snapshot.`,
+      exhibits: [
+        [request, `this snapshot ends with an entry of term ${lastTerm}`],
+        [report, 'its service has the snapshot'],
+        ...later,
+        [campaign, `${node} has an entry of term ${end.term} after the snapshot`],
+      ],
+    };
+  }
+}
