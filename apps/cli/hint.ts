@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { Argument } from 'commander';
 import { gapsOf, listsRules, rulesWrittenIn, todosIn } from '../../lib/exercise/gaps.ts';
+import { outlineOf } from '../../lib/exercise/outline.ts';
 import { savedText } from '../../lib/saved-text.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
@@ -72,10 +73,8 @@ export function listOf(chapter: Chapter, file = ''): string {
 /** The rule whose hints cover a function such as `majority`: its todo names the rule. Once it is written, the hints that call it do. */
 function ruleOfFunction(chapter: Chapter, name: string, written: string): string | undefined {
   if (!/^\w+$/.test(name)) return undefined;
-  const declaration = written
-    .split(/^(?:export )?(?:const|function) /m)
-    .find((text) => text.split(/\W/, 1)[0] === name);
-  const [inTodo] = todosIn(declaration ?? '').keys();
+  const declared = outlineOf(written).declared.find((each) => each.name === name);
+  const [inTodo] = todosIn(declared?.statement.text ?? '').keys();
   const call = RegExp(`(?<![.\\w])${name}\\(`);
   return inTodo ?? rulesWrittenIn(chapter).find(({ hint }) => call.test(hint.join(' ')))?.rule.name;
 }

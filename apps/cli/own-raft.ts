@@ -8,8 +8,9 @@ import { chapter as persistence } from '../../chapters/08-persistence/teaching/c
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { chaptersBelow, sayShare } from '../../lib/exercise/carry.ts';
+import { chaptersBelow } from '../../lib/exercise/carry.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
+import { sayShare } from '../../lib/exercise/share.ts';
 import { counts, mainFailureOf } from '../../lib/grader/report/report.ts';
 import { borders } from '../../lib/grader/sandbox/program.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';

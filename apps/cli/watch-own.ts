@@ -3,7 +3,7 @@
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { chapterNumber } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { sayShare } from '../../lib/exercise/carry.ts';
+import { sayShare } from '../../lib/exercise/share.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
 import { mainFailureOf } from '../../lib/grader/report/report.ts';
 import type { OwnRaft } from '../grader/carried.ts';

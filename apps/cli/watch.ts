@@ -13,7 +13,7 @@ import { capstone, watchedCapstone } from './capstone.ts';
 import { aboutChapter, gradedChapterFrom, featuresFrom } from './choose-chapter.ts';
 import { grade } from '../grader/grade.ts';
 import { inProject, ownWork } from './project.ts';
-import { sayShare } from '../../lib/exercise/carry.ts';
+import { sayShare } from '../../lib/exercise/share.ts';
 import { earlierExercises, withEarlierWork } from '../grader/carried.ts';
 import type { Regrade } from './watch-own.ts';
 import { earlierMistake, triedOnOwn } from './watch-own.ts';

@@ -4,9 +4,12 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import type { Share } from '../../lib/exercise/carry.ts';
-import { chaptersBelow, fitting, isBlank, shareOf } from '../../lib/exercise/carry.ts';
+import { chaptersBelow, fitting, isBlank } from '../../lib/exercise/carry.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
+import { placeMeant } from '../../lib/exercise/imports.ts';
+import { importedPaths } from '../../lib/exercise/outline.ts';
+import type { Share } from '../../lib/exercise/share.ts';
+import { shareOf } from '../../lib/exercise/share.ts';
 import { LimitError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
 import type { EarlierExercise, Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import { sourceIn } from '../../lib/grader/sandbox/submitted.ts';
@@ -35,8 +38,7 @@ export async function withEarlierWork(
   if (!alone || 'command' in alone)
     throw new UsageError(submission.problem ?? '--own needs an exercise in TypeScript.');
   // A node that is written from scratch builds on nobody's chapters.
-  const importsChapter = [...alone.files.values()].some(({ text }) => /\/\d\d-[\w-]+\//.test(text));
-  const below = importsChapter ? chaptersBelow(chapter, gradedChapters) : [];
+  const below = importsOtherChapter(alone, chapter) ? chaptersBelow(chapter, gradedChapters) : [];
   const candidates = (await Promise.all(below.map((each) => workOn(each, path)))).flat();
   const carried = await fitting(candidates, (some) => loads({ ...alone, carried: some }));
   const onFirst = (count: number) => {
@@ -49,6 +51,16 @@ export async function withEarlierWork(
     carried,
     onFirst,
   };
+}
+
+function importsOtherChapter({ files }: Submitted, chapter: Chapter): boolean {
+  const places = [...files].flatMap(([importer, { text }]) =>
+    importedPaths(text).flatMap((path) => placeMeant(path, importer) ?? []),
+  );
+  return gradedChapters.some(
+    ({ name }) =>
+      name !== chapter.name && places.some((each) => each.startsWith(`chapters/${name}/`)),
+  );
 }
 
 /** The `later` exercise may be named by its project, its folder, or its file. */

@@ -6,7 +6,13 @@ import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { exercisePlans } from '../../chapters/exercise-plans.ts';
 import { solutions } from '../../chapters/solutions.ts';
 import { actionIn } from '../../lib/exercise/earlier-action.ts';
-import { gapsOf, importsFinished, rulesWrittenIn, todosIn } from '../../lib/exercise/gaps.ts';
+import {
+  gapsOf,
+  importsFinished,
+  rulesWrittenIn,
+  todoCount,
+  todosIn,
+} from '../../lib/exercise/gaps.ts';
 import type { Need } from '../../lib/exercise/needs.ts';
 import type { SourceText } from '../../lib/exercise/rule-code.ts';
 import { filledIn, inOrder, join, withGaps } from '../../lib/exercise/rule-code.ts';
@@ -130,7 +136,7 @@ function withHeadings({ steps = [] }: Chapter, text: string, parts: readonly Par
 
 /** True if someone has worked on this exercise, or may have: it has fewer todos, or it is from an earlier release. */
 export const isBegun = (chapter: Chapter, text: string): boolean =>
-  gapCount(text) < gapCount(unformattedExercise(chapter)) ||
+  todoCount(text) < todoCount(unformattedExercise(chapter)) ||
   (chapter.finished !== undefined && !importsFinished(text));
 
 /** The rules that a chapter writes, and what its exercise does without: variants and their rules. */
@@ -201,5 +207,3 @@ export function filledInExercise(chapter: Chapter, text: string) {
 
 const isRuleOrNode = (value: unknown) =>
   typeof value === 'object' && value !== null && ('conditions' in value || 'step' in value);
-
-const gapCount = (text: string) => text.split('todo(').length - 1;

@@ -8,7 +8,7 @@ import { explainedOnlyIfSame } from '../../lib/grader/trace.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
 import { triedSteps, writtenSteps } from '../../lib/exercise/steps.ts';
-import { sayShare } from '../../lib/exercise/carry.ts';
+import { sayShare } from '../../lib/exercise/share.ts';
 import { sourceIn, withText } from '../../lib/grader/sandbox/submitted.ts';
 import type { Opening } from '../../lib/stepper/open.ts';
 import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';

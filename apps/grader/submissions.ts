@@ -10,6 +10,7 @@ import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { chapterOf } from '../../lib/chapter/assignment.ts';
 import { topicFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
+import { todoCount } from '../../lib/exercise/gaps.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { confined, NotRun } from './confined.ts';
 import type { Choice } from './intake/choose.ts';
@@ -175,7 +176,7 @@ async function ownProgramFor({ files }: Contents, { chapters: [first], isCapston
   const other = isCapstone || !first ? undefined : await choose(chapterOf(first), files, true);
   if (!other) return ownProgramIn(files);
   const { text } = await readSource(other.found.file, '');
-  const isUnfinished = text.includes('todo(');
+  const isUnfinished = todoCount(text) > 0;
   const isRival = isCalledExercise(other.found) && !isUnfinished;
   const own = await ownProgramIn(files, isRival ? [other.found] : []);
   const isForeign = own && !isSource(own.found.file.name);

@@ -1,14 +1,13 @@
-// Chooses which of a student's earlier exercises a chapter builds on, and says how much of the result is the student's.
+// Chooses which of a student's earlier exercises a chapter builds on, and finds the source of each rule in them.
 
-import { chapterNumber, topicFile } from '../chapter/files.ts';
+import { topicFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleInfo } from '../rules/rule.ts';
-import { list } from '../trace/words.ts';
-import { gapsOf, rulesWrittenIn, todosIn } from './gaps.ts';
+import { gapsOf, rulesWrittenIn, todoCount, todosIn } from './gaps.ts';
 import type { Carried, NamedText } from './imports.ts';
 import { carriedAt, placeMeant } from './imports.ts';
 import type { Excerpt, Module, RuleSource } from './rule-source.ts';
-import { alone, declarationsIn, hasTodo, partsOf, ruleNamed } from './rule-source.ts';
+import { alone, declarationsIn, hasTodo, ruleNamed, usesRules } from './rule-source.ts';
 
 const versionsOf = (rule: RuleInfo | undefined): RuleInfo[] =>
   rule ? [rule, ...versionsOf(rule.refines ?? rule.earlier)] : [];
@@ -33,7 +32,9 @@ export async function fitting<Exercise extends Carried>(
   candidates: readonly Exercise[],
   loads: (carried: readonly Exercise[]) => Promise<boolean>,
 ): Promise<Exercise[]> {
-  const withRules = candidates.filter(({ text }) => /\b(rule|refine)\(/.test(text));
+  const withRules = candidates.filter(({ text, files = new Map<string, NamedText>() }) =>
+    [{ text }, ...files.values()].some((each) => usesRules(each.text)),
+  );
   if (withRules.length === 0 || (await loads(withRules))) return withRules;
   // If it doesn't load on our chapters either, no earlier exercise is to blame.
   if (!(await loads([]))) return withRules;
@@ -44,13 +45,13 @@ export async function fitting<Exercise extends Carried>(
 
 type FileAt = (place: string) => NamedText | undefined;
 
-/** The text of an exercise in which each line keeps its number, and a name with a todo leads to our solution. */
-function asItRuns({ chapter, name, written }: Carried): string {
+/** The text of an exercise in which each line keeps its number, without the declarations that have a todo. */
+function asItRuns({ name, written }: Carried): string {
   const lines = written.split('\n');
   const all = declarationsIn(alone({ file: name, text: written }));
   for (const each of all.filter(hasTodo))
     lines.fill('', each.line - 1, each.line - 1 + each.lines.length);
-  return `${lines.join('\n')}\nexport * from '../../${topicFile(chapter)}';\n`;
+  return lines.join('\n');
 }
 
 /** The source at a place, whose imports lead where they do when it runs. `fileAt` gives whatever is not carried. */
@@ -68,7 +69,14 @@ function moduleAt(
     const meant = placeMeant(path, place, carried);
     return meant === undefined ? undefined : moduleAt(meant, carried, fileAt, known);
   };
-  known.set(place, { file: file.name, text: exercise ? asItRuns(exercise) : file.text, imported });
+  const isUnfinished = exercise && todoCount(exercise.written) > 0;
+  known.set(place, {
+    file: file.name,
+    text: exercise ? asItRuns(exercise) : file.text,
+    imported,
+    ourChapter: file.isOurs ? place.split('/')[1] : undefined,
+    standIn: isUnfinished ? imported(`../../${topicFile(exercise.chapter)}`) : undefined,
+  });
   return known.get(place);
 }
 
@@ -112,54 +120,4 @@ export function ownRule(name: string, source: OwnSource): RuleSource | undefined
       otherwise: rule.otherwise && isOwn(rule.otherwise) ? rule.otherwise : undefined,
     }
   );
-}
-
-export interface Share {
-  /** How many rules have a condition or an action from the student's files. */
-  readonly ownRules: number;
-  readonly allRules: number;
-  readonly standIns: readonly StandIn[];
-}
-
-interface StandIn {
-  readonly chapter: string;
-  readonly why: 'unwritten' | 'unfinished' | 'unfit';
-}
-
-interface Choice {
-  readonly below: readonly { readonly name: string }[];
-  readonly candidates: readonly Carried[];
-  readonly carried: readonly Carried[];
-}
-
-export function shareOf({ node }: Chapter, source: OwnSource, choice: Choice): Share {
-  const own = node.rules.filter(({ name }) => {
-    const rule = ownRule(name, source);
-    return rule && partsOf(rule).length > 0;
-  });
-  const standIns = choice.below.flatMap(({ name: chapter }): StandIn[] => {
-    const isIt = (each: Carried) => each.chapter === chapter;
-    const exercise = choice.carried.find(isIt);
-    if (!exercise) return [{ chapter, why: choice.candidates.some(isIt) ? 'unfit' : 'unwritten' }];
-    return todosIn(exercise.written).size > 0 ? [{ chapter, why: 'unfinished' }] : [];
-  });
-  return { ownRules: own.length, allRules: node.rules.length, standIns };
-}
-
-/** How much is the student's, and then a sentence for each reason why our rules stand in. */
-export function sayShare({ ownRules, allRules, standIns }: Share): string[] {
-  const say = (reason: StandIn['why'], sentence: (chapters: string) => string) => {
-    const numbers = standIns
-      .filter(({ why }) => why === reason)
-      .map(({ chapter }) => String(chapterNumber(chapter)));
-    return numbers.length > 0
-      ? [sentence(`chapter${numbers.length > 1 ? 's' : ''} ${list(numbers)}`)]
-      : [];
-  };
-  return [
-    `Your code is in ${ownRules} of this node's ${allRules} rules.`,
-    ...say('unwritten', (them) => `Our code stands in for ${them}, which you haven't written.`),
-    ...say('unfinished', (them) => `Our code stands in for the todos in ${them}.`),
-    ...say('unfit', (them) => `Our code stands in for ${them}: this chapter can't build on yours.`),
-  ];
 }

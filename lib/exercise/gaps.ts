@@ -3,6 +3,9 @@
 import { isLaterRule } from '../../compat/revisions.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import type { Chapter, Hint } from '../chapter/scenario.ts';
+import { importedPaths, outlineOf } from './outline.ts';
+import type { Syntax } from './tree.ts';
+import { allIn, argumentsOf, keyOf, lineAt, stringIn, treeOf, valueOf } from './tree.ts';
 
 /** A rule that the exercise leaves to the student, and what helps with it. */
 export interface Gap {
@@ -22,10 +25,24 @@ export function rulesWrittenIn({ node, hints, steps = [] }: Chapter): Gap[] {
 
 /** False for an exercise from an earlier release, which left every rule of its chapter to the student. */
 export const importsFinished = (text: string): boolean =>
-  /\/finished(\.[jt]s)?['"]/i.test(withoutComments(text));
+  importedPaths(text).some((path) => /\/finished(\.[jt]s)?$/i.test(path));
 
 /** False for a node that is written in another way. */
-export const listsRules = (text: string): boolean => /\brules: \[/.test(text);
+export const listsRules = (text: string): boolean => ruleListIn(text) !== undefined;
+
+/** The list in `rules: [...]`, which may be a constant of its own. */
+export function ruleListIn(text: string): Syntax | undefined {
+  return fieldsNamed('rules', treeOf(text))
+    .map((field) => writtenOut(valueOf(field), text))
+    .find((value) => value?.kind === 'ArrayExpression');
+}
+
+/** The value of the constant that an expression names, or else the expression itself. */
+export const writtenOut = (expression: Syntax | undefined, text: string): Syntax | undefined =>
+  outlineOf(text).declared.find(({ name }) => name === expression?.text)?.value ?? expression;
+
+const fieldsNamed = (name: string, code: Syntax) =>
+  allIn(code).filter((each) => each.kind === 'Property' && keyOf(each) === name);
 
 /**
  * The gaps of a chapter's exercise. Given what someone has written, those of that file: an exercise from an earlier release also
@@ -51,19 +68,27 @@ export function whyMoreGaps(chapter: Chapter, written: string): string | undefin
   return `This file has ${own} rules to write, as exercises did before release 0.3.0. The lesson says ${today}, because the others now come finished. You can keep working on it.`;
 }
 
-/** The same text with spaces for its comments, so that every line and column stays. */
-export const withoutComments = (text: string): string =>
-  text.replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, (comment) => comment.replace(/[^\n]/g, ' '));
+/** Each call of `todo` in a piece of code, with the rule that it names. */
+export const todoCallsIn = (code: Syntax): { readonly rule: string; readonly start: number }[] =>
+  allIn(code).flatMap((each) => {
+    const isTodo = each.kind === 'CallExpression' && each.children[0]?.text === 'todo';
+    const rule = isTodo ? stringIn(argumentsOf(each)[0]) : undefined;
+    return rule === undefined ? [] : { rule, start: each.start };
+  });
+
+export const todoCount = (text: string): number =>
+  text.includes('todo') ? todoCallsIn(treeOf(text)).length : 0;
 
 /**
  * The rules that still hold a todo in this text, in the order of the chapter's gaps, each with the line of its first todo, from 1. A todo in
  * the rule itself comes before those in functions that stand above it.
  */
 export function todosIn(text: string, chapter?: Chapter): ReadonlyMap<string, number> {
-  const code = withoutComments(text);
+  if (todoCount(text) === 0) return new Map();
   const found = new Map(chapter && rulesWrittenIn(chapter).map(({ rule }) => [rule.name, 0]));
-  for (const { 1: name = '', index } of code.matchAll(/\btodo\(\s*['"`]([^'"`]*)['"`]/g)) {
-    if ((found.get(name) ?? 0) < lineOf(name, code)) found.set(name, lineAt(index, code));
+  for (const { rule, start } of todoCallsIn(treeOf(text))) {
+    const line = found.get(rule);
+    if (!line || line < lineOf(rule, text)) found.set(rule, lineAt(start, text));
   }
   return new Map([...found].filter(([, line]) => line > 0));
 }
@@ -77,13 +102,31 @@ export const identifierOf = (rule: string): string =>
 
 /** The line on which a text declares a rule, or one of its conditions. */
 export function declarationOf(rule: string, text: string, condition?: string): number | undefined {
-  const name = identifierOf(rule);
-  const forms = rule === 'init' ? ['init:', 'init('] : [`const ${name} `, `name: '${rule}'`];
-  const start = forms.map((form) => text.indexOf(form)).find((index) => index >= 0);
-  if (start === undefined) return undefined;
-  // A rule ends where its call is closed at the start of a line.
-  const [body = ''] = text.slice(start).split(/^\}\)/m);
-  return lineAt(start + Math.max(0, condition === undefined ? 0 : body.indexOf(condition)), text);
+  const found = (rule === 'init' ? initIn(text) : undefined) ?? syntaxOfRule(rule, text);
+  if (!found) return undefined;
+  const [field] = condition === undefined ? [] : fieldsNamed(condition, found.whole);
+  return lineAt(field?.start ?? found.start, text);
 }
 
-const lineAt = (index: number, text: string) => text.slice(0, index).split('\n').length;
+function initIn(text: string) {
+  const isInit = (each: Syntax) =>
+    /^(Property|MethodDeclaration|FunctionDeclaration)$/.test(each.kind) &&
+    keyOf(each) === 'init' &&
+    each.children.length > 1;
+  const whole = allIn(treeOf(text)).find(isInit);
+  return whole && { whole, start: whole.start };
+}
+
+/** A rule is known by the name of its constant, or else by its field `name`. */
+function syntaxOfRule(rule: string, text: string) {
+  const constant = outlineOf(text).declared.find(({ name }) => name === identifierOf(rule));
+  if (constant?.value) return { whole: constant.value, start: constant.target.start };
+  for (const whole of allIn(treeOf(text))) {
+    const field = whole.children.find(
+      (each) =>
+        each.kind === 'Property' && keyOf(each) === 'name' && stringIn(valueOf(each)) === rule,
+    );
+    if (field) return { whole, start: field.start };
+  }
+  return undefined;
+}

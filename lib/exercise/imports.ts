@@ -1,7 +1,7 @@
 // Decides where an import in an exercise goes, also if it builds on the student's earlier exercises. A place is a path from the
 // root without its ending, such as `chapters/03-voting/exercise`.
 
-import { withoutComments } from './gaps.ts';
+import { outlineOf } from './outline.ts';
 
 export interface NamedText {
   /** For messages: the path that its author knows. */
@@ -9,11 +9,16 @@ export interface NamedText {
   readonly text: string;
   /** What the student wrote, if it is an earlier exercise. Its `text` has our rules wherever a todo is left. */
   readonly written?: string;
+  /** True for a file of our chapters. */
+  readonly isOurs?: boolean;
 }
 
 /** An earlier exercise that later chapters get in place of our solution. */
-export interface Carried extends Required<NamedText> {
+export interface Carried extends NamedText {
+  readonly written: string;
   readonly chapter: string;
+  /** The student's files that it imports, by their places. */
+  readonly files?: ReadonlyMap<string, NamedText>;
 }
 
 /** Editors and mail programs add `.txt`, or an ending that is already there. */
@@ -56,17 +61,31 @@ export function placeMeant(
   return isReplaced && !importer.startsWith(`chapters/${chapter}/`) ? place + bridgeEnding : place;
 }
 
+/** The names that an exercise exports, also with `export *` from the student's other files. An earlier exercise is none of those. */
+function exportsOf({ chapter, text, files }: Carried): string[] {
+  const texts = new Map([[`chapters/${chapter}/exercise`, text]]);
+  for (const [importer, each] of texts) {
+    for (const path of outlineOf(each).exportsAllOf) {
+      const meant = placeMeant(path, importer);
+      if (meant === undefined || inChapter(meant)[1] === 'exercise') continue;
+      const place = files?.has(meant) ? meant : `${meant}/index`;
+      const file = files?.get(place);
+      if (file) texts.set(place, file.text);
+    }
+  }
+  const names = [...texts.values()].flatMap((each) => [...outlineOf(each).exports.keys()]);
+  return [...new Set(names)].filter((name) => name !== 'default');
+}
+
 /** The earlier exercise or the bridge at a place, if there is one. */
 export function carriedAt(place: string, carried: readonly Carried[]): NamedText | undefined {
   const [chapter, file = ''] = inChapter(place);
   const exercise = carried.find((each) => each.chapter === chapter);
   if (!exercise || file === 'exercise') return exercise;
   if (!file.endsWith(bridgeEnding)) return undefined;
-  const exported = /(?<=^\s*export (?:const|let|function) )[\w$]+/gm;
-  const names = new Set(withoutComments(exercise.text).match(exported));
   const ours = file.slice(0, -bridgeEnding.length);
   return {
     name: `${place}.ts`,
-    text: `export { ${[...names].join(', ')} } from './exercise.ts';\nexport * from './${ours}.ts';\n`,
+    text: `export { ${exportsOf(exercise).join(', ')} } from './exercise.ts';\nexport * from './${ours}.ts';\n`,
   };
 }

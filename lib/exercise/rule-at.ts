@@ -1,30 +1,13 @@
-// Finds the rule that a line of an exercise belongs to. The text may be half typed, so this goes by indentation, and parses nothing.
+// Finds the rule that a line of an exercise belongs to. The text may be half typed.
 
-import { declarationOf, todosIn, withoutComments } from './gaps.ts';
-
-/** What is declared at the start of a line, with the comments above it. */
-interface Declaration {
-  /** Undefined for a type or an import. */
-  readonly name: string | undefined;
-  readonly code: string;
-  readonly lastLine: number;
-}
-
-function declarationsIn(text: string): Declaration[] {
-  const starts = /^(?=(?:export|import|const|let|function|type|interface)\b)/m;
-  let line = 1;
-  return withoutComments(text)
-    .split(starts)
-    .map((code) => {
-      const lastLine = line + code.trimEnd().split('\n').length - 1;
-      line += code.split('\n').length - 1;
-      return { name: /^(?:export )?(?:const|let|function) (\w+)/.exec(code)?.[1], code, lastLine };
-    });
-}
+import { declarationOf, todoCallsIn } from './gaps.ts';
+import { outlineOf } from './outline.ts';
+import type { Syntax } from './tree.ts';
+import { lineAt, referencesIn, treeOf } from './tree.ts';
 
 /**
  * One of `rules`, or undefined between them. A helper belongs to the rule that its todo names, or named in the `blank` exercise. One
- * that the student has added belongs to the first rule that uses it.
+ * that the student has added belongs to the first rule that uses it. A comment belongs to the statement below it.
  */
 export function ruleAt(
   line: number,
@@ -32,21 +15,23 @@ export function ruleAt(
   blank: string,
   rules: readonly string[],
 ): string | undefined {
-  const written = declarationsIn(text);
-  const given = declarationsIn(blank);
-  const seen = new Set<Declaration>();
-  const ruleOf = (declaration: Declaration | undefined): string | undefined => {
-    if (declaration?.name === undefined || seen.has(declaration)) return undefined;
-    seen.add(declaration);
-    const { name, code } = declaration;
-    const asGiven = given.find((each) => each.name === name)?.code ?? '';
-    const named =
-      rules.find((rule) => declarationOf(rule, code) !== undefined) ??
-      [...todosIn(code + asGiven).keys()].find((rule) => rules.includes(rule));
+  const { declared } = outlineOf(text);
+  const statements = treeOf(text).children;
+  const statementAt = (at = Infinity) => statements.find(({ end }) => at <= lineAt(end, text));
+  const ofRules = new Map(rules.map((rule) => [statementAt(declarationOf(rule, text)), rule]));
+  const seen = new Set<Syntax>();
+  const ruleOf = (statement: Syntax | undefined): string | undefined => {
+    const name = declared.find((each) => each.statement === statement)?.name;
+    if (!statement || name === undefined || seen.has(statement)) return undefined;
+    seen.add(statement);
+    const given = outlineOf(blank).declared.find((each) => each.name === name)?.statement;
+    const todos = [statement, given ?? []].flat().flatMap(todoCallsIn);
+    const named = ofRules.get(statement) ?? todos.find(({ rule }) => rules.includes(rule))?.rule;
     if (named !== undefined) return named;
-    const uses = new RegExp(`(?<![\\w.])${name}\\b`);
-    const users = written.filter((each) => uses.test(each.code)).map(ruleOf);
+    const users = statements
+      .filter((each) => referencesIn(each).some(([used]) => used === name))
+      .map(ruleOf);
     return rules.find((rule) => users.includes(rule));
   };
-  return ruleOf(written.find(({ lastLine }) => line <= lastLine));
+  return ruleOf(statementAt(line));
 }

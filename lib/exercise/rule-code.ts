@@ -3,7 +3,9 @@
 import ts from 'typescript';
 import type { RuleInfo } from '../rules/rule.ts';
 import { startOf } from './earlier-action.ts';
-import { todosIn } from './gaps.ts';
+import { todoCount } from './gaps.ts';
+import type { Binding } from './outline.ts';
+import { outlineOf } from './outline.ts';
 import type { SourceText } from './syntax.ts';
 import { isOnly, namesOf, namesUsed, parse } from './syntax.ts';
 
@@ -28,6 +30,8 @@ interface Import {
   readonly keyword: string;
   /** As it is written: `refine`, or `* as chapter3`. */
   readonly name: string;
+  /** What the file calls it. */
+  readonly local: string;
   readonly from: string;
 }
 
@@ -58,7 +62,7 @@ export function join(
 
   const isOwn = ({ from }: Import) =>
     files.some(({ file }) => from === `./${file.split('/').at(-1)}`);
-  const isUsed = ({ name }: Import) => used.has(name.replace('* as ', ''));
+  const isUsed = ({ local }: Import) => used.has(local);
   const imports = statements.flatMap(importsIn);
   const isValueToo = ({ keyword, name, from }: Import) =>
     keyword === 'import type' &&
@@ -72,10 +76,10 @@ export function join(
     .map((each) => each.getFullText().trim().replace(typedRules, `const { ${names} }`))
     .join('\n\n');
   // The rules that were `transfer.abortTransfer` in another file are now in the same text.
-  const local = imports.filter(isOwn).map(({ name }) => name.replace('* as ', ''));
-  const prefix = new RegExp(`(?<![\\w.])(${local.join('|')})\\.(?=\\w)`, 'g');
+  const own = imports.filter(isOwn).map(({ local }) => local);
+  const prefix = new RegExp(`(?<![\\w.])(${own.join('|')})\\.(?=\\w)`, 'g');
   return {
-    text: `${importLines(foreign.filter(isUsed))}\n\n${local.length > 0 ? text.replace(prefix, '') : text}\n`,
+    text: `${importLines(foreign.filter(isUsed))}\n\n${own.length > 0 ? text.replace(prefix, '') : text}\n`,
   };
 }
 
@@ -178,16 +182,36 @@ export function inOrder(source: SourceText, order: readonly string[]): string {
 export function filledIn(exercise: SourceText, solution: SourceText): string {
   const textOf = (statements: readonly ts.Statement[]) =>
     statements.map((each) => each.getFullText()).join('');
-  const written = parse(exercise).statements.filter((each) => todosIn(each.getText()).size === 0);
-  const names = new Set(written.flatMap(namesOf));
+  const written = parse(exercise).statements.filter((each) => todoCount(each.getText()) === 0);
+  const imported = written.flatMap(importsIn).map(({ local }) => local);
+  const names = new Set([...written.flatMap(namesOf), ...imported]);
   const missing = parse(solution).statements.filter(
     (each) => typedRules.test(each.getText()) || !namesOf(each).some((name) => names.has(name)),
   );
+  // `join` keeps only declarations, so the exports in a list such as `export { a as b }` are added again below them.
+  const marked = new Set(written.filter(isExported).flatMap(namesOf));
+  const listed = [...outlineOf(textOf(written)).exports].filter(([name]) => !marked.has(name));
+  const isListed = (statement: ts.Statement) =>
+    listed.some(([name]) => namesOf(statement).includes(name));
+  const ours = missing.map((each) =>
+    isListed(each) ? each.getFullText().replace(/^export /m, '') : each.getFullText(),
+  );
   const { file } = exercise;
-  return join([
-    { file, text: textOf(missing) },
-    { file, text: textOf(written) },
-  ]).text;
+  const kept = listed.flatMap(([, { name, from }]) => (from === undefined ? name : []));
+  const { text } = join(
+    [
+      { file, text: ours.join('') },
+      { file, text: textOf(written) },
+    ],
+    new Set(),
+    new Set(kept),
+  );
+  return text + listed.map(([name, binding]) => exportLine(name, binding)).join('');
+}
+
+function exportLine(alias: string, { name, from }: Binding): string {
+  const names = name === '*' ? `* as ${alias}` : `{ ${name} as ${alias} }`;
+  return `export ${names}${from === undefined ? '' : ` from ${JSON.stringify(from)}`};\n`;
 }
 
 function importsIn(statement: ts.Statement): Import[] {
@@ -196,7 +220,7 @@ function importsIn(statement: ts.Statement): Import[] {
   const names = ts.isNamedImports(namedBindings) ? namedBindings.elements : [namedBindings];
   const keyword = isTypeOnly ? 'import type' : 'import';
   const from = statement.moduleSpecifier.getText().slice(1, -1);
-  return names.map((each) => ({ keyword, name: each.getText(), from }));
+  return names.map((each) => ({ keyword, name: each.getText(), local: each.name.text, from }));
 }
 
 /** True for a statement that the file exports. */

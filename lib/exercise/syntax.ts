@@ -21,17 +21,22 @@ export function parse({ file, text }: SourceText): ts.SourceFile {
 /** The names that a statement declares. */
 export function namesOf(statement: ts.Statement): string[] {
   if (ts.isVariableStatement(statement)) {
-    return statement.declarationList.declarations.flatMap(({ name }) =>
-      ts.isObjectBindingPattern(name)
-        ? name.elements.map((each) => each.name.getText())
-        : [name.getText()],
-    );
+    return statement.declarationList.declarations.flatMap(({ name }) => namesBoundBy(name));
   }
   const isNamed =
     ts.isFunctionDeclaration(statement) ||
+    ts.isClassDeclaration(statement) ||
+    ts.isEnumDeclaration(statement) ||
     ts.isTypeAliasDeclaration(statement) ||
     ts.isInterfaceDeclaration(statement);
   return isNamed && statement.name ? [statement.name.text] : [];
+}
+
+function namesBoundBy(name: ts.BindingName): string[] {
+  if (ts.isIdentifier(name)) return [name.text];
+  return name.elements.flatMap((each) =>
+    ts.isBindingElement(each) ? namesBoundBy(each.name) : [],
+  );
 }
 
 /** Every name that is used under a node. The names of what it declares, and of properties, are not, nor those in a withheld condition. */

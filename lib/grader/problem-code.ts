@@ -8,12 +8,15 @@ import type { Declaration, Excerpt, RuleSource } from '../exercise/rule-source.t
 import {
   actionsOf,
   alone,
+  callsIn,
   declarationsIn,
   hasTodo,
   namesIn,
   ownPartOf,
   partsOf,
 } from '../exercise/rule-source.ts';
+import type { Syntax } from '../exercise/tree.ts';
+import { allIn, lineAt, stringIn, treeOf } from '../exercise/tree.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import { listenersTo } from '../rules/step.ts';
 import type { Cause } from './blame/evidence.ts';
@@ -153,12 +156,23 @@ function linesOf({ file, text }: Source, first: number, last: number): Excerpt {
 
 /** In a node without rules: the `case` for the event, if there is exactly one. */
 function handlerOf({ event }: Cause, source: Source): ShownCode[] {
-  const cases = source.text.matchAll(/^([ \t]*)case ['"](\w+)['"]:.*(?:[\r\n]+\1[ \t].*)*/gm);
-  const [found, other] = [...cases].filter(({ 2: type }) => type === event?.type);
-  if (!found || other) return [];
-  const first = source.text.slice(0, found.index).split('\n').length;
-  const last = first + found[0].split('\n').length - 1;
-  return [labeled(linesOf(source, first, last), `handles ${found[2]}`)];
+  const [found, other] = allIn(treeOf(source.text)).flatMap(({ children }) =>
+    children.flatMap((label, at) => {
+      if (label.kind !== 'CaseLabel' || !event || stringIn(label.children[1]) !== event.type)
+        return [];
+      // Several labels may share their statements.
+      const isLabel = ({ kind }: Syntax) => ['CaseLabel', 'DefaultLabel', '}'].includes(kind);
+      const last = children.find(
+        (each, place) => place > at && !isLabel(each) && isLabel(children[place + 1] ?? label),
+      );
+      return linesOf(
+        source,
+        lineAt(label.start, source.text),
+        lineAt((last ?? label).end, source.text),
+      );
+    }),
+  );
+  return found && !other ? [labeled(found, `handles ${event?.type}`)] : [];
 }
 
 const asHelper = (helper: Declaration) => labeled(helper, `in ${helper.name}`);
@@ -173,9 +187,9 @@ function withHelpers(code: readonly ShownCode[], all: readonly Declaration[]): S
       ) ?? [];
     const local = namesIn(user).flatMap((name) => find(name, ({ file }) => file === user.file));
     // A function from another chapter may be called as `chapter4.isUpToDate(…)`.
-    const imported = (user.lines.join('\n').match(/[\w$]+(?=\()/g) ?? [])
+    const imported = callsIn(user)
       .filter((name) => !all.some((each) => each.name === name && each.file === user.file))
-      .flatMap((name) => find(name, ({ lines }) => lines[0]?.startsWith('export')));
+      .flatMap((name) => find(name, ({ isExported }) => isExported));
     for (const helper of [...local, ...imported]) {
       if (!shown.some(({ file, line }) => file === helper.file && holds(helper, line)))
         shown.push(asHelper(helper));

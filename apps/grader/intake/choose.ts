@@ -3,6 +3,8 @@
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { oneLine } from '../../../lib/grader/report/clean.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { todoCount } from '../../../lib/exercise/gaps.ts';
+import { looksLikeNode } from '../../../lib/exercise/outline.ts';
 import { inSideFolder } from '../../../lib/side-folders.ts';
 import { list } from '../../../lib/trace/words.ts';
 import type { Found } from './contents.ts';
@@ -71,7 +73,7 @@ export async function choose(
       }),
   );
   const nodes = read.filter(({ text }) => looksLikeNode(text));
-  const gapsIn = (text: string) => (looksLikeNode(text) ? text.split('todo(').length : 1000);
+  const gapsIn = (text: string) => (looksLikeNode(text) ? todoCount(text) : 1000);
   const [best, ...others] = (isGuess && read.length > 1 ? nodes : read).toSorted(
     (one, other) => gapsIn(one.text) - gapsIn(other.text),
   );
@@ -87,9 +89,6 @@ export function sayFiles(files: readonly Found[], most = 3): string {
   const names = files.slice(0, most).map(({ path }) => oneLine(path.join('/'), 80));
   return list(files.length > most ? [...names, `${files.length - most} more`] : names);
 }
-
-export const looksLikeNode = (text: string): boolean =>
-  /\bnodeFromRules\b/.test(text) || (/\binit\b/.test(text) && /\bstep\b/.test(text));
 
 /** An unchanged name before that of a copy, then the one nearest to the top, and TypeScript before what was compiled from it. */
 function byPlainness(...both: [Found, Found]): number {

@@ -5,12 +5,13 @@ import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { root, sourceMeant, textOf } from '../../../lib/root.ts';
 import type { OwnFile, Submitted } from '../../../lib/grader/sandbox/submitted.ts';
 import { placeMeant } from '../../../lib/exercise/imports.ts';
+import { importedPaths } from '../../../lib/exercise/outline.ts';
 import { finishedFile, stateFile, topicFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { choose } from './choose.ts';
 import type { Found } from './contents.ts';
 import type { Folder } from './items.ts';
-import { isSource, originalStemOf, pathsIn, readSource, stemOf } from './sources.ts';
+import { isSource, originalStemOf, readSource, stemOf } from './sources.ts';
 
 /** All thirteen solutions together have a quarter of this. */
 const maxCharactersInAll = 500_000;
@@ -77,7 +78,7 @@ export async function withImports(
     const isTooMuch = (characters += file.text.length) > maxCharactersInAll;
     files.set(place, isTooMuch ? { name: file.name, text: '', problem } : file);
     if (isTooMuch) return;
-    for (const path of new Set(pathsIn(file.text))) await follow(path, place, found);
+    for (const path of new Set(importedPaths(file.text))) await follow(path, place, found);
   };
 
   const follow = async (path: string, importer: string, from: Found) => {

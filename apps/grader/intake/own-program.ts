@@ -3,9 +3,11 @@
 import { textOf } from '../../../lib/root.ts';
 import { inSideFolder } from '../../../lib/side-folders.ts';
 import type { Choice } from './choose.ts';
-import { isCalledExercise, looksLikeNode, maxCandidates, namedBy, sayFiles } from './choose.ts';
+import { todoCount } from '../../../lib/exercise/gaps.ts';
+import { importedPaths, looksLikeNode } from '../../../lib/exercise/outline.ts';
+import { isCalledExercise, maxCandidates, namedBy, sayFiles } from './choose.ts';
 import type { Found } from './contents.ts';
-import { isSource, originalStemOf, pathsIn, readSource, stemOf } from './sources.ts';
+import { isSource, originalStemOf, readSource, stemOf } from './sources.ts';
 
 export type Language = 'TypeScript' | 'Python' | 'Go';
 
@@ -35,7 +37,7 @@ export const isBlank = (text: string): boolean =>
 /** Whether a file with any name could be a whole program. */
 const looksLikeProgram: Readonly<Record<Language, (text: string) => boolean>> = {
   // An exercise may have been renamed.
-  TypeScript: (text) => looksLikeNode(text) && !text.includes('todo('),
+  TypeScript: (text) => looksLikeNode(text) && todoCount(text) === 0,
   Python: (text) => /\bstdin\b|\binput\(/.test(text) && /\bstep\b/.test(text),
   Go: (text) => /\bfunc main\(/.test(text) && /\bstep\b/i.test(text),
 };
@@ -91,7 +93,9 @@ export async function ownProgramIn(
     begun.some(
       (other) =>
         other.found !== found &&
-        pathsIn(other.text).some((path) => stemOf(path).endsWith(`/${stemOf(found.file.name)}`)),
+        importedPaths(other.text).some((path) =>
+          stemOf(path).endsWith(`/${stemOf(found.file.name)}`),
+        ),
     );
   const [best, ...others] = begun
     .filter((each) => isCalledRaft(each.found) || !imported(each))

@@ -47,9 +47,3 @@ export async function readSource(file: File, name: string): Promise<OwnFile> {
     throw error;
   }
 }
-
-/** Every path in quotes. That includes all imports, and whatever else it includes does no harm. */
-export const pathsIn = (text: string): string[] =>
-  [...text.matchAll(/['"`]((?:\.\.?|raft-notebook)\/[^'"`\n]*)['"`]/g)].map(
-    ([, path = '']) => path,
-  );

@@ -1,6 +1,8 @@
 // Fixes calls of our functions: imports that are missing, and arguments that are missing or swapped.
 
 import ts from 'typescript';
+import { inPackage } from '../../exercise/imports.ts';
+import { importedPaths } from '../../exercise/outline.ts';
 import { stateFile } from '../../chapter/files.ts';
 import { errorCode } from './error-codes.ts';
 import type { Code, Fixer, Show } from './fix.ts';
@@ -42,7 +44,7 @@ export function exportsFor(code: Code): Export[] {
 /** In the style of the file's other imports. */
 export function importOf({ symbol, path }: Export, { file }: Code): string {
   const own = chapterOf(file);
-  const from = /^import .*'raft-notebook/m.test(file.text)
+  const from = importedPaths(file.text).some((each) => inPackage(each) !== undefined)
     ? `raft-notebook/${path}`
     : path
         .replace(`chapters/${own}/`, './')

@@ -17,7 +17,6 @@ export interface OwnFile extends NamedText {
 }
 
 export interface EarlierExercise extends Carried {
-  /** The student's files that it imports, by their places. */
   readonly files: ReadonlyMap<string, OwnFile>;
 }
 
@@ -46,7 +45,9 @@ function anyFileAt(submitted: Submitted, place: string): OwnFile | undefined {
   const file = ownFileAt(submitted, place) ?? carriedAt(place, submitted.carried ?? []);
   if (file || !place.startsWith('chapters/')) return file;
   const name = sourceMeant(`${place}.ts`);
-  return existsSync(join(submitted.root, name)) ? { name, text: textOf(name) } : undefined;
+  return existsSync(join(submitted.root, name))
+    ? { name, text: textOf(name), isOurs: true }
+    : undefined;
 }
 
 /** The file at a place. Throws ProgramError if it cannot be used. */

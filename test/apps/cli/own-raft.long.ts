@@ -56,10 +56,11 @@ test('until the rules can run a database, it says what is missing, and writes no
 
 test('a key survives the crash of the leader and of all nodes, and the run replays', async (t) => {
   solve('03-voting', counting, `${counting} console.log('my own count');`);
+  solve('02-terms', 'export const sendHeartbeats', 'const sendHeartbeats');
   const first = launch(t);
   const said = await first.type(
     '',
-    /as of chapter 8[^]*Our code stands in[^]*Type what should happen/,
+    /as of chapter 8[^]*Our code stands in for send-heartbeats, because[^]*Type what should happen/,
   );
   t.match(said, /To check the run[^]*my own count/, "it runs the student's chapter 3");
   const [, leader] = [...said.matchAll(/(\w) leads/g)].at(-1);

@@ -60,7 +60,7 @@ test('an error in an unfinished exercise has the line that the student sees', (t
     "throw new Error('oops');",
   );
   const { said } = watched({ [three]: text }, '--own');
-  t.match(said, /Our code stands in for the todos in chapter 3\./);
+  t.match(said, /Our code stands in for the todos in chapter 3: become-leader, [^.]*count-vote/);
   t.match(said, RegExp(`your chapter 3\\..*> ?${lineWith('oops', text)} │ throw`));
   t.end();
 });
@@ -79,6 +79,29 @@ test('ours stand in for an exercise that is missing or does not load', (t) => {
   const { status, said } = watched({ [three]: `${votesTwice} {` }, '--own');
   t.equal(status, 0);
   t.match(said, /chapter 1, which you haven't written\. Our code stands in for chapter 3: /);
+  t.end();
+});
+
+const countsNone = voting
+  .replace('=> reply.voteGranted', '=> false')
+  .replace('export const countVote', 'const countVote');
+
+test('a rule that is exported in a list is the one that runs, also while others have a todo', (t) => {
+  const unfinished = withRules(textOf(three), ['count-vote'], countsNone);
+  for (const text of [countsNone, unfinished]) {
+    const { status, said } = watched({ [three]: `${text}\nexport { countVote };` }, '--own');
+    t.equal(status, 1);
+    t.match(said, /It fails with your chapter 3\..*in count-vote/);
+  }
+  t.end();
+});
+
+test('watch and run name a rule of ours that stands in for one that is not exported', (t) => {
+  const names =
+    /in 18 of .* stands in for count-vote, because your chapter 3 doesn't export countVote\./;
+  const files = { [three]: countsNone };
+  t.match(watched(files, '--own').said, names);
+  t.match(typedIn(project(files), ['run', '4', '--own']).stdout.replace(/\s+/g, ' '), names);
   t.end();
 });
 

@@ -180,6 +180,13 @@ longTest(
   },
 );
 
+test('an import in a comment is no import', async (t) => {
+  const { exercises } = await inClass({
+    'ada.ts': `// import { terms } from '../02-terms/exercise.ts';\n${solution}`,
+  });
+  t.deepEqual(exercises.get(voting).notes, []);
+});
+
 test("a submission gets neither a classmate's file, nor our solution", async (t) => {
   const from = (path) => `export { voting } from '${path}';`;
   t.match(

@@ -8,10 +8,9 @@ import {
   ownRule,
   ownSource,
   ruleIn,
-  sayShare,
-  shareOf,
 } from '../../../lib/exercise/carry.ts';
 import { partsOf } from '../../../lib/exercise/rule-source.ts';
+import { sayShare, shareOf } from '../../../lib/exercise/share.ts';
 
 /** A chapter that writes these rules, and also has the inherited ones. */
 const chapterOf = (name: string, written, inherited = []) => ({
@@ -51,7 +50,12 @@ test('an exercise is blank only while every rule has a todo', (t) => {
 });
 
 test('an exercise is left out if it has no rules, or keeps the node from loading', async (t) => {
-  const texts = { a: 'rule({})', b: 'refine(a, {})', c: 'rule({})', d: 'overrule(step)' };
+  const texts = {
+    a: 'rule({})',
+    b: 'refine(a, {})',
+    c: "rule<'Ping'> ({})",
+    d: 'overrule("rule()") // rule()',
+  };
   const candidates = Object.entries(texts).map(([chapter, text]) => ({ chapter, text }));
   const namesOf = (some) => some.map(({ chapter }) => `${chapter}`).join('');
   for (const [about, loads, kept] of [
@@ -84,7 +88,7 @@ const [done, todo] = ['true', "todo('vote')"];
 
 /** The exercise of chapter 2, with this action, on our chapter 1 or on what the student has written there. */
 function built(action: string, written?: string) {
-  const ours = { name: 'ours.ts', text: first(done, done) };
+  const ours = { name: 'ours.ts', text: first(done, done), isOurs: true };
   const files = {
     'chapters/01-a/a': ours,
     'chapters/02-b/exercise': { name: 'two.ts', text: second(action) },
@@ -152,16 +156,71 @@ test('a rule that the exercise does not list is that of the latest chapter that 
 test('ours stand in for an exercise that is missing, has a todo, or does not fit', (t) => {
   const below = ['01-a', '02-b', '03-c', '04-d'].map((name) => ({ name }));
   const candidates = [
-    { chapter: '01-a', written: done },
+    { chapter: '01-a', written: first(done, done) },
     { chapter: '02-b', written: todo },
     { chapter: '03-c', written: done },
   ];
   const choice = { below, candidates, carried: candidates.slice(0, 2) };
-  t.deepEqual(shareOf(chapterOf('05-e', []), built(done).source, choice).standIns, [
-    { chapter: '02-b', why: 'unfinished' },
-    { chapter: '03-c', why: 'unfit' },
-    { chapter: '04-d', why: 'unwritten' },
-  ]);
+  t.deepEqual(
+    shareOf(chapterOf('05-e', []), built(done, first(done, done)).source, choice).standIns,
+    [
+      { chapter: '02-b', why: 'unfinished', names: ['vote'] },
+      { chapter: '03-c', why: 'unfit' },
+      { chapter: '04-d', why: 'unwritten' },
+    ],
+  );
+  t.end();
+});
+
+test('each rule and helper of ours that a later chapter gets for lack of an export is named', (t) => {
+  const rules = `const { rule } = rulesFor();
+const majority = () => 2;
+const countVote = rule({ name: 'count-vote', then() {} });
+const beat = rule({ name: 'beat', then() {} });
+const unused = rule({ name: 'unused', then() {} });`;
+  const all = 'majority, countVote, beat, unused';
+  const ours = {
+    'chapters/01-a/a': `${rules}\nexport { ${all} };`,
+    'chapters/02-b/b': `import * as one from '../01-a/a.ts';
+export const lead = rule({ name: 'lead', then() { one.majority(); } });
+export const variant = refine(one.unused, {});`,
+  };
+  const open = `import { countVote as count, beat } from "../01-a/a.ts";
+import * as two from '../02-b/b.ts';
+// one.unused
+export const node = { rules: [count, beat, two.lead] };`;
+  const fileAt = (place) => ({ name: place, text: ours[place] ?? open, isOurs: place in ours });
+  const below = [{ name: '01-a', finished: [beat] }];
+  const withoutBeat = rules.replace(/const beat.*/, '');
+  const saidOf = (written: string) => {
+    const carried = [{ chapter: '01-a', name: 'one.ts', text: written, written }];
+    const source = ownSource('chapters/03-c/exercise', carried, fileAt);
+    const choice = { below, candidates: carried, carried };
+    return sayShare(shareOf(chapterOf('03-c', []), source, choice)).slice(1);
+  };
+  const lacking = (names, exports) =>
+    `Our code stands in for ${names}, because your chapter 1 doesn't export ${exports}.`;
+  for (const [written, said] of [
+    [`${rules}\nexport { ${all} };`, []],
+    [`${withoutBeat}\nexport { majority, countVote };`, []],
+    [`${rules}\nexport { majority, countVote };`, [lacking('beat', 'beat')]],
+    [
+      `${withoutBeat}\nexport { majority, countVote as count };`,
+      [lacking('count-vote', 'countVote')],
+    ],
+    [
+      `${withoutBeat}\n// export { majority, countVote };`,
+      [lacking('count-vote and majority', 'countVote and majority')],
+    ],
+    [
+      `${withoutBeat.replace('=> 2', "=> todo('lead')")}\nexport { majority };`,
+      [
+        'Our code stands in for the todos in chapter 1: lead and majority.',
+        lacking('count-vote', 'countVote'),
+      ],
+    ],
+  ])
+    t.deepEqual(saidOf(written), said);
   t.end();
 });
 
@@ -174,7 +233,11 @@ test('a student is told the number of own rules, and the chapters for each reaso
       ['1,3', '2', '4'],
     ],
   ]) {
-    const standIns = reasons.map((why, place) => ({ why, chapter: `0${place + 1}-a` }));
+    const standIns = reasons.map((why, place) => ({
+      why,
+      chapter: `0${place + 1}-a`,
+      names: ['vote'],
+    }));
     t.deepEqual(
       sayShare({ ownRules: 7, allRules: 9, standIns }).map((each) => each.match(/\d/g).join()),
       ['7,9', ...numbers],

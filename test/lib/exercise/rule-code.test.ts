@@ -1,5 +1,7 @@
 // How an exercise is put together: its imports, and the rules that are still missing.
 
+import { compileFunction } from 'node:vm';
+import { transformSync } from 'esbuild';
 import test from 'tape';
 import { filledIn, join } from '../../../lib/exercise/rule-code.ts';
 
@@ -28,5 +30,26 @@ test('an exercise is filled in only where something is missing', (t) => {
     filledIn({ file, text: exercise }, { file, text: solution }).trim(),
     "export const two = () => 'ours';\n\nexport const one = 'mine';",
   );
+  t.end();
+});
+
+test('an exercise that is filled in keeps its imports and exports, in whatever form', (t) => {
+  const file = 'exercise.ts';
+  const solution = "export const one = 'ours';\nexport const two = () => [one];\n";
+  const outside = { mine: 'mine', one: 'mine' };
+  for (const own of [
+    "const one = 'mine'; export { one };",
+    "const mine = 'mine'; export { mine as one };",
+    'export { mine as one } from "./other.ts";',
+    "import { mine as one } from './other.ts'; export { one };",
+    "class Mine { static is = 'mine'; } export const [one] = [Mine.is];",
+  ]) {
+    const text = `${own}\nexport const two = () => todo('two');\n`;
+    const filled = filledIn({ file, text }, { file, text: solution });
+    const { code } = transformSync(filled, { loader: 'ts', format: 'cjs' });
+    const module = { exports: {} };
+    compileFunction(code, ['module', 'require'])(module, () => outside);
+    t.deepEqual([module.exports.one, module.exports.two().length], ['mine', 1], own);
+  }
   t.end();
 });

@@ -2,8 +2,9 @@
 
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import type { Share } from '../../../../lib/exercise/carry.ts';
-import { fitting, isBlank, shareOf } from '../../../../lib/exercise/carry.ts';
+import type { Share } from '../../../../lib/exercise/share.ts';
+import { fitting, isBlank } from '../../../../lib/exercise/carry.ts';
+import { shareOf } from '../../../../lib/exercise/share.ts';
 import type { Carried } from '../../../../lib/exercise/imports.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { gapsOf, todosIn } from '../../../../lib/exercise/gaps.ts';

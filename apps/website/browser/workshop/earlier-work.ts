@@ -31,7 +31,9 @@ export function sourceOn(
     const name = `${place}.ts`;
     if (name === open) return { name: openFile, text };
     const ours = files[name];
-    return ours === undefined ? undefined : { name, text: ours };
+    return ours === undefined
+      ? undefined
+      : { name, text: ours, isOurs: name.startsWith('chapters/') };
   };
   const source = ownSource(open.replace(/\.ts$/, ''), carried, fileAt);
   if (!source) throw new Error('the exercise is not open');

@@ -6,6 +6,7 @@ import ts from 'typescript';
 import { todosIn } from '../../../../lib/exercise/gaps.ts';
 import type { NamedText } from '../../../../lib/exercise/imports.ts';
 import { carriedAt, placeMeant, sourceEnding } from '../../../../lib/exercise/imports.ts';
+import { importedPaths } from '../../../../lib/exercise/outline.ts';
 import type { SourceText } from '../../../../lib/exercise/rule-code.ts';
 import { filledIn } from '../../../../lib/exercise/rule-code.ts';
 import type { MappedFile, SourceMap } from '../../../../lib/grader/sandbox/places.ts';
@@ -19,6 +20,8 @@ export interface Linked {
 interface Compiled {
   readonly text: string;
   readonly code: string;
+  /** The paths that the code requires. */
+  readonly imported: readonly string[];
   /** Empty for our own files. */
   readonly mappings: SourceMapMappings;
 }
@@ -40,26 +43,28 @@ export function linked(path: string, exercise: NamedText, { carried, files }: Ea
     const ours: NamedText = { name: place, text: files[`${place}.ts`] ?? '' };
     const file = place === main ? exercise : (carriedAt(place, carried) ?? ours);
     const module = compiled(place, file);
-    const code = module.code.replace(/\brequire\("([^"]+)"\)/g, (call, imported: string) => {
-      const meant = placeMeant(imported, place, carried);
-      if (meant === undefined) return call;
-      found.add(meant);
-      return `require(${JSON.stringify(meant)})`;
+    const places = module.imported.flatMap((each) => {
+      const meant = placeMeant(each, place, carried);
+      return meant === undefined ? [] : [[each, meant] as const];
     });
-    lines.push(`${JSON.stringify(place)}: (exports, require) => {`);
+    for (const [, meant] of places) found.add(meant);
+    lines.push(
+      `${JSON.stringify(place)}: [new Map(${JSON.stringify(places)}), (exports, require) => {`,
+    );
     const { name, text, written } = file;
     if (written !== undefined) {
       while (mappings.length < lines.length) mappings.push([]);
       mappings.push(...inSource(mapped.length, module.mappings));
       mapped.push({ name, ...(text !== written && { filledIn: { text, written } }) });
     }
-    lines.push(...code.split('\n'), '},');
+    lines.push(...module.code.split('\n'), '}],');
   }
   const load = (place: string) => `load(${JSON.stringify(place)})`;
   const program = `${lines.join('\n')} };
 const loaded = {};
 const load = (place) => {
-  if (!loaded[place]) modules[place]((loaded[place] = {}), load);
+  const [places, run] = modules[place];
+  if (!loaded[place]) run((loaded[place] = {}), (path) => load(places.get(path)));
   return loaded[place];
 };
 return { ask: ${load(host)}.inside(${load(main)}) };
@@ -91,8 +96,8 @@ function compiled(place: string, { text, written }: NamedText): Compiled {
   const { mappings = '' } = JSON.parse(sourceMapText) as Partial<SourceMap>;
   // After a syntax error, the compiler only guesses what was meant. An earlier exercise may have been left that way.
   const made = diagnostics.some(({ file }) => file)
-    ? { text, code: `throw new SyntaxError('it has a syntax error');`, mappings: [] }
-    : { text, code: outputText, mappings: decode(mappings) };
+    ? { text, code: `throw new SyntaxError('it has a syntax error');`, imported: [], mappings: [] }
+    : { text, code: outputText, imported: importedPaths(outputText), mappings: decode(mappings) };
   latest.set(place, made);
   return made;
 }

@@ -2,6 +2,7 @@
 
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { chapterNumber } from '../../../../lib/chapter/files.ts';
+import { looksLikeNode } from '../../../../lib/exercise/outline.ts';
 import type { Work } from './work.ts';
 import { codeIn, exerciseAt, Unloadable } from './work.ts';
 
@@ -19,7 +20,6 @@ export async function workIn(file: File, open: string): Promise<Work> {
     chapters.find((each) => chapterNumber(each.name) === Number(number))?.name ??
     chapters.find((each) => each.name.replace(/[\d-]/g, '') === protocol.toLowerCase())?.name ??
     exerciseAt(name);
-  const isNode = /\bnodeFromRules\b/.test(text) || (/\binit\b/.test(text) && /\bstep\b/.test(text));
-  if (text.trim() === '' || (exercise === undefined && !isNode)) throw neither;
+  if (text.trim() === '' || (exercise === undefined && !looksLikeNode(text))) throw neither;
   return new Map([[exercise ?? open, text]]);
 }

@@ -1,6 +1,6 @@
 // Says below a solved exercise how much of this Raft is the student's, and whether their earlier rules hold up in it.
 
-import { sayShare } from '../../../../lib/exercise/carry.ts';
+import { sayShare } from '../../../../lib/exercise/share.ts';
 import type { OwnRaft } from './checker.ts';
 import { ProblemView } from './problem.tsx';
 

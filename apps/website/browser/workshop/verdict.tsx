@@ -3,6 +3,7 @@
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { sayUnchecked } from '../../../../chapters/unchecked.ts';
 import { brokenIn } from '../../../../lib/exercise/steps.ts';
+import { hasName } from '../../../../lib/exercise/tree.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { ruleNamed } from '../../../../lib/chapter/assignment.ts';
 import { chapterNumber } from '../../../../lib/chapter/files.ts';
@@ -138,7 +139,7 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
         </p>
       )}
       {worst !== undefined && <p class="quiet">Another run fails, too: {worst}</p>}
-      {printed.length === 0 && !isFirstLook && /^[^/\n]*\bconsole\./m.test(text) && (
+      {printed.length === 0 && !isFirstLook && hasName(text, 'console') && (
         <p class="quiet">
           Nothing was printed. A rule runs only when it has no <code>todo</code> left.
         </p>

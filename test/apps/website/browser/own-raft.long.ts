@@ -39,6 +39,24 @@ visit(
   },
 );
 
+visit(
+  'a rule runs if it is exported in a list, and is named if it is not',
+  fourth,
+  async (t, _, page) => {
+    const text = solved('03-voting')
+      .replace('=> reply.voteGranted', `=> 'require("./voting")'.length !== 19`)
+      .replace('export const countVote', 'const countVote');
+    t.match(
+      await saidWith(page, { '03-voting': text }),
+      /also passes.*stands in for count-vote, because your chapter 3 doesn't export countVote/,
+    );
+    t.match(
+      await saidWith(page, { '03-voting': `${text}\nexport { countVote };` }),
+      /stays solved/,
+    );
+  },
+);
+
 for (const [what, mistake] of [
   ['is wrong', 'false /* mine */'],
   ['throws', 'reply.vote.granted'],

@@ -1,0 +1,123 @@
+// Finds what a module declares, imports, and exports.
+
+import type { Syntax } from './tree.ts';
+import { allIn, argumentsOf, bare, childOf, hasName, stringIn, treeOf } from './tree.ts';
+
+/** A variable, a function, a class, or an enum at the top level. */
+export interface Declared {
+  readonly name: string;
+  /** The name, or the pattern that it is in. */
+  readonly target: Syntax;
+  /** It may declare other names, too. */
+  readonly statement: Syntax;
+  /** What a variable starts as, unless it is only a part of that. */
+  readonly value: Syntax | undefined;
+}
+
+/** What an import or an export stands for. */
+export interface Binding {
+  /** `*` for the whole module. */
+  readonly name: string;
+  /** The path of the module that has this name. Undefined for the module itself. */
+  readonly from: string | undefined;
+}
+
+/** Types are left out. */
+export interface Outline {
+  readonly declared: readonly Declared[];
+  /** By the name that this module uses. */
+  readonly imports: ReadonlyMap<string, Binding>;
+  /** By the name that other modules use. */
+  readonly exports: ReadonlyMap<string, Binding>;
+  /** The path in each `export * from`. */
+  readonly exportsAllOf: readonly string[];
+}
+
+const outlines = new WeakMap<Syntax, Outline>();
+
+export function outlineOf(text: string): Outline {
+  const tree = treeOf(text);
+  const outline = outlines.get(tree) ?? outlined(tree.children);
+  outlines.set(tree, outline);
+  return outline;
+}
+
+function outlined(statements: readonly Syntax[]): Outline {
+  const ofKind = (kind: string) =>
+    statements.filter((each) => each.kind === kind && !childOf(each, 'type'));
+  const declared = statements.flatMap(declaredBy);
+  const imports = new Map(ofKind('ImportDeclaration').flatMap(bindingsIn));
+  const values = new Set([...declared.map(({ name }) => name), ...imports.keys()]);
+  const exporting = ofKind('ExportDeclaration').filter((each) => !childOf(each, 'default'));
+  const exports = new Map([
+    ...exporting.flatMap(declaredBy).map(({ name }) => [name, { name, from: undefined }] as const),
+    ...exporting
+      .flatMap(bindingsIn)
+      .filter(([, { name, from }]) => from !== undefined || values.has(name)),
+  ]);
+  const exportsAllOf = exporting
+    .filter((each) => childOf(each, 'Star') && !childOf(each, 'as'))
+    .flatMap((each) => pathIn(each) ?? []);
+  return { declared, imports, exports, exportsAllOf };
+}
+
+function declaredBy(statement: Syntax): Declared[] {
+  const isDeclaration = ({ kind }: Syntax) =>
+    /^(Variable|Function|Class|Enum)Declaration$/.test(kind);
+  const parts = [statement, ...statement.children].find(isDeclaration)?.children ?? [];
+  const isTopLevel = statement.kind === 'ExportDeclaration' || isDeclaration(statement);
+  return (isTopLevel ? parts : []).flatMap((part, at): Declared[] => {
+    if (part.kind.endsWith('Pattern'))
+      return namesInPattern(part).map((name) => ({
+        name,
+        target: part,
+        statement,
+        value: undefined,
+      }));
+    if (!part.kind.endsWith('Definition')) return [];
+    const equals = at + (parts[at + 1]?.kind === 'TypeAnnotation' ? 2 : 1);
+    const value = parts[equals]?.kind === 'Equals' ? bare(parts[equals + 1]) : undefined;
+    return [{ name: part.text, target: part, statement, value }];
+  });
+}
+
+function namesInPattern(pattern: Syntax): string[] {
+  if (pattern.kind === 'VariableDefinition') return [pattern.text];
+  return pattern.kind.includes('Pattern') ? pattern.children.flatMap(namesInPattern) : [];
+}
+
+const pathIn = (statement: Syntax) => stringIn(childOf(statement, 'String'));
+
+/** The names that an import or an export lists, each by what follows its `as`. A name in quotes keeps them. */
+function bindingsIn(statement: Syntax): [string, Binding][] {
+  const from = pathIn(statement);
+  const group = childOf(statement, 'ImportGroup') ?? childOf(statement, 'ExportGroup');
+  const items: string[][] = [[]];
+  for (const each of group?.children.slice(1, -1) ?? []) {
+    if (each.kind === ',') items.push([]);
+    // Lezer takes the `type` in `export { type A }` for a name, and `A` for an error.
+    else if (each.text !== '') items.at(-1)?.push(each.text);
+  }
+  const listed = items.flatMap(([name, word, alias]): [string, Binding][] =>
+    name === undefined || (word ?? 'as') !== 'as' ? [] : [[alias ?? name, { name, from }]],
+  );
+  const others = statement.children.flatMap(({ kind, text }, at): [string, Binding][] => {
+    const name = statement.children[at - 1]?.kind === 'as' ? '*' : 'default';
+    return /^Variable(Name|Definition)$/.test(kind) ? [[text, { name, from }]] : [];
+  });
+  return [...listed, ...others];
+}
+
+/** The path of each module that a text imports in any way, also for its types or with `require`. */
+export function importedPaths(text: string): string[] {
+  return allIn(treeOf(text)).flatMap((each) => {
+    if (each.kind === 'CallExpression' && each.children[0]?.text === 'require')
+      return stringIn(argumentsOf(each)[0]) ?? [];
+    const isLink = /^(ImportDeclaration|DynamicImport|ImportType)$/.test(each.kind);
+    return isLink || childOf(each, 'from') ? (pathIn(each) ?? []) : [];
+  });
+}
+
+/** A guess, for choosing among several files without running them. */
+export const looksLikeNode = (text: string): boolean =>
+  hasName(text, 'nodeFromRules') || (hasName(text, 'init') && hasName(text, 'step'));

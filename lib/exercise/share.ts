@@ -1,0 +1,142 @@
+// Says how much of a node that builds on earlier exercises is the student's, and where our code stands in.
+
+import { chapterNumber, stateFile } from '../chapter/files.ts';
+import type { Chapter } from '../chapter/scenario.ts';
+import { list } from '../trace/words.ts';
+import type { OwnSource } from './carry.ts';
+import { ownRule } from './carry.ts';
+import { todosIn } from './gaps.ts';
+import type { Carried } from './imports.ts';
+import { outlineOf } from './outline.ts';
+import type { Definition, Module } from './rule-source.ts';
+import { alone, definitionOf, ownPartOf, partsOf, ruleFrom } from './rule-source.ts';
+import type { Syntax } from './tree.ts';
+import { referencesIn, treeOf } from './tree.ts';
+
+export interface Share {
+  /** How many rules have a condition or an action from the student's files. */
+  readonly ownRules: number;
+  readonly allRules: number;
+  readonly standIns: readonly StandIn[];
+}
+
+/** Something of ours that a later chapter gets. */
+interface Borrowed {
+  /** Under which it is imported: `countVote`. */
+  readonly exported: string;
+  /** For a rule, `count-vote`. For anything else, the same as `exported`. */
+  readonly name: string;
+}
+
+type StandIn = { readonly chapter: string } & (
+  | { readonly why: 'unwritten' | 'unfit' }
+  | { readonly why: 'unfinished'; readonly names: readonly string[] }
+  | { readonly why: 'unexported'; readonly borrowed: readonly Borrowed[] }
+);
+
+type Earlier = Pick<Chapter, 'name' | 'finished'>;
+
+interface Choice {
+  readonly below: readonly Earlier[];
+  readonly candidates: readonly Carried[];
+  readonly carried: readonly Carried[];
+}
+
+export function shareOf({ node }: Chapter, source: OwnSource, choice: Choice): Share {
+  const own = node.rules.filter(({ name }) => {
+    const rule = ownRule(name, source);
+    return rule && partsOf(rule).length > 0;
+  });
+  const ours = choice.carried.length > 0 ? oursUsedBy(source) : [];
+  const standIns = choice.below.flatMap((earlier): StandIn[] => {
+    const { name: chapter } = earlier;
+    const isIt = (each: Carried) => each.chapter === chapter;
+    const exercise = choice.carried.find(isIt);
+    if (!exercise) return [{ chapter, why: choice.candidates.some(isIt) ? 'unfit' : 'unwritten' }];
+    return standInsFor(exercise, borrowedFrom(earlier, exercise, ours));
+  });
+  return { ownRules: own.length, allRules: node.rules.length, standIns };
+}
+
+/** The declarations of our solutions that an exercise uses, directly or not, across the border of a chapter. */
+function oursUsedBy(source: Module): Definition[] {
+  const used = new Map<Syntax, Definition>();
+  const users = new Map([[treeOf(source.text), source]]);
+  for (const [code, user] of users) {
+    for (const reference of referencesIn(code)) {
+      const found = definitionOf(reference, user);
+      if (!found) continue;
+      const { module, declared } = found;
+      users.set(declared.statement, module);
+      if (module.ourChapter !== undefined && module.ourChapter !== user.ourChapter)
+        used.set(declared.target, found);
+    }
+  }
+  return [...used.values()];
+}
+
+/** Without the state and the finished rules, which a student is given, unless the exercise has its own version of such a rule. */
+function borrowedFrom(
+  { name: chapter, finished = [] }: Earlier,
+  { name: file, written }: Carried,
+  ours: readonly Definition[],
+): Borrowed[] {
+  const exercise = alone({ file, text: written });
+  const isGiven = (rule: string) =>
+    finished.some(({ name }) => name === rule) && !ownPartOf(rule, exercise);
+  return ours
+    .filter(({ module }) => module.ourChapter === chapter && module.file !== stateFile(chapter))
+    .map(({ module, declared: { name: exported, value } }) => ({
+      exported,
+      name: ruleFrom(value, module)?.name ?? exported,
+    }))
+    .filter(({ name }) => !isGiven(name));
+}
+
+function standInsFor({ chapter, written }: Carried, borrowed: readonly Borrowed[]): StandIn[] {
+  const todos = [...todosIn(written).keys()];
+  const others = borrowed.filter(({ name }) => !todos.includes(name));
+  // If we stand in for something that is exported, it is a helper with a todo, or shares a statement with one.
+  const isUnfinished = ({ exported }: Borrowed) =>
+    todos.length > 0 && outlineOf(written).exports.has(exported);
+  const names = [...todos, ...others.filter(isUnfinished).map(({ name }) => name)];
+  const unexported = others.filter((each) => !isUnfinished(each));
+  return [
+    ...(names.length > 0 ? [{ chapter, why: 'unfinished', names } as const] : []),
+    ...(unexported.length > 0
+      ? [{ chapter, why: 'unexported', borrowed: unexported } as const]
+      : []),
+  ];
+}
+
+/** How much is the student's, and then a sentence for each reason why our rules stand in. */
+export function sayShare({ ownRules, allRules, standIns }: Share): string[] {
+  const whole = (reason: StandIn['why'], sentence: (chapters: string) => string) => {
+    const numbers = standIns
+      .filter(({ why }) => why === reason)
+      .map(({ chapter }) => String(chapterNumber(chapter)));
+    return numbers.length > 0
+      ? [sentence(`chapter${numbers.length > 1 ? 's' : ''} ${list(numbers)}`)]
+      : [];
+  };
+  return [
+    `Your code is in ${ownRules} of this node's ${allRules} rules.`,
+    ...whole('unwritten', (them) => `Our code stands in for ${them}, which you haven't written.`),
+    ...standIns.flatMap(sayPart),
+    ...whole(
+      'unfit',
+      (them) => `Our code stands in for ${them}: this chapter can't build on yours.`,
+    ),
+  ];
+}
+
+/** Nothing if our code stands in for the whole chapter. */
+function sayPart(standIn: StandIn): string[] {
+  const chapter = `chapter ${chapterNumber(standIn.chapter)}`;
+  if (standIn.why === 'unfinished')
+    return [`Our code stands in for the todos in ${chapter}: ${list(standIn.names)}.`];
+  if (standIn.why !== 'unexported') return [];
+  const names = list(standIn.borrowed.map(({ name }) => name));
+  const exports = list(standIn.borrowed.map(({ exported }) => exported));
+  return [`Our code stands in for ${names}, because your ${chapter} doesn't export ${exports}.`];
+}

@@ -1,0 +1,135 @@
+// Parses a user's TypeScript or JavaScript, also if it is half typed. The parser is Lezer, because TypeScript takes too long to load
+// for a key press.
+
+import { parser } from '@lezer/javascript';
+
+/** A piece of syntax. Comments are left out. */
+export interface Syntax {
+  /** As Lezer's grammar calls it, such as `CallExpression`. For a keyword or a bracket, that is its text. */
+  readonly kind: string;
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
+  readonly children: readonly Syntax[];
+}
+
+const typeScript = parser.configure({ dialect: 'ts' });
+
+/** The latest texts. An editor asks several questions about each. */
+const trees = new Map<string, Syntax>();
+const maxTrees = 200;
+
+export function treeOf(text: string): Syntax {
+  const tree = trees.get(text) ?? parsed(text);
+  if (trees.size >= maxTrees) trees.clear();
+  trees.set(text, tree);
+  return tree;
+}
+
+function parsed(text: string): Syntax {
+  const statements: Syntax[] = [];
+  const open = [statements];
+  // Lezer doesn't know the result type in `(x): x is Entry =>`. As the union `x |  Entry`, it has the same length.
+  const readable = text.replace(/is(?<=\)\s*:\s*[\w$]+\s+is)(?=\s)/g, '| ');
+  typeScript.parse(readable).iterate({
+    enter({ type, name: kind, from: start, to: end }) {
+      if (kind.endsWith('Comment')) return false;
+      if (type.isTop) return true;
+      const children: Syntax[] = [];
+      open.at(-1)?.push({ kind, start, end, text: text.slice(start, end), children });
+      open.push(children);
+      return true;
+    },
+    leave: () => void open.pop(),
+  });
+  return { kind: 'Script', start: 0, end: text.length, text, children: statements };
+}
+
+const flattened = new WeakMap<Syntax, readonly Syntax[]>();
+
+/** A piece and everything in it, in the order of the text. */
+export function allIn(root: Syntax): readonly Syntax[] {
+  const known = flattened.get(root);
+  if (known) return known;
+  const all: Syntax[] = [];
+  const left = [root];
+  for (let next = left.pop(); next; next = left.pop()) {
+    all.push(next);
+    for (const child of next.children.toReversed()) left.push(child);
+  }
+  flattened.set(root, all);
+  return all;
+}
+
+export const childOf = (parent: Syntax | undefined, kind: string): Syntax | undefined =>
+  parent?.children.find((each) => each.kind === kind);
+
+/** What stands between the commas of a list, an object, or the arguments of a call. */
+export const itemsOf = (list: Syntax | undefined): Syntax[] =>
+  list?.children.filter(({ kind }) => /^[A-Z]/.test(kind)) ?? [];
+
+/** An expression without parentheses, and without what only concerns its type: `as`, `satisfies`, `!`, or `<T>`. */
+export function bare(expression: Syntax | undefined): Syntax | undefined {
+  const isWrapper = ({ kind, children: [, operator] }: Syntax) =>
+    ['ParenthesizedExpression', 'InstantiationExpression'].includes(kind) ||
+    (kind === 'BinaryExpression' && ['as', 'satisfies'].includes(operator?.text ?? '')) ||
+    (kind === 'PostfixExpression' && operator?.text === '!');
+  let inner = expression;
+  while (inner && isWrapper(inner)) [inner] = itemsOf(inner);
+  return inner;
+}
+
+/** The content of a string in any quotes. Undefined for anything else. */
+export function stringIn(syntax: Syntax | undefined): string | undefined {
+  const isString = syntax?.kind === 'String' || syntax?.kind === 'TemplateString';
+  if (!isString || childOf(syntax, 'Interpolation')) return undefined;
+  return syntax.text.slice(1, -1).replace(/\\(.)/g, '$1');
+}
+
+/** The name of a field of an object, of an object pattern, or after a dot. Undefined if it is computed. */
+export function keyOf(field: Syntax): string | undefined {
+  const parts = itemsOf(field);
+  const key = field.kind === 'MemberExpression' ? parts.at(-1) : parts[0];
+  return key && /^Property|Definition$/.test(key.kind) ? key.text : stringIn(key);
+}
+
+/** What follows the colon of an object's field. For the short form `{ rules }`, the name. */
+export const valueOf = (field: Syntax | undefined): Syntax | undefined =>
+  bare(itemsOf(field).at(-1));
+
+/** The names in `grantVote` or `chapter3.grantVote`. None for any other expression. */
+export function referenceIn(expression: Syntax | undefined): string[] {
+  const inner = bare(expression);
+  if (inner?.kind === 'VariableName' || inner?.kind === 'PropertyDefinition') return [inner.text];
+  if (inner?.kind !== 'MemberExpression') return [];
+  const [owner, member] = [bare(inner.children[0]), keyOf(inner)];
+  return owner?.kind === 'VariableName' && member !== undefined ? [owner.text, member] : [];
+}
+
+/** Each variable that a piece of code uses, as `referenceIn` gives it. `a.b` is there as both `a` and `a.b`. */
+export const referencesIn = (code: Syntax): string[][] =>
+  allIn(code).flatMap((each) => {
+    if (each.kind === 'Property' && each.children.length === 1) return [[each.text]];
+    const isUse = each.kind === 'VariableName' || each.kind === 'MemberExpression';
+    return isUse && referenceIn(each).length > 0 ? [referenceIn(each)] : [];
+  });
+
+/** The name of the function or the method in a call. Undefined if it is no call. */
+export function calleeOf(call: Syntax | undefined): string | undefined {
+  const callee = call?.kind === 'CallExpression' ? bare(call.children[0]) : undefined;
+  return callee?.kind === 'MemberExpression' ? keyOf(callee) : referenceIn(callee)[0];
+}
+
+export const argumentsOf = (call: Syntax | undefined): Syntax[] =>
+  itemsOf(childOf(call, 'ArgList'));
+
+/** Whether the code has this name, for a variable or a field. A comment or a sentence in a string doesn't count. */
+export const hasName = (text: string, name: string): boolean =>
+  text.includes(name) &&
+  allIn(treeOf(text)).some((each) =>
+    each.kind === 'Property' ? keyOf(each) === name : each.text === name,
+  );
+
+/** From 1. */
+export const lineAt = (index: number, text: string): number =>
+  text.slice(0, index).split('\n').length;
