@@ -13,6 +13,7 @@ import type { Trace } from '../trace/trace.ts';
 import type { Define, Failed, Ran } from './harness.ts';
 import { asTape, runTests } from './harness.ts';
 import { passed } from './results.ts';
+import { endsExplicitly } from './test-ending.ts';
 import { Violated } from './test-run.ts';
 import { explainedOnlyIfSame } from './trace.ts';
 import type { Subject } from './test-run.ts';
@@ -177,7 +178,7 @@ const idOf = (title: string): string =>
 function endingByItself(play: (t: Test) => void | Promise<void>) {
   const test = (t: Test) => {
     const returned = play(t);
-    return returned ?? (/\.(end|plan)\b/.test(String(play)) ? undefined : Promise.resolve());
+    return returned ?? (endsExplicitly(String(play)) ? undefined : Promise.resolve());
   };
   return Object.assign(test, { toString: () => String(play) });
 }

@@ -34,6 +34,24 @@ test("each test of a course's own suite has a result", async (t) => {
   );
 });
 
+test('a test is over when it returns, unless it plans or ends by itself', async (t) => {
+  const voting = chapterNamed('03-voting');
+  const range = { end: 1 };
+  const later = (value, use) => void setImmediate(use, value);
+  const own: Suite = (check) => {
+    check('a field', (inner) => inner.equal(range.end, 1));
+    check('a string', (inner) => inner.pass('needs no t.end()'));
+    check('later', (inner) => later(1, () => inner.end('late')));
+    check('taken apart', ({ end }) => later('late', end));
+    check('handed on', (inner) => later(inner, (same) => same.end('late')));
+  };
+  const results = await runSuite(voting, own, voting.node, 1);
+  t.deepEqual(
+    results.map(({ verdict }) => verdict),
+    ['passed', 'passed', 'late', 'late', 'late'],
+  );
+});
+
 longTest(
   'where tests are worth points, a violation gets its cause, and a skipped check a note',
   async (t) => {
