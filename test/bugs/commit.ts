@@ -8,7 +8,7 @@ import * as chapter6 from '../../chapters/06-partitions/partitions.ts';
 import { applyCommand } from '../../lib/node/key-value.ts';
 import type { Bug } from './bug.ts';
 import { replacing } from '../../lib/rules/node.ts';
-import { inChapter5, inChapter6 } from './in-chapter.ts';
+import { inChapter4, inChapter5, inChapter6 } from './in-chapter.ts';
 import { applyNext, countingBy, isAwaited, stored, storedByFollowers } from './parts.ts';
 
 const { partitions } = chapter6;
@@ -92,6 +92,17 @@ export const commit: readonly Bug[] = [
         'more is committed than this node knew': (me, append) =>
           append.leaderCommit > me.commitIndex,
       },
+      then(me, append) {
+        me.commitIndex = append.leaderCommit;
+      },
+    }),
+  },
+  {
+    name: 'commits-beyond-a-batch',
+    wrong:
+      'A follower takes all of leaderCommit, even if the request brings only some of those entries.',
+    origin: 'Fig. 2 AppendEntries 5',
+    ...inChapter4(chapter4.learnCommitIndex, {
       then(me, append) {
         me.commitIndex = append.leaderCommit;
       },

@@ -211,6 +211,18 @@ export const snapshots: readonly Bug[] = [
     }),
   },
   {
+    name: 'completed-by-an-older-snapshot',
+    wrong:
+      'The last chunk of an older snapshot completes a newer one, if the lengths happen to match.',
+    origin: 'Fig. 13 InstallSnapshot 4',
+    ...inChapter10(chapter10.askForChunk, {
+      when: {
+        'chunks are missing': ({ receiving }, { done, offset, data }) =>
+          !done || receiving?.data.length !== offset + data.length,
+      },
+    }),
+  },
+  {
     name: 'installed-again',
     chapter,
     wrong:

@@ -58,6 +58,7 @@ import { departure, difference, guarantee, unsafe } from '../../../lib/checks/st
 import { finishesAtOnce } from '../../../lib/checks/task-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { farBehind } from '../../../lib/trials/far-behind.ts';
 import { lateRejections, sentTooFarBack } from '../../../lib/trials/late-rejections.ts';
 import { longerButOlder, replicates, successor } from '../../../lib/trials/logs.ts';
 import { oldTail } from '../../../lib/trials/old-tail.ts';
@@ -118,7 +119,7 @@ const replication: Feature = {
   ],
   goals: [longerButOlder],
   smallCases: [smallCommits],
-  shortRuns: [oldTail, lateRejections, sentTooFarBack],
+  shortRuns: [oldTail, lateRejections, sentTooFarBack, farBehind],
 };
 
 /** For each chapter whose exercise asks for the rule. */

@@ -14,6 +14,7 @@ import {
 import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { crossedSnapshots } from '../../../lib/trials/crossed-snapshots.ts';
 import { interrupted, leftBehind, shortLogs, unheard } from '../../../lib/trials/falling-behind.ts';
 import {
   lateSnapshots,
@@ -35,7 +36,7 @@ export const snapshots: Feature = {
     difference(oneStreamOfChunks, 'Each heartbeat starts one more stream of chunks.'),
   ],
   goals: [leftBehind, unheard, interrupted],
-  shortRuns: [lateSnapshots, snapshotAgain, voteAfterSnapshot],
+  shortRuns: [lateSnapshots, snapshotAgain, voteAfterSnapshot, crossedSnapshots],
 };
 
 export const rubric = rubricOf([...before.features, snapshots], {
