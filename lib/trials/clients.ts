@@ -7,6 +7,7 @@ import type { NodeId, RaftNode } from '../node/contract.ts';
 import { sayValue } from '../trace/words.ts';
 import { changeTo } from './administrator.ts';
 import { Command, currentLeader, elect, leaderOf, serve, waitFor } from './expectations.ts';
+import { leadAgainAfterRead } from './interrupted-reads.ts';
 import { crashBeforeCommit } from './logs.ts';
 import type { ShortRun, Trial } from './trial.ts';
 import { expect, isolate, leads, miss, missedIn, nodesNamed, others, restartAll } from './trial.ts';
@@ -35,16 +36,17 @@ export const retries: Trial = {
   name: 'retries',
   title: 'A new leader answers a client that asks again',
   paper: '§8, thesis §6.3, §6.4',
-  says: 'A leader crashes before it answers. The client asks only the next leader, before or after that has committed anything, and gets its answer. So does every kind of read.',
-  runs: 3,
+  says: 'A leader crashes before it answers. The client asks only the next leader, before or after that has committed anything, and gets its answer. So does every kind of read, even if that node has led before.',
+  runs: 4,
   nodes: () => nodesNamed(3),
   play(run, seed) {
     // The entry is committed by the old leader, by the new one before the client asks again, or after that.
-    if (seed % 3 === 0) {
+    if (seed % 4 === 3) leadAgainAfterRead(run);
+    else if (seed % 4 === 0) {
       serve(run, append);
       run.crash(currentLeader(run).id);
     } else crashBeforeCommit(run, new Command(run, append));
-    if (seed % 3 === 2) askAtOnce(run);
+    if (seed % 4 === 2) askAtOnce(run);
     serve(run, append);
     serve(run, { client: 'Ben', sequence: 1, command: 'x?', read: 'index' });
     serve(run, { client: 'Ben', sequence: 2, command: 'x?', read: 'lease' });

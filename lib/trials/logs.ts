@@ -12,7 +12,7 @@ import {
   replicate,
   waitFor,
 } from './expectations.ts';
-import { repeatRejections } from './repeated-rejections.ts';
+import { repairUpToRejection, repeatRejections } from './repeated-rejections.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, logAt, miss, nodesNamed, oneRunOfEach, others } from './trial.ts';
 
@@ -33,36 +33,54 @@ export const longerButOlder: Trial = {
   name: 'longer-but-older',
   title: 'A newer log wins over a longer one',
   paper: '§5.4.1',
-  says: 'One node has the longer log, and the other the newer one. The node with the newer log is elected.',
-  runs: 2,
-  ignoresAbilities: true,
-  nodes: () => nodesNamed(3),
-  play(run) {
-    const first = elect(run).id;
-    isolate(run, first);
-    for (let value = 1; value <= 6; value++) run.request(first, `lost=${value}`);
-    replicate(run, 'kept=1', others(run, first));
-    const second = currentLeader(run, others(run, first)).id;
-    // Every node is alone for a long time. Then the third one is heard once more, with its newer term if it has one, and
-    // crashes. The other two have to elect one of themselves.
-    const [third = second] = others(run, first, second);
-    run.partition([first], [second], [third]);
-    run.runFor(1000);
-    run.heal();
-    for (const id of [first, second]) run.cut(id, third);
-    run.cut(first, second);
-    run.cut(second, first);
-    run.runFor(400);
-    run.crash(third);
-    run.heal();
-    expect(run, 'A node with an old log becomes leader.', (run) => {
-      const lastTermOf = (id: NodeId) => logAt(run, id).lastTerm;
-      const isOlder = lastTermOf(first) < lastTermOf(second);
-      const { id } = elect(run, undefined, 2 * leaderWithinMs);
-      if (isOlder && id === first) miss(`${first} leads, although the log of ${second} was newer`);
-    });
-  },
+  says: 'One node has the longer log, and the other the newer one. The node with the newer log is elected. The better log also wins if the other node is in a newer term.',
+  ...oneRunOfEach(
+    ...[meetNewerLog, meetNewerLog, meetNewerTerm].map((play) => ({ size: 3, play })),
+  ),
 };
+
+function meetNewerLog(run: Run): void {
+  const first = elect(run).id;
+  isolate(run, first);
+  for (let value = 1; value <= 6; value++) run.request(first, `lost=${value}`);
+  replicate(run, 'kept=1', others(run, first));
+  const second = currentLeader(run, others(run, first)).id;
+  // Every node is alone for a long time. Then the third one is heard once more, with its newer term if it has one, and
+  // crashes. The other two have to elect one of themselves.
+  const [third = second] = others(run, first, second);
+  run.partition([first], [second], [third]);
+  run.runFor(1000);
+  run.heal();
+  for (const id of [first, second]) run.cut(id, third);
+  run.cut(first, second);
+  run.cut(second, first);
+  run.runFor(400);
+  run.crash(third);
+  run.heal();
+  expect(run, 'A node with an old log becomes leader.', (run) => {
+    const lastTermOf = (id: NodeId) => logAt(run, id).lastTerm;
+    const isOlder = lastTermOf(first) < lastTermOf(second);
+    const { id } = elect(run, undefined, 2 * leaderWithinMs);
+    if (isOlder && id === first) miss(`${first} leads, although the log of ${second} was newer`);
+  });
+}
+
+/** Only the old leader can win, and only once it has learned the term of a candidate that nobody has heard. */
+function meetNewerTerm(run: Run): void {
+  const first = elect(run);
+  isolate(run, first.id);
+  run.request(first.id, 'kept=1');
+  const candidate = () =>
+    others(run, first.id).find((id) => (run.stateOf(id).currentTerm ?? 0) > first.term);
+  for (let waitedMs = 0; waitedMs < leaderWithinMs && !candidate(); waitedMs++) run.runFor(1);
+  const second = candidate();
+  if (second === undefined) return;
+  for (const id of others(run, first.id, second)) run.crash(id);
+  // With CheckQuorum, the old leader steps down, so no reply to a heartbeat tells it the term.
+  run.runFor(1000);
+  run.heal();
+  elect(run, undefined, 2 * leaderWithinMs);
+}
 
 /** The leader crashes after all others have stored an entry, but before they can tell it. */
 export function crashBeforeCommit(run: Run, command: Command): void {
@@ -109,7 +127,11 @@ export const repairsLogs: Trial = {
   title: 'A log with wrong and missing entries is repaired',
   paper: '§5.3, Fig. 7',
   says: 'A leader is cut off and appends entries that nobody else gets. Two leaders later, it comes back, and ends up with the same log as the others.',
-  ...oneRunOfEach({ size: 5, play: returnTwoLeadersLater }, { size: 3, play: repeatRejections }),
+  ...oneRunOfEach(
+    { size: 5, play: returnTwoLeadersLater },
+    { size: 3, play: repeatRejections },
+    { size: 3, play: (run) => repeatRejections(run, repairUpToRejection) },
+  ),
 };
 
 function returnTwoLeadersLater(run: Run): void {

@@ -15,6 +15,7 @@ import {
   waitFor,
 } from './expectations.ts';
 import { interruptChanges } from './interruptions.ts';
+import { changeQuietly } from './quiet-changes.ts';
 import { stallChanges } from './stalled-changes.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, leads, logAt, miss, nodesNamed, others, restartAll } from './trial.ts';
@@ -50,14 +51,16 @@ export const changesOfMembers: Trial = {
   says:
     'Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change ' +
     'are lost, the change is finished anyway. If nodes crash in the middle of it, a majority of each group of voters is enough. ' +
-    'A node is added even while clients keep writing. With CheckQuorum, a leader that removes itself steps down if it hears from too few voters.',
-  runs: 3,
+    'A node is added even while clients keep writing. With CheckQuorum, a leader that removes itself steps down if it hears from too few voters. ' +
+    'A change needs no commands, and an administrator is told if a request is refused or given up.',
+  runs: 4,
   nodes: (seed) => nodesNamed(mayStall(seed) ? 3 : 5),
   // The longest of the usual latencies, because writes follow each other as fast as messages arrive.
   timing: (random, seed) =>
     seededTiming(random, mayStall(seed) ? { low: 15, high: 15 } : undefined),
   play(run, seed, abilities) {
     if (mayStall(seed)) return stallChanges(run, abilities);
+    if (seed % 8 === 3) return changeQuietly(run, abilities);
     if (seed % 2 === 1) return interruptChanges(run, abilities);
     changeTo(run, others(run, followers(run)[0] ?? ''));
     // The removed node still runs, and may not know that it was removed.

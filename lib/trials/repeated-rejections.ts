@@ -12,7 +12,7 @@ import { expect, miss, missedIn } from './trial.ts';
 const largestBatch = 50;
 
 /** For three nodes. A leader may go back as far as it likes, if it also comes forward again. */
-export function repeatRejections(run: Run): void {
+export function repeatRejections(run: Run, repair = repairAndCommit): void {
   const batch = batchSizeUpTo(run.cluster.node, largestBatch);
   // Without a limit, every request reaches the end of the log, wherever it starts.
   if (batch === undefined) return;
@@ -32,7 +32,7 @@ export function repeatRejections(run: Run): void {
 }
 
 /** B is down, and A has repaired C's log and committed more than a batch. Returns a copy of C's first rejection. */
-function repair(steer: Steering, batch: number): Envelope {
+function repairAndCommit(steer: Steering, batch: number): Envelope {
   const { run } = steer;
   steer.elect('C', 'A', 'B');
   steer.fill('C', 1);
@@ -52,6 +52,24 @@ function repair(steer: Steering, batch: number): Envelope {
   steer.beat('A');
   steer.talk(['A', 'C']);
   if (run.stateOf('A').commitIndex !== steer.lastIndex('A')) miss('A does not commit');
+  return rejection ?? miss('C rejects nothing');
+}
+
+/** The same, but the repair has got just as far as the index that C rejected, so the rejection looks like the latest one. */
+export function repairUpToRejection(steer: Steering, batch: number): Envelope {
+  steer.elect('B', 'A', 'C');
+  steer.fill('B', batch);
+  steer.spread('B', 'A');
+  steer.elect('A', 'B', 'C');
+  steer.run.crash('B');
+  let rejection: Envelope | undefined;
+  while (steer.lastIndex('C') < batch) {
+    steer.beat('A');
+    steer.talk(['A', 'C'], (envelope) => {
+      if (field(envelope.message, 'success') === false) rejection ??= steer.copy(envelope);
+      return envelope.message.to === 'A' || steer.lastIndex('C') < batch;
+    });
+  }
   return rejection ?? miss('C rejects nothing');
 }
 

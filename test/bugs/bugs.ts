@@ -4,6 +4,7 @@ import type { Bug } from './bug.ts';
 import { acknowledgments } from './acknowledgments.ts';
 import { clients } from './clients.ts';
 import { commit } from './commit.ts';
+import { halfRight } from './half-right.ts';
 import { leftOut } from './left-out.ts';
 import { majorities } from './majorities.ts';
 import { members } from './members.ts';
@@ -41,6 +42,7 @@ export const bugs: readonly Bug[] = [
   ...tooMany,
   ...leftOut,
   ...stalls,
+  ...halfRight,
   ...together,
   ...plain,
 ];

@@ -13,6 +13,7 @@ import { finishesAtOnce } from '../../../lib/checks/task-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { exactlyOnce, readsAtOldLeader, retries, usesLeases } from '../../../lib/trials/clients.ts';
+import { readsAfterRestart } from '../../../lib/trials/interrupted-reads.ts';
 import { readsAfterElection } from '../../../lib/trials/re-election.ts';
 import { stormsWithClients } from '../../../lib/trials/survive-storms.ts';
 import { appliesAtOnce } from '../../04-replication/teaching/rubric.ts';
@@ -29,7 +30,7 @@ export const sessions: Feature = {
     unsafe(votersKeepQuiet, staleRead, usesLeases),
   ],
   goals: [retries],
-  shortRuns: [readsAfterElection, readsAtOldLeader],
+  shortRuns: [readsAfterElection, readsAtOldLeader, readsAfterRestart],
 };
 
 export const rubric = rubricOf([...before.features, sessions], {

@@ -59,6 +59,7 @@ const failedBy = {
   'far-behind': inZoo('commits-beyond-a-batch'),
   'reads-after-election': inZoo('read-before-term-commit'),
   'reads-at-old-leader': inZoo('read-at-once'),
+  'reads-after-restart': inZoo('only-node-reads-before-it-leads'),
   'late-snapshots': inZoo('older-snapshot-installed'),
   'snapshot-again': inZoo('installed-again'),
   'vote-after-snapshot': inZoo('empty-log-is-old'),
