@@ -4,6 +4,7 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { recordRun } from '../../lib/chapter/scenario.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
 import { sayRun, sayStep } from '../../lib/exercise/steps.ts';
+import type { RaftNode } from '../../lib/node/contract.ts';
 import type { Exercise } from '../../lib/stepper/exercise.ts';
 import { forExercise, unsolved } from '../../lib/stepper/exercise.ts';
 import { viewOf } from '../../lib/stepper/keys.ts';
@@ -22,13 +23,18 @@ export async function openFailure(text: string, step = Infinity, own?: Exercise)
   await show(scene, momentOfStep(scene.moments, Math.min(step, trace.header.steps)));
 }
 
-/** The run of a step of the exercise, as far as the student's node gets. */
+/** The run of a step of the exercise, at its end, where a value is wrong. */
 export async function openStep(
   chapter: Chapter,
   tried: TriedStep,
   exercise: Exercise,
 ): Promise<void> {
   if (!exercise.own) return;
+  const scene = forExercise(sceneOfStep(chapter, tried, exercise.own.node), exercise);
+  await show(scene, momentOfStep(scene.moments, tried.acts.length));
+}
+
+export function sceneOfStep(chapter: Chapter, tried: TriedStep, node: RaftNode): Scene {
   const about = {
     chapter: chapter.name,
     scenario: `step-${tried.number}`,
@@ -37,13 +43,14 @@ export async function openStep(
     ...(tried.step.shows && { shows: tried.step.shows }),
     outcome: { says: tried.wrong ?? tried.step.about, nodes: {} },
   };
-  const { trace } = recordRun(about, exercise.own.node, tried.step, (run) => {
+  const { trace } = recordRun(about, node, tried.step, (run) => {
     for (const act of tried.acts) run.attempt(act);
+    if (tried.wrong !== undefined) run.turningPoint('The run goes wrong', tried.wrong);
   });
-  await show(forExercise(sceneOf(chapter, trace), exercise));
+  return sceneOf(chapter, trace);
 }
 
-function show(scene: Scene, moment?: number): Promise<void> {
+function show(scene: Scene, moment: number): Promise<void> {
   const at = () => stageOf(scene);
   return stepThrough({ count: 1, at }, { stage: at(), view: viewOf(0, moment), hints: 0 });
 }

@@ -78,7 +78,7 @@ export function inPlainWords(diagnostic: ts.Diagnostic, code: Code): string {
         return 'A condition must return `true` or `false`.';
       if (kindOf(first) === kindOf(second))
         return `This is ${kindOf(first)}, but not of the kind that is needed here.`;
-      return `This is ${kindOf(first)}, but it must be ${kindOf(second)}${withFields(node, start + length, code)}.${guess}`;
+      return `This is ${kindOf(first)}, but it must be ${kindOf(second)}.${guess || itsFields(node, start + length, code)}`;
     case errorCode.wrongArgumentCount:
       return raw.replace(
         /Expected (\S+) arguments, but got (\d+)/,
@@ -161,12 +161,12 @@ function itHas(type: ts.Type | undefined): string {
 }
 
 /** The fields of the object that an argument has to be. The argument begins with this node, and has this end. */
-function withFields(node: ts.Node, end: number, { checker }: Code): string {
+function itsFields(node: ts.Node, end: number, { checker }: Code): string {
   const argument = ts.findAncestor(node, (each) => each.end >= end);
   if (!argument || !ts.isExpression(argument) || !ts.isCallExpression(argument.parent)) return '';
   const wanted = checker.getContextualType(argument)?.getNonNullableType();
   const fields = wanted && wanted.flags & ts.TypeFlags.Object ? wanted.getProperties() : [];
-  return fields.length === 0 || fields.length > 8 ? '' : ` with ${sayFields(fields)}`;
+  return fields.length === 0 || fields.length > 8 ? '' : ` That object has ${sayFields(fields)}.`;
 }
 
 /** How to get a name that a rule has, but not in this place. */

@@ -81,7 +81,7 @@ test('a follower that takes the commit index from the probe of a read is unsafe'
   t.equal(results.find(({ isMain }) => isMain).id, '09-clients/safety');
   // Either the probe must not carry that index, or the follower must not trust it.
   const { rule, alternative } = explanation.cause;
-  t.deepEqual([rule, alternative?.rule], ['read-by-index', 'confirm-read']);
+  t.deepEqual([rule, alternative?.rule], ['confirm-read', 'read-by-index']);
   t.ok(explanation.shortest.acts.length <= 25, `${explanation.shortest.acts.length} steps`);
   t.end();
 });

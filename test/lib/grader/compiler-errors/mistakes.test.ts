@@ -130,7 +130,7 @@ longTest('what is optional is named, and a wrong optional argument is not droppe
   ]);
   t.equal(
     wrong,
-    'This is a string or `null`, but it must be an object or `undefined` with `client?`, `sequence?`, `result?`.',
+    'This is a string or `null`, but it must be an object or `undefined`. That object has `client?`, `sequence?`, `result?`.',
   );
   t.match(short, /takes `\(command, applied, leaderId, result\?\)`/);
   t.match(unknown, /It has .*`sequence\?`/);
