@@ -133,6 +133,8 @@ type Reply = MessageOf<ConflictBackoff, 'AppendEntriesReply'>;
 
 /** The conditions under which a rejection makes the leader go back. */
 const refusedInTime = {
+  'is the leader': (me: Me) => todo('jump-back'),
+  'the reply is from the current term': (me: Me, reply: Reply) => todo('jump-back'),
   'the entries were rejected': (me: Me, reply: Reply) => todo('jump-back'),
   'the logs are not known to match there': (me: Me, reply: Reply) => todo('jump-back'),
 };
@@ -140,10 +142,14 @@ const refusedInTime = {
 // You can use:
 //   me.log.lastIndexOf(term: number): number
 //       The last index of this term, or 0.
+//   me.currentTerm: number
+//       The latest term that this node has seen.
 //   me.matchIndex: Record<NodeId, number>
 //       On a leader, for each peer: the index of the last entry that the peer is known to store.
 //   me.nextIndex: Record<NodeId, number>
 //       On a leader, for each peer: the index of the next entry to send.
+//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+//       What this node is right now, such as a follower or the leader.
 //   reply.conflictIndex: number
 //       The index of its first entry with that term, or the index after its last entry.
 //   reply.conflictTerm: number
@@ -154,6 +160,8 @@ const refusedInTime = {
 //       The prevLogIndex of the message that this is a reply to.
 //   reply.success: boolean
 //       True if the follower has accepted the entries.
+//   reply.term: number
+//       The current term of the sender.
 // Hints: npm run hint -- 5 jump-back
 export const jumpBack = rule({
   name: 'jump-back',
@@ -174,16 +182,22 @@ export const jumpBack = rule({
 // You can use:
 //   sendEntries(me, peer: NodeId, act)
 //       Sends a peer the entries from its nextIndex on.
+//   me.currentTerm: number
+//       The latest term that this node has seen.
 //   me.log.lastIndex: number
 //       The index of the last entry, or 0 if there has never been one.
 //   me.nextIndex: Record<NodeId, number>
 //       On a leader, for each peer: the index of the next entry to send.
+//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+//       What this node is right now, such as a follower or the leader.
 //   reply.from: NodeId
 //       The node that sent this message.
 //   reply.prevLogIndex: number
 //       The prevLogIndex of the message that this is a reply to.
 //   reply.success: boolean
 //       True if the follower has accepted the entries.
+//   reply.term: number
+//       The current term of the sender.
 // Hints: npm run hint -- 5 catch-up
 export const catchUp = rule({
   name: 'catch-up',
@@ -191,6 +205,8 @@ export const catchUp = rule({
   says: 'As long as a follower lacks entries, the leader sends more after each of its replies.',
   on: 'AppendEntriesReply',
   when: {
+    'is the leader': (me) => todo('catch-up'),
+    'the reply is from the current term': (me, reply) => todo('catch-up'),
     'the follower lacks entries': (me, reply) => todo('catch-up'),
     'it would not repeat a rejected attempt': (me, reply) => todo('catch-up'),
   },

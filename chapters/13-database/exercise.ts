@@ -98,6 +98,8 @@ export const appendCommand = refine(chapter11.appendCommand, {
 //
 // The rule already has this code:
 //   when: {
+//     'is the leader': (me) => me.role === 'leader',
+//     'the reply is from the current term': (me, reply) => reply.term === me.currentTerm,
 //     'the follower lacks entries': (me, reply) =>
 //       (me.nextIndex[reply.from] ?? Infinity) <= me.log.lastIndex,
 //     'it would not repeat a rejected attempt': (me, reply) =>

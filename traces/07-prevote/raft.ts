@@ -292,6 +292,8 @@ function onAppendEntriesReply(me: State, reply: AppendEntriesReply, act: Actions
   // If a follower acknowledges entries a second time, the leader does nothing. It has sent the next
   // ones already.
   if (
+    // is the leader
+    me.role === 'leader' &&
     // the reply acknowledges some entries
     reply.success &&
     reply.lastIndex > reply.prevLogIndex &&
@@ -323,6 +325,10 @@ function onAppendEntriesReply(me: State, reply: AppendEntriesReply, act: Actions
   // When a follower rejects entries, the leader goes back past a whole term, or to the end of a
   // shorter log.
   if (
+    // is the leader
+    me.role === 'leader' &&
+    // the reply is from the current term
+    reply.term === me.currentTerm &&
     // the entries were rejected
     !reply.success &&
     // the reply is about the latest attempt
@@ -342,6 +348,10 @@ function onAppendEntriesReply(me: State, reply: AppendEntriesReply, act: Actions
   // catch-up (§5.3, Fig. 2 Leaders 3)
   // As long as a follower lacks entries, the leader sends more after each of its replies.
   if (
+    // is the leader
+    me.role === 'leader' &&
+    // the reply is from the current term
+    reply.term === me.currentTerm &&
     // the follower lacks entries
     (me.nextIndex[reply.from] ?? Infinity) <= me.log.lastIndex &&
     // it would not repeat a rejected attempt
