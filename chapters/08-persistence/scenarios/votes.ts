@@ -202,6 +202,8 @@ export const leaderRestarts: Scenario = {
     run.prologue(() => {
       elect(run, 'A', 'B');
       run.settle();
+      run.timeout('A', 'heartbeat');
+      run.settle();
     });
     run.turningPoint(
       'A wins a new election and commits x=1',
