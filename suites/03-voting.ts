@@ -97,7 +97,7 @@ test("Safety: Election Safety", async (t) => {
   keeps(t, 'Election Safety');
 });
 
-// A candidate leads only when a quorum has sent it a vote in its term. (§5.2, §6, Fig. 2 Candidates 2)
+// A candidate leads only when it has received the votes of a quorum in its term. (§5.2, §6, Fig. 2 Candidates 2)
 // Its code is in lib/checks/vote-properties.ts.
 test("Safety: A leader has a majority", async (t) => {
   keeps(t, 'A leader has a majority');

@@ -37,7 +37,7 @@ test("Goal: Half is not a majority", async (t) => {
   reaches(t, 'even-split');
 });
 
-// One node has the longer log, and the other the newer one. The node with the newer log is elected. (§5.4.1)
+// One node has the longer log, and the other the newer one. The node with the newer log is elected. The better log also wins if the other node is in a newer term. (§5.4.1)
 // Its code is in lib/trials/logs.ts.
 test("Goal: A newer log wins over a longer one", async (t) => {
   reaches(t, 'longer-but-older');
@@ -103,7 +103,7 @@ test("Safety: Election Safety", async (t) => {
   keeps(t, 'Election Safety');
 });
 
-// A candidate leads only when a quorum has sent it a vote in its term. (§5.2, §6, Fig. 2 Candidates 2)
+// A candidate leads only when it has received the votes of a quorum in its term. (§5.2, §6, Fig. 2 Candidates 2)
 // Its code is in lib/checks/vote-properties.ts.
 test("Safety: A leader has a majority", async (t) => {
   keeps(t, 'A leader has a majority');

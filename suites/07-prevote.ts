@@ -37,7 +37,7 @@ test("Goal: Half is not a majority", async (t) => {
   reaches(t, 'even-split');
 });
 
-// One node has the longer log, and the other the newer one. The node with the newer log is elected. (§5.4.1)
+// One node has the longer log, and the other the newer one. The node with the newer log is elected. The better log also wins if the other node is in a newer term. (§5.4.1)
 // Its code is in lib/trials/logs.ts.
 test("Goal: A newer log wins over a longer one", async (t) => {
   reaches(t, 'longer-but-older');
@@ -109,7 +109,7 @@ test("Safety: Election Safety", async (t) => {
   keeps(t, 'Election Safety');
 });
 
-// A candidate leads only when a quorum has sent it a vote in its term. (§5.2, §6, Fig. 2 Candidates 2)
+// A candidate leads only when it has received the votes of a quorum in its term. (§5.2, §6, Fig. 2 Candidates 2)
 // Its code is in lib/checks/vote-properties.ts.
 test("Safety: A leader has a majority", async (t) => {
   keeps(t, 'A leader has a majority');
@@ -373,7 +373,7 @@ test("Paper: A pre-vote changes nothing", async (t) => {
   keeps(t, 'A pre-vote changes nothing');
 });
 
-// A node says yes to a pre-vote only if it hears from no leader and the log of the candidate is up to date. If it could vote for the candidate in its next term, it may say no only while it is a candidate itself. (thesis §9.6, §4.2.3)
+// A node says yes to a pre-vote only if it neither leads nor hears from a leader, and the log of the candidate is up to date. If all of that holds, it may say no only if it is a candidate itself, or in a newer term. (thesis §9.6, §4.2.3)
 // Its code is in lib/checks/pre-vote-properties.ts.
 test("Paper: A pre-vote says what a vote would be", async (t) => {
   keeps(t, 'A pre-vote says what a vote would be');

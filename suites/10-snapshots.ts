@@ -43,7 +43,7 @@ test("Goal: Half is not a majority", async (t) => {
   reaches(t, 'even-split');
 });
 
-// One node has the longer log, and the other the newer one. The node with the newer log is elected. (§5.4.1)
+// One node has the longer log, and the other the newer one. The node with the newer log is elected. The better log also wins if the other node is in a newer term. (§5.4.1)
 // Its code is in lib/trials/logs.ts.
 test("Goal: A newer log wins over a longer one", async (t) => {
   reaches(t, 'longer-but-older');
@@ -67,7 +67,7 @@ test("Goal: Finished commands survive a power failure", async (t) => {
   reaches(t, 'power-failure');
 });
 
-// A leader crashes before it answers. The client asks only the next leader, before or after that has committed anything, and gets its answer. So does every kind of read. (§8, thesis §6.3, §6.4)
+// A leader crashes before it answers. The client asks only the next leader, before or after that has committed anything, and gets its answer. So does every kind of read, even if that node has led before. (§8, thesis §6.3, §6.4)
 // Its code is in lib/trials/clients.ts.
 test("Goal: A new leader answers a client that asks again", async (t) => {
   reaches(t, 'retries');
@@ -151,7 +151,7 @@ test("Safety: Election Safety", async (t) => {
   keeps(t, 'Election Safety');
 });
 
-// A candidate leads only when a quorum has sent it a vote in its term. (§5.2, §6, Fig. 2 Candidates 2)
+// A candidate leads only when it has received the votes of a quorum in its term. (§5.2, §6, Fig. 2 Candidates 2)
 // Its code is in lib/checks/vote-properties.ts.
 test("Safety: A leader has a majority", async (t) => {
   keeps(t, 'A leader has a majority');
@@ -415,7 +415,7 @@ test("Paper: A pre-vote changes nothing", async (t) => {
   keeps(t, 'A pre-vote changes nothing');
 });
 
-// A node says yes to a pre-vote only if it hears from no leader and the log of the candidate is up to date. If it could vote for the candidate in its next term, it may say no only while it is a candidate itself. (thesis §9.6, §4.2.3)
+// A node says yes to a pre-vote only if it neither leads nor hears from a leader, and the log of the candidate is up to date. If all of that holds, it may say no only if it is a candidate itself, or in a newer term. (thesis §9.6, §4.2.3)
 // Its code is in lib/checks/pre-vote-properties.ts.
 test("Paper: A pre-vote says what a vote would be", async (t) => {
   keeps(t, 'A pre-vote says what a vote would be');
@@ -505,13 +505,13 @@ test("Safety: A read sees what was committed before it", async (t) => {
   keeps(t, 'A read sees what was committed before it');
 });
 
-// A leader answers a read without the log or a lease only when a quorum has replied to something that it sent after the read arrived. Only a leader has a lease. (§8, thesis §6.4)
+// A leader answers a read without the log or a lease only when it has the replies of a quorum to something that it sent after the read arrived. Only a leader has a lease. (§8, thesis §6.4)
 // Its code is in lib/checks/read-properties.ts.
 test("Safety: A majority confirms a read", async (t) => {
   keeps(t, 'A majority confirms a read');
 });
 
-// A node that has replied to a leader does not vote until one of its timers says that it has waited long enough. (thesis §4.2.3, §6.4.1; our own addition)
+// A node that has replied to a leader does not vote until one of its timers says that it has waited long enough, unless the leader has handed over to that candidate. (thesis §4.2.3, §6.4.1; after a restart, our own addition)
 // Its code is in lib/checks/client-properties.ts.
 test("Safety: A node that hears from a leader does not vote", async (t) => {
   keeps(t, 'A node that hears from a leader does not vote');
