@@ -122,6 +122,7 @@ function syntaxOfRule(rule: string, text: string) {
   const constant = outlineOf(text).declared.find(({ name }) => name === identifierOf(rule));
   if (constant?.value) return { whole: constant.value, start: constant.target.start };
   for (const whole of allIn(treeOf(text))) {
+    if (whole.kind !== 'ObjectExpression') continue;
     const field = whole.children.find(
       (each) =>
         each.kind === 'Property' && keyOf(each) === 'name' && stringIn(valueOf(each)) === rule,

@@ -82,8 +82,10 @@ function declaredBy(statement: Syntax): Declared[] {
 }
 
 function namesInPattern(pattern: Syntax): string[] {
-  if (pattern.kind === 'VariableDefinition') return [pattern.text];
-  return pattern.kind.includes('Pattern') ? pattern.children.flatMap(namesInPattern) : [];
+  const parts = [pattern];
+  for (const { kind, children } of parts)
+    if (kind.includes('Pattern')) for (const child of children) parts.push(child);
+  return parts.filter(({ kind }) => kind === 'VariableDefinition').map(({ text }) => text);
 }
 
 const pathIn = (statement: Syntax) => stringIn(childOf(statement, 'String'));

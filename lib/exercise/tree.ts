@@ -26,12 +26,35 @@ export function treeOf(text: string): Syntax {
   return tree;
 }
 
+/** Our own source needs less than 30. */
+const maxWorkPerCharacter = 1000;
+
+/** Lezer's types leave out the stacks of a parse that is under way. */
+type Parsing = ReturnType<typeof typeScript.startParse> & {
+  readonly stacks?: readonly { readonly stack?: readonly number[] }[];
+};
+
+/**
+ * Lezer copies its stacks wherever the syntax is ambiguous, so thousands of open brackets would keep a grader busy for minutes. This
+ * stops reading such a text. It counts work instead of time, so that every machine stops at the same place.
+ */
+function parsedWithinLimit(text: string) {
+  const parsing: Parsing = typeScript.startParse(text);
+  let workLeft = maxWorkPerCharacter * text.length;
+  for (;;) {
+    const tree = parsing.advance();
+    if (tree) return tree;
+    for (const { stack } of parsing.stacks ?? []) workLeft -= stack?.length ?? 0;
+    if (workLeft < 0 && parsing.stoppedAt === null) parsing.stopAt(parsing.parsedPos);
+  }
+}
+
 function parsed(text: string): Syntax {
   const statements: Syntax[] = [];
   const open = [statements];
   // Lezer doesn't know the result type in `(x): x is Entry =>`. As the union `x |  Entry`, it has the same length.
   const readable = text.replace(/is(?<=\)\s*:\s*[\w$]+\s+is)(?=\s)/g, '| ');
-  typeScript.parse(readable).iterate({
+  parsedWithinLimit(readable).iterate({
     enter({ type, name: kind, from: start, to: end }) {
       if (kind.endsWith('Comment')) return false;
       if (type.isTop) return true;

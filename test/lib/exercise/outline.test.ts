@@ -1,7 +1,8 @@
 // What a module imports, and whether it looks like a node.
 
 import test from 'tape';
-import { importedPaths, looksLikeNode } from '../../../lib/exercise/outline.ts';
+import { importedPaths, looksLikeNode, outlineOf } from '../../../lib/exercise/outline.ts';
+import { longTest } from '../../tiers.ts';
 
 test('every kind of import has its path, and a comment or a sentence has none', (t) => {
   const text = `import a, { b } from "./1"; import './2'; import type { C } from './3';
@@ -12,6 +13,16 @@ type H = import('./9').H;
 // import { i } from './no';
 export default "import './no'";`;
   t.deepEqual(importedPaths(text).join(''), './1./2./3./4./5./6./7./8./9');
+  t.end();
+});
+
+longTest('a text is read only until it is nested far deeper than any program', (t) => {
+  const nested = (depth: number) =>
+    `import './a'; export const ${'['.repeat(depth)}b${']'.repeat(depth)} = c; import './d';`;
+  t.deepEqual(importedPaths(nested(100)), ['./a', './d']);
+  t.deepEqual([...outlineOf(nested(100)).exports.keys()], ['b']);
+  t.deepEqual(importedPaths(nested(40_000)), ['./a']);
+  t.deepEqual([...outlineOf(nested(40_000)).exports.keys()], []);
   t.end();
 });
 
