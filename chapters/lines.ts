@@ -82,7 +82,7 @@ export const lines: readonly Line[] = [
   graded(preVote.electionsNeedPreVotes, 'start-election'),
 
   // Snapshots
-  line(servers.snapshotsNameTheirEnd, culprit.ofSnapshot, { explains: 'anything' }),
+  graded(snapshot.snapshotsNameTheirEnd, culprit.ofSnapshot, { explains: 'anything' }),
   graded(snapshot.oldSnapshotsChangeNothing, 'skip-old-snapshot'),
   graded(snapshot.snapshotKeepsWhatFollows, 'discard-log'),
   graded(snapshot.snapshotsReplaceConflicts, 'discard-log'),

@@ -32,6 +32,11 @@ export class Committed {
     }
   }
 
+  /** Undefined if no step has shown the commit of an entry at this index. */
+  termAt(index: number): number | undefined {
+    return this.entries.get(index)?.term;
+  }
+
   /** A node's entry at an index, even if it is compacted. Undefined if no step has shown it. */
   entryAt(state: NodeState, index: number): Entry | undefined {
     const log = logOf(state);

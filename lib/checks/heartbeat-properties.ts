@@ -1,6 +1,8 @@
 // Checks that a follower whose log diverges from its leader's neither commits the divergent entries nor skips the consistency
 // check.
 
+import { canonical } from '../node/canonical.ts';
+import type { Message } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { messagesIn } from './effects.ts';
@@ -32,28 +34,42 @@ export const onlyMatchingEntriesCount = everyStep({
   }),
 });
 
-/** Figure 2's fields, and ours. Any other field might tell a follower that a heartbeat needs no consistency check. */
+/** Figure 2's fields, and ours. */
 const usualFields = new Set(
   'type from to term leaderId prevLogIndex prevLogTerm entries leaderCommit round'.split(' '),
 );
+
+/** The other fields of a message, each with its value. */
+const extrasOf = (message: Message): string[] =>
+  Object.entries(message)
+    .filter(([name]) => !usualFields.has(name))
+    .map((extra) => canonical(extra));
 
 export const heartbeatsAreChecked = everyStep({
   name: 'A heartbeat is checked like entries',
   paper: '§5.3, Fig. 2 AppendEntries 2',
   says: 'A follower accepts a heartbeat only if its log matches at prevLogIndex.',
-  breaks: ifCompleted(({ node, event, effects }, before) => {
-    if (event?.type !== 'AppendEntries' || !isMessage(event)) return undefined;
-    const entries = field(event, 'entries');
-    if (!Array.isArray(entries) || entries.length > 0) return undefined;
-    const index = field(event, 'prevLogIndex');
-    const term = field(event, 'prevLogTerm');
-    if (typeof index !== 'number' || typeof term !== 'number') return undefined;
-    if (logOf(before).mayHold(index, term)) return undefined;
-    if (!Object.keys(event).every((name) => usualFields.has(name))) return undefined;
-    if (!messagesIn(effects).some((reply) => field(reply, 'success') === true)) return undefined;
-    return [
-      `${node} has no entry of term ${term} at index ${index}`,
-      `${node} accepts a heartbeat with prevLogIndex ${index} and prevLogTerm ${term}`,
-    ];
-  }),
+  watch() {
+    /** An extra field may tell a follower that a heartbeat needs no consistency check, but not with a value that entries come with, too. */
+    const withEntries = new Set<string>();
+    return ifCompleted(({ node, event, effects }, before) => {
+      if (event?.type !== 'AppendEntries' || !isMessage(event)) return undefined;
+      const entries = field(event, 'entries');
+      if (!Array.isArray(entries)) return undefined;
+      if (entries.length > 0) {
+        for (const extra of extrasOf(event)) withEntries.add(extra);
+        return undefined;
+      }
+      const index = field(event, 'prevLogIndex');
+      const term = field(event, 'prevLogTerm');
+      if (typeof index !== 'number' || typeof term !== 'number') return undefined;
+      if (logOf(before).mayHold(index, term)) return undefined;
+      if (!extrasOf(event).every((extra) => withEntries.has(extra))) return undefined;
+      if (!messagesIn(effects).some((reply) => field(reply, 'success') === true)) return undefined;
+      return [
+        `${node} has no entry of term ${term} at index ${index}`,
+        `${node} accepts a heartbeat with prevLogIndex ${index} and prevLogTerm ${term}`,
+      ];
+    });
+  },
 });

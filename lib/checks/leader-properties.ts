@@ -1,6 +1,7 @@
 // Checks a leader's replication state (nextIndex and matchIndex) and its commit rule.
 
 import type { NodeId, NodeState } from '../node/contract.ts';
+import type { Configuration } from '../node/log.ts';
 import { Log, logOf } from '../node/log.ts';
 import type { Contradiction, NodeStep, Watch } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
@@ -118,7 +119,13 @@ type StoredBy = (index: number) => ReadonlySet<NodeId>;
 
 /** Tracks which nodes have ever stored each entry, and calls `judge` whenever a leader advances its commitIndex. */
 function commitWatch(
-  judge: (leader: NodeState, log: Log, storedBy: StoredBy, meets: QuorumTest) => string | undefined,
+  judge: (
+    leader: NodeState,
+    log: Log,
+    storedBy: StoredBy,
+    meets: QuorumTest,
+    configurations: readonly Configuration[],
+  ) => string | undefined,
 ): Watch {
   const logs = new Map<NodeId, Log>();
   const replicas = new Map<string, Set<NodeId>>();
@@ -143,8 +150,12 @@ function commitWatch(
       return known;
     };
     const groups = configurationsIn(now, before);
-    const says = judge(state, log, storedBy, (known) =>
-      groups.some((each) => meetsMajorities(each, known)),
+    const says = judge(
+      state,
+      log,
+      storedBy,
+      (known) => groups.some((each) => meetsMajorities(each, known)),
+      groups,
     );
     return says === undefined ? undefined : [says, `${node} commits up to ${commitIndex}`];
   };
@@ -155,6 +166,15 @@ function sayStorers(leader: NodeState, stored: ReadonlySet<NodeId>): string {
   const share = sayShare(groupsOf(leader), leader.configuration ? 'voters' : 'nodes', stored);
   return `${share} ever stored the entry that ${leader.id} has at ${leader.commitIndex}`;
 }
+
+/** Objects to a commit unless more than half of each group of voters has stored the entry. */
+export const watchMajorityOfLogs = (): Watch =>
+  commitWatch((leader, log, storedBy, meetsQuorums, configurations) => {
+    const stored = storedBy(leader.commitIndex ?? 0);
+    return configurations.some((groups) => isMajority(groups, stored))
+      ? undefined
+      : sayStorers(leader, stored);
+  });
 
 /** Invariant: each committed entry was stored by some node of every quorum (§5.3). By Log Matching, checking the last suffices. */
 export const commitNeedsMajority = everyStep({

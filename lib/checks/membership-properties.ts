@@ -5,7 +5,8 @@ import type { NodeId, NodeState, Snapshot } from '../node/contract.ts';
 import { isMessage } from '../node/contract.ts';
 import { Log, logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
-import type { NodeStep } from './property.ts';
+import { watchMajorityOfLogs } from './leader-properties.ts';
+import type { Contradiction, NodeStep } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
 import { follows, isEnough, isMajority, isSame, sayVoters, tooFew } from './quorums.ts';
 import { decidesCommits, field, ledBefore, sayEnd, Successors, termIn, termOf } from './steps.ts';
@@ -253,11 +254,13 @@ export const leaderIsLeftInPeace = everyStep({
     const successors = new Successors();
     return (now, before) => {
       successors.see(now, before);
-      const { node, state, event, received } = now;
+      const { node, state, event, received, contact, isRunning } = now;
       const was = before?.state;
       if (!received || event?.type !== 'RequestVote') return undefined;
-      const hasLeader = was?.role === 'leader' || was?.hearsLeader === true;
-      if (!hasLeader || was.currentTerm === state.currentTerm) return undefined;
+      // Without the field, its timers tell. But a follower may also count the time with a heartbeat timer of its own.
+      const hears = was?.hearsLeader ?? (contact?.follows && !isRunning?.('heartbeat'));
+      if (!was || !(hears || was.role === 'leader') || was.currentTerm === state.currentTerm)
+        return undefined;
       if (successors.has(received.sender.id, termOf(received.sender) - 1)) return undefined;
       const does = was.role === 'leader' ? 'leads' : 'hears from the leader of';
       return [
@@ -268,46 +271,54 @@ export const leaderIsLeftInPeace = everyStep({
   },
 });
 
-/** Invariant: a commit needs a quorum, which in joint consensus is a majority of each group (§6). This counts by matchIndex. */
+/** If matchIndex is an array, we can't tell which node each element belongs to. */
+const showsMatchIndex = ({ state }: NodeStep, before?: NodeStep): boolean =>
+  !!state.matchIndex &&
+  !Array.isArray(state.matchIndex) &&
+  !Array.isArray(before?.state.matchIndex);
+
+/** Invariant: a commit needs a quorum, which in joint consensus is a majority of each group (§6). */
 export const everyGroupCommits = everyStep({
   name: 'Every group of voters commits',
   paper: '§6, thesis §4.1, §4.3',
   says: 'A leader commits an entry only when it knows that a majority of each group of voters has stored it.',
-  breaks(now, before) {
-    const { node, state } = now;
-    const { role, commitIndex = 0, matchIndex } = state;
-    if (
-      !decidesCommits(now, before) ||
-      !matchIndex ||
-      commitIndex <= (before?.state.commitIndex ?? 0)
-    )
-      return undefined;
-    // If matchIndex is an array, we can't tell which node each element belongs to.
-    if (Array.isArray(matchIndex) || Array.isArray(before?.state.matchIndex)) return undefined;
-    const indexes = Object.entries({ ...before?.state.matchIndex, ...matchIndex });
-    // A leader that resigns may reset matchIndex after it has counted.
-    const resigns = role !== 'leader';
-    if (resigns) indexes.push(...Object.entries(before?.state.matchIndex ?? {}));
-    // A leader may count a reply and forget its sender in the same step. Then nothing shows how much that one stores.
-    const { event } = now;
-    if (event && isMessage(event) && (resigns || !(event.from in matchIndex)))
-      indexes.push([event.from, Infinity]);
-    const stored = (index: number) => (others: string) =>
-      `does not count ${others} as storing the entry at ${index}`;
-    const replicasOf = (index: number) =>
-      new Set([
-        ...indexes.flatMap(([id, upTo]) => (upTo >= index ? [id] : [])),
-        ...(logOf(state).lastIndex >= index ? [node] : []),
-      ]);
-    if (!before) return undefined;
-    const { configuration: was = [], commitIndex: known = 0, snapshot } = before.state;
-    // The step that commits a joint configuration may also end it, but both groups have to store it first.
-    const joint = was.length > 1 ? latest(logOf(before.state), snapshot).index : 0;
-    if (known < joint && joint <= commitIndex && !isMajority(was, replicasOf(joint)))
-      return tooFew(replicasOf(joint), before.state, stored(joint), `commits up to ${commitIndex}`);
-    const replicas = replicasOf(commitIndex);
-    return isEnough(replicas, now, before)
-      ? undefined
-      : tooFew(replicas, state, stored(commitIndex), `commits up to ${commitIndex}`);
+  watch() {
+    // Whatever a leader calls matchIndex, it can't know more than is true.
+    const countLogs = watchMajorityOfLogs();
+    return (now, before) => {
+      const byLogs = countLogs(now, before);
+      return showsMatchIndex(now, before) ? countMatchIndex(now, before) : byLogs;
+    };
   },
 });
+
+function countMatchIndex(now: NodeStep, before: NodeStep | undefined): Contradiction | undefined {
+  const { node, state } = now;
+  const { role, commitIndex = 0, matchIndex = {} } = state;
+  if (!before || !decidesCommits(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
+    return undefined;
+  const indexes = Object.entries({ ...before.state.matchIndex, ...matchIndex });
+  // A leader that resigns may reset matchIndex after it has counted.
+  const resigns = role !== 'leader';
+  if (resigns) indexes.push(...Object.entries(before.state.matchIndex ?? {}));
+  // A leader may count a reply and forget its sender in the same step. Then nothing shows how much that one stores.
+  const { event } = now;
+  if (event && isMessage(event) && (resigns || !(event.from in matchIndex)))
+    indexes.push([event.from, Infinity]);
+  const stored = (index: number) => (others: string) =>
+    `does not count ${others} as storing the entry at ${index}`;
+  const replicasOf = (index: number) =>
+    new Set([
+      ...indexes.flatMap(([id, upTo]) => (upTo >= index ? [id] : [])),
+      ...(logOf(state).lastIndex >= index ? [node] : []),
+    ]);
+  const { configuration: was = [], commitIndex: known = 0, snapshot } = before.state;
+  // The step that commits a joint configuration may also end it, but both groups have to store it first.
+  const joint = was.length > 1 ? latest(logOf(before.state), snapshot).index : 0;
+  if (known < joint && joint <= commitIndex && !isMajority(was, replicasOf(joint)))
+    return tooFew(replicasOf(joint), before.state, stored(joint), `commits up to ${commitIndex}`);
+  const replicas = replicasOf(commitIndex);
+  return isEnough(replicas, now, before)
+    ? undefined
+    : tooFew(replicas, state, stored(commitIndex), `commits up to ${commitIndex}`);
+}

@@ -190,19 +190,21 @@ export const leadersAreFollowed = everyStep({
 export const timeoutsStartElections = everyStep({
   name: 'An election timeout starts an election',
   paper: '§5.2, Fig. 2 Followers 2, Candidates 1 and 4',
-  says: 'A node whose election timer runs out restarts it, and asks all others for their support. If it stands for election, it does so in the next term.',
+  says: 'A node whose election timer runs out restarts it, and asks all other voters for their support, unless it has no vote itself. If it stands for election, it does so in the next term.',
   breaks: ifCompleted(({ event, effects = [], state }, before) => {
-    // With a configuration (chapter 11), a node may not be a voter, or may ask only the voters.
-    if (event?.type !== 'ElectionTimeout' || before.role === 'leader' || before.configuration)
-      return undefined;
+    if (event?.type !== 'ElectionTimeout' || before.role === 'leader') return undefined;
+    const voters = new Set(groupsOf(before).flat());
+    // A node without a vote is needed only while its removal is uncommitted (thesis §4.2.2), and a goal tests that.
+    if (!voters.delete(before.id)) return undefined;
     const requests = messagesIn(effects).filter(
       (message) => message.type === 'RequestVote' || isPreVote(message),
     );
     const fact = `the election timer of ${before.id} runs out in term ${termOf(before)}`;
     const inPreVote = requests.some(isPreVote) || state.role === 'pre-candidate';
-    const asked = new Set(requests.map(({ to }) => to)).size;
-    if (asked < before.peers.length)
-      return [fact, `${before.id} asks ${asked} of ${before.peers.length} other nodes`];
+    const asked = new Set(requests.map(({ to }) => to).filter((id) => voters.has(id))).size;
+    const others = before.configuration ? 'voters' : 'nodes';
+    if (asked < voters.size)
+      return [fact, `${before.id} asks ${asked} of ${voters.size} other ${others}`];
     if (!inPreVote && termOf(state) !== termOf(before) + 1)
       return [fact, `${before.id} stands for election in term ${termOf(state)}`];
     // A cluster of one node has its leader in the same step.

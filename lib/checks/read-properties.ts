@@ -5,6 +5,7 @@ import { isMessage } from '../node/contract.ts';
 import { isRead } from '../node/key-value.ts';
 import { loggedCommands, newLeaseReads } from './effects.ts';
 import { nameOf, requestIn } from './linearizability/operation.ts';
+import type { Fact } from './property.ts';
 import { everyStep } from './property.ts';
 import { configurationsIn, isEnough, tooFew } from './quorums.ts';
 
@@ -77,6 +78,43 @@ export const readsAreConfirmed = everyStep({
         );
       }
       return undefined;
+    };
+  },
+});
+
+type WaitingRead = Fact & { readonly name: string };
+
+export const waitingReadsAreRefused = everyStep({
+  name: 'A former leader turns away its reads',
+  paper: 'thesis §6.2, §6.4; our own addition',
+  says: 'A leader that steps down refuses the reads that still wait for a round of messages, so that their clients can ask another node.',
+  watch() {
+    /** By node and client: the latest read that it took as the leader, until it answers. */
+    const waiting = new Map<NodeId, Map<string | undefined, WaitingRead>>();
+    const logged = loggedCommands();
+    return (now, before) => {
+      const inLog = logged(now, before);
+      const { step, node, state, event, effects = [] } = now;
+      const reads = waiting.get(node) ?? new Map<string | undefined, WaitingRead>();
+      waiting.set(node, reads);
+      // A node that crashes can't answer.
+      if (!event) reads.clear();
+      const asked = requestIn(event);
+      if (asked?.read && isRead(asked.command) && state.role === 'leader') {
+        const says = `the leader ${node} receives ${asked.command} from ${asked.client ?? 'a client'}`;
+        reads.set(asked.client, { step, says, name: nameOf(asked) });
+      }
+      for (const effect of effects) if (effect.type === 'answer') reads.delete(effect.client);
+      // It may answer in the step after the one in which it steps down.
+      if (state.role === 'leader' || before?.state.role === 'leader') return undefined;
+      const left = [...reads.values()].find(({ name }) => !inLog.has(name));
+      reads.clear();
+      return (
+        left && [
+          { step: left.step, says: left.says },
+          `${node} no longer leads, and has not answered it`,
+        ]
+      );
     };
   },
 });

@@ -6,6 +6,7 @@ import { publicPart } from '../node/contract.ts';
 import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
 import { sayValue } from '../trace/words.ts';
+import { Committed } from './committed.ts';
 import { resetsElectionTimer } from './effects.ts';
 import type { Claim, Fact } from './property.ts';
 import { agreement, everyStep, ifCompleted } from './property.ts';
@@ -37,6 +38,33 @@ export const snapshotCoversLog = everyStep({
       return [begins, covered === 0 ? 'it has no snapshot' : `its snapshot ends at ${covered}`];
     }
     return undefined;
+  },
+});
+
+/** Invariant: lastIncludedTerm is the term of the committed entry at lastIncludedIndex (§7). It stands in for that entry in elections. */
+export const snapshotsNameTheirEnd = everyStep({
+  name: 'A snapshot has the term of its last entry',
+  paper: '§7, Fig. 12, Fig. 13',
+  says: 'lastIncludedTerm is the term of the last entry that a snapshot replaces.',
+  watch() {
+    const committed = new Committed();
+    return (now, before) => {
+      committed.see(now, before);
+      const { node, state } = now;
+      const ends = [
+        ['snapshot', state.snapshot],
+        ['log', logOf(state)],
+      ] as const;
+      for (const [name, end] of ends) {
+        const term = end && committed.termAt(end.lastIncludedIndex);
+        if (!end || term === undefined || term === end.lastIncludedTerm) continue;
+        return [
+          `the committed entry at index ${end.lastIncludedIndex} has term ${term}`,
+          `the ${name} of ${node} has lastIncludedIndex ${end.lastIncludedIndex} and lastIncludedTerm ${sayValue(end.lastIncludedTerm)}`,
+        ];
+      }
+      return undefined;
+    };
   },
 });
 
@@ -116,7 +144,7 @@ export const snapshotIsTrue = agreement({
       const { lastIncludedIndex: end, lastIncludedTerm } = snapshot;
       claim(snapshot, end, lastIncludedTerm, `${node} has a snapshot up to ${end} with`);
     }
-    if (!('machine' in state) || !('sessions' in state)) return claims;
+    if (!('machine' in state)) return claims;
     const isKnown = before && 'machine' in before.state && before.state.machine === state.machine;
     if (lastApplied > 0 && !isKnown) {
       const has = `${node} has lastApplied ${lastApplied} and holds`;

@@ -11,13 +11,14 @@ const measured = new WeakMap<RaftNode, number | undefined>();
 
 /** Undefined if no limit shows. The measurement has its own cluster, so it adds nothing to a run that a student has to read. */
 export function batchSizeOf(node: RaftNode): number | undefined {
-  if (!measured.has(node)) measured.set(node, batchSizeUpTo(node, largestBatch));
+  // Long logs are slow to grade, so a short one comes first.
+  if (!measured.has(node))
+    measured.set(
+      node,
+      limitIn(batchesFor(node, 12)) ?? limitIn(batchesFor(node, largestBatch + 2)),
+    );
   return measured.get(node);
 }
-
-/** Long logs are slow to grade, so a short one comes first. */
-export const batchSizeUpTo = (node: RaftNode, largest: number): number | undefined =>
-  limitIn(batchesFor(node, 12)) ?? limitIn(batchesFor(node, largest + 2));
 
 /** The last batch is only what was left. If it is the largest, the others were probes. */
 function limitIn(batches: readonly number[]): number | undefined {

@@ -90,6 +90,9 @@ export const readsAtOldLeader: ShortRun = {
     const old = elect(run).id;
     isolate(run, old);
     readAtOldLeader(run, old);
+    // It learns that it was replaced while the reads still wait.
+    run.heal();
+    run.runFor(2 * heartbeatInterval);
   },
 };
 

@@ -1,9 +1,10 @@
 // Trials of what must come of a change of members when little or nothing goes wrong.
 
+import { groupsOf, isSame } from '../checks/quorums.ts';
 import { electionTimeout, seededTiming } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { areVoters, changeTo, stopOthers, votersOf } from './administrator.ts';
+import { areVoters, changeTo, isJoint, stopOthers, votersOf } from './administrator.ts';
 import {
   appliedWithinMs,
   currentLeader,
@@ -171,7 +172,7 @@ export const lastOfTwo: Trial = {
   name: 'last-of-two',
   title: 'Two nodes, and a change that only one of them stores',
   paper: 'thesis §4.1, §4.2.2, Fig. 4.6',
-  says: 'A leader removes itself or adds the other node, and both crash before the other hears of it. When they are back, somebody leads.',
+  says: 'A leader removes itself or adds the other node, and both crash after each entry of that change, before the other hears of it. When they are back, somebody leads.',
   runs: 1,
   nodes: () => nodesNamed(2),
   play(run) {
@@ -185,18 +186,26 @@ export const lastOfTwo: Trial = {
   },
 };
 
+/** Both nodes crash after each entry of a change, before it gets to the other one. Everything else arrives, so a new node catches up. */
 function changeAlone(run: Run, voters: readonly NodeId[]): void {
   serve(run, `alone=${voters.length}`);
+  const { nodes } = run.cluster;
   const leader = leaderId(run);
-  const [other = leader] = others(run, leader);
-  const isVoter = () => votersOf(run, leader).includes(other);
-  const joins = !isVoter();
+  const known = [groupsOf(run.stateOf(leader))];
+  const hasNext = (id: NodeId) =>
+    leads(run, id) && !known.some((groups) => isSame(groups, groupsOf(run.stateOf(id))));
   restartAll(run);
   run.change(leader, ...voters);
-  // A node that joins has to catch up first. Everything arrives except the entry that gives it a vote.
-  for (let waitedMs = 0; joins && waitedMs < 400 && !isVoter(); waitedMs++) run.runFor(1);
-  run.dropAll();
-  for (const id of [leader, other]) run.crash(id);
-  restartAll(run);
+  for (let isOver = false; !isOver;) {
+    for (let waitedMs = 0; waitedMs < appliedWithinMs && !nodes.some(hasNext); waitedMs++)
+      run.runFor(1);
+    const next = nodes.find(hasNext);
+    if (next !== undefined) known.push(groupsOf(run.stateOf(next)));
+    // A joint configuration is followed by the new one.
+    isOver = next === undefined || !isJoint(run, next);
+    run.dropAll();
+    for (const id of nodes) run.crash(id);
+    restartAll(run);
+  }
   elect(run);
 }

@@ -3,17 +3,14 @@
 import { field } from '../checks/steps.ts';
 import type { Run } from '../cluster/run.ts';
 import type { Envelope } from '../cluster/step.ts';
-import { batchSizeUpTo } from './batch-size.ts';
+import { batchSizeOf } from './batch-size.ts';
 import { Command, neverApplied } from './expectations.ts';
 import { Steering } from './steering.ts';
 import { expect, miss, missedIn } from './trial.ts';
 
-/** Longer logs belong in the heavy runs, where a node that reaches a limit loses nothing. */
-const largestBatch = 50;
-
 /** For three nodes. A leader may go back as far as it likes, if it also comes forward again. */
 export function repeatRejections(run: Run, repair = repairAndCommit): void {
-  const batch = batchSizeUpTo(run.cluster.node, largestBatch);
+  const batch = batchSizeOf(run.cluster.node);
   // Without a limit, every request reaches the end of the log, wherever it starts.
   if (batch === undefined) return;
   const steer = new Steering(run);

@@ -5,6 +5,7 @@ import { acknowledgments } from './acknowledgments.ts';
 import { clients } from './clients.ts';
 import { commit } from './commit.ts';
 import { halfRight } from './half-right.ts';
+import { hidden } from './hidden.ts';
 import { leftOut } from './left-out.ts';
 import { majorities } from './majorities.ts';
 import { members } from './members.ts';
@@ -43,6 +44,7 @@ export const bugs: readonly Bug[] = [
   ...leftOut,
   ...stalls,
   ...halfRight,
+  ...hidden,
   ...together,
   ...plain,
 ];

@@ -38,6 +38,12 @@ const using = (which: (me: Me) => Configuration) =>
     },
   });
 
+const keepsStill = inChapter11(chapter11.startPreVote, {
+  when: {
+    'is a voter, or its removal may not be committed yet': (me) => isVoter(me.configuration, me.id),
+  },
+});
+
 export const members: readonly Bug[] = [
   {
     name: 'two-nodes-at-once',
@@ -66,12 +72,16 @@ export const members: readonly Bug[] = [
     name: 'removed-node-keeps-still',
     wrong: 'A node that is not a voter by its own log never stands, committed or not.',
     origin: 'thesis §4.2.2, Fig. 4.6; https://github.com/cowsql/raft/issues/150',
-    ...inChapter11(chapter11.startPreVote, {
-      when: {
-        'is a voter, or its removal may not be committed yet': (me) =>
-          isVoter(me.configuration, me.id),
-      },
-    }),
+    ...keepsStill,
+  },
+  {
+    name: 'removed-node-keeps-still-after-a-joint-change',
+    chapter,
+    wrong:
+      'Every change goes through a joint configuration, and a node that is not a voter by its own log never stands.',
+    origin: '§6, thesis §4.2.2, Fig. 4.6',
+    damages: ['start-pre-vote'],
+    node: keepsStill.node.without('change-one'),
   },
   {
     name: 'removed-leader-sends-no-more',

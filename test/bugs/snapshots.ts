@@ -57,6 +57,20 @@ const installingWith = (after: (me: SnapshotsState, before: SnapshotsState) => v
 /** A log of which nothing is left is taken for one that never held anything. */
 const forgetful = (log: Log): Log => (log.lastIndex === log.lastIncludedIndex ? Log.empty : log);
 
+/** Keeps the term of the last applied entry in a field, as a node does that takes a snapshot only when it has to send one. */
+function stepWithStaleTerm(before, event) {
+  const { state, effects } = protocol.step(before, event);
+  const applies = effects.some(({ type }) => type === 'apply');
+  const { appliedTerm = before.snapshot?.lastIncludedTerm ?? 0 } = before;
+  const noted = applies ? state.log.termAt(state.lastApplied) : appliedTerm;
+  const withNoted = (effect) =>
+    effect.message?.lastIncludedIndex === state.lastApplied &&
+    effect.message.type === 'InstallSnapshot'
+      ? { ...effect, message: { ...effect.message, lastIncludedTerm: noted } }
+      : effect;
+  return { state: { ...state, appliedTerm: noted }, effects: effects.map(withNoted) };
+}
+
 export const snapshots: readonly Bug[] = [
   {
     name: 'installed-and-not-committed',
@@ -100,6 +114,24 @@ export const snapshots: readonly Bug[] = [
       (me) => me.currentTerm,
       (me) => me.sessions,
     ),
+  },
+  {
+    name: 'end-of-a-stale-term',
+    wrong: 'A new snapshot keeps the lastIncludedTerm of the previous one.',
+    origin: '§7, Fig. 12',
+    ...compactingWith(
+      (me) => me.snapshot?.lastIncludedTerm ?? me.log.termAt(me.lastApplied) ?? 0,
+      (me) => me.sessions,
+    ),
+  },
+  {
+    name: 'installed-snapshot-sent-with-a-stale-term',
+    chapter,
+    wrong:
+      'A node notes the term of each entry that it applies, but not that of a snapshot that it installs. It sends its snapshots with the noted term, if it has applied nothing since.',
+    origin: '§7, Fig. 13',
+    damages: ['install-snapshot'],
+    node: { init: protocol.init, step: stepWithStaleTerm },
   },
   {
     name: 'snapshot-without-sessions',

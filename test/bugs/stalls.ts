@@ -112,6 +112,15 @@ export const stalls: readonly Bug[] = [
     }),
   },
   {
+    name: 'no-election-while-receiving',
+    wrong:
+      'A node that has received a part of a snapshot starts no election, even if its leader is gone.',
+    origin: '§5.2, §7, Fig. 2 Followers 2',
+    ...inChapter11(elections.startPreVote, {
+      when: { 'no snapshot is arriving': (me) => me.receiving === null },
+    }),
+  },
+  {
     name: 'no-vote-for-strangers',
     wrong: 'A node refuses a candidate that is not in its own configuration.',
     origin: 'thesis §4.1',

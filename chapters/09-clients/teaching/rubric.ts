@@ -7,7 +7,7 @@ import {
   votersKeepQuiet,
 } from '../../../lib/checks/client-properties.ts';
 import { staleRead, wrongAnswer } from '../../../lib/checks/harms.ts';
-import { readsAreConfirmed } from '../../../lib/checks/read-properties.ts';
+import { readsAreConfirmed, waitingReadsAreRefused } from '../../../lib/checks/read-properties.ts';
 import { difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import { finishesAtOnce } from '../../../lib/checks/task-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
@@ -28,6 +28,11 @@ export const sessions: Feature = {
     unsafe(readsAreFresh, staleRead),
     unsafe(readsAreConfirmed, staleRead),
     unsafe(votersKeepQuiet, staleRead, usesLeases),
+    // A client that numbers its requests asks again, so Raft needs no such answer.
+    difference(
+      waitingReadsAreRefused,
+      'A client waits for its timeout before it asks another node.',
+    ),
   ],
   goals: [retries],
   shortRuns: [readsAfterElection, readsAtOldLeader, readsAfterRestart],

@@ -9,6 +9,7 @@ import {
   snapshotIsApplied,
   snapshotIsTrue,
   snapshotKeepsWhatFollows,
+  snapshotsNameTheirEnd,
   snapshotsReplaceConflicts,
 } from '../../../lib/checks/snapshot-properties.ts';
 import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
@@ -21,12 +22,14 @@ import {
   snapshotAgain,
   voteAfterSnapshot,
 } from '../../../lib/trials/late-snapshots.ts';
+import { relay } from '../../../lib/trials/relay.ts';
 import { stormsWithClients } from '../../../lib/trials/survive-storms.ts';
 import { rubric as before } from '../../09-clients/teaching/rubric.ts';
 
 export const snapshots: Feature = {
   checks: [
     unsafe(snapshotCoversLog, lostEntry),
+    unsafe(snapshotsNameTheirEnd, lostEntry),
     unsafe(snapshotIsTrue, wrongAnswer),
     unsafe(snapshotKeepsWhatFollows, lostEntry),
     unsafe(snapshotsReplaceConflicts, differentLogs),
@@ -37,6 +40,7 @@ export const snapshots: Feature = {
   ],
   goals: [leftBehind, unheard, interrupted],
   shortRuns: [lateSnapshots, snapshotAgain, voteAfterSnapshot, crossedSnapshots],
+  heavyRuns: [relay],
 };
 
 export const rubric = rubricOf([...before.features, snapshots], {

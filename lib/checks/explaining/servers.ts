@@ -191,26 +191,6 @@ export const commitIndexStartsOver = everyStep({
   },
 });
 
-export const snapshotsNameTheirEnd = everyStep({
-  name: 'A snapshot has the term of its last entry',
-  paper: '§7, Fig. 12',
-  says: 'lastIncludedTerm is the term of the last entry that a snapshot replaces.',
-  needsHistory: true,
-  breaks: ifCompleted(({ node, state, event, received }, before) => {
-    const { lastIncludedIndex: index, lastIncludedTerm: said } = logOf(state);
-    // A leader's message may first replace an entry that is not committed.
-    const mayBeNew = state.role !== 'leader' && index > (before.commitIndex ?? 0);
-    const witness = mayBeNew ? received?.sender : before;
-    if (!event || !witness || (mayBeNew && index > (witness.commitIndex ?? 0))) return undefined;
-    const term = logOf(witness).termAt(index) ?? said;
-    if (term === said) return undefined;
-    return [
-      `entry ${index} has term ${term}`,
-      `${node} has lastIncludedIndex ${index} with lastIncludedTerm ${said}`,
-    ];
-  }),
-});
-
 export const logsFollowSnapshots = everyStep({
   name: 'The log continues after the snapshot',
   paper: '§7, Fig. 13 InstallSnapshot 7',

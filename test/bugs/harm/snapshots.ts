@@ -6,6 +6,7 @@ import {
   snapshotCoversLog,
   snapshotIsTrue,
   snapshotKeepsWhatFollows,
+  snapshotsNameTheirEnd,
   snapshotsReplaceConflicts,
 } from '../../../lib/checks/snapshot-properties.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
@@ -49,6 +50,52 @@ export const snapshots: readonly Harm[] = [
       rules: ['compact-log'],
       alsoCheck:
         "that you discard no further than the snapshot's last index, which is lastApplied, not commitIndex or the end of the log",
+    },
+  },
+  {
+    property: snapshotsNameTheirEnd,
+    ...fromZoo('end-of-a-stale-term'),
+    nodes: three,
+    script(run) {
+      lead(run, 'A', 'B', 'C');
+      compact(run, 'A', 'B');
+      run.note(
+        'B and C catch up. Then A is cut off, and appends four commands that no other node gets.',
+      );
+      run.prologue(() => {
+        run.timeout('A', 'heartbeat');
+        run.settle();
+        connect(run, 'B', 'C');
+        for (const command of ['x=1', 'x=2', 'x=3', 'x=4']) run.request('A', command);
+      });
+      lead(run, 'B', 'C');
+      run.note('B commits z=1 and z=2 with C.');
+      run.prologue(() => {
+        for (const command of ['z=1', 'z=2']) replicate(run, 'B', command, 'C');
+      });
+      run.request('B', 'z=3');
+      deliverLatest(run, 'AppendEntries', 'B', 'C');
+      run.note(
+        'B commits z=3 at index 8 in term 2, and takes a snapshot. But the snapshot says that its last entry is from term 1.',
+      );
+      deliverLatest(run, 'AppendEntriesReply', 'C', 'B');
+      run.crash('B');
+      run.note(
+        "Now B's log seems to end at index 8 with term 1, just like A's. So B can vote for A.",
+      );
+      run.restart('B');
+      run.timeout('B');
+      connect(run, 'A', 'B');
+      elect(run, 'A', 'B');
+      exchange(run, 'AppendEntries', 'A', 'B');
+    },
+    repair: {
+      does: 'Take lastIncludedTerm from the entry at lastIncludedIndex, before you discard it. It stands in for that entry in elections and in the consistency check.',
+      here: "B's snapshot ends with term 2, so B refuses to vote for A, whose log ends with term 1.",
+      paper: 'Raft paper, §7 and Figure 12; dissertation, §5.1',
+      rules: ['compact-log', 'install-snapshot'],
+      alsoCheck:
+        'that you also update any copy of that term when you install a snapshot or restart from one, and that a leader sends the term of the snapshot, not its current term',
     },
   },
   {

@@ -46,6 +46,14 @@ export const members: readonly Variant[] = [
     }),
   },
   {
+    name: 'removed-node-keeps-asking',
+    chapter,
+    allowed:
+      'A node without a vote stands for election even if it knows that its removal is committed. It does not count its own vote.',
+    origin: 'thesis §4.2.2, §4.2.3',
+    node: protocol.without('start-pre-vote', 'is a voter, or its removal may not be committed yet'),
+  },
+  {
     name: 'change-waits',
     chapter,
     allowed: 'A change that comes too soon is taken on, and waits until it may go into the log.',

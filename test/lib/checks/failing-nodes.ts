@@ -1,7 +1,9 @@
 // Faulty nodes for the checks that have no run in test/bugs/harm, and that no result of the zoo names.
 
+import { cancelReads } from '../../../chapters/09-clients/clients.ts';
 import type { Bug } from '../../bugs/bug.ts';
 import { bugs } from '../../bugs/bugs.ts';
+import { inChapter9 } from '../../bugs/in-chapter.ts';
 import { figure2With } from '../../bugs/plain.ts';
 import { variants } from '../../bugs/variants/variants.ts';
 import { chapterNamed } from '../../support.ts';
@@ -116,6 +118,14 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Subjec
   'A term is written before it is sent': ['power-failure 0', zoo('newer-term-not-written')],
   'A node restarts as a follower': ['power-failure 0', zoo('starts-as-leader')],
   'A candidate writes its own vote': ['power-failure 0', zoo('own-vote-not-written')],
+  'A former leader turns away its reads': [
+    'reads-at-old-leader 0',
+    inChapter9(cancelReads, {
+      then(me) {
+        Object.assign(me, { waitingReads: [], round: 0, roundAnswered: {} });
+      },
+    }),
+  ],
   'A snapshot is applied': ['left-behind 0', zoo('installed-and-not-committed')],
   'A successor is a voter': ['constant-changes 1', zoo('handed-over-to-a-stranger')],
   'A pre-vote from an older term is refused': [

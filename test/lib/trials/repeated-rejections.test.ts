@@ -7,6 +7,7 @@ import { tryOut } from '../../../lib/trials/trial.ts';
 import { hosts } from '../../plain/family/hosts.ts';
 import { assignmentFor } from '../../plain/family/marks.ts';
 import { nodeWith } from '../../plain/family/node.ts';
+import { longTest } from '../../tiers.ts';
 
 const design = {
   ...hosts['as-in-the-paper'],
@@ -31,13 +32,16 @@ const problemsOf = (node) =>
     .filter(({ goal }) => goal === repairsLogs)
     .flatMap(({ script, seed }) => tryOut(script, node, seed, [], {}).problem ?? []);
 
-for (const entriesPerMessage of [1, 8, 50]) {
-  test(`with batches of ${entriesPerMessage}, nextIndex may recover slowly, but must not stay low`, (t) => {
-    const node = nodeWith({ ...design, entriesPerMessage });
-    t.deepEqual(problemsOf(node), []);
-    t.deepEqual(problemsOf(afterOldAcknowledgment(node, (index) => index + 1)), []);
-    const stuck = afterOldAcknowledgment(node, (index) => index);
-    t.match(problemsOf(stuck).join(), /A has not applied after-rejections=1/);
-    t.end();
-  });
+for (const entriesPerMessage of [1, 8, 64, 100]) {
+  (entriesPerMessage > 8 ? longTest : test)(
+    `with batches of ${entriesPerMessage}, nextIndex may recover slowly, but must not stay low`,
+    (t) => {
+      const node = nodeWith({ ...design, entriesPerMessage });
+      t.deepEqual(problemsOf(node), []);
+      t.deepEqual(problemsOf(afterOldAcknowledgment(node, (index) => index + 1)), []);
+      const stuck = afterOldAcknowledgment(node, (index) => index);
+      t.match(problemsOf(stuck).join(), /A has not applied after-rejections=1/);
+      t.end();
+    },
+  );
 }

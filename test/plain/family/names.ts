@@ -49,7 +49,7 @@ export const withHiddenFields = (node: RaftNode): RaftNode =>
     },
   );
 
-function withNames(node: RaftNode, ofState: Names, ofMessages: Names): RaftNode {
+export function withNames(node: RaftNode, ofState: Names, ofMessages: Names): RaftNode {
   const [toState, toEvent] = [inverse(ofState), inverse(ofMessages)];
   return {
     init: (id, peers, saved) =>
