@@ -56,14 +56,13 @@ test('in each linked myth, the logs end as the page says, and a leader lacks a c
   t.end();
 });
 
-test('without refuse-stale-leader, a node takes an old entry, and two apply different ones', (t) => {
+test('without refuse-stale-leader, an old leader overwrites a committed entry, and a later leader lacks it', (t) => {
   const [[, name, rule], ...others] = page.matchAll(/([\w-]+)\/what-breaks\.md#([\w-]+)/g);
   const chapter = chapterNamed(name);
   const finding = knownFindings(chapter).find((each) => each.rule === rule);
-  const properties = paperProperties.filter((each) => each.name === 'State Machine Safety');
-  const { run, logs } = replay(nodesFor(chapter, finding).node, finding.acts, properties);
-  t.equal(run.violation?.property, 'State Machine Safety');
-  t.deepEqual(logs.slice(-2), ['1, 2, 2', '1, 1, 2']);
+  const { run, logs } = replay(nodesFor(chapter, finding).node, finding.acts);
+  t.equal(run.violation?.property, 'Leader Completeness');
+  t.deepEqual(logs.slice(-2), ['2, 2, 1', '2, 1, 1']);
   t.deepEqual(others, []);
   t.end();
 });
