@@ -126,7 +126,9 @@ export const machineFollowsLog = everyStep({
       );
       if (isRight || executed.index !== lastApplied) return undefined;
       const entries = sayValue(logOf(state).upTo(lastApplied));
-      const once = executed.hasSkipped ? ' if each numbered command counts once' : '';
+      const once = executed.hasSkipped
+        ? " if a command is skipped unless its number is its client's highest so far"
+        : '';
       return [
         `${node} has lastApplied ${lastApplied}, and the entries up to there, ${entries}, give ${sayValue(executed.store)}${once}`,
         `the machine of ${node} holds ${sayValue(state.machine)}`,

@@ -162,8 +162,14 @@ function commitWatch(
 }
 
 /** A node that is no voter may store the entry, too, and so may one store another entry at that index. */
-function sayStorers(leader: NodeState, stored: ReadonlySet<NodeId>): string {
-  const share = sayShare(groupsOf(leader), leader.configuration ? 'voters' : 'nodes', stored);
+function sayStorers(
+  leader: NodeState,
+  stored: ReadonlySet<NodeId>,
+  configurations: readonly Configuration[],
+): string {
+  // A leader may leave a joint configuration in the step that commits it.
+  const groups = configurations.find(({ length }) => length > 1) ?? groupsOf(leader);
+  const share = sayShare(groups, leader.configuration ? 'voters' : 'nodes', stored);
   return `${share} ever stored the entry that ${leader.id} has at ${leader.commitIndex}`;
 }
 
@@ -173,7 +179,7 @@ export const watchMajorityOfLogs = (): Watch =>
     const stored = storedBy(leader.commitIndex ?? 0);
     return configurations.some((groups) => isMajority(groups, stored))
       ? undefined
-      : sayStorers(leader, stored);
+      : sayStorers(leader, stored, configurations);
   });
 
 /** Invariant: each committed entry was stored by some node of every quorum (§5.3). By Log Matching, checking the last suffices. */
@@ -182,11 +188,11 @@ export const commitNeedsMajority = everyStep({
   paper: '§5.3, Fig. 2 Leaders 4',
   says: 'A leader commits an entry only when every quorum contains a node that has stored it.',
   watch: () =>
-    commitWatch((leader, log, storedBy, meetsQuorums) => {
+    commitWatch((leader, log, storedBy, meetsQuorums, configurations) => {
       const { commitIndex = 0 } = leader;
       const stored = storedBy(commitIndex);
       if (meetsQuorums(stored)) return undefined;
-      return sayStorers(leader, stored);
+      return sayStorers(leader, stored, configurations);
     }),
 });
 
@@ -196,11 +202,11 @@ export const halfDoesNotCommit = everyStep({
   paper: '§5.3, Fig. 2 Leaders 4',
   says: 'In a cluster of even size, a leader does not commit an entry that exactly half of the nodes have stored.',
   watch() {
-    const watch = commitWatch((leader, log, storedBy, meetsQuorums) => {
+    const watch = commitWatch((leader, log, storedBy, meetsQuorums, configurations) => {
       const { commitIndex = 0 } = leader;
       const stored = storedBy(commitIndex);
       if (!meetsQuorums(stored) || isMajority(groupsOf(leader), stored)) return undefined;
-      return sayStorers(leader, stored);
+      return sayStorers(leader, stored, configurations);
     });
     let isFixedAndEven = true;
     return (now, before) => {

@@ -4,7 +4,7 @@
 import { messagesIn } from '../checks/effects.ts';
 import type { Fact } from '../checks/property.ts';
 import { groupsOf, isMajority, sayVoters } from '../checks/quorums.ts';
-import { field, termOf } from '../checks/steps.ts';
+import { field, isUpToDate, termOf } from '../checks/steps.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Step } from '../cluster/step.ts';
 import { sameContent } from '../node/canonical.ts';
@@ -86,7 +86,12 @@ function stuckPairs(cluster: Cluster, statesOf: StatesOf, late: readonly Step[])
     const last = cluster.stateOf(from);
     if (!isMajority(groupsOf(last), new Set(side))) return [];
     if (!side.flatMap(statesOf).some(leads))
-      return reached.map((to) => ({ from, to, stuck: [sayUnelected(last, late)] }));
+      return (
+        reached
+          // A voter with a more up-to-date log is right to refuse.
+          .filter((to) => isUpToDate(last, cluster.stateOf(to)))
+          .map((to) => ({ from, to, stuck: [sayUnelected(last, late)] }))
+      );
     const own = statesOf(from);
     if (!own.every((state) => leads(state) && termOf(state) === termOf(last))) return [];
     return reached.map((to) => ({ from, to, stuck: stuckValues(own, statesOf(to)) }));
