@@ -192,8 +192,10 @@ function changeAlone(run: Run, voters: readonly NodeId[]): void {
   const { nodes } = run.cluster;
   const leader = leaderId(run);
   const known = [groupsOf(run.stateOf(leader))];
+  // A leader may step down in the step in which it appends its removal.
   const hasNext = (id: NodeId) =>
-    leads(run, id) && !known.some((groups) => isSame(groups, groupsOf(run.stateOf(id))));
+    (id === leader || leads(run, id)) &&
+    !known.some((groups) => isSame(groups, groupsOf(run.stateOf(id))));
   restartAll(run);
   run.change(leader, ...voters);
   for (let isOver = false; !isOver;) {
