@@ -61,3 +61,21 @@ export const oldVoteLeavesDisk = everyStep({
     ];
   }),
 });
+
+export const diskIsCompacted = everyStep({
+  name: 'Discarded entries leave the disk',
+  paper: '§7; our own addition',
+  says: 'A node that discards entries deletes them from its disk in the same step.',
+  isAboutDisks: true,
+  breaks: ifCompleted(({ node, state, diskAfter }, before) => {
+    const { lastIncludedIndex: discarded } = logOf(state);
+    if (!diskAfter || discarded <= logOf(before).lastIncludedIndex) return undefined;
+    const { lastIncludedIndex: onDisk } = logOf(diskAfter.latest);
+    return onDisk < discarded
+      ? [
+          `${node} discards its entries up to ${discarded}`,
+          `the log on its disk begins at ${onDisk + 1}`,
+        ]
+      : undefined;
+  }),
+});

@@ -13,6 +13,7 @@ import {
   snapshotsReplaceConflicts,
 } from '../../../lib/checks/snapshot-properties.ts';
 import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
+import { diskIsCompacted } from '../../../lib/checks/task-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { crossedSnapshots } from '../../../lib/trials/crossed-snapshots.ts';
@@ -43,7 +44,14 @@ export const snapshots: Feature = {
   heavyRuns: [relay],
 };
 
+/** For each chapter whose exercise asks for compact-log. */
+export const compactsDisk = difference(
+  diskIsCompacted,
+  'A node discards entries only in memory, so the log on its disk keeps growing.',
+);
+
 export const rubric = rubricOf([...before.features, snapshots], {
   idea: [shortLogs, leftBehind],
+  checks: [compactsDisk],
   goals: [stormsWithClients],
 });

@@ -37,7 +37,7 @@ import {
 import { stormsWithChanges } from '../../../lib/trials/survive-storms.ts';
 import { underLoad } from '../../../lib/trials/transfers.ts';
 import { rivalOfSuccessor } from '../../../lib/trials/rivals.ts';
-import { rubric as before } from '../../10-snapshots/teaching/rubric.ts';
+import { compactsDisk, rubric as before } from '../../10-snapshots/teaching/rubric.ts';
 
 export const membership: Feature = {
   abilities: { changes: true },
@@ -87,5 +87,6 @@ const transfer: Feature = {
 
 export const rubric = rubricOf([...before.features, membership, transfer], {
   idea: [removeAndAdd],
+  checks: [compactsDisk],
   goals: [shortLogs],
 });

@@ -34,6 +34,11 @@ export const milestonesWithoutDisk: readonly Assignment[] = [
     name: 'capstone-replicate',
     title: 'Replicate',
     quotedRules: plainRules.replicate,
+    // The chapter's own checks are about the task of its exercise.
+    ...gradedBy({
+      ...replication.rubric,
+      checks: replication.rubric.features.flatMap(({ checks = [] }) => checks),
+    }),
     adds: 'The log: append, check, commit, apply, and answer. Only an up-to-date candidate gets a vote (§5.3, §5.4.1).',
   },
   {

@@ -4,8 +4,9 @@ import * as chapter4 from '../../../chapters/04-replication/replication.ts';
 import * as chapter7 from '../../../chapters/07-prevote/prevote.ts';
 import * as chapter8 from '../../../chapters/08-persistence/persistence.ts';
 import * as chapter9 from '../../../chapters/09-clients/clients.ts';
+import * as chapter10 from '../../../chapters/10-snapshots/snapshots.ts';
 import type { Variant } from '../bug.ts';
-import { inChapter4, inChapter8, inChapter9 } from '../in-chapter.ts';
+import { inChapter4, inChapter8, inChapter9, inChapter10 } from '../in-chapter.ts';
 
 export const unfinishedTasks: readonly Variant[] = [
   {
@@ -52,6 +53,17 @@ export const unfinishedTasks: readonly Variant[] = [
         me.waitingReads = me.waitingReads.slice(0, 1);
         chapter9.answerReads.then(me, event, act);
         me.waitingReads = later;
+      },
+    }),
+  },
+  {
+    name: 'discarded-entries-stay-on-disk',
+    allowed: 'It writes its snapshot to disk, and leaves the log there as it is.',
+    origin: '§7',
+    ...inChapter10(chapter10.compactLog, {
+      then(me, event, act) {
+        const persist = () => act.persist({ snapshot: me.snapshot });
+        chapter10.compactLog.then(me, event, { ...act, persist });
       },
     }),
   },

@@ -145,6 +145,7 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Subjec
   'One step finishes answer-reads': ['steady-leader 0', zoo('answers-one-read-per-event')],
   'A leader writes before it sends': ['power-failure 0', zoo('leader-writes-in-parallel')],
   'A new term is written without the old vote': ['recovery 2', zoo('old-vote-stays-on-disk')],
+  'Discarded entries leave the disk': ['short-logs 0', zoo('discarded-entries-stay-on-disk')],
   'Members stay during a transfer': [
     'found-by-search 0',
     without('11-membership', 'enter-joint', 'leadership is not being transferred'),
