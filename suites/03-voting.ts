@@ -145,7 +145,7 @@ test("Paper: A refusal does not reset the election timer", async (t) => {
   keeps(t, 'A refusal does not reset the election timer');
 });
 
-// A node whose election timer runs out restarts it, and asks all others for their support. If it stands for election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
+// A node whose election timer runs out restarts it, and asks all other voters for their support, unless it has no vote itself. If it stands for election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');

@@ -103,7 +103,7 @@ test("Goal: A new member gets votes from nodes that do not know it", async (t) =
   reaches(t, 'new-member-leads');
 });
 
-// A leader removes itself or adds the other node, and both crash before the other hears of it. When they are back, somebody leads. (thesis §4.1, §4.2.2, Fig. 4.6)
+// A leader removes itself or adds the other node, and both crash after each entry of that change, before the other hears of it. When they are back, somebody leads. (thesis §4.1, §4.2.2, Fig. 4.6)
 // Its code is in lib/trials/members.ts.
 test("Goal: Two nodes, and a change that only one of them stores", async (t) => {
   reaches(t, 'last-of-two');
@@ -241,7 +241,7 @@ test("Paper: A refusal does not reset the election timer", async (t) => {
   keeps(t, 'A refusal does not reset the election timer');
 });
 
-// A node whose election timer runs out restarts it, and asks all others for their support. If it stands for election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
+// A node whose election timer runs out restarts it, and asks all other voters for their support, unless it has no vote itself. If it stands for election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');
@@ -563,6 +563,12 @@ test("Safety: A node that hears from a leader does not vote", async (t) => {
 // Its code is in lib/checks/snapshot-properties.ts.
 test("Safety: The snapshot covers what the log lacks", async (t) => {
   keeps(t, 'The snapshot covers what the log lacks');
+});
+
+// lastIncludedTerm is the term of the last entry that a snapshot replaces. (§7, Fig. 12, Fig. 13)
+// Its code is in lib/checks/snapshot-properties.ts.
+test("Safety: A snapshot has the term of its last entry", async (t) => {
+  keeps(t, 'A snapshot has the term of its last entry');
 });
 
 // Nodes that have applied the same entries, one by one or with a snapshot, have the same state and the same sessions. (§7, §8, thesis §6.3)
