@@ -1,7 +1,7 @@
 // Checks what an exercise asks for although Raft doesn't need it. A node that does otherwise is safe, so it only gets a note.
 
 import { logOf } from '../node/log.ts';
-import type { NodeEvent, NodeState } from '../node/contract.ts';
+import type { NodeEvent, NodeId, NodeState } from '../node/contract.ts';
 import { writtenBeforeSent } from './effects.ts';
 import type { Property } from './property.ts';
 import { everyStep, ifCompleted } from './property.ts';
@@ -50,16 +50,23 @@ export const leaderWritesBeforeSending = everyStep({
 export const oldVoteLeavesDisk = everyStep({
   name: 'A new term is written without the old vote',
   paper: 'Fig. 2 Persistent state; our own addition',
-  says: 'A node that has not voted in the term on its disk has no vote there, either.',
+  says: 'A node that has not voted in its term has no vote after a restart, either.',
   isAboutDisks: true,
-  breaks: ifCompleted(({ node, state, diskAfter }) => {
-    const { currentTerm, votedFor } = diskAfter?.synced ?? {};
-    if (state.votedFor !== null || !votedFor || currentTerm !== termOf(state)) return undefined;
-    return [
-      `${node} has not voted in term ${currentTerm}`,
-      `the disk of ${node} has term ${currentTerm} and a vote for ${votedFor}`,
-    ];
-  }),
+  watch() {
+    /** Each node's state after its latest event. What a disk means shows only at a restart. */
+    const latest = new Map<NodeId, NodeState>();
+    return ({ node, state, event, lost, restarted }) => {
+      if (event || lost) latest.set(node, lost ?? state);
+      const was = latest.get(node);
+      const { votedFor } = state;
+      if (!restarted || !votedFor || was?.votedFor !== null || termOf(was) !== termOf(state))
+        return undefined;
+      return [
+        `${node} has not voted in term ${termOf(was)}`,
+        `${node} restarts with a vote for ${votedFor}`,
+      ];
+    };
+  },
 });
 
 export const diskIsCompacted = everyStep({

@@ -144,7 +144,10 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Subjec
   'One step finishes advance-commit-index': ['recovery 0', zoo('commits-one-entry-per-event')],
   'One step finishes answer-reads': ['steady-leader 0', zoo('answers-one-read-per-event')],
   'A leader writes before it sends': ['power-failure 0', zoo('leader-writes-in-parallel')],
-  'A new term is written without the old vote': ['recovery 2', zoo('old-vote-stays-on-disk')],
+  'A new term is written without the old vote': [
+    'storms-with-restarts 1',
+    zoo('old-vote-stays-on-disk'),
+  ],
   'Discarded entries leave the disk': ['short-logs 0', zoo('discarded-entries-stay-on-disk')],
   'Members stay during a transfer': [
     'found-by-search 0',

@@ -196,7 +196,7 @@ visit(
 visit('the run of a missed goal shows what fails to happen', first, async (t, live, page) => {
   await write(page, withoutTimer);
   await says(page, 'A healthy leader does not stay');
-  t.match(await textOf(live), /No message was lost, but now A is follower/);
+  t.match(await textOf(live), /A stopped leading, and now A is follower/);
   t.doesNotMatch(await textOf(live), /goes wrong/, 'it is not at the first, healthy step');
   await verdictOf(page).getByRole('button', { name: 'step 1', exact: true }).first().click();
   await live.getByText('This is where become-leader goes wrong').waitFor();
