@@ -37,7 +37,7 @@ export const exercisePlans: Readonly<Record<string, ExercisePlan>> = {
         'A leader answers only for entries of its own term, and not for a no-op. Other nodes apply entries without answering.',
     },
   },
-  '05-conflict-backoff': { withheld: { 'jump-back': 'the reply is about the latest attempt' } },
+  '05-conflict-backoff': { withheld: { 'jump-back': 'the logs are not known to match there' } },
   '06-partitions': { withheld: { 'note-contact': 'the follower is not on the list yet' } },
   '07-prevote': {
     adds: {

@@ -7,13 +7,21 @@ import { list } from '../lib/trace/words.ts';
 export const unchecked: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   '01-roles': { 'start-election': ['is not the leader'] },
   '03-voting': { 'request-votes': ['is a candidate'], 'count-vote': ['is still a candidate'] },
-  '05-conflict-backoff': { 'jump-back': ['the entries were rejected'] },
+  '05-conflict-backoff': {
+    'jump-back': [
+      'is the leader',
+      'the reply is from the current term',
+      'the entries were rejected',
+      'the reply is about the latest attempt',
+    ],
+    'catch-up': ['is the leader', 'the reply is from the current term'],
+  },
   '06-partitions': { 'note-contact': ['is the leader', 'the reply is from the current term'] },
   '07-prevote': {
     'grant-pre-vote': ["the candidate's next term is newer than mine"],
   },
   '09-clients': { 'note-round': ['the reply is for a later round than before'] },
-  '10-snapshots': { 'count-snapshot': ['the reply is from the current term'] },
+  '10-snapshots': { 'count-snapshot': ['is the leader', 'the reply is from the current term'] },
   '11-membership': {
     'change-one': ['leadership is not being transferred'],
     'enter-joint': ['leadership is not being transferred'],

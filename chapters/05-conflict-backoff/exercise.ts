@@ -136,7 +136,7 @@ const refusedInTime = {
   'is the leader': (me: Me) => todo('jump-back'),
   'the reply is from the current term': (me: Me, reply: Reply) => todo('jump-back'),
   'the entries were rejected': (me: Me, reply: Reply) => todo('jump-back'),
-  'the logs are not known to match there': (me: Me, reply: Reply) => todo('jump-back'),
+  'the reply is about the latest attempt': (me: Me, reply: Reply) => todo('jump-back'),
 };
 
 // You can use:
@@ -144,8 +144,6 @@ const refusedInTime = {
 //       The last index of this term, or 0.
 //   me.currentTerm: number
 //       The latest term that this node has seen.
-//   me.matchIndex: Record<NodeId, number>
-//       On a leader, for each peer: the index of the last entry that the peer is known to store.
 //   me.nextIndex: Record<NodeId, number>
 //       On a leader, for each peer: the index of the next entry to send.
 //   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'

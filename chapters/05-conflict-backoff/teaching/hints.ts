@@ -25,8 +25,8 @@ export const hints: Hints = {
   ],
   'jump-back': [
     'A rejection may arrive late or twice. How can the leader tell that it still matters? And where may the two logs match if the leader has entries from the conflicting term? What if it has none? See the end of §5.3.',
-    'For the conditions, look at me.role, reply.term, and reply.success, and compare reply.prevLogIndex with me.matchIndex[reply.from] (0 if it is missing). What if the leader has already gone back when a rejection arrives? For the action, me.log.lastIndexOf(conflictTerm) returns 0 if the leader has no such entry.',
-    'Add a condition: reply.prevLogIndex + 1 must equal me.nextIndex[reply.from]. If the leader has entries from conflictTerm, the new nextIndex is the index after the last of them. If not, or if conflictTerm is 0, it is conflictIndex. Either way, it must not be more than prevLogIndex or less than 1.',
+    'For the conditions, look at me.role, reply.term, and reply.success, and compare reply.prevLogIndex + 1 with me.nextIndex[reply.from]. What if the follower has acknowledged those entries by the time a rejection arrives? For the action, me.log.lastIndexOf(conflictTerm) returns 0 if the leader has no such entry.',
+    'Add a condition: reply.prevLogIndex must be greater than me.matchIndex[reply.from] (0 if it is missing). If the leader has entries from conflictTerm, the new nextIndex is the index after the last of them. If not, or if conflictTerm is 0, it is conflictIndex. Either way, it must not be more than prevLogIndex or less than 1.',
   ],
   'catch-up': [
     'A message carries only a few entries. Should a follower that lacks many of them have to wait for the next heartbeat each time?',
