@@ -62,6 +62,12 @@ export function partsAddedTo(
 export const partsSince = (revision: number, { name, node }: Chapter) =>
   partsAddedTo(node, Math.max(revision, firstRevisions[name] ?? 1));
 
+/**
+ * The parts that have taken steps out of scenarios: a leader no longer answers a reply from an older term. A link names only
+ * a scenario and a step, so one that lacks these parts follows the scenario as it ran without them.
+ */
+export const partsThatShortenedScenarios = (chapter: Chapter) => partsSince(4, chapter);
+
 /** The rules of a chapter that have been corrected since a revision. */
 export const correctedSince = (revision: number, { name }: Named): string[] =>
   Object.entries(corrections[name] ?? {}).flatMap(([rule, since]) =>

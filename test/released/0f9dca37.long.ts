@@ -3,12 +3,14 @@
 import { join } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
-import { play } from '../../apps/website/browser/live-run.ts';
+import { placeIn } from '../../apps/website/browser/address.ts';
+import { asRecorded, play } from '../../apps/website/browser/live-run.ts';
 import { runIn } from '../../apps/website/browser/opened.ts';
 import { mythTraceFile } from '../../apps/website/markdown/myth-pages.ts';
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { chapters } from '../../chapters/chapters.ts';
-import { record, scenarioOf } from '../../lib/chapter/scenario.ts';
+import { partsThatShortenedScenarios } from '../../compat/revisions.ts';
+import { scenarioOf } from '../../lib/chapter/scenario.ts';
 import { passed, testsOf } from '../../lib/grader/results.ts';
 import { root, textOf } from '../../lib/root.ts';
 import { variantMyths } from '../../myths/myths.ts';
@@ -33,10 +35,20 @@ test('every scenario of a chapter keeps its name and its acts', (t) => {
   for (const [chapterName, digests] of Object.entries(scenarioActs.chapters)) {
     const chapter = chapterNamed(chapterName);
     for (const [name, digest] of Object.entries(digests)) {
-      const { steps } = record(chapter, scenarioOf(chapter, name)).trace;
-      t.equal(digestOfActs(steps), digest, `${chapterName}/${name}`);
+      const without = partsThatShortenedScenarios(chapter);
+      const { steps } = play({ ...asRecorded(chapter, scenarioOf(chapter, name)), without }).trace;
+      // This one now goes on with a heartbeat.
+      const then = name === 'leader-restarts' ? steps.slice(0, 37) : steps;
+      t.equal(digestOfActs(then), digest, `${chapterName}/${name}`);
     }
   }
+  t.end();
+});
+
+test('an old link to a step that a scenario has lost still shows that step', (t) => {
+  const { live } = placeIn('run=leader-restarts&step=36&rules=4', chapterNamed('08-persistence'));
+  const { act, node } = play(live).trace.steps[35];
+  t.deepEqual([act.type, act.message.type, node], ['deliver', 'AppendEntries', 'C']);
   t.end();
 });
 

@@ -19,8 +19,9 @@ import { foundAfter, turningPointsOf } from '../../../lib/story/narrator/turning
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { settingOf } from '../../../lib/story/picture/recorded.ts';
 import type { Setting } from '../../../lib/story/picture/scene.ts';
+import { partsThatShortenedScenarios } from '../../../compat/revisions.ts';
 import type { Part, RuleNode } from '../../../lib/rules/node.ts';
-import { hasPart, lacking } from '../../../lib/rules/node.ts';
+import { hasPart, lacking, partName } from '../../../lib/rules/node.ts';
 import {
   aboutOf,
   faultsOf,
@@ -152,7 +153,7 @@ function replay(live: LiveRun, goOn?: (run: Run) => void): Played {
   const about = aboutOf(chapter, scenario);
   const { trace } = recordRun(about, own ?? node, { ...scenario, timing }, (run) => {
     watch(run);
-    if (without.length > 0) followActs(run, chapter, scenario, upTo);
+    if (without.length > 0) followActs(run, live);
     else followUpTo(run, scenario, upTo);
     isTakenOver = true;
     scripted = run.steps;
@@ -191,8 +192,10 @@ function followUpTo(run: Run, scenario: Scenario, upTo?: number): void {
 }
 
 /** Does what happened in a scenario, as far as it is still possible with other rules. */
-function followActs(run: Run, chapter: Chapter, scenario: Scenario, upTo?: number): void {
-  const { steps } = record(chapter, scenario).trace;
+function followActs(run: Run, { chapter, scenario, upTo, without }: LiveRun): void {
+  const shortening = partsThatShortenedScenarios(chapter).map(partName);
+  const off = without.filter((part) => shortening.includes(partName(part)));
+  const { steps } = record({ ...chapter, node: lackingAll(chapter.node, off) }, scenario).trace;
   for (const { act } of steps.slice(0, upTo)) run.attempt(act);
 }
 

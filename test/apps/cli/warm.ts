@@ -25,7 +25,8 @@ function start(env: NodeJS.ProcessEnv): string {
   });
   output.forEach((file) => closeSync(file));
   child.unref();
-  process.once('exit', () => {
+  // Tape's own listener calls process.exit, so one that comes after it would never run.
+  process.prependOnceListener('exit', () => {
     if (child.exitCode === null) killTree(child.pid);
     rmSync(folder, { recursive: true, force: true });
   });
