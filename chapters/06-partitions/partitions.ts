@@ -98,7 +98,7 @@ export const stepDown = rule({
     'has not heard from a majority': (me) => me.heardFrom.length + 1 < chapter3.majority(me),
   },
   then(me) {
-    // The term stays, so the vote must stay, too. Otherwise this node could vote twice in one term.
+    // The term stays, so the vote stays, too: a node gets a new vote only in a new term.
     me.role = 'follower';
     stopLeading(me);
   },

@@ -459,7 +459,7 @@ function nextAttempt(log: Log, reply: AppendEntriesReply): number {
 
 /**
  * A leader that can't reach a majority can't commit anything, and only keeps its clients waiting.
- * It keeps its term and its vote when it steps down, or it could vote twice in that term.
+ * It keeps its term and its vote when it steps down: only a new term brings a new vote.
  */
 function checkQuorum(me: State): void {
   // The 1 is the leader, which sends itself no replies.
