@@ -37,6 +37,7 @@ import { classAt } from '../grader/intake/class.ts';
 import { Refused } from '../grader/intake/items.ts';
 import type { ProgramFlags } from '../grader/programs.ts';
 import { commandsFrom, programAt } from '../grader/programs.ts';
+import { ResultsFolder } from '../grader/results-folder.ts';
 import { singleFileAt } from '../grader/single-file.ts';
 import { emptySubmission, shownPath, submissionAt } from '../grader/submissions.ts';
 import { threadCount } from '../grader/thread-count.ts';
@@ -88,14 +89,16 @@ async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<
     const course = await courseFor(flags, asked.chapters.length > 0 ? asked.chapters : chapters);
     const folder = out ?? inProject('graded');
     mustBeReplaceable(folder, 'result', [path]);
-    const all = await classAt(path, folder);
+    const results = new ResultsFolder(folder, format);
     const isContinued = flags.continue ?? false;
+    const classmates = results.earlierRows.flatMap(({ originals = [] }) => originals);
+    const all = await classAt(path, folder, isContinued ? classmates : []);
     return gradeAll(all, {
       asked,
       commands,
       course,
       format,
-      out: folder,
+      results,
       skipTypes,
       isContinued,
       workers,

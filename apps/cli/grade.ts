@@ -43,7 +43,10 @@ export const gradeCommand = (tell: (outcome: Outcome) => void, borrowed?: Worker
     .option('--out <file>', 'write the result there; with --all, a folder for all results')
     .option('--runs <folder>', 'write failing runs there instead of beside the result')
     .option('--all', 'grade every submission in the folder')
-    .option('--continue', 'with --all, keep the results of an interrupted grading')
+    .option(
+      '--continue',
+      'with --all, add these submissions to the class, and keep the results that are up to date',
+    )
     .option('--seed <number>', 'repeat a grading with the number in its result', seedFrom)
     .option('--skip-types', 'do not type-check')
     .action(async (first: string | undefined, second: string | undefined, flags: TypedFlags) => {

@@ -121,7 +121,13 @@ export async function gradeHandedIn(
 
 /** The extensions may run on the same chapter as the last milestone, and their runs must not replace its. */
 const runsOf = (stage: Assignment, { runs }: Grading): Grading['runs'] =>
-  runs && !milestones.includes(stage) ? { ...runs, folder: join(runs.folder, 'extensions') } : runs;
+  runs && !milestones.includes(stage)
+    ? {
+        ...runs,
+        folder: join(runs.folder, 'extensions'),
+        finalFolder: runs.finalFolder && join(runs.finalFolder, 'extensions'),
+      }
+    : runs;
 
 /** Stops at the first stage that is not reached. The report has the tests of all stages. */
 async function inOrder(

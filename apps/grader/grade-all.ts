@@ -1,26 +1,20 @@
 // Grades a class, a few submissions at a time, and writes a result for each and the gradebook.
 
-import { createHash, randomInt } from 'node:crypto';
-import { accessSync, constants, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { FormatName } from '../../lib/grader/report/formats.ts';
-import { formats } from '../../lib/grader/report/formats.ts';
-import { readJson } from '../../lib/terminal/json-file.ts';
-import { writeWhole } from '../../lib/trace/files.ts';
-import { mustBeReplaceable } from '../../lib/terminal/output.ts';
 import { gradeHandedIn } from './capstone.ts';
 import { NotRun } from './confined.ts';
-import type { Course } from './course.ts';
 import { inClass, notesOn } from './doubts.ts';
+import type { GradingSettings } from './fingerprints.ts';
 import type { Class, HandedIn } from './intake/class.ts';
-import { NoWork, Refused } from './intake/items.ts';
-import type { Commands } from './programs.ts';
+import { byName, NoWork, Refused } from './intake/items.ts';
 import { programIn } from './programs.ts';
-import type { Asked } from './submissions.ts';
+import type { Hashed, RegradingPlan } from './regrading.ts';
+import { planRegrading } from './regrading.ts';
+import type { ResultsFolder, StoredRow } from './results-folder.ts';
 import { emptySubmission, submissionIn } from './submissions.ts';
-import type { Row } from './summary.ts';
-import { csvOf, failedRow, rowOf, tableOf, ungradedRow } from './summary.ts';
-import { uploadsIn, writeUploads } from './uploads.ts';
+import type { Line } from './summary.ts';
+import { failedRow, rowOf, tableOf, ungradedRow } from './summary.ts';
 import { threadCount } from './thread-count.ts';
 import type { Workers } from './workers.ts';
 
@@ -34,16 +28,9 @@ export interface Outcome {
   readonly isIncomplete?: boolean;
 }
 
-export interface Batch {
-  readonly asked: Asked;
-  /** How to start each submission, if they are programs in another language. */
-  readonly commands: Commands | undefined;
-  readonly course: Course;
-  readonly format: FormatName;
-  /** The folder for the results. */
-  readonly out: string;
-  readonly skipTypes: boolean;
-  /** Keep the results that an interrupted grading has left, and its seed. */
+export interface Batch extends GradingSettings {
+  readonly results: ResultsFolder;
+  /** Whether the submissions join the class that `results` already has, instead of replacing it. */
   readonly isContinued: boolean;
   readonly workers: Workers;
 }
@@ -51,98 +38,99 @@ export interface Batch {
 /** How often the rows are saved, and how often a log gets a line of progress. */
 const everyMs = { save: 1000, log: 10_000 };
 
-export async function gradeAll({ handedIn, leftOut }: Class, batch: Batch): Promise<Outcome> {
-  const { out, course, isContinued } = batch;
-  mkdirSync(out, { recursive: true });
-  accessSync(out, constants.W_OK);
-  // No result can have this name, because no submission's name begins with a dot.
-  const rowsFile = join(out, '.rows.json');
-  const earlier = existsSync(rowsFile) ? (readJson(rowsFile) as Row[]) : [];
-  const seed = course.seed ?? (isContinued ? earlier[0]?.seed : undefined) ?? randomInt(1_000_000);
-  const originalsOf = new Map(handedIn.map(({ name, originals }) => [name, originals.join('/')]));
-  // In another download, a result's name may be that of a resubmission, or of somebody else.
-  const isSame = ({ name, originals }: Row) =>
-    originals ? originals.join('/') === originalsOf.get(name) : originalsOf.has(name);
-  const courseHash = hashOf(course);
-  // A gradebook must not mix results from before and after a change of the course.
-  const isCurrent = (row: Row) => (row.courseHash ?? courseHash) === courseHash;
-  const done = new Map<string, Row>();
-  const known = new Set(earlier.map(({ name }) => name));
-  for (const { name } of handedIn.filter((each) => !known.has(each.name)))
-    for (const { extension } of [formats[batch.format], formats.html])
-      mustBeReplaceable(join(out, `${name}.${extension}`), 'result');
-  // In a folder that has had a grading, these are ours, even if a spreadsheet has saved them since.
-  if (!existsSync(rowsFile))
-    for (const file of [join(out, 'summary.csv'), ...uploadsIn(out)])
-      mustBeReplaceable(file, 'summary');
-  rmSync(join(out, 'summary.csv'), { force: true });
-  for (const file of uploadsIn(out)) rmSync(file, { force: true });
-  for (const row of earlier) {
-    if (isContinued && isSame(row) && isCurrent(row) && row.points !== null)
-      done.set(row.name, row);
-    else removeResults(out, row.name);
-  }
-  const lines = () =>
-    handedIn.flatMap((each) =>
-      [done.get(each.name)].flatMap((row) => (row ? [[each, row] as const] : [])),
-    );
-  const save = () =>
-    writeWhole(
-      rowsFile,
-      `${JSON.stringify(lines().map(([{ originals }, row]) => ({ ...row, originals, courseHash })))}\n`,
-    );
-  save();
-  const { isTTY } = process.stderr;
-  const progress = () =>
-    process.stderr.write(
-      `${isTTY ? '\r' : ''}${done.size} of ${handedIn.length} graded${isTTY ? '' : '\n'}`,
-    );
-  const timers = [
-    setInterval(save, everyMs.save),
-    setInterval(progress, isTTY ? 200 : everyMs.log),
+export async function gradeAll(download: Class, batch: Batch): Promise<Outcome> {
+  const { results, course, isContinued } = batch;
+  const plan = await planRegrading(download, results, batch, isContinued);
+  results.mustLoseNothing(plan.toGrade.map(({ name }) => name));
+  const lines = withWhoseItIs(await updateResults(plan, batch));
+  const toUpload = await results.replaceGradebooks(lines);
+  const rows = lines.map(([, row]) => row);
+  const leftOut = [
+    ...download.leftOut,
+    ...plan.superseded.map(
+      ({ name }) =>
+        `${name}: a later submission has replaced it. To count this one instead, copy it into a new folder, and grade that with --continue.`,
+    ),
   ];
-  const waiting = handedIn.filter(({ name }) => !done.has(name)).values();
-  const work = async () => {
-    for (const each of waiting) done.set(each.name, await rowFor(each, batch, seed));
-  };
-  try {
-    // Enough to keep every thread busy. All of them at once would not fit into memory.
-    await Promise.all(Array.from({ length: 2 * threadCount() }, work));
-  } finally {
-    timers.forEach(clearInterval);
-    save();
-  }
-  if (isTTY) process.stderr.write(`\r${done.size} of ${handedIn.length} graded\n`);
-  const all = withWhoseItIs(lines());
-  writeWhole(join(out, 'summary.csv'), csvOf(all));
-  const rows = all.map(([, row]) => row);
-  const wayBack = await writeUploads(all, out);
+  const changes = isContinued || results.earlierRows.length > 0 ? describeChanges(plan) : '';
   return {
-    text: tableOf(rows, leftOut, course.warnings) + wayBack,
+    text: tableOf(rows, leftOut, course.warnings) + changes + toUpload,
     ok: rows.every(({ passed, tests }) => passed === tests && Boolean(tests)),
     isIncomplete: rows.some(({ hasGraderFailed }) => hasGraderFailed),
   };
 }
 
-function hashOf({ points, suites, hidden, visibility }: Course): string {
-  const worth = [...points.chapters].map(([chapter, tests]) => [chapter, [...tests]]);
-  const sources = [...suites.values()].map((file) => readFileSync(file, 'utf8'));
-  return createHash('sha256')
-    .update(JSON.stringify([worth, sources, hidden, visibility]))
-    .digest('hex');
+function describeChanges({ kept, toGrade, removed }: RegradingPlan): string {
+  const counts = `\nResults: ${kept.length} kept, ${toGrade.length} graded, ${removed.length} removed.\n`;
+  if (removed.length === 0) return counts;
+  const names = removed.map(({ name }) => name).join(', ');
+  return `${counts}Removed, because they are not in this download: ${names}. To get them back, grade their submissions with --continue.\n`;
+}
+
+/** Carries out the plan, and returns the class's rows. It can be killed at any point: the saved rows say what is still to do. */
+async function updateResults(plan: RegradingPlan, batch: Batch): Promise<StoredRow[]> {
+  const { seed, gradingHash, kept, toGrade, removed } = plan;
+  const { results } = batch;
+  const rows = new Map(kept.map((row) => [row.name, row]));
+  const setRow = ({ folder: _folder, ...about }: Hashed, row: StoredRow) =>
+    rows.set(row.name, { ...row, ...about });
+  for (const each of toGrade)
+    setRow(each, ungradedRow(each.name, seed, 'The grading is not finished.'));
+  // These stay until the end. Those that aren't removed have a replacement under another name, which outdates them.
+  const obsolete = results.earlierRows
+    .filter(({ name }) => !rows.has(name))
+    .map((row) => (removed.includes(row) ? row : { ...row, gradingHash: undefined }));
+  const save = () => results.saveRows([...rows.values(), ...obsolete]);
+  save();
+  // On some disks, `Ada.html` is `ada.html`, so removing the old one later would remove the new one.
+  const newNames = new Set(toGrade.map(({ name }) => name.toLowerCase()));
+  const sharesFiles = ({ name }: StoredRow) => newNames.has(name.toLowerCase());
+  for (const row of obsolete) if (sharesFiles(row)) results.removeResult(row.name);
+  await withProgress(toGrade, save, async (each) => {
+    setRow(each, { ...(await rowFor(each, batch, seed)), gradingHash });
+  });
+  for (const row of obsolete) if (!sharesFiles(row)) results.removeResult(row.name);
+  const inDownload = ({ name, originals }: StoredRow) => ({ name: originals?.[0] ?? name });
+  const sorted = [...rows.values()].sort((a, b) => byName(inDownload(a), inDownload(b)));
+  results.saveRows(sorted);
+  return sorted;
+}
+
+async function withProgress(
+  submissions: readonly Hashed[],
+  save: () => void,
+  grade: (each: Hashed) => Promise<void>,
+): Promise<void> {
+  const { isTTY } = process.stderr;
+  let done = 0;
+  const show = (end = isTTY ? '' : '\n') =>
+    process.stderr.write(`${isTTY ? '\r' : ''}${done} of ${submissions.length} graded${end}`);
+  const timers = [setInterval(save, everyMs.save), setInterval(show, isTTY ? 200 : everyMs.log)];
+  const waiting = submissions.values();
+  const work = async () => {
+    for (const each of waiting) await grade(each).then(() => done++);
+  };
+  // Enough to keep every thread busy. All of them at once would not fit into memory.
+  const outcomes = await Promise.allSettled(Array.from({ length: 2 * threadCount() }, work));
+  timers.forEach(clearInterval);
+  save();
+  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+  if (isTTY && done > 0) show('\n');
 }
 
 const withoutWork =
   'If that is all, enter 0 in your gradebook by hand. If you get the work, put it into the unzipped download in place of this, under the same name but for the ending, and grade that folder with --continue.';
 
-async function rowFor(handedIn: HandedIn, batch: Batch, seed: number): Promise<Row> {
-  const { asked, commands, course, format, out, skipTypes, workers } = batch;
+async function rowFor(handedIn: HandedIn, batch: Batch, seed: number): Promise<StoredRow> {
+  const { asked, commands, course, results, skipTypes, workers } = batch;
   const { name, originals, folder } = handedIn;
   const [title = name] = originals;
-  const scratch = join(out, '.unpacked', name);
+  const scratch = join(results.path, '.unpacked', name);
+  // An interrupted grading may have left runs there.
+  rmSync(scratch, { recursive: true, force: true });
   try {
     const finding = commands
-      ? programIn(title, folder, asked, commands, scratch)
+      ? programIn(title, folder, asked, commands, join(scratch, 'program'))
       : submissionIn(title, folder, asked);
     const submission = await finding.catch((error: unknown) => {
       // One empty folder is no reason to grade nobody. Its row gets no points, and the message as advice.
@@ -153,7 +141,7 @@ async function rowFor(handedIn: HandedIn, batch: Batch, seed: number): Promise<R
       throw error;
     });
     // Students get these results, so the path starts at the course's folder, and not at the root of this computer.
-    const runs = { folder: relative('', join(out, 'runs', name)) };
+    const runs = { finalFolder: relative('', results.runsOf(name)), folder: join(scratch, 'runs') };
     const report = await gradeHandedIn(submission, asked, {
       course,
       seed,
@@ -162,26 +150,33 @@ async function rowFor(handedIn: HandedIn, batch: Batch, seed: number): Promise<R
       runs,
     });
     const result = await inClass(report, submission, handedIn);
-    for (const { extension, write } of new Set([formats[format], formats.html]))
-      writeWhole(join(out, `${name}.${extension}`), write(result));
-    return rowOf(name, seed, result, notesOn(submission, handedIn));
+    results.replaceResult(name, result, runs.folder);
+    const program = [...submission.exercises.values()][0]?.submitted;
+    const toolVersion = !commands && program && 'command' in program && program.version;
+    return {
+      ...rowOf(name, seed, result, notesOn(submission, handedIn)),
+      ...(toolVersion && { toolVersion }),
+    };
   } catch (error) {
-    removeResults(out, name);
-    if (error instanceof NotRun) return ungradedRow(name, seed, error.message);
-    return failedRow(name, seed, error instanceof Error ? error.message : String(error));
+    results.removeResult(name);
+    const why = error instanceof Error ? error.message : String(error);
+    return {
+      ...(error instanceof NotRun ? ungradedRow : failedRow)(name, seed, why),
+      needsRetry: true,
+    };
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
 }
 
 /** Only the instructor knows whose an ambiguous name is, and which attempt counts. Blackboard's download has them all. */
-function withWhoseItIs(lines: readonly (readonly [HandedIn, Row])[]) {
+function withWhoseItIs(rows: readonly StoredRow[]): Line[] {
   const attempts = new Map<string | undefined, number>();
-  for (const [{ student }] of lines)
+  for (const { student } of rows)
     if (student?.id) attempts.set(student.id, (attempts.get(student.id) ?? 0) + 1);
-  return lines.map(([each, row]) => {
-    const count = attempts.get(each.student?.id) ?? 1;
-    const ids = each.student?.possibleIds?.join(' or ');
+  return rows.map(({ originals = [], student, ...row }) => {
+    const count = attempts.get(student?.id) ?? 1;
+    const ids = student?.possibleIds?.join(' or ');
     const notes = [
       ...(row.notes ?? []),
       ...(count > 1
@@ -195,14 +190,9 @@ function withWhoseItIs(lines: readonly (readonly [HandedIn, Row])[]) {
           ]
         : []),
     ];
-    return [each, { ...row, notes }] as const;
+    return [
+      { originals, student },
+      { ...row, notes },
+    ];
   });
-}
-
-/** Removes what an earlier grading wrote for a student, who may have withdrawn since. */
-function removeResults(out: string, name: string): void {
-  if (/[\\/]|^\.*$/.test(name)) return;
-  for (const { extension } of Object.values(formats))
-    rmSync(join(out, `${name}.${extension}`), { force: true });
-  rmSync(join(out, 'runs', name), { recursive: true, force: true });
 }

@@ -28,10 +28,6 @@ export interface Row {
   /** The files that were graded. */
   readonly files?: readonly string[];
   readonly hasGraderFailed?: true;
-  /** Its names in the download, by which a grading that is continued knows it again. */
-  readonly originals?: readonly string[];
-  /** Of the points and tests with which it was graded. A row without one is taken to be current. */
-  readonly courseHash?: string;
 }
 
 export function rowOf(name: string, seed: number, report: Report, notes: readonly string[]): Row {
@@ -70,7 +66,7 @@ export const failedRow = (name: string, seed: number, why: string): Row => ({
   hasGraderFailed: true,
 });
 
-export type Line = readonly [HandedIn, Row];
+export type Line = readonly [Pick<HandedIn, 'originals' | 'student'>, Row];
 
 /** What a spreadsheet would take for a formula, or change: `=A1`, `007`, `3e5`, `1-2`, `mar-3`, `true`. */
 const notText =

@@ -20,6 +20,8 @@ const maxCharactersInPage = 2_000_000;
 export interface Runs {
   /** The commands in a result have it as it is written here. */
   readonly folder: string;
+  /** Where the caller will move that folder. Then the commands have this path instead. */
+  readonly finalFolder?: string | undefined;
   /** The file of the node, if the verdict is read on this computer, where a step can be debugged. */
   readonly program?: string | undefined;
   /** Whether that file may be somebody else's, so that the debugger asks before it runs it outside the sandbox. */
@@ -35,7 +37,7 @@ export const subfolderOf = ({ name }: Assignment): string => name.replace(/^caps
  */
 export function writeRun(
   trace: Trace,
-  { folder }: Runs,
+  { folder, finalFolder = folder }: Runs,
   step?: number,
   subfolder = trace.header.chapter,
 ): Pick<TestResult, 'command' | 'picture' | 'trace' | 'notes'> {
@@ -56,7 +58,7 @@ export function writeRun(
   }
   const at = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
   // A path that begins with a dash would be taken for a flag.
-  const path = join(folder, name).replace(/^-/, './-');
+  const path = join(finalFolder, name).replace(/^-/, './-');
   // Most of a long trace may be `$private`, which a page does not need.
   const inPage = text.length <= maxCharactersInPage ? text : traceText(readable(trace));
   return {

@@ -18,6 +18,8 @@ interface Part {
   /** Its input, by path. */
   readonly files: () => Readonly<Record<string, string>>;
   readonly exitCode: number;
+  /** Whether the command is then repeated with `--continue`. Such a class is large, so it gets one round. */
+  readonly isContinued?: true;
 }
 
 const correct = (chapter: string): Part => ({
@@ -54,6 +56,21 @@ const parts = {
     files: classOfTwelve,
     exitCode: 1,
   },
+  continue: {
+    title: 'Grading a class of 200 in chapter 1',
+    line: 'grade class --all --chapter 1 --seed 1 --out out',
+    files() {
+      const solution = solutionText(chapterFrom('1'));
+      return Object.fromEntries(
+        Array.from({ length: 200 }, (_, place) => [
+          `class/student_${4000 + place}_${90_000 + place}_exercise.ts`,
+          `${solution}\nexport const student = ${place};\n`,
+        ]),
+      );
+    },
+    exitCode: 0,
+    isContinued: true,
+  },
 } satisfies Record<string, Part>;
 
 export type PartName = keyof typeof parts;
@@ -85,7 +102,11 @@ export const benchCapstones = (count: number): Promise<void> =>
     exitCode: 1,
   });
 
-async function measure({ title, line, files, exitCode }: Part, rounds = 1): Promise<void> {
+async function measure(
+  { title, line, files, exitCode, isContinued }: Part,
+  wanted = 1,
+): Promise<void> {
+  const rounds = isContinued ? 1 : wanted;
   console.log(`\n${title}, ${rounds === 1 ? 'one round' : `median of ${rounds} rounds`}:`);
   execFileSync(process.execPath, [join(root, 'bin/refresh.js')]);
   const args = [join(root, 'bin/raft-notebook.js'), ...line.split(' ')];
@@ -94,7 +115,13 @@ async function measure({ title, line, files, exitCode }: Part, rounds = 1): Prom
     await inScratchFolder(async (folder) => {
       for (const each of ['class', 'out']) mkdirSync(join(folder, each));
       for (const [path, text] of Object.entries(files())) writeFileSync(join(folder, path), text);
-      costs.push(await costOf(args, folder, exitCode));
+      const cost = await costOf(args, folder, exitCode);
+      costs.push(cost);
+      if (!isContinued) return;
+      const { seconds } = await costOf([...args, '--continue'], folder, exitCode);
+      console.log(
+        `  continuing it unchanged: ${seconds.toFixed(2)} s, or ${((100 * seconds) / cost.seconds).toFixed(1)}% of`,
+      );
     });
   }
   const seconds = median(costs.map((cost) => cost.seconds));

@@ -104,13 +104,19 @@ function settled(files: readonly (readonly Reading[])[]): (readonly Reading[])[]
 }
 
 /** `cs_425_3_ann.ts` looks like a name from Canvas, too. Only the other names can tell that it is none. */
-export function canvasOrigins(names: readonly string[]): ReadonlyMap<string, Origin> {
-  const files = settled(names.map(readingsOf));
-  const all = files.flatMap((readings) => readings.slice(0, 1));
+export function canvasOrigins(
+  names: readonly string[],
+  classmates: readonly string[] = [],
+): ReadonlyMap<string, Origin> {
+  const inClass = settled(
+    [...names, ...classmates.filter((name) => !names.includes(name))].map(readingsOf),
+  );
+  const files = inClass.slice(0, names.length);
+  const all = inClass.flatMap((readings) => readings.slice(0, 1));
   const isOnePrefix =
     all.length > 1 &&
     count(all.map(({ key, name }) => name || key)) === 1 &&
-    !files.flat().some(({ ownName = '' }) => /^(exercise|raft)\b/i.test(ownName));
+    !inClass.flat().some(({ ownName = '' }) => /^(exercise|raft)\b/i.test(ownName));
   if (isOnePrefix) return new Map();
   const sameUser = alike(files.filter(({ length }) => length === 1).flat(), ({ id }) => id);
   // A user has one name, and each of their files has a number and a name of its own.

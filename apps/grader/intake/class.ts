@@ -1,7 +1,7 @@
 // Splits the folder or the zip file of a whole class into submissions.
 
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { parse, relative, resolve } from 'node:path';
 import { sourceEnding } from '../../../lib/exercise/imports.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { namedBy } from './choose.ts';
@@ -19,19 +19,27 @@ export interface HandedIn {
   /** The names of its files and folders in the download. */
   readonly originals: readonly string[];
   readonly student: Student | undefined;
+  /** The same in every download: the student's ID, or else the original name without its ending. */
+  readonly owner: string;
   /** Its files and nobody else's, with the names that the student gave them. */
   readonly folder: Folder;
 }
 
 export interface Class {
+  /** Where the download is, from the folder for the results. */
+  readonly path: string;
   readonly handedIn: readonly HandedIn[];
   /** What is no submission, each with the reason. */
   readonly leftOut: readonly string[];
   close(): void;
 }
 
-/** `out` is the folder for the results, which may be among the submissions. */
-export async function classAt(path: string, out: string): Promise<Class> {
+/** `out` is the folder for the results, which may be among the submissions. `classmates` are the names in the class's earlier downloads. */
+export async function classAt(
+  path: string,
+  out: string,
+  classmates: readonly string[] = [],
+): Promise<Class> {
   const item = existsSync(path) ? itemAt(path) : undefined;
   if (!item || (item.kind !== 'folder' && !isZip(item)))
     throw new UsageError(
@@ -46,7 +54,7 @@ export async function classAt(path: string, out: string): Promise<Class> {
       ? { folder: item, close: () => {} }
       : await (await import('./zip.ts')).unzip(path, path, maxFilesInClass);
   const items = topOf(folder, item.kind === 'folder' ? 0 : 3);
-  const originOf = await originsOf(items);
+  const originOf = await originsOf(items, classmates);
   const groups = new Map<string, [Item, Origin][]>();
   const leftOut: string[] = [];
   for (const each of items) {
@@ -61,6 +69,7 @@ export async function classAt(path: string, out: string): Promise<Class> {
   }
   const taken = new Set<string>();
   return {
+    path: relative(out, path),
     handedIn: [...groups.values()].map((group) => handedInOf(group, taken)),
     leftOut,
     close,
@@ -106,7 +115,14 @@ function handedInOf(group: readonly [Item, Origin][], taken: Set<string>): Hande
   taken.add(name.toLowerCase());
   const [only] = items;
   const folder = items.length === 1 && only?.kind === 'folder' ? only : folderOf(first.name, items);
-  return { name, originals: group.map(([item]) => item.name), student, folder };
+  const bareName = stem === first.name ? parse(stem).name : stem;
+  // No name has a slash.
+  const owner = student?.id
+    ? `${student.platform ?? ''}/${student.id}`
+    : first.kind === 'folder'
+      ? first.name
+      : bareName;
+  return { name, originals: group.map(([item]) => item.name), student, owner, folder };
 }
 
 const maxNameLength = 60;

@@ -23,11 +23,17 @@ export const isFromPlatform = (name: string): boolean =>
 export const isTypedIn = (name: string): boolean =>
   /_(text|link)\.html$|_assignsubmission_onlinetext/.test(name);
 
-/** A function that tells the origin of each of these items. */
-export async function originsOf(items: readonly Item[]): Promise<(name: string) => Origin> {
+/** A function that tells the origin of each of these items. A name can often be read only in view of others, so a late one needs its `classmates`. */
+export async function originsOf(
+  items: readonly Item[],
+  classmates: readonly string[] = [],
+): Promise<(name: string) => Origin> {
   const submitters = await submittersIn(items);
-  const title = sharedStart(items.flatMap(({ name }) => blackboard.exec(name)?.[1] ?? []));
-  const inCanvas = canvasOrigins(items.map(({ name }) => name));
+  const names = items.map(({ name }) => name);
+  const title = sharedStart(
+    [...names, ...classmates].flatMap((name) => blackboard.exec(name)?.[1] ?? []),
+  );
+  const inCanvas = canvasOrigins(names, classmates);
   return (name) => {
     const [, attempted, attempt, attached] = blackboard.exec(name) ?? [];
     if (attempted !== undefined) {

@@ -1,9 +1,10 @@
 // Loads a TypeScript or JavaScript file of the person who runs the command, without a sandbox: a course's tests, or a node for a
 // real cluster.
 
-import { existsSync, readFileSync } from 'node:fs';
-import { createRequire, Module } from 'node:module';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { createRequire, isBuiltin, Module } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { Plugin } from 'esbuild';
 import { build } from 'esbuild';
 import { root, runningFile, sourceMeant } from '../../root.ts';
@@ -26,19 +27,7 @@ export async function compileTrusted(
   path: string,
 ): Promise<(packages: Readonly<Record<string, unknown>>) => unknown> {
   const file = resolve(path);
-  const { outputFiles } = await build({
-    entryPoints: [file],
-    outdir: dirname(file),
-    bundle: true,
-    write: false,
-    platform: 'node',
-    format: 'cjs',
-    sourcemap: 'inline',
-    logLevel: 'silent',
-    plugins: [sharing],
-  }).catch((error: unknown) => {
-    throw asProgramError(error, (name) => name);
-  });
+  const { outputFiles } = await bundle(file);
   // Then a stack trace has the lines of the file as it was written.
   process.setSourceMapsEnabled(true);
   const usual = createRequire(file);
@@ -51,6 +40,55 @@ export async function compileTrusted(
   };
 }
 
+/** The file and all that it imports. Run it first, because the files inside a package are known only once Node has loaded them. */
+export async function listImportedFiles(path: string): Promise<string[]> {
+  const file = realpathSync(path);
+  const { inputs, outputs } = (await bundle(file)).metafile;
+  const usual = createRequire(file);
+  const unbundled = new Set<string>();
+  for (const { path: id } of Object.values(outputs).flatMap(({ imports }) => imports)) {
+    try {
+      if (id !== 'tape' && !isBuiltin(id)) unbundled.add(usual.resolve(id));
+    } catch {
+      // The file has run without this package, so it is optional.
+    }
+  }
+  // Which of our own modules are loaded depends on what this process has done so far.
+  const isOurs = (each: string) => !/^(\.\.|node_modules)/.test(relative(root, each));
+  for (const each of unbundled)
+    if (!isOurs(each))
+      for (const child of usual.cache[each]?.children ?? []) unbundled.add(child.filename);
+  // esbuild also lists inputs that are no files, such as the pattern of a computed import.
+  return [...Object.keys(inputs), ...unbundled].filter((each) => existsSync(each));
+}
+
+const bundle = (file: string) =>
+  build({
+    entryPoints: [file],
+    outdir: dirname(file),
+    bundle: true,
+    write: false,
+    metafile: true,
+    absWorkingDir: process.cwd(),
+    platform: 'node',
+    format: 'cjs',
+    define: { 'import.meta': importMetaName },
+    sourcemap: 'inline',
+    logLevel: 'silent',
+    plugins: [sharing],
+  }).catch((error: unknown) => {
+    throw asProgramError(error, (name) => name);
+  });
+
+const importMetaName = '__importMeta';
+
+/** In a CommonJS bundle, `import.meta` is empty. So each file declares its own, without moving a line. */
+function withImportMeta(code: string, filename: string): string {
+  if (!/\bimport\s*\.\s*meta\b/.test(code)) return code;
+  const meta = { url: pathToFileURL(filename).href, filename, dirname: dirname(filename) };
+  return `const ${importMetaName} = ${JSON.stringify(meta)};${code.replace(/^#!/, '//')}`;
+}
+
 /** The file gets the very modules that this process uses, so that both mean the same class by `Log`. */
 const sharing: Plugin = {
   name: 'sharing',
@@ -60,7 +98,10 @@ const sharing: Plugin = {
       if (contents === undefined)
         throw new ProgramError('it has several blocks of Markdown; save only the code');
       // esbuild knows the endings only in lowercase.
-      return { contents, loader: /\.[cm]?[jt]s$/.test(path) ? 'default' : 'ts' };
+      return {
+        contents: withImportMeta(contents, path),
+        loader: /\.[cm]?[jt]s$/.test(path) ? 'default' : 'ts',
+      };
     });
     builder.onResolve({ filter: /.*/ }, ({ path, resolveDir, kind }) => {
       if (kind === 'entry-point') return undefined;
