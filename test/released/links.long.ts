@@ -5,9 +5,11 @@ import { Run } from '../../apps/api/index.ts';
 import { correctionIn, placeIn, revisedRun } from '../../apps/website/browser/address.ts';
 import { play } from '../../apps/website/browser/live-run.ts';
 import { open, setupOf } from '../../apps/website/browser/playground/address.ts';
+import { parser } from '../../apps/website/html/markdown.ts';
 import { isFormer } from '../../compat/former-runs/as-of.ts';
 import { attempt } from '../../lib/chapter/game/attempt.ts';
 import { sameContent } from '../../lib/node/canonical.ts';
+import { textOf } from '../../lib/root.ts';
 import { chapterNamed } from '../support.ts';
 import { filesOf } from './files.ts';
 import { differenceFrom } from './steps.ts';
@@ -22,6 +24,8 @@ for (const [release, link, chapter] of [
   ['0f9dca37', 'figure-07-prevote', '07-prevote'],
   ['0f9dca37', 'figure-09-clients', '09-clients'],
   ['957ba086', 'figure-expire', '07-prevote'],
+  ['710965f8', 'figure-01-roles', '01-roles'],
+  ['710965f8', 'figure-07-prevote', '07-prevote'],
 ]) {
   test(`the link "${link}" of ${release} leads to the same run of a figure`, (t) => {
     const place = placeIn(hashOf(release, link), chapterNamed(chapter));
@@ -37,6 +41,7 @@ for (const [release, link] of [
   ['0f9dca37', 'playground-07-prevote'],
   ['0f9dca37', 'playground-09-clients'],
   ['957ba086', 'playground-expire'],
+  ['710965f8', 'playground-10-snapshots'],
 ]) {
   test(`the link "${link}" of ${release} leads to the same run of the playground`, (t) => {
     const then = filesOf(release).storedJson(`links/${link}.json.gz`);
@@ -66,6 +71,24 @@ for (const [release, link, chapterName] of [
     const { trace, wonAt } = attempt(chapter, challenge, moves);
     filesOf(release).hasStepsOf(t, trace, `links/${link}.trace.jsonl.gz`);
     t.notEqual(wonAt, undefined);
+    t.end();
+  });
+}
+
+for (const release of ['5a701095', '710965f8']) {
+  test(`a link to any step or scene of a walkthrough of ${release} still lands`, (t) => {
+    const pages = Object.entries<string[]>(
+      filesOf(release).storedJson('walkthrough-anchors.json.gz'),
+    );
+    t.ok(pages.length > 150);
+    const markdown = parser();
+    const lost = pages.flatMap(([file, anchors]) => {
+      // Parsing the steps in the folds would take seconds.
+      const targets = textOf(file).match(/^#.*|<a id="[^"]+"><\/a>/gm);
+      const html = markdown.render(targets.join('\n'));
+      return anchors.filter((id) => !html.includes(` id="${id}"`)).map((id) => `${file}#${id}`);
+    });
+    t.deepEqual(lost, []);
     t.end();
   });
 }

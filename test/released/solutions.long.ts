@@ -1,7 +1,7 @@
 // The solutions of each release take the steps that they took there, apart from what docs/upgrade.md lists.
 // Those commits have written the solved exercises and the steps in the folders of their names.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
@@ -32,14 +32,16 @@ function solvedIn(t: test.Test, release: string) {
   };
 }
 
-/** Our leader now ignores replies from older terms. That corrects every release, and each exercise that imports these rules. */
+/** Since 710965f8, our leader ignores replies from older terms. That corrects every earlier release, and each exercise that imports these rules. */
 const oldReplies = ['jump-back', 'catch-up', 'send-more'].map((rule) => ({
   rule,
   condition: 'the reply is from the current term',
 }));
 
+const ignoresOldReplies = new Set(['710965f8']);
+
 function takesSameSteps(t: test.Test, release: string, chapter: string, corrected): void {
-  const node = without(corrected, ...oldReplies);
+  const node = ignoresOldReplies.has(release) ? corrected : without(corrected, ...oldReplies);
   const differences = stepsOf(release, chapter).runs.flatMap(
     (run) => differenceFrom(run, new Run(node, { nodes: run.nodes, start: run.start })) ?? [],
   );
@@ -67,6 +69,7 @@ const duringTransfer = [
 ].map((rule) => ({ rule, condition: 'leadership is not being transferred' }));
 
 for (const [release, corrections] of [
+  ['710965f8', []],
   ['5a701095', []],
   ['957ba086', []],
   ['0f9dca37', []],
@@ -84,6 +87,27 @@ for (const [release, corrections] of [
       if (existsSync(filesOf(release).pathOf(`solved/chapters/${chapter}`)))
         takesSameSteps(t, release, chapter, without(await solved(chapter), ...corrections));
       takesSameSteps(t, release, chapter, without(ours, ...corrections, ...newer));
+    }
+  });
+}
+
+for (const release of ['5a701095', '710965f8']) {
+  test(`a copy of a chapter's raft.ts of ${release} takes the steps of that chapter's solution`, async (t) => {
+    const folder = join(releasedFolder(t, `${release}/one-file`), 'traces');
+    const chapters = readdirSync(folder);
+    t.equal(chapters.length, 8);
+    for (const chapter of chapters) {
+      const file = join(folder, chapter, 'raft.ts');
+      // Its imports are those of a file in a checkout.
+      writeFileSync(
+        file,
+        readFileSync(file, 'utf8').replaceAll("from '../..", "from 'raft-notebook"),
+      );
+      const node = nodeIn(await loadTrusted(file));
+      const differences = stepsOf(release, chapter).runs.flatMap(
+        (run) => differenceFrom(run, new Run(node, { nodes: run.nodes })) ?? [],
+      );
+      t.deepEqual(differences, [], chapter);
     }
   });
 }
