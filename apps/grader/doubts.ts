@@ -1,8 +1,10 @@
-// Finds what an instructor must know about a result in a class: what could not be read, and what was not looked at.
+// Finds what an instructor must know about a result in a class: what could not be read, what was not looked at, and what is copied.
 
+import { chapterOf } from '../../lib/chapter/assignment.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
 import { scoreOf } from '../../lib/grader/report/report.ts';
 import { list } from '../../lib/trace/words.ts';
+import { sayCopies } from './copies.ts';
 import type { HandedIn } from './intake/class.ts';
 import { contentsOf } from './intake/contents.ts';
 import { isZip } from './intake/items.ts';
@@ -44,10 +46,13 @@ async function whyUngraded(
   return unopened && `${unopened} The rest would get 0 points.`;
 }
 
-/** The notes on how the work was found. If names alone have put files together, those that played no part are named, too. */
+/** The notes on how the work was found, and on copies. If names alone have put files together, those that played no part are named, too. */
 export function notesOn({ exercises }: Submission, { originals, folder }: HandedIn): string[] {
   const all = [...exercises.values()];
-  const notes = [...new Set(all.flatMap(({ notes }) => notes))];
+  const copies = [...exercises].flatMap(([assignment, { submitted }]) =>
+    'files' in submitted ? sayCopies(chapterOf(assignment), submitted) : [],
+  );
+  const notes = [...new Set([...all.flatMap(({ notes }) => notes), ...copies])];
   if (originals.length === 1 || all.some(({ submitted }) => 'command' in submitted)) return notes;
   const used = all
     .flatMap(({ submitted }) => ('files' in submitted ? [...submitted.files.values()] : []))

@@ -7,6 +7,7 @@ import type { FirstLook } from '../../lib/grader/first-look.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { asUnfinished, failAll } from '../../lib/grader/results.ts';
 import { Screening } from '../../lib/grader/screening.ts';
+import { oneLine } from '../../lib/grader/report/clean.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
 import type { Place } from '../../lib/grader/sandbox/errors.ts';
 import { LimitError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
@@ -14,10 +15,12 @@ import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import { fileAt, sourceIn, withText } from '../../lib/grader/sandbox/submitted.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
+import { exerciseFile } from '../../lib/chapter/files.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 import type { Judging } from './judge-node.ts';
 import { judgeInFull, lookFirst } from './judge-node.ts';
 import { BuildError, nodeOf } from './load.ts';
+import { sayOtherChapter } from './other-chapter.ts';
 import { doubtAbout } from './outdated.ts';
 import { placeOfUse } from './place-of-use.ts';
 import { Cancelled, Pulse } from './pulse.ts';
@@ -28,6 +31,12 @@ type Tell = (interim: Interim) => void;
 export async function judgeJob(job: Job, tell: Tell = () => {}): Promise<JobResult> {
   const assignment = assignmentNamed(job.chapter);
   if (!assignment) throw new Error(`there is no chapter ${job.chapter}`);
+  const judged = await loadAndJudge(assignment, job, tell);
+  if (!('results' in judged)) return judged;
+  return { results: withOtherChapter(judged.results, assignment, job) };
+}
+
+async function loadAndJudge(assignment: Assignment, job: Job, tell: Tell): Promise<JobResult> {
   try {
     if (job.kind === 'runs') return { results: await gradeRuns(assignment, job, tell) };
     const node = await nodeOf(job.submitted);
@@ -45,9 +54,32 @@ export async function judgeJob(job: Job, tell: Tell = () => {}): Promise<JobResu
       ...place,
       problem,
       failsToLoad: true,
+      doubt: sayUnloaded(job, error.message),
     });
     return { results: withDoubt(results, error instanceof BuildError ? error.doubt : undefined) };
   }
+}
+
+function sayUnloaded({ submitted }: Job, why: string): string {
+  const file = 'files' in submitted ? submitted.files.get(submitted.place)?.name : submitted.file;
+  return `${file ?? 'It'} cannot be loaded: ${oneLine(why, 200).replace(/(?<![.?!…])$/, '.')}`;
+}
+
+/** The same points, but the failures say so if the file belongs to another chapter. */
+function withOtherChapter(
+  results: readonly Unscored[],
+  assignment: Assignment,
+  { submitted }: Job,
+) {
+  const file = 'files' in submitted ? submitted.files.get(submitted.place) : undefined;
+  const says = file && sayOtherChapter(assignment, file);
+  if (says === undefined) return results;
+  // A run that shows what the node lacks is still worth reading.
+  if (results.some(({ status, isMain }) => status === 'passed' || isMain))
+    return withDoubt(results, says);
+  const details = `This chapter's exercise is ${exerciseFile(assignment)}. If your file is meant to solve it, rename its node to see what fails.`;
+  const problem = { says, facts: [details], code: [] };
+  return results.map((result) => ({ ...result, verdict: says, doubt: says, details, problem }));
 }
 
 function loadingProblem({ message }: Error, place: Place | undefined, { submitted }: Job): Problem {
@@ -63,7 +95,11 @@ const withDoubt = (results: readonly Unscored[], doubt: string | undefined): rea
   results.map((result) =>
     doubt === undefined || result.status === 'passed'
       ? result
-      : { ...result, doubt, details: [result.details, doubt].filter(Boolean).join('\n') },
+      : {
+          ...result,
+          doubt: [result.doubt, doubt].filter(Boolean).join(' '),
+          details: [result.details, doubt].filter(Boolean).join('\n'),
+        },
   );
 
 async function gradeRuns(assignment: Assignment, job: Job, tell: Tell) {
@@ -73,8 +109,13 @@ async function gradeRuns(assignment: Assignment, job: Job, tell: Tell) {
   const node = await nodeOf(submitted);
   try {
     const { results } = await inStages({ ...common, runner: processRunner(node) }, tell);
-    if (!(node instanceof ProcessNode)) return results;
-    return withDoubt(results, node.crash && doubtAbout(submitted.version, node.crash));
+    if (!(node instanceof ProcessNode) || !node.crash) return results;
+    const { during, says } = node.crash;
+    const unloaded = during === 'start' && { doubt: sayUnloaded(job, says) };
+    return withDoubt(
+      results.map((result) => ({ ...result, ...unloaded })),
+      doubtAbout(submitted.version, node.crash),
+    );
   } finally {
     node.stop();
   }

@@ -33,7 +33,7 @@ async function notesWith(tool: string, version: string, error: string) {
   return rowOf('ada', 1, { submission: 'ada', seed: 1, tests }, []).notes.join('\n');
 }
 
-test('a build that fails in a line of code is a doubt on any Go', { skip }, async (t) => {
+test('a build that fails in a line of code may be the fault of any Go', { skip }, async (t) => {
   const go = (version, error) => notesWith('go', `go version go${version} linux/amd64`, error);
   for (const [version, error] of [
     ['1.19.8', './raft.go:87:9: undefined: min'],
@@ -43,16 +43,22 @@ test('a build that fails in a line of code is a doubt on any Go', { skip }, asyn
   ])
     t.equal(
       await go(version, error),
-      `If it works on another computer, Go ${version} may be too old for it.`,
+      `It cannot be loaded: ${error}. If it works on another computer, Go ${version} may be too old for it.`,
     );
-  t.equal(await go('1.19.8', 'compile: signal: killed'), '');
+  t.equal(
+    await go('1.19.8', 'compile: signal: killed'),
+    'It cannot be loaded: compile: signal: killed.',
+  );
 });
 
-test('so is a program that does not start, on any Python', { skip }, async (t) => {
+test('a program that does not start may be the fault of any Python', { skip }, async (t) => {
   const python = (version, error) => notesWith('python3', `Python ${version}`, error);
   t.match(await python('3.8.20', 'SyntaxError: invalid syntax'), /Python 3\.8\.20/);
   t.match(await python('3.99.0', 'SyntaxError: invalid syntax'), /Python 3\.99\.0/);
-  t.equal(await python('3.8.20', 'IndentationError: unexpected indent'), '');
+  t.equal(
+    await python('3.8.20', 'IndentationError: unexpected indent'),
+    'It cannot be loaded: IndentationError: unexpected indent.',
+  );
 });
 
 test('a crash in a step is a doubt only if Python may lack something', (t) => {
