@@ -16,8 +16,7 @@ import { passed } from './results.ts';
 import { endsExplicitly } from './test-ending.ts';
 import { Violated } from './test-run.ts';
 import { explainedOnlyIfSame } from './trace.ts';
-import type { Subject } from './test-run.ts';
-import type { UnderTest } from './under-test.ts';
+import type { SuiteSubject, UnderTest } from './under-test.ts';
 import { closingComments, sayWhose, underTestOf, Unmet, whileGrading } from './under-test.ts';
 import type { Source } from './words.ts';
 
@@ -43,6 +42,7 @@ interface Options {
   readonly write?: ((trace: Trace) => Partial<Unscored>) | undefined;
   /** The tests whose runs are not stored: `03-voting/after-a-crash`. */
   readonly hidden?: readonly string[] | undefined;
+  /** With this, the suite runs as in tape. Without it, the tests are worth points. */
   readonly onTap?: ((text: string) => void) | undefined;
   /** What the TAP calls the submission, and the file in which it gives the line of a cause. */
   readonly title?: string | undefined;
@@ -56,7 +56,7 @@ export interface SuiteResult extends Unscored {
   readonly formerId: string;
 }
 
-type ShownRun = Parameters<NonNullable<Subject['show']>>[0];
+type ShownRun = Parameters<NonNullable<SuiteSubject['show']>>[0];
 
 /** A longer run would take too long to open. */
 const maxStepsInTrace = 20_000;
@@ -85,16 +85,16 @@ export async function runSuite(
   const file = typeof suite === 'function' ? undefined : suite;
   let latest: ShownRun | undefined;
   const runs = new Map<Ran, ShownRun>();
-  let latestSkips: string[] = [];
-  const skips = new Map<Ran, string[]>();
-  const explains = onTap !== undefined;
-  const subject: Subject = {
+  let skipped = 0;
+  const isScored = onTap === undefined;
+  const subject: SuiteSubject = {
     node,
     seed,
     source,
-    explains,
+    isScored,
+    explains: !isScored,
     show: (run) => void (latest = run),
-    onSkip: (note) => void latestSkips.push(note),
+    onSkip: () => skipped++,
   };
   const whose = sayWhose(assignment, node === assignment.node ? undefined : submission, seed);
   const all = await whileGrading(
@@ -110,10 +110,7 @@ export async function runSuite(
           );
         },
         {
-          onStart(test) {
-            latest = undefined;
-            skips.set(test, (latestSkips = []));
-          },
+          onStart: () => (latest = undefined),
           onFailure: (test) => latest && runs.set(test, { ...latest, acts: [...latest.acts] }),
           onTap:
             onTap &&
@@ -128,13 +125,7 @@ export async function runSuite(
     const { name: title, code, failed } = test;
     const name = idOf(title);
     const formerId = `${assignment.name}/${hyphenated(formerIdWords(title))}`;
-    const notes = skips.get(test) ?? [];
-    const result = {
-      ...passed(assignment, { name, title }),
-      code,
-      formerId,
-      ...(notes.length > 0 && { notes }),
-    };
+    const result = { ...passed(assignment, { name, title }), code, formerId };
     if (!failed) return result;
     // All tests have run, so the search for a cause can no longer change a result.
     const diagnosis = failed.error instanceof Violated ? failed.error.diagnosis() : undefined;
@@ -157,7 +148,7 @@ export async function runSuite(
   });
   for (const { command } of results)
     if (command !== undefined) onTap?.(`# See this run: ${command}\n`);
-  if (results.length > 0) onTap?.(closingComments(whose, [...skips.values()].flat().length));
+  if (results.length > 0) onTap?.(closingComments(whose, skipped));
   return results;
 }
 

@@ -26,12 +26,17 @@ export interface UnderTest {
   readonly start: (...nodes: NodeId[]) => TestRun;
   /** Plays the runs of one of our goals, and says how it is missed. Undefined if it is reached. */
   readonly missed: (goal: string) => string | undefined;
-  /** Says how one of our checks is broken in any of our runs. Undefined if no run shows that, even if some were cut short. */
+  /** Says how one of our checks is broken in any of our runs. Undefined if no run shows that. Where tests are worth points, it also says if the check is undecided. */
   readonly broken: (check: string) => string | undefined;
   /** Asserts that the node reaches one of our goals, and explains a failure in its YAML. */
   readonly reaches: (t: Test, goal: string) => void;
-  /** The same for one of our checks. If it is not broken, but a run was cut short, the assertion is skipped. */
+  /** The same for one of our checks. If it is not broken, but a run was cut short, it is undecided: the assertion is skipped, or fails where tests are worth points. */
   readonly keeps: (t: Test, check: string) => void;
+}
+
+export interface SuiteSubject extends Subject {
+  /** Whether the tests are worth points. Then an undecided check fails, or a node would gain by breaking another check sooner. */
+  readonly isScored?: boolean;
 }
 
 /** Whose node a suite tests, for the first and the last line of its output. */
@@ -74,7 +79,7 @@ interface Breaches {
 }
 
 /** `subject` is asked only once a test runs, because a submission takes time to load. */
-export function underTestOf(assignment: Assignment, subject: () => Subject): UnderTest {
+export function underTestOf(assignment: Assignment, subject: () => SuiteSubject): UnderTest {
   const { rubric } = assignment;
   const properties = rubric.checks.map(({ property }) => property);
   const misses = new Map<Trial, Found | undefined>();
@@ -89,6 +94,12 @@ export function underTestOf(assignment: Assignment, subject: () => Subject): Und
   // A node that throws has not shown that it keeps anything.
   const breachOf = (wanted: Check['property']) =>
     allBreaches().found.find(({ check }) => !check || check.property === wanted);
+
+  function whyUnearned({ name }: Check['property']): string | undefined {
+    const { cutShort } = allBreaches();
+    if (cutShort === undefined || !subject().isScored) return undefined;
+    return `"${name}" is undecided, so it earns no points. Repair this first: ${cutShort}.`;
+  }
 
   function shown(found: Found, diagnosis?: Diagnosis): string {
     const { script, seed, start } = found.plan;
@@ -121,8 +132,9 @@ export function underTestOf(assignment: Assignment, subject: () => Subject): Und
       return found && shown(found);
     },
     broken(name) {
-      const found = breachOf(named(name, properties, 'check'));
-      return found && shown(found);
+      const property = named(name, properties, 'check');
+      const found = breachOf(property);
+      return found ? shown(found) : whyUnearned(property);
     },
     reaches(t, name) {
       const goal = named(name, rubric.goals, 'goal');
@@ -135,6 +147,8 @@ export function underTestOf(assignment: Assignment, subject: () => Subject): Und
       if (found || cutShort === undefined)
         return assert(t, `shows no violation of "${property.name}"`, found);
       const claim = `"${property.name}" is undecided`;
+      const unearned = whyUnearned(property);
+      if (unearned !== undefined) return fail(t, claim, unearned);
       t.skip(claim, { skip: cutShort });
       subject().onSkip?.(`${claim}, because ${cutShort}.`);
     },
@@ -187,12 +201,12 @@ function fail(t: Test, claim: string, why: string): void {
 }
 
 /** Gets the assignment that a suite names in `underTest`. */
-type SubjectFor = (assignment: Assignment) => Subject;
+type SubjectFor = (assignment: Assignment) => SuiteSubject;
 
 const graded = new AsyncLocalStorage<SubjectFor>();
 
 /** The node that the grader tests while it runs a suite; undefined if the suite runs by itself. */
-export const gradedSubject = (assignment: Assignment): Subject | undefined =>
+export const gradedSubject = (assignment: Assignment): SuiteSubject | undefined =>
   graded.getStore()?.(assignment);
 
 export const whileGrading = <T>(subjectFor: SubjectFor, run: () => T): T =>

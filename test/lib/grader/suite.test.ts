@@ -7,6 +7,8 @@ import { runSuite } from '../../../lib/grader/suite.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
 
+const voting = chapterNamed('03-voting');
+
 const suite: Suite = (check, start) => {
   check('Elects one of five', (t) => {
     const run = start('A', 'B', 'C', 'D', 'E');
@@ -22,7 +24,6 @@ const suite: Suite = (check, start) => {
 };
 
 test("each test of a course's own suite has a result", async (t) => {
-  const voting = chapterNamed('03-voting');
   const results = await runSuite(voting, suite, voting.node, 1);
   t.deepEqual(
     results.map(({ id, status, verdict }) => [id, status, verdict]),
@@ -35,7 +36,6 @@ test("each test of a course's own suite has a result", async (t) => {
 });
 
 test('a test is over when it returns, unless it plans or ends by itself', async (t) => {
-  const voting = chapterNamed('03-voting');
   const range = { end: 1 };
   const later = (value, use) => void setImmediate(use, value);
   const own: Suite = (check) => {
@@ -52,28 +52,42 @@ test('a test is over when it returns, unless it plans or ends by itself', async 
   );
 });
 
-longTest(
-  'where tests are worth points, a violation gets its cause, and a skipped check a note',
-  async (t) => {
-    const voting = chapterNamed('03-voting');
-    const generous = voting.node.without(
-      'grant-vote',
-      'has not voted for another candidate this term',
-    );
-    const own: Suite = (check, start) => {
-      check('Two candidates', () => {
-        const run = start();
-        for (const id of ['A', 'B']) run.timeout(id);
-        run.settle();
-      });
-      check('Terms', (inner) => underTest(3).keeps(inner, 'Terms never decrease'));
-    };
-    const [violated, skipped] = await runSuite(voting, own, generous, 1);
-    t.match(violated.details, /The cause is in grant-vote/);
-    t.equal(skipped.status, 'passed');
-    t.match(
-      skipped.notes.join(),
-      /^"Terms never decrease" is undecided, because a run was cut short/,
-    );
-  },
-);
+const generous = voting.node.without('grant-vote', 'has not voted for another candidate this term');
+
+longTest('where tests are worth points, a violation gets its cause', async (t) => {
+  const own: Suite = (check, start) =>
+    check('Two candidates', () => {
+      const run = start();
+      for (const id of ['A', 'B']) run.timeout(id);
+      run.settle();
+    });
+  const [violated] = await runSuite(voting, own, generous, 1);
+  t.match(violated.details, /The cause is in grant-vote/);
+});
+
+const aboutTerms: Suite = (check) => {
+  const { keeps, broken } = underTest(3);
+  const terms = 'Terms never decrease';
+  check('keeps', (t) => keeps(t, terms));
+  check('broken', (t) => t.equal(broken(terms), undefined));
+  check("the teacher's skip", (t) => t.skip('not this year'));
+};
+
+longTest('an undecided check earns no points, and says what to repair first', async (t) => {
+  const [kept, unbroken, skipped] = await runSuite(voting, aboutTerms, generous, 1);
+  t.deepEqual([kept.status, unbroken.status, skipped.status], ['failed', 'failed', 'passed']);
+  for (const says of [kept.verdict, unbroken.details])
+    t.match(says, /is undecided.*Repair this first: .*"A vote counts for one candidate"/);
+});
+
+longTest('in the TAP of a suite, an undecided check is skipped, and fails nothing', async (t) => {
+  let tap = '';
+  const results = await runSuite(voting, aboutTerms, generous, 1, {
+    onTap: (text) => (tap += text),
+  });
+  t.match(tap, /^ok 1 "Terms never decrease" is undecided # SKIP/m);
+  t.deepEqual(
+    results.map(({ status }) => status),
+    ['passed', 'passed', 'passed'],
+  );
+});
