@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { safetyTest, testsOf } from '../../lib/grader/results.ts';
+import { passed, safetyTest, testsOf } from '../../lib/grader/results.ts';
 import type { Manifest } from '../../lib/grader/report/manifest.ts';
-import { readManifest } from '../../lib/grader/report/manifest.ts';
+import { readManifest, withNames } from '../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { readJson } from '../../lib/terminal/json-file.ts';
 import { root } from '../../lib/root.ts';
@@ -37,7 +37,8 @@ export function pointsFor(assignments: readonly Assignment[], written = manifest
       new Map([...listed, ...newer.map(({ name }) => [name, 0] as const)]),
     );
   }
-  return { ...written, chapters: points };
+  const ours = assignments.flatMap((each) => testsOf(each).map((test) => passed(each, test)));
+  return withNames({ ...written, chapters: points }, ours);
 }
 
 /** The file with every test. What it says already stays. */

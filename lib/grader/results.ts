@@ -108,7 +108,10 @@ export function resultsOf(
         goal === charged ? [notChargedTwice, ...uncharged] : [],
       ),
     ),
-    withNotes(resultOf(paperTest, paper), notes),
+    {
+      ...withNotes(resultOf(paperTest, paper), notes),
+      ...(charged && { details: sayLeftOut(charged) }),
+    },
     {
       ...resultOf(safetyTest, safety, milliseconds.get(undefined)),
       ...(safety === undefined && { details: sayCovered(assignment, verdict) }),
@@ -139,8 +142,10 @@ function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
     .join('\n');
 }
 
-const notChargedTwice =
-  'The node also departs from the paper, as follows. That costs no extra points, because the same mistake may be why it misses a goal.';
+const notChargedTwice = `The node also departs from the paper, as follows. That costs no extra points in "${paperTest.title}", because the same mistake may be why it misses a goal.`;
+
+const sayLeftOut = ({ title }: Test) =>
+  `This test doesn't count the departures listed under "${title}", so that no mistake costs twice. They still need a repair.`;
 
 function said(
   assignment: Assignment,
@@ -178,10 +183,11 @@ export function asUnfinished(
 ): Unscored[] {
   const share = 1 - unwritten.length / gaps;
   const verdict = `Still to be written: ${unwritten.join(', ')}. Until then, our rules stand in.`;
+  const whyShare = `With ${gaps - unwritten.length} of ${gaps} rules written, a test that passes earns that share of its points.`;
   return results.map((result) => {
     if (result.status !== 'passed') return result;
     return result.id.endsWith(`/${safetyTest.name}`)
       ? { ...result, status: 'failed', verdict, details: '', waitsForTodo: true }
-      : { ...result, share };
+      : { ...result, share, details: `${result.details} ${whyShare}`.trimStart() };
   });
 }

@@ -38,6 +38,10 @@ export function explanation(test: TestResult, limit?: number): string {
     .join('\n\n');
 }
 
+/** A test in a list for people. */
+export const nameWithPoints = ({ name, points, maxPoints }: TestResult): string =>
+  `${oneLine(name)} (${points} of ${maxPoints})`;
+
 export const notesOf = ({ notes = [] }: TestResult): string[] =>
   notes.map((note) => `Note: ${oneLine(note, 1000)}`);
 

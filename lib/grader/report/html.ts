@@ -3,7 +3,7 @@
 import { markOf } from '../../trace/mark.ts';
 import type { Report, TestResult } from './report.ts';
 import { byChapter, counts, filesOf, mainFailureOf, scoreIn, whatRan } from './report.ts';
-import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
+import { explanation, nameWithPoints, notesOf, oneLine, severalLines } from './clean.ts';
 import { escaped } from './junit.ts';
 import { topicOf } from './manifest.ts';
 
@@ -87,7 +87,7 @@ function chapterLines(tests: readonly TestResult[]): string[] {
 }
 
 const headOf = (test: TestResult): string =>
-  `${counts(test) ? '✓' : '✗'} ${escaped(oneLine(test.name))} (${test.points} of ${test.maxPoints})`;
+  `${counts(test) ? '✓' : '✗'} ${escaped(nameWithPoints(test))}`;
 
 const noteLines = (test: TestResult): string[] =>
   notesOf(test).map((note) => `<p>${escaped(note)}</p>`);

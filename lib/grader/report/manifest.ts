@@ -10,7 +10,18 @@ export interface Manifest {
   /** The file it was read from, for messages. */
   readonly file: string;
   readonly chapters: ReadonlyMap<string, ReadonlyMap<string, number>>;
+  /** What people call each test, by its id. A test that never ran has no result to tell that. */
+  readonly names?: ReadonlyMap<string, string>;
 }
+
+/** The manifest, with the names of these tests, too. */
+export const withNames = (
+  manifest: Manifest,
+  tests: readonly Pick<TestResult, 'id' | 'name'>[],
+): Manifest => ({
+  ...manifest,
+  names: new Map([...(manifest.names ?? []), ...tests.map(({ id, name }) => [id, name] as const)]),
+});
 
 /** The result of a test that ran. What it is worth is for the manifest to say. */
 export type Unscored = Omit<TestResult, 'points' | 'maxPoints'>;
@@ -55,7 +66,7 @@ export function settle(
     .flatMap(([chapter, tests]) =>
       [...tests].map(([test, worth]) => {
         const id = `${chapter}/${test}`;
-        return scored(found.get(id) ?? neverRan(id, chapter), worth);
+        return scored(found.get(id) ?? neverRan(id, chapter, manifest.names?.get(id)), worth);
       }),
     );
   const unlisted = [
@@ -85,9 +96,9 @@ const scored = (result: Unscored, worth: number): TestResult => ({
   maxPoints: worth,
 });
 
-const neverRan = (id: string, chapter: string): Unscored => ({
+const neverRan = (id: string, chapter: string, name = nameOf(id)): Unscored => ({
   id,
-  name: nameOf(id),
+  name,
   chapter,
   status: 'missing',
   verdict: 'never ran',

@@ -4,7 +4,7 @@ import type { Style } from '../../terminal/text.ts';
 import { plainText, styled, wrap } from '../../terminal/text.ts';
 import type { Report, Status, TestResult } from './report.ts';
 import { counts, filesOf, mainFailureIn, scoreIn, whatRan } from './report.ts';
-import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
+import { explanation, nameWithPoints, notesOf, oneLine, severalLines } from './clean.ts';
 
 const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
   passed: { mark: '✓', style: 'good' },
@@ -91,9 +91,9 @@ const neverRanLines = (line: string): string[] =>
 
 /** What was `said` for another test is not repeated. The details of a pass tell what it covers. */
 function testLines(test: TestResult, said: Set<string>): string[] {
-  const { status, name, verdict, details } = test;
+  const { status, verdict, details } = test;
   const { mark, style } = marks[status];
-  const line = `  ${styled(style, mark)} ${oneLine(name)}`;
+  const line = `  ${styled(style, mark)} ${nameWithPoints(test)}`;
   if (status === 'missing') return [`${line}: ${oneLine(verdict)}`];
   const says = status === 'passed' ? details : verdict;
   if ((status === 'passed' && !details) || said.has(says)) return [line];

@@ -5,8 +5,11 @@ import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { courseAt } from '../../../apps/grader/course.ts';
+import { grade } from '../../../apps/grader/grade.ts';
 import { suiteFileAt } from '../../../apps/grader/suite-file.ts';
 import { readCluster } from '../../../apps/database/cluster-file.ts';
+import { formats } from '../../../lib/grader/report/formats.ts';
+import { paperTest, passed, safetyTest } from '../../../lib/grader/results.ts';
 import { runSuite } from '../../../lib/grader/suite.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
@@ -117,6 +120,26 @@ test('a title keeps its letters in an id, and the id of an earlier version still
     const { points, hidden } = await courseAt(holding(files), [voting]);
     t.deepEqual([...points.chapters.get('03-voting')], [['wählt-größte-gruppe', 3]]);
     t.deepEqual(hidden, ['03-voting/wählt-größte-gruppe']);
+  }
+});
+
+test('a test that never ran keeps its title in every format, unless it is hidden', async (t) => {
+  const folder = holding({
+    '01-roles/course.ts': suiteOf(
+      "test('B wins, not A', async () => {}); test('Secret', async () => {});",
+    ),
+    'points.json': '{ "01-roles": { "safety": 1, "b-wins-not-a": 2, "secret": 1 } }',
+    'course.json': '{ "hidden": ["01-roles/secret"] }',
+  });
+  const exercises = new Map([[roles, { submitted: { command: [] }, notes: [] }]]);
+  const workers = { run: async () => ({ results: [passed(roles, paperTest)] }) };
+  const grading = { course: await courseAt(folder, [roles]), seed: 1, workers };
+  const report = await grade({ title: 'ada', chapters: [roles], exercises }, grading);
+  for (const [name, { write }] of Object.entries(formats)) {
+    const written = write(report);
+    for (const title of [safetyTest.title, 'B wins, not A', 'Hidden test 1'])
+      t.ok(written.includes(title), `${name}: ${title}`);
+    t.equal(written.includes('Secret'), name === 'gradescope', 'which hides it by itself');
   }
 });
 

@@ -32,7 +32,7 @@ test('points stay as a course has written them, and features have a default', (t
 });
 
 test('without a course, our file decides', (t) => {
-  t.deepEqual(pointsFor([]), manifest());
+  t.deepEqual(pointsFor([]).chapters, manifest().chapters);
   t.end();
 });
 

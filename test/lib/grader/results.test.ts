@@ -92,6 +92,14 @@ test('what costs no points is a note, of paper or of the goal that it may have c
   t.end();
 });
 
+test('if paper passes in spite of a departure, it says so, and where that is listed', (t) => {
+  const paper = resultsFor({ departures: [departure], ...missing(second) })[3];
+  t.equal(paper.status, 'passed');
+  t.ok(paper.details.includes(`departures listed under "${second.title}"`));
+  t.equal(resultsFor(missing(second))[3].details, '');
+  t.end();
+});
+
 test('only the explained failure is the main one, and has the run, the rule, and its line', (t) => {
   const found = { unsafe, ...missing(second) };
   const explanation = { of: unsafe, shortest: unsafe, cause };
@@ -195,6 +203,7 @@ test('with a todo, safety earns nothing, and other passes earn the share of the 
       namesWith(unfinished, ({ waitsForTodo }) => waitsForTodo),
       ['safety'],
     );
+    t.ok(unfinished[0].details.includes(`${share * gaps} of ${gaps} rules`), 'a pass says why');
     t.ok(unwritten.every((rule) => unfinished[4].verdict.includes(rule)));
   }
   const [failure] = resultsFor({ unsafe }).slice(-1);

@@ -14,9 +14,9 @@ test('people see every test that ran in a line, the first failure in full, and t
 Graded file: chapters/03-voting/exercise.ts
 
 03-voting: 3.3 of 5.3 points
-  ✓ Voting: clean election
-  ✓ Voting: split vote
-  ✗ Voting: one vote a term
+  ✓ Voting: clean election (1.1 of 1.1)
+  ✓ Voting: split vote (2.2 of 2.2)
+  ✗ Voting: one vote a term (0 of 2)
 
 ✗ Voting: one vote a term
   │ it votes for two candidates in one term
