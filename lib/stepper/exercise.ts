@@ -2,6 +2,7 @@
 
 import { exerciseFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
+import { allScenarios } from '../chapter/scenario.ts';
 import { gapsOf, purposeOf } from '../exercise/gaps.ts';
 import type { Module } from '../exercise/rule-source.ts';
 import { ruleNamed } from '../exercise/rule-source.ts';
@@ -13,7 +14,7 @@ import type { RuleExplanation } from '../rules/step.ts';
 import { changedFields, listenersTo } from '../rules/step.ts';
 import type { Moment } from '../story/moment/moment.ts';
 import { momentsOf, withViolation } from '../story/moment/moment.ts';
-import type { Trace } from '../trace/trace.ts';
+import type { Trace, TraceHeader } from '../trace/trace.ts';
 import { ourModule } from './sources.ts';
 
 export interface Exercise {
@@ -28,6 +29,26 @@ export interface Exercise {
     /** The lines that it prints in a step. */
     readonly printsIn?: ((state: NodeState, event: NodeEvent) => readonly string[]) | undefined;
   };
+}
+
+/** The `scenario` of a trace from the API, `search`, `replay`, and the stepper outside an exercise. None of them hides a rule. */
+const shownInFull = new Set(['recorded', 'search', 'real-cluster', 'my-run']);
+
+/** Whether a stored run may come from an exercise or a verdict. A course's tests give their runs any name, so unknown runs count. */
+export function isForStudent(
+  chapter: Chapter,
+  { scenario, title, about, myth }: TraceHeader,
+): boolean {
+  const isOurs =
+    myth !== undefined ||
+    shownInFull.has(scenario) ||
+    // With a student's node, a scenario keeps its name, but not its title.
+    allScenarios(chapter).some((each) => each.title === title) ||
+    // A challenge may have the name of one of the grader's goals.
+    chapter.challenges?.some((each) => each.name === scenario && each.about === about) ||
+    // `search` adds the seed to the name of a trial that fails.
+    chapter.trials.some(({ name }) => name === /^(.+)-\d+$/.exec(scenario)?.[1]);
+  return !isOurs;
 }
 
 /** For a run that a student's node may have recorded. */

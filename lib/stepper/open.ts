@@ -10,7 +10,7 @@ import type { Chapter, Scenario } from '../chapter/scenario.ts';
 import type { Trace } from '../trace/trace.ts';
 import { command, main, named, UsageError } from '../terminal/flags.ts';
 import type { Exercise } from './exercise.ts';
-import { forExercise, unsolved } from './exercise.ts';
+import { forExercise, isForStudent, unsolved } from './exercise.ts';
 import { viewOf } from './keys.ts';
 import { printMoment, printRun } from './print.ts';
 import type { Scene } from './scene.ts';
@@ -216,10 +216,8 @@ async function read(chapter: Chapter, file: string, scenario: string | undefined
   } catch (error) {
     throw new UsageError(`${file}: ${error instanceof Error ? error.message : String(error)}.`);
   }
-  // A file does not say whose node has made it. Any but the book's own runs may come from the grader.
-  const isOurs =
-    myth !== undefined || chapter.scenarios.some(({ title }) => title === trace.header.title);
-  return forExercise(sceneOf(chapter, trace), isOurs ? undefined : unsolved(chapter));
+  const exercise = isForStudent(chapter, trace.header) ? unsolved(chapter) : undefined;
+  return forExercise(sceneOf(chapter, trace), exercise);
 }
 
 function momentAt({ moments, trace }: Scene, step: string): number {

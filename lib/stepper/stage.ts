@@ -136,7 +136,7 @@ function keptPoints(
 }
 
 /** The header of a run with a reader's moves. Its author's story no longer holds. */
-function takenOver({ recorded: { header }, known }: Scene): TraceHeader {
+function takenOver({ recorded: { header }, known, exercise }: Scene): TraceHeader {
   const { story: _story, findings: _findings, ...kept } = header;
   const { violation } = header;
   // An early chapter has no property yet for what it still gets wrong.
@@ -145,12 +145,14 @@ function takenOver({ recorded: { header }, known }: Scene): TraceHeader {
     ? `Step ${wrong.step} shows what goes wrong. ${wrong.contradiction.says}`
     : "None of the chapter's safety properties is broken.";
   const says = violation ? `This violates ${violation.property}.` : otherwise;
+  // The name tells `isForStudent` whether the saved run has to keep the exercise's secrets.
+  const scenario = exercise ? 'my-exercise-run' : 'my-run';
   return {
     ...kept,
-    scenario: 'my-run',
+    scenario,
     title: 'My run',
     about:
-      header.scenario === 'my-run'
+      header.scenario === scenario
         ? header.about
         : `It begins like “${header.title}”, and goes on with moves that were made in the stepper.`,
     outcome: { ...header.outcome, says },

@@ -1,0 +1,61 @@
+// A run from a file keeps an exercise's secrets only if it was made for a student.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { record, solution, writeTrace } from '../../../apps/api/index.ts';
+import { gradedChapters } from '../../../chapters/chapters.ts';
+import { aboutOf, allScenarios } from '../../../lib/chapter/scenario.ts';
+import { forExercise, isForStudent, unsolved } from '../../../lib/stepper/exercise.ts';
+import { openChallenge, toldScene } from '../../../lib/stepper/open-challenge.ts';
+import { open } from '../../../lib/stepper/open.ts';
+import { sceneOf } from '../../../lib/stepper/scene.ts';
+import { stageOf } from '../../../lib/stepper/stage.ts';
+import { emptyFolder } from '../../apps/database/folders.ts';
+import { chapterNamed } from '../../support.ts';
+
+const voting = chapterNamed('03-voting');
+const rivals = () =>
+  record(solution(3), { nodes: ['A', 'B', 'C'] }, (run) => {
+    for (const node of ['A', 'B']) run.act({ type: 'timeout', node, timer: 'election' });
+    run.act({ type: 'deliver', message: { type: 'RequestVote', from: 'A', to: 'B' } });
+    run.turningPoint('B refuses', 'It has voted for itself.');
+  });
+
+async function storyOf(t, run): Promise<string> {
+  const folder = emptyFolder(t);
+  const [trace, out] = ['own.trace.jsonl', 'own.md'].map((name) => join(folder, name));
+  writeTrace(run, trace);
+  await open(voting, { trace, out }, { write() {} });
+  return readFileSync(out, 'utf8');
+}
+
+test("the story of a teacher's recording hides no condition", async (t) => {
+  t.notOk((await storyOf(t, rivals())).includes('yours to find'));
+});
+
+test('a run with moves from the stepper hides a condition only if the stepper did', async (t) => {
+  for (const exercise of [undefined, unsolved(voting)]) {
+    const scene = forExercise(sceneOf(voting, rivals()), exercise);
+    const { recorded } = stageOf(scene).turnAt(3).make('expire C').scene;
+    t.equal((await storyOf(t, recorded)).includes('yours to find'), exercise !== undefined);
+  }
+});
+
+test('a saved scenario or challenge hides nothing', (t) => {
+  for (const chapter of gradedChapters) {
+    const headers = [
+      ...allScenarios(chapter).map((each) => aboutOf(chapter, each)),
+      ...(chapter.challenges ?? []).map(
+        ({ name }) => toldScene(openChallenge(chapter, name).session.stage).recorded.header,
+      ),
+    ];
+    const hiding = headers.filter((each) => isForStudent(chapter, each));
+    t.deepEqual(
+      hiding.map(({ scenario }) => scenario),
+      [],
+      chapter.name,
+    );
+  }
+  t.end();
+});
