@@ -8,6 +8,13 @@ export const maxSourceBytes = 2 * maxSourceCharacters + 2;
 
 export const sourceLimit = `a file may have ${maxSourceCharacters.toLocaleString('en-US')} characters and about ${Math.round(maxSourceBytes / 1000)} kB`;
 
+/** Rounded up, so that a size never seems to be within its limit. */
+const megabytes = (bytes: number) =>
+  `${(Math.ceil(bytes / 100_000) / 10).toLocaleString('en-US')} MB`;
+
+export const sayTooLarge = (maxBytes: number, bytes?: number): string =>
+  `expected a file of at most ${megabytes(maxBytes)}, found ${bytes === undefined ? 'more' : megabytes(bytes)}`;
+
 /** The text, without a BOM, and with `\n` at the end of each line. */
 export const savedText = (bytes: Uint8Array): string =>
   new TextDecoder(encodingOf(bytes)).decode(bytes).replace(/\r\n?/g, '\n');

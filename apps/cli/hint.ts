@@ -1,10 +1,10 @@
 // `raft-notebook hint 3 grant-vote`: helps with a gap of a chapter's exercise, a little more each time.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { Argument } from 'commander';
 import { gapsOf, listsRules, purposeOf, rulesWrittenIn, todosIn } from '../../lib/exercise/gaps.ts';
 import { outlineOf } from '../../lib/exercise/outline.ts';
-import { savedText } from '../../lib/saved-text.ts';
+import { maxSourceBytes, savedText, sourceLimit } from '../../lib/saved-text.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { typed } from '../../lib/terminal/typed.ts';
@@ -26,7 +26,12 @@ export const command = subcommand('hint', "Helps with the gaps of a chapter's ex
     );
   });
 
-const writtenIn = (file: string) => (existsSync(file) ? savedText(readFileSync(file)) : '');
+function writtenIn(file: string): string {
+  if (!existsSync(file)) return '';
+  if (statSync(file).size > maxSourceBytes)
+    throw new UsageError(`${file} is too long: ${sourceLimit}.`);
+  return savedText(readFileSync(file));
+}
 
 /** The gaps that are left in the student's file, which may be from an earlier release, or else those of today's exercise. */
 export function listOf(chapter: Chapter, file = ''): string {

@@ -1,17 +1,28 @@
 // Reads a JSON file that a person edits.
 
-import { readFileSync } from 'node:fs';
 import type * as Jsonc from 'jsonc-parser';
 import { savedText } from '../saved-text.ts';
+import { FileTooLarge, readWhole } from '../whole-file.ts';
 import { UsageError } from './flags.ts';
+
+/** This leaves room for the stored results of a large class. */
+const maxBytes = 100_000_000;
 
 /** Its value. Throws UsageError with the line of a syntax error. */
 export function readJson(path: string, shownAs = path): unknown {
-  const text = savedText(readFileSync(path));
+  const text = readText(path, shownAs);
   try {
     return JSON.parse(text);
   } catch {
     throw new UsageError(`${shownAs}:${syntaxErrorIn(text)}`);
+  }
+}
+
+function readText(path: string, shownAs: string): string {
+  try {
+    return savedText(readWhole(path, maxBytes));
+  } catch (error) {
+    throw error instanceof FileTooLarge ? new UsageError(`${shownAs}: ${error.message}.`) : error;
   }
 }
 

@@ -1,27 +1,43 @@
 // Reads and writes trace files, and writes any file whole or not at all.
 
 import { randomUUID } from 'node:crypto';
-import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { isGzipped } from '../lines.ts';
-import { savedText } from '../saved-text.ts';
-import { formatTrace, parseTrace } from './format.ts';
+import { savedText, sayTooLarge } from '../saved-text.ts';
+import { FileTooLarge, readWhole } from '../whole-file.ts';
+import { formatTrace, maxTraceBytes, parseTrace } from './format.ts';
 import type { Trace } from './trace.ts';
 import { TraceError } from './trace.ts';
 
 /** Reads a trace file, gzipped or not. Throws TraceError, with the line, when it is no trace. */
 export function readTrace(file: string): Trace {
-  let text: string;
-  let found = 'none that can be read';
+  const bytes = readBytes(file);
+  return parseTrace(savedText(isGzipped(bytes) ? unpack(bytes, file) : bytes), file);
+}
+
+function readBytes(file: string): Buffer {
   try {
-    const bytes = readFileSync(file);
-    if (isGzipped(bytes)) found = 'a gzip file that is damaged or too large';
-    text = savedText(isGzipped(bytes) ? gunzipSync(bytes, { maxOutputLength: 2 ** 29 }) : bytes);
-  } catch {
-    throw new TraceError(file, undefined, `expected a trace file, found ${found}`);
+    return readWhole(file, maxTraceBytes);
+  } catch (error) {
+    if (error instanceof FileTooLarge) throw new TraceError(file, undefined, error.message);
+    throw new TraceError(file, undefined, 'expected a trace file, found none that can be read');
   }
-  return parseTrace(text, file);
+}
+
+function unpack(bytes: Buffer, file: string): Buffer {
+  try {
+    return gunzipSync(bytes, { maxOutputLength: maxTraceBytes });
+  } catch (error) {
+    if (error instanceof RangeError)
+      throw new TraceError(file, undefined, `${sayTooLarge(maxTraceBytes)} after unpacking it`);
+    throw new TraceError(
+      file,
+      undefined,
+      'expected a trace file, found a gzip file that is damaged',
+    );
+  }
 }
 
 /** Writes a trace file, and makes its folder. Throws TraceError when it is no trace. */

@@ -9,6 +9,9 @@ import { validateHeader, validateStep } from './validate.gen.cjs';
 
 const traceVersion = 1;
 
+/** A trace is parsed as one string, and no string can be much longer. */
+export const maxTraceBytes = 500_000_000;
+
 /** Parses the text of a trace; `file` is named in errors. Throws TraceError. */
 export function parseTrace(text: string, file: string): Trace {
   // Editors add a BOM, and blank lines.

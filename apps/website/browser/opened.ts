@@ -3,7 +3,8 @@
 import { differsAt } from '../../../lib/chapter/replay.ts';
 import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
 import { nodeOf } from '../../../lib/chapter/scenario.ts';
-import { parseTrace } from '../../../lib/trace/format.ts';
+import { sayTooLarge } from '../../../lib/saved-text.ts';
+import { maxTraceBytes, parseTrace } from '../../../lib/trace/format.ts';
 import { readable } from '../../../lib/trace/readable.ts';
 import { sourceOf } from './file-source.ts';
 import type { LiveRun } from './live-run.ts';
@@ -12,6 +13,8 @@ import { RecordedNode } from './recorded.ts';
 
 /** The run in a reader's file, gzipped or not. Throws if it is no trace. */
 export async function runInFile(file: File, chapters: readonly Chapter[]): Promise<LiveRun> {
+  if (file.size > maxTraceBytes)
+    throw new Error(`${file.name}: ${sayTooLarge(maxTraceBytes, file.size)}`);
   const batches = [];
   try {
     for await (const lines of (await sourceOf(file)).lines()) batches.push(lines);

@@ -162,3 +162,8 @@ test('a saved run opens also if it is gzipped', async (t) => {
   t.deepEqual(play(await opened(bytes)).trace.steps, trace.steps);
   t.match(await opened(bytes.subarray(0, 100)).catch(String), /run\.gz is damaged/);
 });
+
+test('a file that is too large for a trace is refused with its size', async (t) => {
+  const file = new File(Array(700).fill(new Blob([new Uint8Array(1_000_000)])), 'big.jsonl');
+  t.match(await runInFile(file, chapters).catch(String), /at most 500 MB, found 700 MB/);
+});
