@@ -28,9 +28,33 @@ export function courseFiles(source: string): Record<string, string> {
       private: true,
       dependencies: { 'raft-notebook': source, tape: '^5', tsx: '^4' },
     }),
-    '.gitignore': 'node_modules/\ngraded*/\nsubmissions*\n',
+    '.gitignore': 'node_modules/\ngraded*/\nsubmissions*\nlate/\n',
+    'README.md': readme,
   };
 }
+
+const readme = `# My course
+
+This folder has your course's settings for the Raft notebook. Keep it private, because it holds your tests.
+
+| file | what it holds |
+|---|---|
+| \`${settingsFile}\` | the seed for grading, and the list of hidden tests |
+| \`points.json\` | what each test is worth |
+| \`03-voting/course.ts\`, \`capstone-restart/course.ts\` | examples of your own tests |
+
+Run \`npm install\` once. Then, with chapter 3 as the assignment:
+
+| command | what it does |
+|---|---|
+| \`npx raft-notebook test 03-voting/course.ts\` | tries your tests on our solution |
+| \`npx raft-notebook grade submissions --all --chapter 3 --course . --out graded\` | grades everybody in the folder \`submissions\`; a zip file works, too |
+| \`npx raft-notebook grade late --all --chapter 3 --course . --out graded --continue\` | adds the late or repaired submissions in the folder \`late\` to those results |
+
+Everybody's points are in \`graded/summary.csv\`. If the output has a list under "Please check", read it before you return the grades.
+
+The whole guide is in \`node_modules/raft-notebook/docs/teaching.md\`.
+`;
 
 const example = `// This course's own tests for chapter 3. Try them on our solution: npx raft-notebook test 03-voting/course.ts
 
