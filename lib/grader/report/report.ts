@@ -46,7 +46,7 @@ export interface TestResult {
   readonly printed?: readonly string[];
   /** Whether a program was stopped by the clock, so that a faster machine might give another result. */
   readonly wasTooSlow?: true;
-  /** Why the computer that graded it may be to blame for a failure. */
+  /** Why an instructor should look at a failure: the file may be the wrong one, or not load, or this computer may be to blame. */
   readonly doubt?: string;
   /** What is worth knowing, and costs no points. */
   readonly notes?: readonly string[];
