@@ -1,6 +1,7 @@
 // The suite of each chapter passes for that chapter's rules, says whose node it tests, and prints what the manual shows.
 
 import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Parser } from 'tap-parser';
 import test from 'tape';
@@ -35,6 +36,20 @@ const cwd = holding({
   'ada.ts': forgetful,
   'fixed.ts': textOf('chapters/03-voting/voting.ts'),
   'helper.js': '',
+  'more.js': `const { underTest } = require(${JSON.stringify(root)}); underTest(3);`,
+  'syntax.ts': 'export const node = (',
+  'no-tests.ts': "import 'tape';",
+  'throws.ts':
+    "import test from 'tape'; test('a', async (t) => t.pass()); throw new Error('oops');",
+  'seeded/course.json': '{ "seed": 42 }',
+  'seeded/data.txt': 'beside the helper',
+  'seeded/helper.ts': "export const data = new URL('data.txt', import.meta.url);",
+  'seeded/03-voting/course.ts': `import { readFileSync } from 'node:fs';
+    import { data } from '../helper.ts';
+    export default (test) => test('reads', (t) => {
+      t.pass(readFileSync(data, 'utf8'));
+      t.pass(import.meta.filename);
+    });`,
   'week-5.ts': `import test from 'tape';
     import { underTest } from 'raft-notebook';
     const { start } = underTest(3);
@@ -65,10 +80,11 @@ test('the guide to grading shows what its commands print', (t) => {
   const { status, stdout } = ran([tape, voting], { SUBMISSION: 'ada.ts' });
   t.equal(status, 1);
   isShownIn(t, samples.tap, stdout);
+  t.match(stdout, /# skip +20\n# fail +1\n+$/, 'faucet needs the failures in the last comment');
   t.end();
 });
 
-test('without a submission, a suite says first and last that it tests our solution', (t) => {
+test('without a submission, a suite says first and above its totals that it tests our solution', (t) => {
   for (const args of [
     [tsx, voting],
     [tape, voting, 'helper.js'],
@@ -78,7 +94,7 @@ test('without a submission, a suite says first and last that it tests our soluti
     t.equal(status, 0);
     t.match(
       stdout,
-      /^TAP version 13\n# Testing our own solution[^]*\n# Tested our own solution.*\n$/,
+      /^TAP version 13\n# Testing our own solution[^]*\n# Tested our own solution.*\n\n1\.\./,
     );
     t.doesNotMatch(stdout, /should be/);
   }
@@ -97,7 +113,8 @@ test('a submission that a suite would ignore is refused, with a command that tes
     [[bin, 'test', '3'], { SUBMISSION: '' }],
   ]) {
     const { status, stdout, stderr } = ran(args, env);
-    t.deepEqual([status, stdout], [2, '']);
+    t.equal(status, 2);
+    t.equal(onlyFailureIn(t, stdout), stderr);
     t.match(stderr, /npx raft-notebook test \S+ \S+/);
   }
   const [, told] = /npx raft-notebook (.*)/.exec(ran([tape, voting, exercise]).stderr);
@@ -107,7 +124,7 @@ test('a submission that a suite would ignore is refused, with a command that tes
   ]);
   t.match(
     stdout,
-    /become-leader is still to be written[^]*# pass +0\n[^]*# Tested .*exercise\.ts.*\n$/,
+    /become-leader is still to be written[^]*# Tested .*exercise\.ts[^]*# pass +0\n# fail +\d+\n+$/,
   );
   t.end();
 });
@@ -115,9 +132,66 @@ test('a submission that a suite would ignore is refused, with a command that tes
 test('a missing submission or a wrong seed gets one message', (t) => {
   const missing = ran([tsx, voting], { SUBMISSION: 'bob.ts' });
   const seeded = ran([tsx, voting], { SEED: 'x' });
-  t.match(missing.stdout, /\nBail out! There is no file or folder bob\.ts\.\n$/);
+  t.equal(onlyFailureIn(t, missing.stdout), 'There is no file or folder bob.ts.\n');
   t.match(seeded.stderr, /^SEED must be a whole number/);
   t.deepEqual([missing.status, seeded.status], [2, 2]);
+  t.end();
+});
+
+/** Checks that the TAP is complete, and has one test, which fails. Returns its cause. */
+function onlyFailureIn(t: test.Test, tap: string): string {
+  const [, { count, plan, bailout, failures }] = Parser.parse(tap, { strict: true }).find(
+    ([type]) => type === 'complete',
+  );
+  t.deepEqual([count, plan.end, failures.length, bailout], [1, 1, 1, false]);
+  return failures[0].diag.stack;
+}
+
+test('a submission or a suite that cannot be loaded is a failed test', (t) => {
+  for (const [cause, args, env] of [
+    [/^syntax\.ts:1 cannot be loaded/, [tsx, voting], { SUBMISSION: 'syntax.ts' }],
+    [/^syntax\.ts:1 cannot be loaded/, [bin, 'test', '3', 'syntax.ts']],
+    [/has no tests/, [bin, 'test', 'no-tests.ts', '--chapter', '3']],
+    [/oops/, [bin, 'test', 'throws.ts', '--chapter', '3']],
+    [/at most one submission/, [bin, 'test', '3', 'fixed.ts', 'ada.ts']],
+  ]) {
+    const { status, stdout } = ran(args, env);
+    t.equal(status, 2);
+    t.match(onlyFailureIn(t, stdout), cause);
+  }
+  t.end();
+});
+
+// The shells of Windows expand no globs.
+if (process.platform !== 'win32')
+  test('a second suite is refused, with a command that runs them all', (t) => {
+    // npx finds neither program from a temporary folder.
+    const npx = `#!/bin/sh
+      [ "$1" = tsx ] && program="${tsx}" || program="${bin}"
+      shift; exec "${process.execPath}" "$program" "$@"`;
+    writeFileSync(join(cwd, 'npx'), npx, { mode: 0o755 });
+    const env = { ...outsideNpm, PATH: `${cwd}:${process.env.PATH}` };
+    const typed = (line: string) => spawnSync(line, { shell: true, cwd, env, encoding: 'utf8' });
+    for (const line of [
+      `SUBMISSION=ada.ts SEED=2 npx tsx "${voting}" more*.js`,
+      `npx raft-notebook test "${voting}" seeded/*/course.ts ada.ts --seed 2`,
+    ]) {
+      const refused = typed(line);
+      t.equal(refused.status, 2);
+      const [, told] = /To run them all:\n(.*)/.exec(onlyFailureIn(t, refused.stdout));
+      const { status, stdout } = typed(told);
+      t.notEqual(status, 0);
+      t.equal(stdout.match(/^# Tested ada\.ts .*seed 2/gm)?.length, 2);
+      t.match(stdout, /The cause is in grant-vote/);
+    }
+    t.end();
+  });
+
+test("a course's suite runs with its seed, and each of its files has its own import.meta", (t) => {
+  const { stdout } = ran([bin, 'test', 'seeded/03-voting/course.ts']);
+  t.match(stdout, /^# Testing .*seed 42/m);
+  t.match(stdout, /^ok 1 beside the helper\nok 2 .*03-voting.course\.ts$/m);
+  t.match(typedIn(join(cwd, 'seeded'), ['test', '1']).stdout, /^# Testing .*seed 42/m);
   t.end();
 });
 

@@ -1,7 +1,7 @@
-// Finds a submission on the command line of a tape suite. tsx would ignore it there, and tape would run it as one more suite.
+// Finds submissions and more suites on the command line of a tape suite. tsx would ignore both, and tape would run a submission as a suite.
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { resolve, sep } from 'node:path';
+import { basename, resolve, sep } from 'node:path';
 import { sourceEnding } from '../../lib/exercise/imports.ts';
 import { importedPaths, looksLikeNode } from '../../lib/exercise/outline.ts';
 import { hasName } from '../../lib/exercise/tree.ts';
@@ -16,6 +16,18 @@ const codeAt = (path: string) =>
 
 export const isSuite = (path: string): boolean =>
   hasName(codeAt(path), 'underTest') || importedPaths(codeAt(path)).includes('tape');
+
+/** Where a submission may stand, too. A course's suite may import nothing, and a node may bring its own tests. */
+export const isSuiteArgument = (path: string): boolean =>
+  /^course\.[jt]s$/i.test(basename(path)) || (isSuite(path) && !looksLikeNode(codeAt(path)));
+
+/** The suites after the script that Node.js has started, unless that script runs them. */
+export function ignoredSuitesAmong([script = '', ...args]: readonly string[]): string[] {
+  const suites = args.filter((arg) => isSuite(arg) && resolve(arg) !== script);
+  if (suites.length === 0 || hasName(codeAt(script), 'underTest')) return suites;
+  // A script that only imports tape is either a runner, or a suite whose helper calls underTest.
+  return isSuite(script) && !suites.some((each) => resolve(each) in require.cache) ? suites : [];
+}
 
 /** Takes the script that Node.js has started, and its arguments. */
 export function submissionsAmong([script = '', ...args]: readonly string[]): string[] {

@@ -1,20 +1,22 @@
 // Gives a tape suite the node that it tests: the submission that is graded, the one that SUBMISSION names, or our solution.
 
-import { relative, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import type tape from 'tape';
 import type { Subject } from '../../lib/grader/test-run.ts';
+import { withStackLimit } from '../../lib/grader/test-run.ts';
 import type { UnderTest } from '../../lib/grader/under-test.ts';
 import {
   closingComments,
   gradedSubject,
   sayWhose,
   underTestOf,
+  Unmet,
 } from '../../lib/grader/under-test.ts';
-import { oneLine } from '../../lib/grader/report/clean.ts';
+import { causeInYaml, refusalAsTap } from '../../lib/grader/report/tap.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
 import type { Against } from './grade.ts';
 import { assignmentOf } from './grade.ts';
-import { isSuite, submissionsAmong } from './ignored-submission.ts';
+import { ignoredSuitesAmong, isSuite, submissionsAmong } from './ignored-submission.ts';
 
 /** Call it at the top of the file, before the first test. */
 export function underTest(against: Against): UnderTest {
@@ -26,21 +28,28 @@ export function underTest(against: Against): UnderTest {
   let subject: Subject | undefined =
     path === undefined ? { node: assignment.node, seed } : undefined;
   let skipped = 0;
-  const test = loadedTape();
+  const test = require(tapePath()) as typeof tape;
   // The sandbox loads asynchronously, and tape runs one test after the other.
-  test(`Testing ${whose}`, async () => {
+  test(`Testing ${whose}`, async (t) => {
     if (path === undefined) return;
     const { nodeAt } = await import('../grader/load.ts');
     const loaded = await nodeAt(path, assignment).catch((error: unknown) => {
-      console.log(`Bail out! ${oneLine(error instanceof Error ? error.message : String(error))}`);
+      const why = error instanceof Error ? error.message : String(error);
+      // tape copies the operator into the YAML as it is.
+      const extra = {
+        message: 'the submission loads',
+        operator: ['fail', ...causeInYaml(why)].join('\n    '),
+        error: new Unmet(why),
+      };
+      withStackLimit(0, () => t.fail(extra.message, extra));
+      // With an exit code other than 0, tape would leave out its plan and its totals.
+      test.getHarness().close();
       return process.exit(2);
     });
     subject = { ...loaded, seed, explains: true, onSkip: () => skipped++ };
   });
-  // tape prints its totals only when the process exits, and then ends its streams.
-  test.onFinish(() =>
-    test.createStream().on('end', () => process.stdout.write(closingComments(whose, skipped))),
-  );
+  // These come before tape's totals, because faucet paints `# fail 1` green if a comment follows it.
+  test.onFinish(() => process.stdout.write(closingComments(whose, skipped)));
   return underTestOf(assignment, () => {
     if (subject) return subject;
     throw new Error(`${path} is not loaded`);
@@ -57,6 +66,14 @@ function settings() {
     return `npx raft-notebook test ${shown} ${quoted(file)}`;
   };
   const ignored = submissionsAmong(args).find((each) => !path || resolve(each) !== resolve(path));
+  const others = ignoredSuitesAmong(args);
+  if (others.length > 0) {
+    const first = relative('.', args[0] ?? '');
+    const all = commandForAll([first, ...others], ignored ?? path);
+    refuse(
+      `This would run only ${first}, and ignore ${others.join(', ')}. To run them all:\n  ${all}`,
+    );
+  }
   if (ignored !== undefined)
     refuse(
       `This suite would ignore ${ignored}. To test it, name it in SUBMISSION instead, or run:\n  ${commandFor(ignored)}`,
@@ -69,13 +86,23 @@ function settings() {
   return { path, seed: Number(seed) };
 }
 
+/** It repeats the variables, because without SUBMISSION, the suites would test our solution, and pass. */
+function commandForAll(suites: readonly string[], submission: string | undefined): string {
+  const variables = Object.entries({ SUBMISSION: submission, SEED: process.env.SEED }).flatMap(
+    ([name, value]) => (value === undefined ? [] : `${name}=${quoted(value)}`),
+  );
+  const runner = relative('.', join(dirname(tapePath()), 'bin/tape'));
+  return [...variables, 'npx tsx', ...[runner, ...suites].map(quoted)].join(' ');
+}
+
 function refuse(message: string): never {
+  if (!process.stdout.isTTY) console.log(refusalAsTap(message));
   console.error(message);
   process.exit(2);
 }
 
 /** A project may have another version of tape than ours, and each copy has its own queue of tests. */
-function loadedTape(): typeof tape {
+function tapePath(): string {
   const path = Object.keys(require.cache).find((each) => /[\\/]tape[\\/]index\.js$/.test(each));
-  return require(path ?? 'tape') as typeof tape;
+  return path ?? require.resolve('tape');
 }

@@ -3,6 +3,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
+import type { Command } from 'commander';
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
 import { isFeatureName } from '../../chapters/features.ts';
@@ -16,6 +17,7 @@ import { suiteFileAt } from '../grader/suite-file.ts';
 import { writeRun } from '../grader/write-run.ts';
 import { assignmentAskedBy, runSuite } from '../../lib/grader/suite.ts';
 import { counts } from '../../lib/grader/report/report.ts';
+import { refusalAsTap, withTotalsLast } from '../../lib/grader/report/tap.ts';
 import { root } from '../../lib/root.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { seedFrom, subcommand, UsageError } from '../../lib/terminal/flags.ts';
@@ -24,10 +26,11 @@ import { capstone } from './capstone.ts';
 import { aboutUnsandboxed } from './grade.ts';
 import { gradedChapterFrom, featuresFrom } from './choose-chapter.ts';
 import { inProject } from './project.ts';
+import { courseSeedIn, refuseSeveralSuites } from './test-suites.ts';
 
 interface Flags extends ProgramFlags {
   readonly chapter?: Assignment;
-  readonly seed: number;
+  readonly seed?: number;
   readonly allowUnsandboxed?: true;
 }
 
@@ -83,6 +86,58 @@ async function replayFile(file: string, path: string | undefined, flags: Flags):
 
 const isTraceName = (name: string): boolean => /\.(trace|jsonl?)(\.gz|\.txt)?$/i.test(name);
 
+async function runTest(suite: string, path: string | undefined, flags: Flags): Promise<void> {
+  const { SUBMISSION: ignored } = process.env;
+  if (ignored !== undefined && path === undefined && flags.exec === undefined)
+    throw new UsageError(
+      `This command does not read SUBMISSION. Unset it to test our solution, or run: npx raft-notebook test ${quoted(suite)} ${quoted(ignored || 'FILE')}`,
+    );
+  if (isTraceName(suite)) {
+    process.exitCode = (await replayFile(suite, path, flags)) ? 0 : 1;
+    return;
+  }
+  const isFile = /\.[cm]?[jt]s$/i.test(suite);
+  const file = isFile ? suite : join(root, 'suites', `${gradedChapterFrom(suite).name}.ts`);
+  if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
+  const refuse = (error: unknown): never => {
+    throw suiteError(file, error);
+  };
+  const compiled = suiteFileAt(file);
+  // A file that doesn't compile is refused before the submission is loaded.
+  await compiled.catch(refuse);
+  const named =
+    flags.chapter ??
+    assignmentNamed(basename(dirname(resolve(file)))) ??
+    (await compiled.then(assignmentAskedBy).catch(refuse)) ??
+    namedBy(resolve(file).split(/[\\/]/));
+  const assignment = assignmentNamed(named?.name ?? '');
+  if (!assignment)
+    throw new UsageError(`Say which chapter ${file} tests: --chapter N, capstone, or figure-2.`);
+  const folders = isFile ? [dirname(file), join(dirname(file), '..')] : ['.'];
+  const seed = flags.seed ?? courseSeedIn(folders) ?? 1;
+  const { submission, node } = await loaded(path, assignment, flags);
+  const tap = withTotalsLast((text) => void process.stdout.write(text));
+  const results = await compiled
+    .then((tests) =>
+      runSuite(assignment, tests, node || assignment.node, seed, {
+        ...(submission && {
+          title: submission.title,
+          source: sourceOf(submission.exercises.get(assignment)?.submitted),
+        }),
+        onTap: tap.write,
+        write: (trace) => writeRun(trace, { folder: inProject('graded/runs') }, trace.header.steps),
+      }),
+    )
+    .catch(refuse)
+    .finally(async () => {
+      if (node) node.stop();
+      if (submission) await submission.close?.();
+    });
+  if (results.length === 0) throw new UsageError(`${file} has no tests.`);
+  tap.end();
+  process.exitCode = results.every(counts) ? 0 : 1;
+}
+
 export const command = subcommand(
   'test',
   'Tests a submission, or our solution, with a tape suite or a recorded run, and prints TAP.',
@@ -98,54 +153,20 @@ export const command = subcommand(
     assignmentFrom,
   )
   .option('--allow-unsandboxed', aboutUnsandboxed)
-  .option('--seed <number>', 'the seed of its runs', seedFrom, 1)
+  .option('--seed <number>', "the seed of its runs; by default the course's, or else 1", seedFrom)
   .option('--exec <command>', 'test a program in any language, which this starts in the folder')
   .option('--build <command>', 'compile the program first')
-  .action(async (suite: string, path: string | undefined, flags: Flags) => {
-    const { SUBMISSION: ignored } = process.env;
-    if (ignored !== undefined && path === undefined && flags.exec === undefined)
-      throw new UsageError(
-        `This command does not read SUBMISSION. Unset it to test our solution, or run: npx raft-notebook test ${quoted(suite)} ${quoted(ignored || 'FILE')}`,
-      );
-    if (isTraceName(suite)) {
-      process.exitCode = (await replayFile(suite, path, flags)) ? 0 : 1;
-      return;
+  .allowExcessArguments()
+  .action(async (suite: string, path: string | undefined, flags: Flags, { args }: Command) => {
+    try {
+      if (!isTraceName(suite)) refuseSeveralSuites(args, process.argv.slice(3));
+      if (args.length > 2)
+        throw new UsageError(
+          `Name one suite or trace, and at most one submission, but not ${args.length} arguments.`,
+        );
+      await runTest(suite, path, flags);
+    } catch (error) {
+      if (!process.stdout.isTTY && error instanceof Error) console.log(refusalAsTap(error.message));
+      throw error;
     }
-    const isFile = /\.[cm]?[jt]s$/i.test(suite);
-    const file = isFile ? suite : join(root, 'suites', `${gradedChapterFrom(suite).name}.ts`);
-    if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
-    const refuse = (error: unknown): never => {
-      throw suiteError(file, error);
-    };
-    const compiled = suiteFileAt(file);
-    // A file that doesn't compile is refused before the submission is loaded.
-    await compiled.catch(refuse);
-    const named =
-      flags.chapter ??
-      assignmentNamed(basename(dirname(resolve(file)))) ??
-      (await compiled.then(assignmentAskedBy).catch(refuse)) ??
-      namedBy(resolve(file).split(/[\\/]/));
-    const assignment = assignmentNamed(named?.name ?? '');
-    if (!assignment)
-      throw new UsageError(`Say which chapter ${file} tests: --chapter N, capstone, or figure-2.`);
-    const { submission, node } = await loaded(path, assignment, flags);
-    const results = await compiled
-      .then((tests) =>
-        runSuite(assignment, tests, node || assignment.node, flags.seed, {
-          ...(submission && {
-            title: submission.title,
-            source: sourceOf(submission.exercises.get(assignment)?.submitted),
-          }),
-          onTap: (text) => void process.stdout.write(text),
-          write: (trace) =>
-            writeRun(trace, { folder: inProject('graded/runs') }, trace.header.steps),
-        }),
-      )
-      .catch(refuse)
-      .finally(async () => {
-        if (node) node.stop();
-        if (submission) await submission.close?.();
-      });
-    if (results.length === 0) throw new UsageError(`${file} has no tests.`);
-    process.exitCode = results.every(counts) ? 0 : 1;
   });

@@ -62,12 +62,14 @@ export async function runTests(
   const open = new Set<Test>();
   let current: Ran | undefined;
   let idleTicks = 0;
+  let hasTests = false;
 
   const guarded =
     (add: Define, isTop: boolean): Define =>
     (...args) => {
       const play = args.find((arg) => typeof arg === 'function');
       if (!play) return;
+      hasTests = true;
       const guard: TestCase = (t) => {
         if (isTop) {
           all.push(
@@ -91,8 +93,7 @@ export async function runTests(
       add(...args.map((arg) => (arg === play ? guard : arg)));
     };
 
-  // These streams report only the tests that are added after them.
-  if (listeners.onTap) harness.createStream().on('data', listeners.onTap);
+  const tap = listeners.onTap && harness.createStream();
   const rows = harness.createStream({ objectMode: true });
   rows.on('data', (row: Row | string) => {
     idleTicks = 0;
@@ -103,6 +104,8 @@ export async function runTests(
   });
   const ended = new Promise((resolve) => rows.on('end', resolve));
   define(asTape(guarded(harness as Define, true)));
+  // A suite that throws while it loads, or has no tests, must not print `# ok`.
+  tap?.on('data', (text: string) => hasTests && listeners.onTap?.(text));
 
   const watch = setInterval(() => {
     const waiting = [...open].at(-1);

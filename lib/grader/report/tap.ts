@@ -4,7 +4,7 @@ import type { Report, TestResult } from './report.ts';
 import { byChapter, counts, filesOf, mainFailureOf } from './report.ts';
 import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 
-/** The report as TAP. A report without tests bails out: `1..0` would count as a pass. */
+/** The report as TAP. A report without tests fails: `1..0` would count as a pass. */
 export function writeTap(report: Report): string {
   const problem = report.error === undefined ? [] : severalLines(report.error).split('\n');
   const chapters = [...byChapter(report)];
@@ -15,7 +15,9 @@ export function writeTap(report: Report): string {
     ...filesOf(report).map((file) => `# graded ${oneLine(file)}`),
     // With a bar, no comment can begin with `Subtest`.
     ...problem.map((each) => `# | ${each}`),
-    ...(chapters.length === 0 ? ['Bail out! There is no test.'] : [`1..${chapters.length}`]),
+    ...(chapters.length === 0
+      ? onlyFailure('there is a test', report.error ?? 'There is no test.')
+      : [`1..${chapters.length}`]),
     ...chapters.flatMap(([chapter, tests], index) => [
       // A reader matches the comment with the point below as they stand, so that neither may need an escape.
       `# Subtest: ${plain(chapter)}`,
@@ -26,6 +28,34 @@ export function writeTap(report: Report): string {
     ]),
   ];
   return lines.join('\n') + '\n';
+}
+
+/** tap-junit and tap-arc overlook `Bail out!`, and tap-spec crashes at a failure that has no comment as its heading. */
+const onlyFailure = (claim: string, why: string): string[] => [
+  '# Nothing was tested',
+  `not ok 1 - ${claim}`,
+  ...yamlBlock(['operator: fail', ...causeInYaml(why)]),
+  '1..1',
+  '# tests 1',
+  '# pass  0',
+  '# fail  1',
+];
+
+/** A reporter at the end of a pipe sees neither stderr nor the exit code, and may take no output for a pass. */
+export const refusalAsTap = (why: string): string =>
+  ['TAP version 13', ...onlyFailure('the tests can start', why)].join('\n');
+
+/** Holds back tape's totals until `end`, because faucet paints `# fail 1` green if a comment follows it. */
+export function withTotalsLast(print: (text: string) => void) {
+  let totals = '';
+  return {
+    write(this: void, text: string): void {
+      const total = totals === '' ? /^\n1\.\.\d+\n$/ : /^\n?# (ok|\w+ +\d+)\n$/;
+      if (total.test(text)) totals += text;
+      else print(text);
+    },
+    end: () => print(totals),
+  };
 }
 
 const plain = (chapter: string): string => oneLine(chapter).replace(/[^\w .-]/g, '_');

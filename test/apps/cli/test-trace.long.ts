@@ -18,9 +18,9 @@ function terminal(t) {
     const args = line.match(/'[^']*'|\S+/g).map((word) => word.replaceAll("'", ''));
     const { status, stdout, stderr } = typedIn(folder, args);
     t.equal(status, code, `${line}\n${stdout}${stderr}`);
-    if (args[0] === 'test' && code < 2)
+    if (args[0] === 'test')
       t.equal(Parser.parse(stdout).findLast(([kind]) => kind === 'complete')[1].ok, code === 0);
-    return stdout + stderr;
+    return code === 2 ? stderr : stdout + stderr;
   };
   return { folder, type, write: (name, text) => writeFileSync(join(folder, name), text) };
 }

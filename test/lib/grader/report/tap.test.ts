@@ -41,7 +41,7 @@ test('a reader of the TAP sees every verdict and every point of every report', (
   const wrong = misread((report) => {
     const { ok, chapters, extra, bailedOut } = readTap(writeTap(report));
     if (extra.length > 0) throw new Error(`not TAP: ${extra.join('')}`);
-    if (bailedOut !== (report.tests.length === 0)) throw new Error('bailed out');
+    if (bailedOut) throw new Error('bailed out');
     const points = [...chapters.values()].flat();
     const passed = points.filter((point) => point.ok).length;
     if (ok !== (passed === points.length && passed > 0)) throw new Error(`ok is ${ok}`);
@@ -98,6 +98,7 @@ test('a reader that skips subtests finds the cause in the YAML of the chapter', 
     );
   t.match(causesIn(honest)[0], /^Voting: one vote a term: it votes for two[^]*votedFor +expected/);
   t.match(causesIn(brokenSubmission)[0], /error TS1005/);
+  t.deepEqual(causesIn(empty), ['There is no test.\n']);
   t.deepEqual(causesIn(allPassed), []);
   t.end();
 });
