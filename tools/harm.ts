@@ -3,7 +3,7 @@
 import type { Property, Violation } from '../lib/checks/property.ts';
 import { sayViolation } from '../lib/checks/property.ts';
 import { harmPageOf, harmRunOf } from '../lib/checks/stakes.ts';
-import { explainedOnlyIfSame } from '../lib/grader/trace.ts';
+import { explainedOnlyIfSame } from '../lib/grader/render/trace.ts';
 import { lessonLink, pathBetween, ruleLink } from '../apps/website/markdown/links.ts';
 import { chapterNumber } from '../lib/chapter/files.ts';
 import type { PageFiles } from '../apps/website/markdown/page.ts';

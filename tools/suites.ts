@@ -3,7 +3,7 @@
 import { within } from '../apps/website/markdown/files.ts';
 import { gradedChapters as chapters } from '../chapters/chapters.ts';
 import { isAboutSafety } from '../lib/checks/stakes.ts';
-import { codeOfCheck, codeOfGoal } from '../lib/grader/checks-code.ts';
+import { tapeCodeForCheck, tapeCodeForGoal } from '../lib/grader/report/tape-code.ts';
 import { textOf } from '../lib/root.ts';
 import { chapterNumber } from '../lib/chapter/files.ts';
 import type { Chapter } from '../lib/chapter/scenario.ts';
@@ -46,12 +46,12 @@ function suiteOf(
       '// Or set SUBMISSION=FILE, and run this file with tsx. Without a submission, it tests our solution.',
     "import test from 'tape';\nimport { underTest } from 'raft-notebook';",
     `const { reaches, keeps } = underTest(${number});`,
-    ...rubric.goals.map((goal) => test(`Goal: ${goal.title}`, goal, codeOfGoal(goal))),
+    ...rubric.goals.map((goal) => test(`Goal: ${goal.title}`, goal, tapeCodeForGoal(goal))),
     ...checks.map((check) =>
       test(
         `${isAboutSafety(check) ? 'Safety' : 'Paper'}: ${check.property.name}`,
         check.property,
-        codeOfCheck(check),
+        tapeCodeForCheck(check),
       ),
     ),
   ];

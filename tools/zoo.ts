@@ -6,17 +6,17 @@ import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { assignmentNamed } from '../chapters/assignments.ts';
-import { explain } from '../lib/grader/explain.ts';
-import type { Plan } from '../lib/grader/plans.ts';
-import { plansOf } from '../lib/grader/plans.ts';
-import type { Verdict } from '../lib/grader/verdict.ts';
-import { judge } from '../lib/grader/judge-by-rubric.ts';
-import { resultsOf } from '../lib/grader/results.ts';
+import { explain } from '../lib/grader/diagnose/diagnose.ts';
+import type { Plan } from '../lib/grader/judge/plans.ts';
+import { planRuns } from '../lib/grader/judge/plans.ts';
+import type { Verdict } from '../lib/grader/judge/verdict.ts';
+import { judge } from '../lib/grader/judge/judge.ts';
+import { resultsOf } from '../lib/grader/report/results.ts';
 import { sameContent } from '../lib/node/canonical.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
-import { settle } from '../lib/grader/report/manifest.ts';
+import { assignPoints } from '../lib/grader/report/manifest.ts';
 import type { Score } from '../lib/grader/report/report.ts';
-import { counts, scoreOf } from '../lib/grader/report/report.ts';
+import { isPassed, scoreOf } from '../lib/grader/report/report.ts';
 import type { Assignment } from '../lib/chapter/assignment.ts';
 import { command, main, UsageError } from '../lib/terminal/flags.ts';
 import { writeWhole } from '../lib/trace/files.ts';
@@ -47,10 +47,10 @@ const nameOfRun = ({ script, seed }: Plan): string => `${script.name} ${seed}`;
 export function graded({ chapter, node }: Entry, seed = 1, runs?: readonly string[]): Graded {
   const assignment = assignmentNamed(chapter);
   if (!assignment) throw new Error(`there is no chapter ${chapter}`);
-  const plans = runs && plansOf(assignment, seed).filter((plan) => runs.includes(nameOfRun(plan)));
+  const plans = runs && planRuns(assignment, seed).filter((plan) => runs.includes(nameOfRun(plan)));
   const verdict = judge(assignment, node, seed, plans && { plans });
-  const tests = settle(pointsFor([assignment]), [chapter], resultsOf(assignment, verdict));
-  const failed = tests.flatMap((test) => (counts(test) ? [] : test.id.slice(chapter.length + 1)));
+  const tests = assignPoints(pointsFor([assignment]), [chapter], resultsOf(assignment, verdict));
+  const failed = tests.flatMap((test) => (isPassed(test) ? [] : test.id.slice(chapter.length + 1)));
   return {
     assignment,
     verdict,

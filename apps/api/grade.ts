@@ -9,12 +9,12 @@ import { featureNames } from '../../chapters/names.ts';
 import { pointsFor } from '../grader/points.ts';
 import type { Property } from '../../lib/checks/property.ts';
 import { assess } from '../../lib/grader/assess.ts';
-import type { Solution } from '../../lib/grader/waiting-run.ts';
+import type { Solution } from '../../lib/grader/tape/waiting-run.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
-import { settle } from '../../lib/grader/report/manifest.ts';
+import { assignPoints } from '../../lib/grader/report/manifest.ts';
 import type { Report, Score } from '../../lib/grader/report/report.ts';
-import { counts, forStudent, scoreOf } from '../../lib/grader/report/report.ts';
+import { isPassed, redactHiddenTests, scoreOf } from '../../lib/grader/report/report.ts';
 import { writeText } from '../../lib/grader/report/text.ts';
 import { withPlaces } from '../../lib/grader/sandbox/own-frames.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
@@ -60,8 +60,8 @@ export interface Grade extends Report, Score {
 const gradeOf = (report: Report): Grade => ({
   ...report,
   ...scoreOf(report.tests),
-  ok: report.tests.every(counts),
-  text: writeText(forStudent(report)),
+  ok: report.tests.every(isPassed),
+  text: writeText(redactHiddenTests(report)),
 });
 
 const capstone = 'capstone';
@@ -78,7 +78,11 @@ export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grad
     if (!isReached(stage, results)) break;
   }
   const names = stages.map(({ name }) => name);
-  const report = { submission: 'the node', seed, tests: settle(pointsFor(stages), names, results) };
+  const report = {
+    submission: 'the node',
+    seed,
+    tests: assignPoints(pointsFor(stages), names, results),
+  };
   return gradeOf(against === capstone ? inStages(stages, report) : report);
 }
 

@@ -2,16 +2,16 @@
 
 import { dirname, join, relative, resolve } from 'node:path';
 import type tape from 'tape';
-import type { Subject } from '../../lib/grader/test-run.ts';
-import { withStackLimit } from '../../lib/grader/test-run.ts';
-import type { UnderTest } from '../../lib/grader/under-test.ts';
+import type { Subject } from '../../lib/grader/tape/test-run.ts';
+import { withStackLimit } from '../../lib/grader/tape/test-run.ts';
+import type { UnderTest } from '../../lib/grader/tape/under-test.ts';
 import {
   closingComments,
   gradedSubject,
   sayWhose,
   underTestOf,
   Unmet,
-} from '../../lib/grader/under-test.ts';
+} from '../../lib/grader/tape/under-test.ts';
 import { causeInYaml, refusalAsTap } from '../../lib/grader/report/tap.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
 import type { Against } from './grade.ts';

@@ -9,9 +9,14 @@ import { begunIn, gradeStages, stagesWith } from '../grader/capstone.ts';
 import { courseAt } from '../grader/course.ts';
 import type { ProgramFlags } from '../grader/programs.ts';
 import type { Workers } from '../grader/workers.ts';
-import { testsOf } from '../../lib/grader/results.ts';
+import { testsOf } from '../../lib/grader/report/results.ts';
 import type { Report, TestResult } from '../../lib/grader/report/report.ts';
-import { counts, forStudent, mainFailureOf, scoreIn } from '../../lib/grader/report/report.ts';
+import {
+  isPassed,
+  redactHiddenTests,
+  mainFailureOf,
+  formatScore,
+} from '../../lib/grader/report/report.ts';
 import { barred, writeFailure, writeText } from '../../lib/grader/report/text.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
@@ -54,13 +59,13 @@ export function stagesFor(
 }
 
 const testsIn = ({ name }: Assignment, report: Report): TestResult[] =>
-  forStudent(report).tests.filter(({ chapter }) => chapter === name);
+  redactHiddenTests(report).tests.filter(({ chapter }) => chapter === name);
 
 /** A stage that is reached, and what has cost points in it. */
 function sayStage(stage: Assignment, report: Report): string {
   if (isFlawless(stage, report.tests)) return `✓ ${stage.title}\n`;
   const tests = testsIn(stage, report);
-  const head = `✓ ${stage.title}, but with ${scoreIn(tests)}`;
+  const head = `✓ ${stage.title}, but with ${formatScore(tests)}`;
   return [head, ...barred(mainFailureOf(tests)?.verdict ?? ''), ''].join('\n');
 }
 
@@ -93,7 +98,7 @@ const sayDone = (stages: readonly Assignment[], { submission }: Report) =>
 
 /** The verdict on the stage to work on. */
 function sayVerdict(stages: readonly Assignment[], report: Report, color: boolean): string {
-  const { tests } = forStudent(report);
+  const { tests } = redactHiddenTests(report);
   const next = nextOf(stages, report.tests);
   const notes = [...new Set(tests.flatMap((test) => test.notes ?? []))];
   if (!next) {
@@ -130,7 +135,7 @@ function sayCourseFailures(stages: readonly Assignment[], report: Report, color:
   const ours = told.flatMap((stage) => testsOf(stage).map(({ name }) => `${stage.name}/${name}`));
   const tests = told
     .flatMap((stage) => testsIn(stage, report))
-    .filter((test) => !counts(test) && !ours.includes(test.id));
+    .filter((test) => !isPassed(test) && !ours.includes(test.id));
   if (tests.length === 0) return '';
   return `\nThese tests of the course fail:\n${writeText({ ...report, tests }, { color })}`;
 }
@@ -172,14 +177,14 @@ function answerTo(stages: readonly Assignment[], { report, error }: Checked): An
   const reached = stages.filter((stage) => isReached(stage, report.tests));
   const progress = [
     `${progressBar(reached.length, stages.length)} reached`,
-    ...(next ? [`${titleOf(next)}: ${scoreIn(testsIn(next, report))}`] : []),
+    ...(next ? [`${titleOf(next)}: ${formatScore(testsIn(next, report))}`] : []),
   ];
   return {
     ...(error ?? findingIn(stages, report)),
     progress: [styled('strong', 'Capstone'), ...(error ? [] : progress)].join(' · '),
     tests:
       reached.map((stage) => sayStage(stage, report)).join('') +
-      writeText(forStudent(report), {
+      writeText(redactHiddenTests(report), {
         color: true,
         isList: true,
         ...(next && { only: next.name }),

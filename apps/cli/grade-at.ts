@@ -19,7 +19,7 @@ import { writeText } from '../../lib/grader/report/text.ts';
 import { isStream, writeWhole } from '../../lib/trace/files.ts';
 import { mustBeReplaceable } from '../../lib/terminal/output.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
-import { counts, forStudent } from '../../lib/grader/report/report.ts';
+import { isPassed, redactHiddenTests } from '../../lib/grader/report/report.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { typed } from '../../lib/terminal/typed.ts';
 import type { Choice } from './grade-choice.ts';
@@ -131,7 +131,7 @@ async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<
   return delivered(report, flags, runsFolder, (color) =>
     isForAuthor && report.error === undefined
       ? sayReached(asked.chapters, report, color)
-      : writeText(forStudent(report), { color }),
+      : writeText(redactHiddenTests(report), { color }),
   );
 }
 
@@ -180,11 +180,11 @@ function delivered(
   write(report, 'html', join(runsFolder, 'index.html'));
   if (out !== undefined) write(report, format, out);
   if (format === 'classroom' && process.env.GITHUB_OUTPUT) {
-    appendFileSync(process.env.GITHUB_OUTPUT, classroomOutput(forStudent(report)));
+    appendFileSync(process.env.GITHUB_OUTPUT, classroomOutput(redactHiddenTests(report)));
   }
   const color = format === 'text' && process.stdout.isTTY && process.env.NO_COLOR === undefined;
   const text = out !== undefined || format === 'text' ? say(color) : formats[format].write(report);
-  return { text, ok: report.tests.length > 0 && report.tests.every(counts) };
+  return { text, ok: report.tests.length > 0 && report.tests.every(isPassed) };
 }
 
 function mustLoseNothing(out: string | undefined, runsFolder: string, input: string): void {

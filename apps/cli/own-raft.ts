@@ -11,7 +11,7 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { chaptersBelow } from '../../lib/exercise/carry.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
 import { sayShare } from '../../lib/exercise/share.ts';
-import { counts, mainFailureOf } from '../../lib/grader/report/report.ts';
+import { isPassed, mainFailureOf } from '../../lib/grader/report/report.ts';
 import { borders } from '../../lib/grader/sandbox/program.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import { resolveImport } from '../../lib/grader/sandbox/submitted.ts';
@@ -111,7 +111,7 @@ async function failureOf(submission: Submission, workers: Workers): Promise<stri
     skipTypes: true,
     skipsSandbox: true,
   };
-  const failing = (await grade(submission, grading)).tests.filter((each) => !counts(each));
+  const failing = (await grade(submission, grading)).tests.filter((each) => !isPassed(each));
   const test = mainFailureOf(failing) ?? failing[0];
   if (!test?.problem) return test?.verdict;
   const {

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { gapsOf, todosIn } from '../../lib/exercise/gaps.ts';
-import { counts } from '../../lib/grader/report/report.ts';
+import { isPassed } from '../../lib/grader/report/report.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { pageCommand, quoted, typed } from '../../lib/terminal/typed.ts';
@@ -52,7 +52,7 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
       skipsSandbox: true,
     };
     const { tests } = await grade(submission, options);
-    const passed = tests.filter(counts).length;
+    const passed = tests.filter(isPassed).length;
     const isSolved = passed === tests.length;
     if (!isSolved) unsolved ??= chapter;
     const cells = [

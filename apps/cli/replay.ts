@@ -19,7 +19,7 @@ import {
 import type { Fact } from '../../lib/checks/property.ts';
 import { describeViolation } from '../../lib/checks/property.ts';
 import { Run } from '../../lib/cluster/run.ts';
-import { explainedOnlyIfSame } from '../../lib/grader/trace.ts';
+import { explainedOnlyIfSame } from '../../lib/grader/render/trace.ts';
 import type { NodeId, RaftNode } from '../../lib/node/contract.ts';
 import { faultsOf, recordRun } from '../../lib/chapter/scenario.ts';
 import type { OwnFlags } from './own-node.ts';

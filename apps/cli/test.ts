@@ -16,7 +16,7 @@ import { submissionAt } from '../grader/submissions.ts';
 import { suiteFileAt } from '../grader/suite-file.ts';
 import { writeRun } from '../grader/write-run.ts';
 import { assignmentAskedBy, runSuite } from '../../lib/grader/suite.ts';
-import { counts } from '../../lib/grader/report/report.ts';
+import { isPassed } from '../../lib/grader/report/report.ts';
 import { refusalAsTap, withTotalsLast } from '../../lib/grader/report/tap.ts';
 import { root } from '../../lib/root.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
@@ -135,7 +135,7 @@ async function runTest(suite: string, path: string | undefined, flags: Flags): P
     });
   if (results.length === 0) throw new UsageError(`${file} has no tests.`);
   tap.end();
-  process.exitCode = results.every(counts) ? 0 : 1;
+  process.exitCode = results.every(isPassed) ? 0 : 1;
 }
 
 export const command = subcommand(

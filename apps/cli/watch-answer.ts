@@ -2,9 +2,9 @@
 
 import type { Grading } from '../grader/grade.ts';
 import type { ShownHint } from '../../lib/exercise/hints.ts';
-import { hintsFor } from '../../lib/exercise/hints.ts';
+import { chooseHints } from '../../lib/exercise/hints.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
-import type { FirstLook } from '../../lib/grader/first-look.ts';
+import type { SmokeTestResult } from '../../lib/grader/judge/smoke-test.ts';
 import type { Report, TestResult } from '../../lib/grader/report/report.ts';
 import { commandsOf, writeFailure } from '../../lib/grader/report/text.ts';
 import type { Exercise } from '../../lib/stepper/exercise.ts';
@@ -82,7 +82,7 @@ export interface Checked {
   readonly report: Report;
   readonly error: Finding | undefined;
   /** What the student was shown while the grading went on. */
-  readonly look?: FirstLook | undefined;
+  readonly look?: SmokeTestResult | undefined;
 }
 
 /** The problem on the screen stays there, with its run, so that it doesn't change while the student is reading it. */
@@ -108,8 +108,8 @@ export async function withCompilerError(
     typeError = problem;
     listener.onTypeError?.(problem);
   };
-  let look: FirstLook | undefined;
-  const onFirstLook = (found: FirstLook) => {
+  let look: SmokeTestResult | undefined;
+  const onFirstLook = (found: SmokeTestResult) => {
     look = found;
     listener.onFirstLook?.(found);
   };
@@ -144,7 +144,7 @@ export function aboutFailure(
   return {
     kind: 'wrong',
     problem,
-    hints: hintsFor(problem).map(hintText),
+    hints: chooseHints(problem).map(hintText),
     inFull: writeFailure(test, true),
     commands: commandsOf(test, process.stdout.isTTY),
     ...(trace !== undefined && {

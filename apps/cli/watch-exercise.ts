@@ -4,18 +4,18 @@ import { chapterNumber } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import {
   gapsOf,
-  lineOf,
+  lineOfRule,
   listsRules,
   purposeOf,
   todosIn,
-  whyMoreGaps,
+  explainExtraGaps,
 } from '../../lib/exercise/gaps.ts';
-import { hintsFor } from '../../lib/exercise/hints.ts';
+import { chooseHints } from '../../lib/exercise/hints.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
 import { brokenIn, newsIn, sayRun, sayStep } from '../../lib/exercise/steps.ts';
 import type { ShownCode } from '../../lib/exercise/problem.ts';
-import { codeOfTask } from '../../lib/grader/problem-code.ts';
-import { counts, mainFailureOf, scoreIn } from '../../lib/grader/report/report.ts';
+import { codeOfTask } from '../../lib/grader/describe/code-excerpts.ts';
+import { isPassed, mainFailureOf, formatScore } from '../../lib/grader/report/report.ts';
 import { writeText } from '../../lib/grader/report/text.ts';
 import type { Exercise } from '../../lib/stepper/exercise.ts';
 import { styled } from '../../lib/terminal/text.ts';
@@ -50,9 +50,9 @@ export function answerTo(graded: Graded): Answer {
     withSample(brokenStep(graded) ?? nextRule(graded) ?? solved(graded), report);
   // Full points would contradict a screen that shows a mistake.
   const score =
-    brokenIn(steps) && report.tests.every(counts)
+    brokenIn(steps) && report.tests.every(isPassed)
       ? `${steps.filter(({ works }) => works).length} of ${steps.length} steps work`
-      : scoreIn(report.tests);
+      : formatScore(report.tests);
   return {
     ...finding,
     progress: [
@@ -61,7 +61,7 @@ export function answerTo(graded: Graded): Answer {
       ...(error ? [] : [score]),
     ].join(' · '),
     tests: `${writeText(report, { color: true, isList: true })}\n${stepLines(steps)}`,
-    passes: todos.size === 0 && report.tests.every(counts),
+    passes: todos.size === 0 && report.tests.every(isPassed),
   };
 }
 
@@ -108,7 +108,7 @@ function nextRule(graded: Graded): Finding | undefined {
     facts: [
       rule && `${purposeOf(chapter, rule)} (${rule.paper})`,
       ...[newsIn(steps, text), itsStep].map((step) => step && sayStep(step)),
-      whyMoreGaps(chapter, text),
+      explainExtraGaps(chapter, text),
     ].filter((fact) => fact !== undefined),
     code: [codeOf(name, graded, line)],
   };
@@ -118,7 +118,7 @@ function nextRule(graded: Graded): Finding | undefined {
 /** The declaration of a rule, or else the one around its todo, which may be a helper. */
 function codeOf(rule: string, { chapter, text, report }: Graded, todoLine?: number): ShownCode {
   const lines = text.split(/\r?\n/);
-  const inside = todoLine ?? lineOf(rule, text);
+  const inside = todoLine ?? lineOfRule(rule, text);
   const top = Math.max(
     0,
     lines.slice(0, inside).findLastIndex((line) => /^\w/.test(line)),
@@ -142,7 +142,7 @@ function codeOf(rule: string, { chapter, text, report }: Graded, todoLine?: numb
 
 /** The hints are about the decision that the problem names, or else about these rules. */
 export function withHints(finding: Finding, rules: readonly string[], chapter: Chapter): Finding {
-  const hints = hintsFor({ ...finding.problem, rules }, chapter).map(hintText);
+  const hints = chooseHints({ ...finding.problem, rules }, chapter).map(hintText);
   const commands = rules
     .filter((rule) => Object.hasOwn(chapter.hints, rule))
     .map((rule) => `Hint: ${typed('hint')} ${chapterNumber(chapter.name)} ${rule}`);

@@ -1,6 +1,6 @@
 // Lays out an answer of `watch`: as one screen with a line of keys, or as text for `--once` and for a pipe.
 
-import { layOutProblem } from '../../lib/grader/problem-text.ts';
+import { layOutProblem } from '../../lib/grader/render/screen.ts';
 import type { Size } from '../../lib/terminal/full-screen.ts';
 import {
   beside,

@@ -5,7 +5,7 @@ import { recordRun } from '../../lib/chapter/scenario.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
 import { sayRun, sayStep } from '../../lib/exercise/steps.ts';
-import { asSentence } from '../../lib/grader/words.ts';
+import { asSentence } from '../../lib/grader/describe/sentences.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import type { Exercise } from '../../lib/stepper/exercise.ts';
 import { forExercise, unsolved } from '../../lib/stepper/exercise.ts';

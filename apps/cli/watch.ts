@@ -4,7 +4,7 @@ import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { forStudent } from '../../lib/grader/report/report.ts';
+import { redactHiddenTests } from '../../lib/grader/report/report.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
@@ -120,7 +120,7 @@ async function watchedExercise(
     };
     const checked = await withCompilerError(listener, (told) =>
       grade({ ...submission, title: shown }, { ...grading, ...told }).then((report) =>
-        withSources(forStudent(report), folder),
+        withSources(redactHiddenTests(report), folder),
       ),
     );
     const regrade: Regrade = (other, { writesRun }) =>
@@ -129,7 +129,7 @@ async function watchedExercise(
         runs: writesRun ? runs : undefined,
         skipTypes: true,
         signal: listener.signal,
-      }).then(forStudent);
+      }).then(redactHiddenTests);
     const text = textIn(submission, chapter);
     const steps = bug || checked.error ? [] : await stepsIn(submission, chapter);
     const answer = answerTo({

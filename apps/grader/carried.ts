@@ -4,9 +4,9 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { chaptersBelow, fitting, isBlank } from '../../lib/exercise/carry.ts';
+import { chaptersBelow, compatibleExercises, isBlank } from '../../lib/exercise/carry.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
-import { placeMeant } from '../../lib/exercise/imports.ts';
+import { resolveImportPath } from '../../lib/exercise/imports.ts';
 import { importedPaths } from '../../lib/exercise/outline.ts';
 import type { Share } from '../../lib/exercise/share.ts';
 import { shareOf } from '../../lib/exercise/share.ts';
@@ -40,7 +40,9 @@ export async function withEarlierWork(
   // A node that is written from scratch builds on nobody's chapters.
   const below = importsOtherChapter(alone, chapter) ? chaptersBelow(chapter, gradedChapters) : [];
   const candidates = (await Promise.all(below.map((each) => workOn(each, path)))).flat();
-  const carried = await fitting(candidates, (some) => loads({ ...alone, carried: some }));
+  const carried = await compatibleExercises(candidates, (some) =>
+    loads({ ...alone, carried: some }),
+  );
   const onFirst = (count: number) => {
     const submitted = { ...alone, carried: carried.slice(0, count) };
     return { ...submission, exercises: new Map([[chapter, { submitted, notes }]]) };
@@ -55,7 +57,7 @@ export async function withEarlierWork(
 
 function importsOtherChapter({ files }: Submitted, chapter: Chapter): boolean {
   const places = [...files].flatMap(([importer, { text }]) =>
-    importedPaths(text).flatMap((path) => placeMeant(path, importer) ?? []),
+    importedPaths(text).flatMap((path) => resolveImportPath(path, importer) ?? []),
   );
   return gradedChapters.some(
     ({ name }) =>

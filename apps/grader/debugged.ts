@@ -6,7 +6,7 @@ import { transformSync } from 'esbuild';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
-import { placeMeant } from '../../lib/exercise/imports.ts';
+import { resolveImportPath } from '../../lib/exercise/imports.ts';
 import { onOwnLines } from '../../lib/grader/sandbox/own-lines.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import { fileAt, resolveImport, withText } from '../../lib/grader/sandbox/submitted.ts';
@@ -70,7 +70,7 @@ function loaded(submitted: Submitted, mainName: string, standIns: object): RaftN
   const imported = (path: string, importer: string): unknown => {
     const meant = resolveImport(submitted, path, importer);
     if ('own' in meant) return exportsAt(meant.own);
-    const isBuiltIn = placeMeant(path, importer) === undefined;
+    const isBuiltIn = resolveImportPath(path, importer) === undefined;
     if (isBuiltIn) return require(path);
     return { ...require(runningFile(relative(root, meant.ours))), ...standIns };
   };

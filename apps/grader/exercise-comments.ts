@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { exercisePlans } from '../../chapters/exercise-plans.ts';
-import type { Need } from '../../lib/exercise/needs.ts';
+import type { ApiEntry } from '../../lib/exercise/api-reference.ts';
 import type { SourceText } from '../../lib/exercise/syntax.ts';
 import type { RuleInfo } from '../../lib/rules/rule.ts';
 import { chapterNumber } from '../../lib/chapter/files.ts';
@@ -14,7 +14,7 @@ import type { Inherited } from './inherited.ts';
 export function aboutExercise(
   chapter: Chapter,
   files: readonly SourceText[],
-  needs: readonly Need[],
+  needs: readonly ApiEntry[],
 ): string {
   const number = chapterNumber(chapter.name);
   const solution = files.map(({ file }) => posix.basename(file));
@@ -67,7 +67,8 @@ export function noteOf({ name, tasks }: Chapter, rule: string): string | undefin
   return task ? task.note : exercisePlans[name]?.notes?.[rule];
 }
 
-const aboutNeed = ({ signature, says }: Need) => `//   ${signature}\n${comment(says, '//      ')}`;
+const aboutNeed = ({ signature, says }: ApiEntry) =>
+  `//   ${signature}\n${comment(says, '//      ')}`;
 
 /** A text as comment lines no wider than the code. */
 export function comment(text: string, margin = '//'): string {

@@ -13,7 +13,7 @@ import {
   todoCount,
   todosIn,
 } from '../../lib/exercise/gaps.ts';
-import type { Need } from '../../lib/exercise/needs.ts';
+import type { ApiEntry } from '../../lib/exercise/api-reference.ts';
 import type { SourceText } from '../../lib/exercise/rule-code.ts';
 import { filledIn, inOrder, join } from '../../lib/exercise/rule-code.ts';
 import { helpersOf, isExported, namesOf, namesUsed, parse } from '../../lib/exercise/syntax.ts';
@@ -26,7 +26,7 @@ import { aboutExercise, aboutRule, comment } from './exercise-comments.ts';
 import { inheritedIn } from './inherited.ts';
 
 /** The text of a chapter's exercise, before it is formatted. Without `needs`, it has the same code, but only short comments. */
-export function unformattedExercise(chapter: Chapter, needs?: readonly Need[]): string {
+export function unformattedExercise(chapter: Chapter, needs?: readonly ApiEntry[]): string {
   const inherited = needs && inheritedIn(chapter);
   const { rules, leftOut } = solutionOf(chapter);
   const { finished = [] } = chapter;

@@ -1,12 +1,12 @@
 // Grades one submission.
 
 import type { Problem } from '../../lib/exercise/problem.ts';
-import { failAll, paperTest } from '../../lib/grader/results.ts';
-import { Screening } from '../../lib/grader/screening.ts';
+import { failAll, paperTest } from '../../lib/grader/report/results.ts';
+import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
-import { settle } from '../../lib/grader/report/manifest.ts';
+import { assignPoints } from '../../lib/grader/report/manifest.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
-import { clockDecided } from '../../lib/grader/report/report.ts';
+import { timeLimitNote } from '../../lib/grader/report/report.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { Course } from './course.ts';
@@ -38,7 +38,7 @@ export async function grade(submission: Submission, grading: Grading): Promise<R
   const found = await Promise.all(
     [...exercises].map(([chapter, exercise]) => gradeChapter(chapter, exercise, grading)),
   );
-  const tests = settle(
+  const tests = assignPoints(
     pointsFor(chapters, course.points),
     chapters.map(({ name }) => name),
     found.flat(),
@@ -73,7 +73,7 @@ async function gradeChapter(
   const { name: chapter } = assignment;
   const isScript = !('command' in submitted);
   const takesLong = assignment.rubric.checks.length >= minChecksToScreen;
-  const screening = hasSpareThread && isScript && takesLong ? new Screening() : undefined;
+  const screening = hasSpareThread && isScript && takesLong ? new ParallelPrecheck() : undefined;
   const worth = [...(course.points.chapters.get(chapter) ?? [])];
   const waived = worth.flatMap(([test, each]) => (each === 0 ? test : []));
   const suite = course.suites.get(chapter);
@@ -115,7 +115,7 @@ async function gradeChapter(
           wasTooSlow(played) ? { wasTooSlow: true } : {},
         );
   const notes = [
-    ...(wasTooSlow(played) ? [clockDecided] : []),
+    ...(wasTooSlow(played) ? [timeLimitNote] : []),
     ...onFiles,
     ...(types ? notesOnTypes(types) : []),
   ];

@@ -1,6 +1,6 @@
 // What a thread is asked to do with a submission, and what it answers.
 
-import type { FirstLook } from '../../lib/grader/first-look.ts';
+import type { SmokeTestResult } from '../../lib/grader/judge/smoke-test.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
 import type { Program } from '../../lib/grader/sandbox/process-node.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
@@ -35,7 +35,7 @@ export interface Job {
 
 /** What a thread tells before it is done. */
 export type Interim =
-  | { readonly firstLook: FirstLook }
+  | { readonly firstLook: SmokeTestResult }
   /** Once the points are known, and before it explains a failure. These results stand if the thread is stopped. */
   | { readonly interim: readonly Unscored[] };
 

@@ -3,10 +3,10 @@
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { problemAt } from '../../lib/grader/compiler-errors/in-source.ts';
-import type { FirstLook } from '../../lib/grader/first-look.ts';
+import type { SmokeTestResult } from '../../lib/grader/judge/smoke-test.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
-import { asUnfinished, failAll } from '../../lib/grader/results.ts';
-import { Screening } from '../../lib/grader/screening.ts';
+import { asUnfinished, failAll } from '../../lib/grader/report/results.ts';
+import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
 import { oneLine } from '../../lib/grader/report/clean.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
 import type { Place } from '../../lib/grader/sandbox/errors.ts';
@@ -40,7 +40,7 @@ async function loadAndJudge(assignment: Assignment, job: Job, tell: Tell): Promi
   try {
     if (job.kind === 'runs') return { results: await gradeRuns(assignment, job, tell) };
     const node = await nodeOf(job.submitted);
-    new Screening(job.shared, () => node.shareUsed()).screen(assignment, node, job.seed);
+    new ParallelPrecheck(job.shared, () => node.shareUsed()).screen(assignment, node, job.seed);
     return { results: [] };
   } catch (error) {
     if (error instanceof Cancelled) return { results: [] };
@@ -148,7 +148,7 @@ async function gradeScript(
 }
 
 async function inStages(judging: Judging, tell: Tell) {
-  const tellLook = (firstLook: FirstLook) => tell({ firstLook });
+  const tellLook = (firstLook: SmokeTestResult) => tell({ firstLook });
   const needsRun = judging.job.looksFirst && !(await lookFirst(judging, tellLook));
   return judgeInFull(judging, (interim) => tell({ interim }), needsRun ? tellLook : undefined);
 }

@@ -2,16 +2,20 @@
 
 import type { Explained } from '../../lib/grader/assess.ts';
 import { assess } from '../../lib/grader/assess.ts';
-import type { Explanation } from '../../lib/grader/explain.ts';
-import { worstOf } from '../../lib/grader/explain.ts';
-import type { FirstLook } from '../../lib/grader/first-look.ts';
-import { firstLookAt, firstLookIn, isTelling } from '../../lib/grader/first-look.ts';
-import { codeAt } from '../../lib/grader/problem-code.ts';
+import type { Explanation } from '../../lib/grader/diagnose/diagnose.ts';
+import { worstFailure } from '../../lib/grader/diagnose/diagnose.ts';
+import type { SmokeTestResult } from '../../lib/grader/judge/smoke-test.ts';
+import {
+  smokeTestOptions,
+  toSmokeTestResult,
+  canBeJudged,
+} from '../../lib/grader/judge/smoke-test.ts';
+import { codeAt } from '../../lib/grader/describe/code-excerpts.ts';
 import { LimitError } from '../../lib/grader/sandbox/errors.ts';
-import { Screening } from '../../lib/grader/screening.ts';
-import { hasThrown } from '../../lib/grader/thrown.ts';
-import { traceOf } from '../../lib/grader/trace.ts';
-import type { Source } from '../../lib/grader/words.ts';
+import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
+import { hasThrown } from '../../lib/grader/diagnose/throw-stack.ts';
+import { recordFailureTrace } from '../../lib/grader/render/trace.ts';
+import type { Source } from '../../lib/grader/describe/sentences.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
@@ -51,11 +55,11 @@ function runOf(assignment: Assignment, node: RaftNode, { explanation, results }:
   // The whole grading may know more about the place of an exception.
   const isFromRun = explanation?.shortest.check ?? explanation?.shortest.kind === 'miss';
   if (!explanation || !finding || !isFromRun) return undefined;
-  const trace = traceOf(assignment, node, explanation.shortest, explanation.cause);
+  const trace = recordFailureTrace(assignment, node, explanation.shortest, explanation.cause);
   return trace && { run: { trace: traceText(trace), finding } };
 }
 
-type TellLook = (look: FirstLook) => void;
+type TellLook = (look: SmokeTestResult) => void;
 
 /** `tell` hears what it finds, if anything, and then again with the prints, which take longer. Returns whether that has a run. */
 export async function lookFirst(
@@ -63,17 +67,17 @@ export async function lookFirst(
   tell: TellLook,
 ): Promise<boolean> {
   const found = await runner.use(async (node) => {
-    const options = { ...firstLookAt(assignment), source, beforeRun: pulse.throwIfCancelled };
+    const options = { ...smokeTestOptions(assignment), source, beforeRun: pulse.throwIfCancelled };
     const { verdict, explained } = assess(assignment, node, job.seed, options);
-    if (!isTelling(verdict)) return undefined;
+    if (!canBeJudged(verdict)) return undefined;
     const traced = hasThrown(verdict) ? await runner.traced() : undefined;
     const shown = explained({ traced }).withHarm();
     return { ...shown, ...runOf(assignment, node, shown) };
   });
   if (!found) return false;
   const run = found.run && { run: found.run };
-  tell({ ...firstLookIn(found.results), ...run });
-  const look = firstLookIn(await withPrints(runner, found));
+  tell({ ...toSmokeTestResult(found.results), ...run });
+  const look = toSmokeTestResult(await withPrints(runner, found));
   if (look.failure?.printed) tell({ ...look, ...run });
   return run !== undefined;
 }
@@ -93,7 +97,7 @@ export const judgeInFull = (
       if (node.wasTooSlow && !job.isAlone)
         throw new LimitError('it takes too long', { wasTooSlow: true });
     };
-    const screening = shared && new Screening(shared, () => node.shareUsed());
+    const screening = shared && new ParallelPrecheck(shared, () => node.shareUsed());
     const { verdict, unexplained, explained } = assess(assignment, node, seed, {
       source,
       waived,
@@ -134,7 +138,7 @@ export const judgeInFull = (
         ...(wasTooSlow && { wasTooSlow }),
       }));
     const points = complete(unexplained());
-    if (!worstOf(verdict) || hasGap || isRefused)
+    if (!worstFailure(verdict) || hasGap || isRefused)
       return {
         hasGap,
         results: await withPrints(runner, { results: points, explanation: undefined }),
@@ -148,7 +152,13 @@ export const judgeInFull = (
     const show = ({ shortest, cause }: Explanation) => {
       if (!runs) return undefined;
       const requests = runs.program === undefined ? undefined : new Requests(node);
-      const trace = traceOf(assignment, requests ?? node, shortest, cause, requests?.onStep);
+      const trace = recordFailureTrace(
+        assignment,
+        requests ?? node,
+        shortest,
+        cause,
+        requests?.onStep,
+      );
       if (!trace) return undefined;
       const step = cause?.step ?? shortest.violation?.later.step ?? trace.steps.length;
       return {
@@ -160,7 +170,7 @@ export const judgeInFull = (
     const harm = onHarm && graded.withHarm();
     if (harm?.explanation?.showsHarm) {
       const run = runOf(assignment, node, harm);
-      onHarm?.({ ...firstLookIn(await withPrints(runner, harm)), ...run });
+      onHarm?.({ ...toSmokeTestResult(await withPrints(runner, harm)), ...run });
     }
     return { hasGap, results: complete(await withPrints(runner, graded)) };
   });

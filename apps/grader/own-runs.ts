@@ -2,9 +2,9 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { printerFor } from '../../lib/grader/prints.ts';
+import { printerFor } from '../../lib/grader/diagnose/printed-output.ts';
 import { programOf } from '../../lib/grader/sandbox/program.ts';
-import { explainedOnlyIfSame } from '../../lib/grader/trace.ts';
+import { explainedOnlyIfSame } from '../../lib/grader/render/trace.ts';
 import { todosIn } from '../../lib/exercise/gaps.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
 import { triedSteps, writtenSteps } from '../../lib/exercise/steps.ts';

@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { passed, safetyTest, testsOf } from '../../lib/grader/results.ts';
+import { passingResult, safetyTest, testsOf } from '../../lib/grader/report/results.ts';
 import type { Manifest } from '../../lib/grader/report/manifest.ts';
-import { readManifest, withNames } from '../../lib/grader/report/manifest.ts';
+import { parsePointsManifest, withNames } from '../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { readJson } from '../../lib/terminal/json-file.ts';
 import { root } from '../../lib/root.ts';
@@ -12,7 +12,7 @@ import { root } from '../../lib/root.ts';
 export const pointsFile = 'chapters/points.json';
 
 export const manifestAt = (path: string, shownAs = path): Manifest =>
-  readManifest(readJson(path, shownAs), shownAs);
+  parsePointsManifest(readJson(path, shownAs), shownAs);
 
 /** The points as our file has them. */
 export const manifest = (): Manifest => manifestAt(join(root, pointsFile), pointsFile);
@@ -37,7 +37,9 @@ export function pointsFor(assignments: readonly Assignment[], written = manifest
       new Map([...listed, ...newer.map(({ name }) => [name, 0] as const)]),
     );
   }
-  const ours = assignments.flatMap((each) => testsOf(each).map((test) => passed(each, test)));
+  const ours = assignments.flatMap((each) =>
+    testsOf(each).map((test) => passingResult(each, test)),
+  );
   return withNames({ ...written, chapters: points }, ours);
 }
 

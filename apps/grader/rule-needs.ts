@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import ts from 'typescript';
 import { isAction } from '../../lib/exercise/blanks.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
-import type { Need } from '../../lib/exercise/needs.ts';
-import { asOneList, needsOf } from '../../lib/exercise/needs.ts';
+import type { ApiEntry } from '../../lib/exercise/api-reference.ts';
+import { mergeApiEntries, buildApiReference } from '../../lib/exercise/api-reference.ts';
 import { namesOf } from '../../lib/exercise/syntax.ts';
 import { root } from '../../lib/root.ts';
 import { topicFile } from '../../lib/chapter/files.ts';
@@ -16,7 +16,7 @@ import { partsOf, rulesOf } from './exercises.ts';
 let program: ts.Program | undefined;
 
 /** One list for the whole file, because a list for each rule would say what the rule has to check. */
-export function needsIn(chapter: Chapter): Need[] {
+export function needsIn(chapter: Chapter): ApiEntry[] {
   program ??= ts.createProgram(
     chapters.map(({ name }) => join(root, topicFile(name))),
     {
@@ -42,7 +42,7 @@ export function needsIn(chapter: Chapter): Need[] {
       isAction(part.name.getText()) &&
       !isWritten(part.name.getText());
     const own = helpers.filter((each) => hidden.includes(each) || namesOf(each).some(isWritten));
-    return needsOf(checker, [...own, declaration], isGiven, isFinished);
+    return buildApiReference(checker, [...own, declaration], isGiven, isFinished);
   });
-  return asOneList(needs);
+  return mergeApiEntries(needs);
 }

@@ -1,8 +1,8 @@
 // Chooses where the node of a submission runs: as a process, in the sandbox, or, for its author, without the sandbox.
 
 import type { RaftNode } from '../../lib/node/contract.ts';
-import type { Explanation } from '../../lib/grader/explain.ts';
-import { Printout, printsOf } from '../../lib/grader/prints.ts';
+import type { Explanation } from '../../lib/grader/diagnose/diagnose.ts';
+import { Printout, printsOf } from '../../lib/grader/diagnose/printed-output.ts';
 import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
 import { LimitError } from '../../lib/grader/sandbox/errors.ts';
 import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';

@@ -3,10 +3,10 @@
 import { oneLine } from '../../lib/grader/report/clean.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
 import {
-  counts,
+  isPassed,
   filesOf,
   mainFailureIn,
-  onClock,
+  timeLimitNotes,
   scoreOf,
 } from '../../lib/grader/report/report.ts';
 import type { HandedIn } from './intake/class.ts';
@@ -33,7 +33,7 @@ export interface Row {
 export function rowOf(name: string, seed: number, report: Report, notes: readonly string[]): Row {
   const { error, tests } = report;
   if (error !== undefined) return ungradedRow(name, seed, error);
-  const failed = tests.filter((test) => !counts(test));
+  const failed = tests.filter((test) => !isPassed(test));
   const problem = oneLine((mainFailureIn(report) ?? failed[0])?.verdict ?? '', 200);
   const doubts = failed.flatMap(({ doubt }) => doubt ?? []);
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));
@@ -44,7 +44,7 @@ export function rowOf(name: string, seed: number, report: Report, notes: readonl
     tests: tests.length,
     seed,
     problem,
-    notes: [...onClock(tests), ...notes, ...new Set(doubts)],
+    notes: [...timeLimitNotes(tests), ...notes, ...new Set(doubts)],
     byTest,
     files: filesOf(report),
   };

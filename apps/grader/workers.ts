@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { FirstLook } from '../../lib/grader/first-look.ts';
+import type { SmokeTestResult } from '../../lib/grader/judge/smoke-test.ts';
 import { msOf, threadUsage } from '../../lib/grader/sandbox/stopwatch.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 import { Pulse } from './pulse.ts';
@@ -23,7 +23,7 @@ const cancelled: JobResult = { stopped: 'it was cancelled' };
 export interface Following {
   /** Cancels it. Then its result means nothing. */
   readonly signal?: AbortSignal | undefined;
-  readonly onFirstLook?: ((look: FirstLook) => void) | undefined;
+  readonly onFirstLook?: ((look: SmokeTestResult) => void) | undefined;
 }
 
 interface Waiting extends Following {

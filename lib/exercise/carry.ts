@@ -4,8 +4,8 @@ import { topicFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import { gapsOf, rulesWrittenIn, todoCount, todosIn } from './gaps.ts';
-import type { Carried, NamedText } from './imports.ts';
-import { carriedAt, placeMeant } from './imports.ts';
+import type { CarriedExercise, NamedText } from './imports.ts';
+import { findCarriedFile, resolveImportPath } from './imports.ts';
 import type { Excerpt, Module, RuleSource } from './rule-source.ts';
 import { alone, declarationsIn, hasTodo, ruleNamed, usesRules } from './rule-source.ts';
 
@@ -28,7 +28,7 @@ export function isBlank(chapter: Chapter, written: string): boolean {
 }
 
 /** The exercises with which the node still loads. A node that isn't made of rules has nothing to build on. */
-export async function fitting<Exercise extends Carried>(
+export async function compatibleExercises<Exercise extends CarriedExercise>(
   candidates: readonly Exercise[],
   loads: (carried: readonly Exercise[]) => Promise<boolean>,
 ): Promise<Exercise[]> {
@@ -46,7 +46,7 @@ export async function fitting<Exercise extends Carried>(
 type FileAt = (place: string) => NamedText | undefined;
 
 /** The text of an exercise in which each line keeps its number, without the declarations that have a todo. */
-function asItRuns({ name, written }: Carried): string {
+function asItRuns({ name, written }: CarriedExercise): string {
   const lines = written.split('\n');
   const all = declarationsIn(alone({ file: name, text: written }));
   for (const each of all.filter(hasTodo))
@@ -57,16 +57,16 @@ function asItRuns({ name, written }: Carried): string {
 /** The source at a place, whose imports lead where they do when it runs. `fileAt` gives whatever is not carried. */
 function moduleAt(
   place: string,
-  carried: readonly Carried[],
+  carried: readonly CarriedExercise[],
   fileAt: FileAt,
   known: Map<string, Module>,
 ): Module | undefined {
   if (known.has(place)) return known.get(place);
-  const file = carriedAt(place, carried) ?? fileAt(place);
+  const file = findCarriedFile(place, carried) ?? fileAt(place);
   if (!file) return undefined;
   const exercise = carried.find((each) => each === file);
   const imported = (path: string) => {
-    const meant = placeMeant(path, place, carried);
+    const meant = resolveImportPath(path, place, carried);
     return meant === undefined ? undefined : moduleAt(meant, carried, fileAt, known);
   };
   const isUnfinished = exercise && todoCount(exercise.written) > 0;
@@ -89,7 +89,7 @@ export interface OwnSource extends Module {
 /** Undefined if there is no file at that place. */
 export function ownSource(
   place: string,
-  carried: readonly Carried[],
+  carried: readonly CarriedExercise[],
   fileAt: FileAt,
 ): OwnSource | undefined {
   const known = new Map<string, Module>();
@@ -102,15 +102,18 @@ export function ownSource(
 }
 
 /** A rule as it runs. An exercise that only changes the node before it doesn't list the other rules. */
-export function ruleIn(name: string, source: Module & Partial<OwnSource>): RuleSource | undefined {
+export function findRuleSource(
+  name: string,
+  source: Module & Partial<OwnSource>,
+): RuleSource | undefined {
   const listing = [source, ...(source.earlier ?? [])].find((each) => ruleNamed(name, each));
   return listing && ruleNamed(name, listing);
 }
 
 /** A rule with only those of its conditions and actions that the student has written, in whichever chapter. */
-export function ownRule(name: string, source: OwnSource): RuleSource | undefined {
+export function findStudentRule(name: string, source: OwnSource): RuleSource | undefined {
   const modules = [source, ...source.earlier];
-  const rule = ruleIn(name, source);
+  const rule = findRuleSource(name, source);
   const isOwn = (part: Excerpt) => modules.some(({ file }) => file === part.file) && !hasTodo(part);
   return (
     rule && {

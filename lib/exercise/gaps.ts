@@ -34,12 +34,12 @@ export const listsRules = (text: string): boolean => ruleListIn(text) !== undefi
 /** The list in `rules: [...]`, which may be a constant of its own. */
 export function ruleListIn(text: string): Syntax | undefined {
   return fieldsNamed('rules', treeOf(text))
-    .map((field) => writtenOut(valueOf(field), text))
+    .map((field) => resolveConstant(valueOf(field), text))
     .find((value) => value?.kind === 'ArrayExpression');
 }
 
 /** The value of the constant that an expression names, or else the expression itself. */
-export const writtenOut = (expression: Syntax | undefined, text: string): Syntax | undefined =>
+export const resolveConstant = (expression: Syntax | undefined, text: string): Syntax | undefined =>
   outlineOf(text).declared.find(({ name }) => name === expression?.text)?.value ?? expression;
 
 const fieldsNamed = (name: string, code: Syntax) =>
@@ -57,7 +57,7 @@ export function gapsOf(chapter: Chapter, written?: string): Gap[] {
     (finished.includes(rule) && importsFinished(written)) ||
     (isLaterRule(rule.name, chapter) && listsRules(written));
   return all.filter(
-    ({ rule }) => !mayLack(rule) || declarationOf(rule.name, written) !== undefined,
+    ({ rule }) => !mayLack(rule) || findDeclarationLine(rule.name, written) !== undefined,
   );
 }
 
@@ -66,7 +66,7 @@ export const purposeOf = ({ tasks }: Chapter, { name, says }: RuleInfo): string 
   tasks?.[name]?.purpose ?? says;
 
 /** Why a file asks for more rules than the lesson says. Undefined if it does not. */
-export function whyMoreGaps(chapter: Chapter, written: string): string | undefined {
+export function explainExtraGaps(chapter: Chapter, written: string): string | undefined {
   const own = gapsOf(chapter, written).length;
   const today = gapsOf(chapter).length;
   if (own <= today || !listsRules(written)) return undefined;
@@ -93,20 +93,25 @@ export function todosIn(text: string, chapter?: Chapter): ReadonlyMap<string, nu
   const found = new Map(chapter && rulesWrittenIn(chapter).map(({ rule }) => [rule.name, 0]));
   for (const { rule, start } of todoCallsIn(treeOf(text))) {
     const line = found.get(rule);
-    if (!line || line < lineOf(rule, text)) found.set(rule, lineAt(start, text));
+    if (!line || line < lineOfRule(rule, text)) found.set(rule, lineAt(start, text));
   }
   return new Map([...found].filter(([, line]) => line > 0));
 }
 
 /** The line with the declaration of a rule, or else the first one. */
-export const lineOf = (rule: string, text: string): number => declarationOf(rule, text) ?? 1;
+export const lineOfRule = (rule: string, text: string): number =>
+  findDeclarationLine(rule, text) ?? 1;
 
 /** What the code calls a rule: `grant-vote` is `grantVote`. */
 export const identifierOf = (rule: string): string =>
   rule.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 
 /** The line on which a text declares a rule, or one of its conditions. */
-export function declarationOf(rule: string, text: string, condition?: string): number | undefined {
+export function findDeclarationLine(
+  rule: string,
+  text: string,
+  condition?: string,
+): number | undefined {
   const found = (rule === 'init' ? initIn(text) : undefined) ?? syntaxOfRule(rule, text);
   if (!found) return undefined;
   const [field] = condition === undefined ? [] : fieldsNamed(condition, found.whole);

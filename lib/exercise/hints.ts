@@ -16,7 +16,7 @@ export interface ShownHint {
  * Each says more than the one before: a question, the paper's rule with the problem's answer, and the code. They are about the decision
  * at hand, or else about the rules at fault. Without either, the answer is the only hint.
  */
-export function hintsFor(
+export function chooseHints(
   { rules = [], decision, answer = [] }: Pick<Problem, 'rules' | 'decision' | 'answer'>,
   { hints = {}, decisions = [] }: Partial<Pick<Chapter, 'hints' | 'decisions'>> = {},
 ): ShownHint[] {

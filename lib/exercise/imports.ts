@@ -14,7 +14,7 @@ export interface NamedText {
 }
 
 /** An earlier exercise that later chapters get in place of our solution. */
-export interface Carried extends NamedText {
+export interface CarriedExercise extends NamedText {
   readonly written: string;
   readonly chapter: string;
   /** The student's files that it imports, by their places. */
@@ -37,7 +37,7 @@ function normalized(path: string): string {
 }
 
 /** The path from the root that an import of the package means; undefined for any other import. */
-export function inPackage(path: string): string | undefined {
+export function pathInPackage(path: string): string | undefined {
   if (path === 'raft-notebook') return 'apps/api/node.ts';
   return path.startsWith('raft-notebook/')
     ? normalized(path.slice('raft-notebook/'.length))
@@ -47,12 +47,12 @@ export function inPackage(path: string): string | undefined {
 const inChapter = (place: string) => /^chapters\/([^/]+)\/([^/]+)$/.exec(place)?.slice(1) ?? [];
 
 /** The place that an import means, in lowercase, because most students' disks don't tell the difference. */
-export function placeMeant(
+export function resolveImportPath(
   path: string,
   importer: string,
-  carried: readonly Carried[] = [],
+  carried: readonly CarriedExercise[] = [],
 ): string | undefined {
-  const meant = path.startsWith('.') ? normalized(`${importer}/../${path}`) : inPackage(path);
+  const meant = path.startsWith('.') ? normalized(`${importer}/../${path}`) : pathInPackage(path);
   const place = meant?.replace(sourceEnding, '').toLowerCase();
   const [chapter, file = ''] = inChapter(place ?? '');
   const isReplaced =
@@ -62,11 +62,11 @@ export function placeMeant(
 }
 
 /** The names that an exercise exports, also with `export *` from the student's other files. An earlier exercise is none of those. */
-function exportsOf({ chapter, text, files }: Carried): string[] {
+function exportsOf({ chapter, text, files }: CarriedExercise): string[] {
   const texts = new Map([[`chapters/${chapter}/exercise`, text]]);
   for (const [importer, each] of texts) {
     for (const path of outlineOf(each).exportsAllOf) {
-      const meant = placeMeant(path, importer);
+      const meant = resolveImportPath(path, importer);
       if (meant === undefined || inChapter(meant)[1] === 'exercise') continue;
       const place = files?.has(meant) ? meant : `${meant}/index`;
       const file = files?.get(place);
@@ -78,7 +78,10 @@ function exportsOf({ chapter, text, files }: Carried): string[] {
 }
 
 /** The earlier exercise or the bridge at a place, if there is one. */
-export function carriedAt(place: string, carried: readonly Carried[]): NamedText | undefined {
+export function findCarriedFile(
+  place: string,
+  carried: readonly CarriedExercise[],
+): NamedText | undefined {
   const [chapter, file = ''] = inChapter(place);
   const exercise = carried.find((each) => each.chapter === chapter);
   if (!exercise || file === 'exercise') return exercise;

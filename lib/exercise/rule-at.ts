@@ -1,6 +1,6 @@
 // Finds the rule that a line of an exercise belongs to. The text may be half typed.
 
-import { declarationOf, todoCallsIn } from './gaps.ts';
+import { findDeclarationLine, todoCallsIn } from './gaps.ts';
 import { outlineOf } from './outline.ts';
 import type { Syntax } from './tree.ts';
 import { lineAt, referencesIn, treeOf } from './tree.ts';
@@ -18,7 +18,9 @@ export function ruleAt(
   const { declared } = outlineOf(text);
   const statements = treeOf(text).children;
   const statementAt = (at = Infinity) => statements.find(({ end }) => at <= lineAt(end, text));
-  const ofRules = new Map(rules.map((rule) => [statementAt(declarationOf(rule, text)), rule]));
+  const ofRules = new Map(
+    rules.map((rule) => [statementAt(findDeclarationLine(rule, text)), rule]),
+  );
   const seen = new Set<Syntax>();
   const ruleOf = (statement: Syntax | undefined): string | undefined => {
     const name = declared.find((each) => each.statement === statement)?.name;

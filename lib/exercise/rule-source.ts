@@ -1,6 +1,6 @@
 // Finds the source lines of a rule's conditions and actions, including those that it inherits.
 
-import { identifierOf, ruleListIn, todoCount, writtenOut } from './gaps.ts';
+import { identifierOf, ruleListIn, todoCount, resolveConstant } from './gaps.ts';
 import type { Binding, Declared } from './outline.ts';
 import { outlineOf } from './outline.ts';
 import type { Syntax } from './tree.ts';
@@ -208,7 +208,7 @@ export function ruleFrom(
     return field && excerptOf(field, module);
   };
   const name =
-    stringIn(writtenOut(valueOf(fields?.get('name')), module.text)) ?? base?.name ?? knownName;
+    stringIn(resolveConstant(valueOf(fields?.get('name')), module.text)) ?? base?.name ?? knownName;
   if (!fields || name === undefined) return undefined;
   const when = fields.has('when')
     ? fieldsOf(valueOf(fields.get('when')), module)
@@ -231,7 +231,7 @@ function fieldsOf(
   expression: Syntax | undefined,
   { text }: Module,
 ): Map<string, Syntax> | undefined {
-  const object = writtenOut(bare(expression), text);
+  const object = resolveConstant(bare(expression), text);
   if (object?.kind !== 'ObjectExpression') return undefined;
   const fields = itemsOf(object);
   if (fields.some((field) => childOf(field, 'Spread'))) return undefined;

@@ -4,9 +4,9 @@ import { chapterNumber, stateFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { list } from '../trace/words.ts';
 import type { OwnSource } from './carry.ts';
-import { ownRule } from './carry.ts';
+import { findStudentRule } from './carry.ts';
 import { todosIn } from './gaps.ts';
-import type { Carried } from './imports.ts';
+import type { CarriedExercise } from './imports.ts';
 import { outlineOf } from './outline.ts';
 import type { Definition, Module } from './rule-source.ts';
 import { alone, definitionOf, ownPartOf, partsOf, ruleFrom } from './rule-source.ts';
@@ -38,19 +38,19 @@ type Earlier = Pick<Chapter, 'name' | 'finished'>;
 
 interface Choice {
   readonly below: readonly Earlier[];
-  readonly candidates: readonly Carried[];
-  readonly carried: readonly Carried[];
+  readonly candidates: readonly CarriedExercise[];
+  readonly carried: readonly CarriedExercise[];
 }
 
 export function shareOf({ node }: Chapter, source: OwnSource, choice: Choice): Share {
   const own = node.rules.filter(({ name }) => {
-    const rule = ownRule(name, source);
+    const rule = findStudentRule(name, source);
     return rule && partsOf(rule).length > 0;
   });
   const ours = choice.carried.length > 0 ? oursUsedBy(source) : [];
   const standIns = choice.below.flatMap((earlier): StandIn[] => {
     const { name: chapter } = earlier;
-    const isIt = (each: Carried) => each.chapter === chapter;
+    const isIt = (each: CarriedExercise) => each.chapter === chapter;
     const exercise = choice.carried.find(isIt);
     if (!exercise) return [{ chapter, why: choice.candidates.some(isIt) ? 'unfit' : 'unwritten' }];
     return standInsFor(exercise, borrowedFrom(earlier, exercise, ours));
@@ -78,7 +78,7 @@ function oursUsedBy(source: Module): Definition[] {
 /** Without the state and the finished rules, which a student is given, unless the exercise has its own version of such a rule. */
 function borrowedFrom(
   { name: chapter, finished = [] }: Earlier,
-  { name: file, written }: Carried,
+  { name: file, written }: CarriedExercise,
   ours: readonly Definition[],
 ): Borrowed[] {
   const exercise = alone({ file, text: written });
@@ -93,7 +93,10 @@ function borrowedFrom(
     .filter(({ name }) => !isGiven(name));
 }
 
-function standInsFor({ chapter, written }: Carried, borrowed: readonly Borrowed[]): StandIn[] {
+function standInsFor(
+  { chapter, written }: CarriedExercise,
+  borrowed: readonly Borrowed[],
+): StandIn[] {
   const todos = [...todosIn(written).keys()];
   const others = borrowed.filter(({ name }) => !todos.includes(name));
   // If we stand in for something that is exported, it is a helper with a todo, or shares a statement with one.

@@ -6,15 +6,15 @@ import type { Unscored } from './report/manifest.ts';
 import { byRule } from '../rules/by-rule.ts';
 import { JsonNode } from './sandbox/json-node.ts';
 import type { Assignment } from '../chapter/assignment.ts';
-import { causeOfBreach } from './breach.ts';
-import type { Explanation } from './explain.ts';
-import { explain, worstOf } from './explain.ts';
-import { withHarm } from './harm.ts';
-import type { Options as Judging } from './judge-by-rubric.ts';
-import { judge } from './judge-by-rubric.ts';
-import type { Context } from './results.ts';
-import { resultsOf } from './results.ts';
-import type { Verdict } from './verdict.ts';
+import { diagnoseContractBreach } from './diagnose/contract-breach.ts';
+import type { Explanation } from './diagnose/diagnose.ts';
+import { explain, worstFailure } from './diagnose/diagnose.ts';
+import { withHarm } from './diagnose/harm.ts';
+import type { JudgeOptions as Judging } from './judge/judge.ts';
+import { judge } from './judge/judge.ts';
+import type { Context } from './report/results.ts';
+import { resultsOf } from './report/results.ts';
+import type { Verdict } from './judge/verdict.ts';
 
 export type Options = Judging & Pick<Context, 'source' | 'waived'>;
 
@@ -53,7 +53,7 @@ export function assess(
   options: Options = {},
 ): Assessment {
   const verdict = judge(assignment, node, seed, options);
-  const causeOfContract = causeOfBreach(assignment, node, verdict, () => rulesOf(node));
+  const causeOfContract = diagnoseContractBreach(assignment, node, verdict, () => rulesOf(node));
   const resultsWith = (context: Context) => {
     const notes = node instanceof JsonNode && node.mutates ? [mutation] : [];
     return resultsOf(assignment, verdict, { ...options, ...context, notes, causeOfContract });
@@ -66,7 +66,7 @@ export function assess(
       const traced = node instanceof JsonNode && node.wasTooSlow ? undefined : given;
       // A node that loops has often used up its limits by now. Those of the traced one are fresh.
       const asked =
-        worstOf(verdict)?.kind === 'limit' && traced instanceof JsonNode ? traced : node;
+        worstFailure(verdict)?.kind === 'limit' && traced instanceof JsonNode ? traced : node;
       const explanation = explain(assignment, asked, verdict, () => rulesOf(asked));
       const shown = explanation && show?.(explanation);
       const plain = { explanation, results: resultsWith({ explanation, traced, shown }) };

@@ -10,15 +10,15 @@ import { chapterOf } from '../chapter/assignment.ts';
 import { recordRun } from '../chapter/scenario.ts';
 import { startingFrom } from '../chapter/start.ts';
 import type { Trace } from '../trace/trace.ts';
-import type { Define, Failed, Ran } from './harness.ts';
-import { asTape, runTests } from './harness.ts';
-import { passed } from './results.ts';
-import { endsExplicitly } from './test-ending.ts';
-import { Violated } from './test-run.ts';
-import { explainedOnlyIfSame } from './trace.ts';
-import type { SuiteSubject, UnderTest } from './under-test.ts';
-import { closingComments, sayWhose, underTestOf, Unmet, whileGrading } from './under-test.ts';
-import type { Source } from './words.ts';
+import type { Define, Failed, Ran } from './tape/harness.ts';
+import { asTape, runTests } from './tape/harness.ts';
+import { passingResult } from './report/results.ts';
+import { endsExplicitly } from './tape/test-ending.ts';
+import { Violated } from './tape/test-run.ts';
+import { explainedOnlyIfSame } from './render/trace.ts';
+import type { SuiteSubject, UnderTest } from './tape/under-test.ts';
+import { closingComments, sayWhose, underTestOf, Unmet, whileGrading } from './tape/under-test.ts';
+import type { Source } from './describe/sentences.ts';
 
 export type Start = UnderTest['start'];
 
@@ -125,7 +125,7 @@ export async function runSuite(
     const { name: title, code, failed } = test;
     const name = idOf(title);
     const formerId = `${assignment.name}/${hyphenated(formerIdWords(title))}`;
-    const result = { ...passed(assignment, { name, title }), code, formerId };
+    const result = { ...passingResult(assignment, { name, title }), code, formerId };
     if (!failed) return result;
     // All tests have run, so the search for a cause can no longer change a result.
     const diagnosis = failed.error instanceof Violated ? failed.error.diagnosis() : undefined;

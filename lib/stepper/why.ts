@@ -3,7 +3,7 @@
 import { gapsOf, listsRules } from '../exercise/gaps.ts';
 import type { Excerpt, RuleSource } from '../exercise/rule-source.ts';
 import { partsOf } from '../exercise/rule-source.ts';
-import { ruleIn } from '../exercise/carry.ts';
+import { findRuleSource } from '../exercise/carry.ts';
 import { beside, styled, widthOf, wrap } from '../terminal/text.ts';
 import type { RuleDescription, RuleOutcome } from '../trace/describe.ts';
 import { describeStep, sayReason } from '../trace/describe.ts';
@@ -60,7 +60,7 @@ function sourceOf({ chapter, node, exercise }: Scene, name: string): RuleSource 
   if (exercise?.hidden.includes(name)) return undefined;
   if (exercise?.own) {
     const { module } = exercise;
-    const written = module && ruleIn(name, module);
+    const written = module && findRuleSource(name, module);
     // An exercise without a list of its own takes the other rules from an earlier node.
     const isAsked = gapsOf(chapter).some(({ rule }) => rule.name === name);
     if (written || isAsked || !module || listsRules(module.text)) return written;

@@ -11,7 +11,7 @@ import { courseAt } from '../../apps/grader/course.ts';
 import { grade } from '../../apps/grader/grade.ts';
 import { submissionAt, withOurRules } from '../../apps/grader/submissions.ts';
 import { Workers } from '../../apps/grader/workers.ts';
-import { counts } from '../../lib/grader/report/report.ts';
+import { isPassed } from '../../lib/grader/report/report.ts';
 import { textOf } from '../../lib/root.ts';
 import { bugFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
@@ -33,7 +33,7 @@ async function outcomeOf(chapter: Chapter, text: string) {
   const options = { course, workers, seed: 1, runs, skipsSandbox: true, skipTypes: true };
   const { tests } = await grade(submission, options);
   return {
-    passes: tests.every(counts),
+    passes: tests.every(isPassed),
     blamed: tests.find(({ finding }) => finding)?.finding?.rule,
   };
 }

@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
-import { explain } from '../../lib/grader/explain.ts';
+import { explain } from '../../lib/grader/diagnose/diagnose.ts';
 import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
 import { graded } from '../../tools/zoo.ts';
 import type { Edit } from '../bugs/edited.ts';

@@ -10,7 +10,7 @@ import { runIn } from '../../apps/website/browser/opened.ts';
 import { mythTraceFile } from '../../apps/website/markdown/myth-pages.ts';
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { chapters } from '../../chapters/chapters.ts';
-import { passed, testsOf } from '../../lib/grader/results.ts';
+import { passingResult, testsOf } from '../../lib/grader/report/results.ts';
 import { root, textOf } from '../../lib/root.ts';
 import { variantMyths } from '../../myths/myths.ts';
 import { graded } from '../apps/cli/in-process.ts';
@@ -54,7 +54,7 @@ test('an old link to the run of any myth leads to the same acts', (t) => {
 test('every graded test keeps its id and its name', (t) => {
   for (const [against, tests] of Object.entries(storedJson('graded-tests.json.gz'))) {
     const assignment = assignmentNamed(against);
-    const now = testsOf(assignment).map((each) => passed(assignment, each));
+    const now = testsOf(assignment).map((each) => passingResult(assignment, each));
     for (const { id, name } of tests) t.equal(now.find((each) => each.id === id)?.name, name, id);
   }
   t.end();

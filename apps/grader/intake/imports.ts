@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { root, sourceMeant, textOf } from '../../../lib/root.ts';
 import type { OwnFile, Submitted } from '../../../lib/grader/sandbox/submitted.ts';
-import { placeMeant } from '../../../lib/exercise/imports.ts';
+import { resolveImportPath } from '../../../lib/exercise/imports.ts';
 import { importedPaths } from '../../../lib/exercise/outline.ts';
 import { finishedFile, stateFile, topicFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -82,7 +82,7 @@ export async function withImports(
   };
 
   const follow = async (path: string, importer: string, from: Found) => {
-    const place = placeMeant(path, importer);
+    const place = resolveImportPath(path, importer);
     if (place === undefined || files.has(place) || files.has(`${place}/index`) || isOurs(place))
       return;
     const inProject = path.startsWith('.') ? path : posix.relative(`/${importer}/..`, `/${place}`);

@@ -1,15 +1,15 @@
 // How far a capstone gets: which failure holds back the later milestones, and which one to look at first.
 
-import { safetyTest, testsOf } from '../../../lib/grader/results.ts';
+import { safetyTest, testsOf } from '../../../lib/grader/report/results.ts';
 import type { Unscored } from '../../../lib/grader/report/manifest.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
-import { counts } from '../../../lib/grader/report/report.ts';
+import { isPassed } from '../../../lib/grader/report/report.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 
 type Results = readonly Unscored[];
 
 const passes = (stage: Assignment, name: string, results: Results) =>
-  results.some((test) => test.id === `${stage.name}/${name}` && counts(test));
+  results.some((test) => test.id === `${stage.name}/${name}` && isPassed(test));
 
 /**
  * Whether the next stage is graded. The points for safety take a node that is safe, has the stage's new idea, and keeps working.

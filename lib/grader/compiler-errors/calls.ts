@@ -1,7 +1,7 @@
 // Fixes calls of our functions: imports that are missing, and arguments that are missing or swapped.
 
 import ts from 'typescript';
-import { inPackage } from '../../exercise/imports.ts';
+import { pathInPackage } from '../../exercise/imports.ts';
 import { importedPaths } from '../../exercise/outline.ts';
 import { stateFile } from '../../chapter/files.ts';
 import { errorCode } from './error-codes.ts';
@@ -44,7 +44,7 @@ export function exportsFor(code: Code): Export[] {
 /** In the style of the file's other imports. */
 export function importOf({ symbol, path }: Export, { file }: Code): string {
   const own = chapterOf(file);
-  const from = importedPaths(file.text).some((each) => inPackage(each) !== undefined)
+  const from = importedPaths(file.text).some((each) => pathInPackage(each) !== undefined)
     ? `raft-notebook/${path}`
     : path
         .replace(`chapters/${own}/`, './')

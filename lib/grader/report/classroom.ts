@@ -1,7 +1,7 @@
 // The result that GitHub Classroom's reporter reads: https://github.com/classroom-resources/autograding-grading-reporter
 
 import type { Report, TestResult } from './report.ts';
-import { counts, scoreOf } from './report.ts';
+import { isPassed, scoreOf } from './report.ts';
 import { explanation, oneLine } from './clean.ts';
 
 /** An environment variable holds the result in base64, and Linux allows it 128 KiB. */
@@ -25,7 +25,7 @@ function json(report: Report, limit: number): string {
   const nothingRan = error !== undefined || tests.length === 0;
   const result = {
     version: 1,
-    status: nothingRan ? 'error' : tests.every(counts) ? 'pass' : 'fail',
+    status: nothingRan ? 'error' : tests.every(isPassed) ? 'pass' : 'fail',
     max_score: scoreOf(tests).maxPoints,
     tests: tests.map((test) =>
       testOf(error === undefined ? test : { ...test, details: error }, limit),

@@ -1,7 +1,7 @@
 // Classroom 50's result.json. https://github.com/foundation50/classroom50/wiki/Advanced-Autograding
 
 import type { Report, TestResult } from './report.ts';
-import { counts, scoreOf } from './report.ts';
+import { isPassed, scoreOf } from './report.ts';
 import { explanation, oneLine, severalLines } from './clean.ts';
 
 /** The gradebook keeps the text of every test of every submission in one file. */
@@ -46,7 +46,7 @@ const nothingRan = (error = 'No test ran.') => ({
 
 const testOf = (test: TestResult) => ({
   'test-name': oneLine(test.name) || 'A test without a name',
-  passed: counts(test),
+  passed: isPassed(test),
   ...wholePoints([test]),
   output: explanation(test, maxCharactersInDetails),
 });

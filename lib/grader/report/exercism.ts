@@ -1,7 +1,7 @@
 // Exercism's results.json, version 3. https://exercism.org/docs/building/tooling/test-runners/interface
 
 import type { Report, TestResult } from './report.ts';
-import { clockDecided, counts, onClock } from './report.ts';
+import { timeLimitNote, isPassed, timeLimitNotes } from './report.ts';
 import { explanation, oneLine, severalLines } from './clean.ts';
 
 /**
@@ -14,8 +14,8 @@ export function writeExercism(report: Report): string {
   const results = {
     version: 3,
     ...(problem === undefined
-      ? { status: tests.every(counts) ? 'pass' : 'fail', tests: tests.map(testOf) }
-      : { status: 'error', message: [problem, ...onClock(tests)].join('\n\n') }),
+      ? { status: tests.every(isPassed) ? 'pass' : 'fail', tests: tests.map(testOf) }
+      : { status: 'error', message: [problem, ...timeLimitNotes(tests)].join('\n\n') }),
   };
   return JSON.stringify(results, null, 2) + '\n';
 }
@@ -23,7 +23,7 @@ export function writeExercism(report: Report): string {
 /** Undefined if a test ran. If none could, such as after a syntax error, all failures say exactly the same. */
 function whyNothingRan({ error, tests }: Report): string | undefined {
   if (error !== undefined) return severalLines(error);
-  if (tests.some(counts)) return undefined;
+  if (tests.some(isPassed)) return undefined;
   const failures = tests.filter(({ status }) => status === 'failed');
   const [reason = 'No test ran.', ...others] = new Set(
     failures.map((test) => explanation({ ...test, notes: [] })),
@@ -37,6 +37,6 @@ const testOf = (test: TestResult) => ({
   name: oneLine(test.name),
   status: statuses[test.status],
   ...(test.status === 'passed' ? {} : { message: explanation(test) }),
-  ...(test.wasTooSlow && { output: clockDecided }),
+  ...(test.wasTooSlow && { output: timeLimitNote }),
   test_code: test.code ?? `// ${test.id}`,
 });

@@ -1,7 +1,7 @@
 // Every format a grader writes, by name.
 
 import type { Report } from './report.ts';
-import { forStudent } from './report.ts';
+import { redactHiddenTests } from './report.ts';
 import { writeClassroom } from './classroom.ts';
 import { writeClassroom50 } from './classroom50.ts';
 import { writeExercism } from './exercism.ts';
@@ -31,7 +31,7 @@ export const formatNames = [
 
 export type FormatName = (typeof formatNames)[number];
 
-const hiding = (write: Format['write']) => (report: Report) => write(forStudent(report));
+const hiding = (write: Format['write']) => (report: Report) => write(redactHiddenTests(report));
 
 export const formats: Readonly<Record<FormatName, Format>> = {
   text: { extension: 'txt', write: hiding(writeText) },

@@ -1,7 +1,14 @@
 // Gradescope's results.json. https://gradescope-autograders.readthedocs.io/en/latest/specs/
 
 import type { Report, TestResult } from './report.ts';
-import { byChapter, chapterNumber, counts, filesOf, forStudent, scoreOf } from './report.ts';
+import {
+  byChapter,
+  chapterNumber,
+  isPassed,
+  filesOf,
+  redactHiddenTests,
+  scoreOf,
+} from './report.ts';
 import { explanation, oneLine, severalLines } from './clean.ts';
 
 /** The report for Gradescope. All text is `text`: Gradescope renders no Markdown and no HTML in it. */
@@ -9,7 +16,7 @@ export function writeGradescope(report: Report): string {
   const { error, seed, tests } = report;
   const graded = ['Graded', ...(filesOf(report).length > 0 ? [filesOf(report).join(', ')] : [])];
   const said = error ?? (seed === undefined ? undefined : `${graded.join(' ')} with seed ${seed}.`);
-  const unnamed = forStudent(report).tests;
+  const unnamed = redactHiddenTests(report).tests;
   const shown = tests.map((test, place): TestResult =>
     isSecretPoints(test) ? { ...(unnamed[place] ?? test), visibility: 'after_published' } : test,
   );
@@ -48,7 +55,7 @@ function testOf(test: TestResult, index: number) {
   return {
     score: test.points,
     max_score: test.maxPoints,
-    status: counts(test) ? 'passed' : 'failed',
+    status: isPassed(test) ? 'passed' : 'failed',
     name: oneLine(test.name),
     name_format: 'text',
     ...(chapter === undefined ? {} : { number: `${chapter}.${index + 1}` }),

@@ -2,7 +2,7 @@
 
 import { markOf } from '../../trace/mark.ts';
 import type { Report, TestResult } from './report.ts';
-import { byChapter, counts, filesOf, mainFailureOf, scoreIn, whatRan } from './report.ts';
+import { byChapter, isPassed, filesOf, mainFailureOf, formatScore, whatRan } from './report.ts';
 import { explanation, nameWithPoints, notesOf, oneLine, severalLines } from './clean.ts';
 import { escaped } from './junit.ts';
 import { topicOf } from './manifest.ts';
@@ -21,7 +21,7 @@ export function writeHtml(report: Report): string {
   const chapters = [...byChapter(report)];
   const [[only] = []] = chapters.length === 1 ? chapters : [];
   const topic = only === undefined ? 'Raft' : escaped(oneLine(topicOf(only)));
-  const title = `${topic}: ${isUngraded ? 'not graded' : scoreIn(tests)}`;
+  const title = `${topic}: ${isUngraded ? 'not graded' : formatScore(tests)}`;
   const files = filesOf(report).map((file) => `<code>${escaped(oneLine(file))}</code>`);
   const lines = [
     '<!doctype html>',
@@ -37,7 +37,7 @@ export function writeHtml(report: Report): string {
     ...(isUngraded ? [] : ran)
       .toSorted((one, other) => urgency(...other) - urgency(...one))
       .flatMap(([chapter, those]) => [
-        `<h2>${only === undefined ? `${escaped(oneLine(chapter))}: ${scoreIn(those)}` : 'Tests'}</h2>`,
+        `<h2>${only === undefined ? `${escaped(oneLine(chapter))}: ${formatScore(those)}` : 'Tests'}</h2>`,
         ...chapterLines(those),
       ]),
     ...(isUngraded ? [] : neverRan).map((line) => `<p>${escaped(oneLine(line, 1000))}</p>`),
@@ -63,7 +63,7 @@ const repeats = (test: TestResult, main: TestResult): boolean =>
 function chapterLines(tests: readonly TestResult[]): string[] {
   const main = mainFailureOf(tests);
   const failed = tests
-    .filter((test) => test !== main && !counts(test))
+    .filter((test) => test !== main && !isPassed(test))
     .map((test) => ({
       ...test,
       notes: test.notes?.filter((note) => note !== main?.verdict) ?? [],
@@ -77,7 +77,7 @@ function chapterLines(tests: readonly TestResult[]): string[] {
   return [
     ...[...alike.values()].flatMap(failureLines),
     ...tests
-      .filter(counts)
+      .filter(isPassed)
       .flatMap((test) => [
         `<p>${headOf(test)}</p>`,
         ...(test.details ? [`<p>${escaped(oneLine(test.details, 1000))}</p>`] : []),
@@ -87,7 +87,7 @@ function chapterLines(tests: readonly TestResult[]): string[] {
 }
 
 const headOf = (test: TestResult): string =>
-  `${counts(test) ? '✓' : '✗'} ${escaped(nameWithPoints(test))}`;
+  `${isPassed(test) ? '✓' : '✗'} ${escaped(nameWithPoints(test))}`;
 
 const noteLines = (test: TestResult): string[] =>
   notesOf(test).map((note) => `<p>${escaped(note)}</p>`);

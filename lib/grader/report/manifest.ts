@@ -3,7 +3,7 @@
 import { isRecord } from '../../node/canonical.ts';
 import { UsageError } from '../../terminal/flags.ts';
 import type { TestResult } from './report.ts';
-import { counts } from './report.ts';
+import { isPassed } from './report.ts';
 
 /** Chapter, test, points; chapters and tests in the order of the file. */
 export interface Manifest {
@@ -27,7 +27,7 @@ export const withNames = (
 export type Unscored = Omit<TestResult, 'points' | 'maxPoints'>;
 
 /** Reads `{ "03-voting": { "one-vote-a-term": 2 } }`: chapter, test, points. Throws UsageError if it is anything else. */
-export function readManifest(value: unknown, file: string): Manifest {
+export function parsePointsManifest(value: unknown, file: string): Manifest {
   const entriesOf = (each: unknown, what: string) => {
     if (isRecord(each)) return Object.entries(each);
     throw new UsageError(`${file}: expected ${what}`);
@@ -54,7 +54,7 @@ export function readManifest(value: unknown, file: string): Manifest {
  * result is `missing`. Throws when a chapter or a result is not listed, or a test has two results: then the manifest
  * is out of date.
  */
-export function settle(
+export function assignPoints(
   manifest: Manifest,
   chapters: readonly string[],
   results: readonly Unscored[],
@@ -92,7 +92,7 @@ const earned = (worth: number, { share }: Unscored) =>
 
 const scored = (result: Unscored, worth: number): TestResult => ({
   ...result,
-  points: counts(result) ? earned(worth, result) : 0,
+  points: isPassed(result) ? earned(worth, result) : 0,
   maxPoints: worth,
 });
 

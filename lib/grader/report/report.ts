@@ -93,14 +93,14 @@ export interface Report {
 }
 
 /** True for a test that earns its points. */
-export const counts = ({ status }: Pick<TestResult, 'status'>): boolean => status === 'passed';
+export const isPassed = ({ status }: Pick<TestResult, 'status'>): boolean => status === 'passed';
 
-export const clockDecided =
+export const timeLimitNote =
   'The clock decided this result: the node was stopped at a limit of time, and again when it was graded alone. Another machine may give other points.';
 
 /** That sentence, if it holds for one of these tests. It is also a note of their chapter, but not every format shows every note. */
-export const onClock = (tests: readonly TestResult[]): string[] =>
-  tests.some(({ wasTooSlow }) => wasTooSlow) ? [clockDecided] : [];
+export const timeLimitNotes = (tests: readonly TestResult[]): string[] =>
+  tests.some(({ wasTooSlow }) => wasTooSlow) ? [timeLimitNote] : [];
 
 export interface Score {
   readonly points: number;
@@ -113,7 +113,7 @@ export const scoreOf = (tests: readonly TestResult[]): Score => ({
   maxPoints: sum(tests.map(({ maxPoints }) => maxPoints)),
 });
 
-export function scoreIn(tests: readonly TestResult[]): string {
+export function formatScore(tests: readonly TestResult[]): string {
   const { points, maxPoints } = scoreOf(tests);
   return `${points} of ${maxPoints} points`;
 }
@@ -173,7 +173,7 @@ export function whatRan(report: Report): {
 }
 
 /** The report in which each hidden test has nothing but its points. */
-export function forStudent(report: Report): Report {
+export function redactHiddenTests(report: Report): Report {
   let count = 0;
   const tests = report.tests.map((test): TestResult => {
     if (test.visibility === undefined) return test;

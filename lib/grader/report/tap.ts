@@ -1,7 +1,7 @@
 // TAP: a subtest for each chapter, a test point for each test. https://testanything.org/tap-version-14-specification.html
 
 import type { Report, TestResult } from './report.ts';
-import { byChapter, counts, filesOf, mainFailureOf } from './report.ts';
+import { byChapter, isPassed, filesOf, mainFailureOf } from './report.ts';
 import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
 
 /** The report as TAP. A report without tests fails: `1..0` would count as a pass. */
@@ -23,7 +23,7 @@ export function writeTap(report: Report): string {
       `# Subtest: ${plain(chapter)}`,
       `    1..${tests.length}`,
       ...tests.flatMap(testLines).map((each) => `    ${each}`),
-      `${tests.every(counts) ? 'ok' : 'not ok'} ${index + 1} - ${plain(chapter)}`,
+      `${tests.every(isPassed) ? 'ok' : 'not ok'} ${index + 1} - ${plain(chapter)}`,
       ...summary(tests, report.error),
     ]),
   ];
@@ -62,7 +62,7 @@ const plain = (chapter: string): string => oneLine(chapter).replace(/[^\w .-]/g,
 
 /** Why a chapter fails. tap-junit and tap-spec don't read subtests, and tap-spec exits with 0 unless a failure has YAML. */
 function summary(tests: readonly TestResult[], error: string | undefined): string[] {
-  const failed = tests.filter((test) => !counts(test));
+  const failed = tests.filter((test) => !isPassed(test));
   const main = mainFailureOf(failed) ?? failed[0];
   if (!main) return [];
   const others = failed.filter((test) => test !== main);
@@ -94,7 +94,7 @@ export const yamlBlock = (lines: readonly string[]): string[] =>
 function testLines(test: TestResult, index: number): string[] {
   const name = oneLine(test.name).replace(/[\\#]/g, '\\$&');
   const points = `(${test.points} of ${test.maxPoints} points)`;
-  const point = `${counts(test) ? 'ok' : 'not ok'} ${index + 1} - ${name} ${points}`;
+  const point = `${isPassed(test) ? 'ok' : 'not ok'} ${index + 1} - ${name} ${points}`;
   const notes = notesOf(test).map((note) => `# ${note}`);
   return [point, ...(test.status === 'passed' ? [] : diagnostics(test)), ...notes];
 }

@@ -3,7 +3,7 @@
 import type { Style } from '../../terminal/text.ts';
 import { plainText, styled, wrap } from '../../terminal/text.ts';
 import type { Report, Status, TestResult } from './report.ts';
-import { counts, filesOf, mainFailureIn, scoreIn, whatRan } from './report.ts';
+import { isPassed, filesOf, mainFailureIn, formatScore, whatRan } from './report.ts';
 import { explanation, nameWithPoints, notesOf, oneLine, severalLines } from './clean.ts';
 
 const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
@@ -41,7 +41,7 @@ export function writeText(report: Report, { color = false, only, isList }: Optio
         .map((file) => `Graded file: ${oneLine(file)}`),
     ],
     ...shown.map(([chapter, those]) => [
-      styled('strong', `${oneLine(chapter)}: ${scoreIn(those)}`),
+      styled('strong', `${oneLine(chapter)}: ${formatScore(those)}`),
       ...those.flatMap((test) => [
         ...testLines(test, said),
         ...notesOf(test).flatMap((note) => wrapped(note, '    │ ')),
@@ -160,9 +160,9 @@ function closing({ seed, tests }: Report): string[] {
     `${number('failed')} failed`,
     `${number('missing')} never ran`,
   ];
-  const good = tests.length > 0 && tests.every(counts);
+  const good = tests.length > 0 && tests.every(isPassed);
   return [
-    styled(good ? 'good' : 'bad', `${scoreIn(tests)}: ${counted.join(', ')}.`),
+    styled(good ? 'good' : 'bad', `${formatScore(tests)}: ${counted.join(', ')}.`),
     ...(seed === undefined ? [] : [`Graded with --seed ${seed}.`]),
   ];
 }

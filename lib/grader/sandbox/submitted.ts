@@ -5,8 +5,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OwnSource } from '../../exercise/carry.ts';
 import { ownSource } from '../../exercise/carry.ts';
-import type { Carried, NamedText } from '../../exercise/imports.ts';
-import { carriedAt, placeMeant } from '../../exercise/imports.ts';
+import type { CarriedExercise, NamedText } from '../../exercise/imports.ts';
+import { findCarriedFile, resolveImportPath } from '../../exercise/imports.ts';
 import { sourceMeant, textOf } from '../../root.ts';
 import { ProgramError } from './errors.ts';
 
@@ -16,7 +16,7 @@ export interface OwnFile extends NamedText {
   readonly problem?: string;
 }
 
-export interface EarlierExercise extends Carried {
+export interface EarlierExercise extends CarriedExercise {
   readonly files: ReadonlyMap<string, OwnFile>;
 }
 
@@ -42,7 +42,7 @@ export const ownFileAt = ({ files, carried = [] }: Submitted, place: string): Ow
   carried.find((each) => each.files.has(place))?.files.get(place);
 
 function anyFileAt(submitted: Submitted, place: string): OwnFile | undefined {
-  const file = ownFileAt(submitted, place) ?? carriedAt(place, submitted.carried ?? []);
+  const file = ownFileAt(submitted, place) ?? findCarriedFile(place, submitted.carried ?? []);
   if (file || !place.startsWith('chapters/')) return file;
   const name = sourceMeant(`${place}.ts`);
   return existsSync(join(submitted.root, name))
@@ -78,7 +78,7 @@ export function resolveImport(
   const { allowed, root, carried = [] } = submitted;
   const [, builtin] = builtins.exec(path) ?? [];
   if (builtin) return { ours: join(root, `lib/grader/sandbox/builtins/${builtin}.ts`) };
-  const place = placeMeant(path, importer);
+  const place = resolveImportPath(path, importer);
   if (place === undefined) {
     throw new ProgramError(`'${path}' cannot be imported: a node needs nothing from outside`);
   }
@@ -98,7 +98,7 @@ export function resolveImport(
   }
   // Our chapters build on the student's exercises too, so their imports must come through here.
   return carried.length > 0 && file.startsWith('chapters/')
-    ? { own: placeMeant(`raft-notebook/${file}`, importer, carried) ?? place }
+    ? { own: resolveImportPath(`raft-notebook/${file}`, importer, carried) ?? place }
     : { ours: join(root, file) };
 }
 

@@ -11,7 +11,7 @@ import { root, runningFile, sourceMeant } from '../../root.ts';
 import { savedText, unfenced } from '../../saved-text.ts';
 import { ProgramError } from './errors.ts';
 import { asProgramError } from './program.ts';
-import { inPackage } from '../../exercise/imports.ts';
+import { pathInPackage } from '../../exercise/imports.ts';
 
 /** What Node.js itself uses to run the text of a module. */
 interface Compiling {
@@ -105,7 +105,7 @@ const sharing: Plugin = {
     });
     builder.onResolve({ filter: /.*/ }, ({ path, resolveDir, kind }) => {
       if (kind === 'entry-point') return undefined;
-      const named = path === 'raft-notebook' ? 'apps/api/index.ts' : inPackage(path);
+      const named = path === 'raft-notebook' ? 'apps/api/index.ts' : pathInPackage(path);
       if (named === undefined && !path.startsWith('.')) return { path, external: true };
       const ours = sourceMeant(named ?? relative(root, join(resolveDir, path)));
       const isShared =

@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { passed, testsOf } from '../../../lib/grader/results.ts';
-import { readManifest, settle } from '../../../lib/grader/report/manifest.ts';
+import { passingResult, testsOf } from '../../../lib/grader/report/results.ts';
+import { parsePointsManifest, assignPoints } from '../../../lib/grader/report/manifest.ts';
 import { scoreOf } from '../../../lib/grader/report/report.ts';
 import { solutionText } from '../../../apps/grader/exercises.ts';
 import { pointsFor } from '../../../apps/grader/points.ts';
@@ -109,9 +109,9 @@ longTest(
 
 test("a course's points from an earlier version keep their weights and their total", (t) => {
   const edited = { 'steady-leader': 1, 'even-split': 0, 'scattered-terms': 2.5, safety: 7 };
-  const written = readManifest({ [voting.name]: edited }, 'points.json');
-  const results = testsOf(voting).map((each) => passed(voting, each));
-  const tests = settle(pointsFor([voting], written), [voting.name], results);
+  const written = parsePointsManifest({ [voting.name]: edited }, 'points.json');
+  const results = testsOf(voting).map((each) => passingResult(voting, each));
+  const tests = assignPoints(pointsFor([voting], written), [voting.name], results);
   t.deepEqual(
     tests.slice(0, 4).map(({ points }) => points),
     Object.values(edited),

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { openingFor } from '../../../apps/grader/own-runs.ts';
-import { ruleIn } from '../../../lib/exercise/carry.ts';
+import { findRuleSource } from '../../../lib/exercise/carry.ts';
 import { textOf } from '../../../lib/root.ts';
 import { filesOf } from '../../released/files.ts';
 import { chapterNamed } from '../../support.ts';
@@ -132,7 +132,7 @@ test('run --own says whose rules run, and has the earlier code to show', async (
   const home = project({ [three]: votesTwice });
   t.match(typedIn(home, ['run', '4', '--own']).stdout, /Your code is in 19 of/);
   const { exercise } = await openingFor(chapterNamed(names[2]), join(home, four), { own: true });
-  const [first] = ruleIn('grant-vote', exercise.module).conditions.values();
+  const [first] = findRuleSource('grant-vote', exercise.module).conditions.values();
   t.match(first.lines.join(), /!== me.id/);
 });
 

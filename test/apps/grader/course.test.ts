@@ -9,7 +9,7 @@ import { grade } from '../../../apps/grader/grade.ts';
 import { suiteFileAt } from '../../../apps/grader/suite-file.ts';
 import { readCluster } from '../../../apps/database/cluster-file.ts';
 import { formats } from '../../../lib/grader/report/formats.ts';
-import { paperTest, passed, safetyTest } from '../../../lib/grader/results.ts';
+import { paperTest, passingResult, safetyTest } from '../../../lib/grader/report/results.ts';
 import { runSuite } from '../../../lib/grader/suite.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
@@ -132,7 +132,7 @@ test('a test that never ran keeps its title in every format, unless it is hidden
     'course.json': '{ "hidden": ["01-roles/secret"] }',
   });
   const exercises = new Map([[roles, { submitted: { command: [] }, notes: [] }]]);
-  const workers = { run: async () => ({ results: [passed(roles, paperTest)] }) };
+  const workers = { run: async () => ({ results: [passingResult(roles, paperTest)] }) };
   const grading = { course: await courseAt(folder, [roles]), seed: 1, workers };
   const report = await grade({ title: 'ada', chapters: [roles], exercises }, grading);
   for (const [name, { write }] of Object.entries(formats)) {

@@ -13,15 +13,15 @@ import { rowOf } from '../../../apps/grader/summary.ts';
 import { work } from '../../../apps/grader/worker.ts';
 import { Workers } from '../../../apps/grader/workers.ts';
 import { formats } from '../../../lib/grader/report/formats.ts';
-import { counts } from '../../../lib/grader/report/report.ts';
-import { passed, testsOf } from '../../../lib/grader/results.ts';
+import { isPassed } from '../../../lib/grader/report/report.ts';
+import { passingResult, testsOf } from '../../../lib/grader/report/results.ts';
 import { fakeClock } from '../../lib/grader/sandbox/fake-clock.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from './handed-in.ts';
 import { longTest } from '../../tiers.ts';
 
 const roles = chapterNamed('01-roles');
-const allPassed = testsOf(roles).map((each) => passed(roles, each));
+const allPassed = testsOf(roles).map((each) => passingResult(roles, each));
 const byClock = { stopped: 'it takes too long', wasTooSlow: true };
 const saysClock = /the clock decided/i;
 
@@ -43,7 +43,7 @@ async function reportBy(run, skipTypes = true) {
 
 test('after the clock has stopped a job, only a second attempt alone counts', async (t) => {
   const report = await reportBy(({ isAlone }) => (isAlone ? { results: allPassed } : byClock));
-  t.ok(report.tests.every(counts));
+  t.ok(report.tests.every(isPassed));
   for (const { write } of Object.values(formats)) t.doesNotMatch(write(report), saysClock);
 });
 
@@ -97,7 +97,7 @@ test('only a type error marks a result as having one, and it costs nothing', asy
         ? types
         : { results: allPassed.map((each) => ({ ...each, wasTooSlow: true })) };
     const { tests } = await reportBy(run, false);
-    t.ok(tests.every(counts));
+    t.ok(tests.every(isPassed));
     return tests.filter(({ hasTypeError }) => hasTypeError).map(({ id, notes }) => [id, notes[1]]);
   };
   t.deepEqual(await marked({ mistakes: [{ file: 'raft.ts', line: 2, message: 'no' }] }), [

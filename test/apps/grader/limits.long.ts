@@ -11,8 +11,8 @@ import { classAt } from '../../../apps/grader/intake/class.ts';
 import { submittedText } from '../../../apps/grader/intake/imports.ts';
 import { nodeAt, nodeOf } from '../../../apps/grader/load.ts';
 import { writeRun } from '../../../apps/grader/write-run.ts';
-import { ContractKeeper } from '../../../lib/grader/contract.ts';
-import { play } from '../../../lib/grader/play.ts';
+import { ValidatingNode } from '../../../lib/grader/contract/contract.ts';
+import { play } from '../../../lib/grader/judge/play.ts';
 import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
 import { runSuite } from '../../../lib/grader/suite.ts';
 import { Uint8ArrayWriter, ZipWriter } from '@zip.js/zip.js';
@@ -83,7 +83,7 @@ test('a state may not be nested too deeply, or have too high an index', async (t
     { snapshot: { lastIncludedIndex: 50_001, lastIncludedTerm: 1 } },
   ]) {
     const step = () => ({ state: { ...state, ...change }, effects: [] });
-    t.throws(() => new ContractKeeper({ step }, snapshots).step(state, {}), /at most 50,000/);
+    t.throws(() => new ValidatingNode({ step }, snapshots).step(state, {}), /at most 50,000/);
   }
 });
 

@@ -6,12 +6,12 @@ import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { withFeatures } from '../../../chapters/features.ts';
 import { isReached } from '../../../chapters/capstone/teaching/reached.ts';
-import { judge } from '../../../lib/grader/judge-by-rubric.ts';
-import { plansOf } from '../../../lib/grader/plans.ts';
-import { play } from '../../../lib/grader/play.ts';
-import { resultsOf } from '../../../lib/grader/results.ts';
+import { judge } from '../../../lib/grader/judge/judge.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
+import { play } from '../../../lib/grader/judge/play.ts';
+import { resultsOf } from '../../../lib/grader/report/results.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
-import { counts } from '../../../lib/grader/report/report.ts';
+import { isPassed } from '../../../lib/grader/report/report.ts';
 import figure2 from '../../plain/figure-2.ts';
 import { corruptingDisk, forgettingTimer, loaded, nodeAfter } from './partial.ts';
 
@@ -21,7 +21,7 @@ for (const [place, { title }] of milestones.entries()) {
     const results = milestones.map((each) => resultsOf(each, judge(each, node, 1)));
     const expected = milestones.map((_, other) => other <= place);
     t.deepEqual(
-      results.map((those) => those.every(counts)),
+      results.map((those) => those.every(isPassed)),
       expected,
     );
     t.deepEqual(
@@ -35,7 +35,7 @@ for (const [place, { title }] of milestones.entries()) {
 test('a node that forgets a timer ends above one that corrupts its log on disk', (t) => {
   const harmless = grade(loaded(forgettingTimer(nodeAfter(5))), 'capstone');
   const unsafe = grade(loaded(corruptingDisk(nodeAfter(5))), 'capstone');
-  const failedIn = ({ tests }) => tests.filter((each) => !counts(each)).map(({ id }) => id);
+  const failedIn = ({ tests }) => tests.filter((each) => !isPassed(each)).map(({ id }) => id);
   t.equal(failedIn(harmless)[0], 'capstone-elect/paper');
   t.deepEqual(failedIn(unsafe), ['capstone-restart/paper', 'capstone-restart/safety']);
   t.ok(harmless.points > unsafe.points, `${harmless.points} and ${unsafe.points}`);
@@ -59,11 +59,11 @@ test('the last milestone is figure-2, and no other asks for more', (t) => {
 
 test('every run of a milestone is a run of figure-2', (t) => {
   const whole = withFeatures([]);
-  const plans = plansOf(whole, 7);
+  const plans = planRuns(whole, 7);
   const watching = { checks: [], maxThrows: 1 };
   for (const milestone of milestones) {
     const { rubric } = milestone;
-    const lacking = plansOf(milestone, 7).filter((plan) => {
+    const lacking = planRuns(milestone, 7).filter((plan) => {
       const { abilities: _, ...rest } = plan;
       const alike = plans.filter((other) =>
         Object.entries(rest).every(([name, value]) => Reflect.get(other, name) === value),

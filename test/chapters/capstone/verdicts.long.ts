@@ -8,7 +8,7 @@ import { chapters } from '../../../chapters/chapters.ts';
 import { judgeJob } from '../../../apps/grader/judge-job.ts';
 import { termIsWrittenFirst } from '../../../lib/checks/persistence-properties.ts';
 import { harmRunOf } from '../../../lib/checks/stakes.ts';
-import { hasHarmRun } from '../../../lib/grader/harm-runs.ts';
+import { hasHarmRun } from '../../../lib/grader/describe/harm-runs.ts';
 import { textOf } from '../../../lib/root.ts';
 import type { Edit } from '../../bugs/edited.ts';
 import { pythonWith } from '../../plain/python.ts';

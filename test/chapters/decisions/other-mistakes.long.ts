@@ -12,7 +12,7 @@ import { compactLog, snapshots } from '../../../chapters/10-snapshots/snapshots.
 import type { Snapshots } from '../../../chapters/10-snapshots/state.ts';
 import { elect } from '../../../chapters/08-persistence/scenarios/lead.ts';
 import { Run } from '../../../lib/cluster/run.ts';
-import { plansOf } from '../../../lib/grader/plans.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import { readsAfterElection } from '../../../lib/trials/re-election.ts';
@@ -29,7 +29,7 @@ test('a new leader whose read waits only for the next heartbeat gives a stale an
     },
   });
   const node = replacing(clients, waitsForHeartbeat);
-  const problems = plansOf(assignmentNamed('09-clients')!, 1)
+  const problems = planRuns(assignmentNamed('09-clients')!, 1)
     .filter(({ script }) => script.name === readsAfterElection.name)
     .map(({ seed }) => tryOut(readsAfterElection, node, seed, [linearizability], {}).problem);
   t.match(problems.join(), /Ben read/);

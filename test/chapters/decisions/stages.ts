@@ -8,17 +8,17 @@ import type { Decision } from '../../../lib/chapter/decision.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { isAction } from '../../../lib/exercise/blanks.ts';
-import { declarationOf, gapsOf, todoCallsIn, todoCount } from '../../../lib/exercise/gaps.ts';
-import { hintsFor } from '../../../lib/exercise/hints.ts';
+import { findDeclarationLine, gapsOf, todoCallsIn, todoCount } from '../../../lib/exercise/gaps.ts';
+import { chooseHints } from '../../../lib/exercise/hints.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
 import { alone, declarationsIn } from '../../../lib/exercise/rule-source.ts';
 import { brokenIn, triedSteps } from '../../../lib/exercise/steps.ts';
 import { allIn, childOf, treeOf } from '../../../lib/exercise/tree.ts';
 import { assess } from '../../../lib/grader/assess.ts';
-import { stepsIn } from '../../../lib/grader/blame/evidence.ts';
-import type { Explanation } from '../../../lib/grader/explain.ts';
-import { firstLookAt } from '../../../lib/grader/first-look.ts';
-import { layOutProblem } from '../../../lib/grader/problem-text.ts';
+import { replaySteps } from '../../../lib/grader/diagnose/evidence.ts';
+import type { Explanation } from '../../../lib/grader/diagnose/diagnose.ts';
+import { smokeTestOptions } from '../../../lib/grader/judge/smoke-test.ts';
+import { layOutProblem } from '../../../lib/grader/render/screen.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
 import { textOf } from '../../../lib/root.ts';
 import { plainText, wrap } from '../../../lib/terminal/text.ts';
@@ -152,7 +152,7 @@ function answerTo(chapter: Chapter, { node, source }: Attempt) {
     const problem = failed.find(({ isMain }) => isMain)?.problem;
     return { problem, explanation, failed: failed.map(({ verdict }) => verdict) };
   };
-  const first = answerWith(firstLookAt(assignment));
+  const first = answerWith(smokeTestOptions(assignment));
   return first.problem ? first : answerWith({});
 }
 
@@ -160,7 +160,7 @@ const screenOf = (problem: Problem, rows: number) =>
   layOutProblem('✗', problem, { columns: 80, rows }).map(plainText).join('\n');
 
 function show(problem: Problem, chapter: Chapter): void {
-  const hints = hintsFor(problem, chapter).flatMap(({ heading, text, answer }) =>
+  const hints = chooseHints(problem, chapter).flatMap(({ heading, text, answer }) =>
     [`${heading} ${text}`, ...answer].flatMap((line) => wrap(line, 80)),
   );
   const lines = ['─'.repeat(80), screenOf(problem, 21), '', ...hints].join('\n');
@@ -183,7 +183,7 @@ function checkStage(
   const asksOnlyForFunction = !when && !writes.some(isAction);
   t.equal(
     declarationAt(shown?.line) ?? 'no code',
-    (asksOnlyForFunction && writes[0]) || declarationAt(declarationOf(rule, source.text)),
+    (asksOnlyForFunction && writes[0]) || declarationAt(findDeclarationLine(rule, source.text)),
     `${attack}: the code is that of ${rule}`,
   );
   // An exercise may name a condition, and leave only its code to decide.
@@ -195,7 +195,7 @@ function checkStage(
 }
 
 function changesBlamedStep({ shortest, cause }: Explanation, before: Attempt, after: Attempt) {
-  const { starts, steps } = stepsIn(before.node, shortest);
+  const { starts, steps } = replaySteps(before.node, shortest);
   const step = steps.find(({ number }) => number === cause?.step);
   const start = starts.findLast(({ number }) => number === cause?.step);
   const [without, withRepair] = [before, after].map(({ node }) => {

@@ -3,8 +3,8 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { chapters } from '../../../chapters/chapters.ts';
-import { plansOf } from '../../../lib/grader/plans.ts';
-import { play } from '../../../lib/grader/play.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
+import { play } from '../../../lib/grader/judge/play.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { harms } from '../../bugs/harm/harms.ts';
 import { rowOf } from '../../bugs/results.ts';
@@ -29,7 +29,7 @@ test('each listed node fails its check in a run of the grader, and our node does
   for (const [name, [run, { chapter, node }]] of Object.entries(failingNodes)) {
     const assignment = assignmentNamed(chapter)!;
     const { rubric } = assignment;
-    const plans = plansOf(assignment, 1).filter(
+    const plans = planRuns(assignment, 1).filter(
       ({ script, seed }) => `${script.name} ${seed}` === run,
     );
     const watching = {

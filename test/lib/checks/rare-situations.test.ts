@@ -2,8 +2,8 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { plansOf } from '../../../lib/grader/plans.ts';
-import { play } from '../../../lib/grader/play.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
+import { play } from '../../../lib/grader/judge/play.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
 import { bugs } from '../../bugs/bugs.ts';
@@ -27,7 +27,7 @@ function said({ chapter, node }: Subject, trial: string, name: string): string {
   const assignment = assignmentNamed(chapter)!;
   const checks = assignment.rubric.checks.filter(({ property }) => property.name === name);
   const properties = checks.map(({ property }) => property);
-  for (const plan of plansOf(assignment, 1).filter((each) => each.script.name === trial)) {
+  for (const plan of planRuns(assignment, 1).filter((each) => each.script.name === trial)) {
     const { acts, broken } = play(plan, node, assignment.rubric, { checks, maxThrows: 1 });
     if (broken.size === 0) continue;
     const { violation } = runActs({ node, nodes: plan.script.nodes(plan.seed), properties }, acts);

@@ -3,11 +3,11 @@
 import test from 'tape';
 import {
   chaptersBelow,
-  fitting,
+  compatibleExercises,
   isBlank,
-  ownRule,
+  findStudentRule,
   ownSource,
-  ruleIn,
+  findRuleSource,
 } from '../../../lib/exercise/carry.ts';
 import { partsOf } from '../../../lib/exercise/rule-source.ts';
 import { sayShare, shareOf } from '../../../lib/exercise/share.ts';
@@ -67,7 +67,11 @@ test('an exercise is left out if it has no rules, or keeps the node from loading
     ['each is broken', (names) => names === '', ''],
     ['the chapter at hand is broken', () => false, 'abc'],
   ])
-    t.equal(namesOf(await fitting(candidates, async (some) => loads(namesOf(some)))), kept, about);
+    t.equal(
+      namesOf(await compatibleExercises(candidates, async (some) => loads(namesOf(some)))),
+      kept,
+      about,
+    );
 });
 
 const first = (condition: string, action: string) => `export const vote = rule({
@@ -113,7 +117,7 @@ test("the parts of a rule are the student's in each chapter in which it has no t
     ['only another rule is written', todo, first(todo, done), [], 1],
   ]) {
     const { source, carried } = built(action, written);
-    t.deepEqual(placesOf(ownRule('vote', source)), places, about);
+    t.deepEqual(placesOf(findStudentRule('vote', source)), places, about);
     const choice = { below: [], candidates: carried, carried };
     t.deepEqual(
       shareOf(chapterOf('02-b', [vote], [count, beat]), source, choice),
@@ -126,15 +130,15 @@ test("the parts of a rule are the student's in each chapter in which it has no t
 
 test('an earlier rule with a todo leads to ours, and the rules below it keep their lines', (t) => {
   const { source } = built(done, first(done, todo));
-  t.deepEqual(placesOf(ruleIn('vote', source)), [
+  t.deepEqual(placesOf(findRuleSource('vote', source)), [
     'ours.ts:3',
     'ours.ts:4',
     'ours.ts:5',
     'two.ts:3',
   ]);
-  t.deepEqual(placesOf(ruleIn('count', source)), ['one.ts:7']);
+  t.deepEqual(placesOf(findRuleSource('count', source)), ['one.ts:7']);
   const other = first(done, done).replace('then() {}', "then() { todo('count'); }");
-  t.deepEqual(placesOf(ruleIn('count', built(done, other).source)), ['ours.ts:7']);
+  t.deepEqual(placesOf(findRuleSource('count', built(done, other).source)), ['ours.ts:7']);
   t.end();
 });
 
@@ -146,7 +150,7 @@ test('a rule that the exercise does not list is that of the latest chapter that 
   const fileAt = (place) => (place === 'three' ? { name: 'three.ts', text: '' } : undefined);
   const source = ownSource('three', carried, fileAt);
   t.deepEqual(
-    ['vote', 'count', 'beat'].map((name) => ownRule(name, source)?.file),
+    ['vote', 'count', 'beat'].map((name) => findStudentRule(name, source)?.file),
     ['two.ts', 'one.ts', undefined],
   );
   t.equal(ownSource('four', carried, fileAt), undefined);

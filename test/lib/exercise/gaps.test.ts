@@ -1,7 +1,12 @@
 // What the text of an exercise tells about its gaps, however it is laid out.
 
 import test from 'tape';
-import { declarationOf, importsFinished, listsRules, todosIn } from '../../../lib/exercise/gaps.ts';
+import {
+  findDeclarationLine,
+  importsFinished,
+  listsRules,
+  todosIn,
+} from '../../../lib/exercise/gaps.ts';
 
 test('only a call of todo is a gap', (t) => {
   for (const [text, gaps] of [
@@ -34,7 +39,7 @@ const other = rule({ name: "count-vote" });
 node({ init() {} });`;
   t.deepEqual(
     [['grant-vote'], ['grant-vote', 'is free'], ['count-vote'], ['init'], ['lead']].map(
-      ([rule, condition]) => declarationOf(rule, text, condition),
+      ([rule, condition]) => findDeclarationLine(rule, text, condition),
     ),
     [2, 4, 6, 7, undefined],
   );

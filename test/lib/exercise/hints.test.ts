@@ -1,7 +1,7 @@
 // Which hints a problem gets, and which of them tells its answer.
 
 import test from 'tape';
-import { hintsFor } from '../../../lib/exercise/hints.ts';
+import { chooseHints } from '../../../lib/exercise/hints.ts';
 
 const chapter = {
   hints: { vote: ['v1', 'v2', 'v3'], count: ['c1', 'c2', 'c3'] },
@@ -9,7 +9,7 @@ const chapter = {
 };
 const answer = ['rule', 'ours'];
 const told = (problem) =>
-  hintsFor(problem, chapter).map((hint) => [hint.text, ...hint.answer].join(' '));
+  chooseHints(problem, chapter).map((hint) => [hint.text, ...hint.answer].join(' '));
 
 test('the hints of a decision replace those of its rule, and the second has the answer', (t) => {
   const problem = { rules: ['count'], decision: 'a duplicate', answer };

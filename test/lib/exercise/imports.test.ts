@@ -1,7 +1,7 @@
 // Where an import goes, with and without a student's earlier exercises.
 
 import test from 'tape';
-import { carriedAt, placeMeant } from '../../../lib/exercise/imports.ts';
+import { findCarriedFile, resolveImportPath } from '../../../lib/exercise/imports.ts';
 
 const text = 'export const appendEntries = 1;\n/*\nexport const acknowledge = 2;\n*/';
 const carried = [{ chapter: '04-replication', name: 'mine.ts', text, written: text }];
@@ -9,15 +9,15 @@ const later = 'chapters/05-conflict-backoff/exercise';
 
 test('an import means the same place however it is spelled', (t) => {
   for (const path of ['../03-voting/Voting.js', 'raft-notebook/chapters/03-voting/voting.ts'])
-    t.equal(placeMeant(path, later, carried), 'chapters/03-voting/voting');
-  t.equal(placeMeant('../../../../other.ts', later), '../../other');
-  t.equal(placeMeant('node:fs', later), undefined);
+    t.equal(resolveImportPath(path, later, carried), 'chapters/03-voting/voting');
+  t.equal(resolveImportPath('../../../../other.ts', later), '../../other');
+  t.equal(resolveImportPath('node:fs', later), undefined);
   t.end();
 });
 
 test("only another chapter's import of a solution gets the student's exports", (t) => {
   const imported = (path: string, importer: string) =>
-    carriedAt(placeMeant(path, importer, carried), carried)?.text;
+    findCarriedFile(resolveImportPath(path, importer, carried), carried)?.text;
   t.equal(
     imported('../04-replication/storing.ts', later),
     "export { appendEntries } from './exercise.ts';\nexport * from './storing.ts';\n",
@@ -54,7 +54,7 @@ test('a bridge has each value that an exercise exports, in whatever way', (t) =>
   ]) {
     const exercise = { chapter: '04-replication', name: 'mine.ts', text: written, written, files };
     t.equal(
-      carriedAt('chapters/04-replication/storing.own', [exercise]).text.split(' from ')[0],
+      findCarriedFile('chapters/04-replication/storing.own', [exercise]).text.split(' from ')[0],
       `export { ${names} }`,
       written,
     );

@@ -3,13 +3,13 @@
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { diagramOf } from '../../../lib/story/diagram/diagram.ts';
-import { ContractKeeper } from '../../../lib/grader/contract.ts';
+import { ValidatingNode } from '../../../lib/grader/contract/contract.ts';
 import { aboutOf, record, recordRun } from '../../../lib/chapter/scenario.ts';
 import { sceneOf } from '../../../lib/stepper/scene.ts';
 import { printRun } from '../../../lib/stepper/print.ts';
 import { formatTrace, parseTrace } from '../../../lib/trace/format.ts';
 import { walkthroughOf } from '../../../lib/story/walkthrough/walkthrough.ts';
-import { pathsIn, plain, wrongValues } from '../grader/malformed.ts';
+import { pathsIn, plain, wrongValues } from '../grader/contract/malformed.ts';
 
 const chapters = [
   '03-voting',
@@ -66,7 +66,7 @@ export function outcomeOf(seed) {
   const kind = random.pick([...new Set(paths.map(([path]) => kindOf(path)))]);
   const field = random.chance(0.3) ? random.pick(unusedFields) : undefined;
   const value = wrongValues[random.between(0, wrongValues.length - 1)];
-  const keeper = new ContractKeeper(withOwnForm(chapter.node, kind, field, value), chapter);
+  const keeper = new ValidatingNode(withOwnForm(chapter.node, kind, field, value), chapter);
   try {
     const { trace } = recordRun(aboutOf(chapter, scenario), keeper, scenario, (again) =>
       run.acts.slice(0, 60).forEach((act) => again.attempt(act)),

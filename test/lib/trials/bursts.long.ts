@@ -3,7 +3,7 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { assess } from '../../../lib/grader/assess.ts';
-import { plansOf } from '../../../lib/grader/plans.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import { LimitError } from '../../../lib/grader/sandbox/errors.ts';
 import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
@@ -30,7 +30,7 @@ const skipsTerms = [
 
 const underLoad = (assignment, node) =>
   assess(assignment, node, 1, {
-    plans: plansOf(assignment, 1).filter(({ kind }) => kind === 'heavy'),
+    plans: planRuns(assignment, 1).filter(({ kind }) => kind === 'heavy'),
   });
 
 const failedIn = (results) => results.filter(({ status }) => status === 'failed');

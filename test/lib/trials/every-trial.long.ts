@@ -7,8 +7,8 @@ import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { withFeatures } from '../../../chapters/features.ts';
 import { featureNames } from '../../../chapters/names.ts';
-import { plansOf } from '../../../lib/grader/plans.ts';
-import { checksFor, play } from '../../../lib/grader/play.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
+import { checksFor, play } from '../../../lib/grader/judge/play.ts';
 import { Missed } from '../../../lib/trials/trial.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { hosts } from '../../plain/family/hosts.ts';
@@ -100,7 +100,7 @@ test('each of these nodes fails its trial, in a run that our own node passes', (
   for (const [trial, { name, chapter, node }] of Object.entries(failedBy)) {
     const assignment = assignmentNamed(chapter);
     const { rubric, node: ours } = assignment;
-    const plans = plansOf(assignment, 1).filter(
+    const plans = planRuns(assignment, 1).filter(
       (plan) => plan.script.name === trial && plan.kind !== 'drawn',
     );
     t.ok(

@@ -5,7 +5,7 @@ import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { withFeatures } from '../../../chapters/features.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { assess } from '../../../lib/grader/assess.ts';
-import { plansOf } from '../../../lib/grader/plans.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { changeTo, votersOf } from '../../../lib/trials/administrator.ts';
 import { currentLeader, serve } from '../../../lib/trials/expectations.ts';
 import { fewestOf, withFewest } from '../../../lib/trials/fewest.ts';
@@ -97,7 +97,7 @@ longTest(
   'a node that waits for a majority of all voters together is told who was up',
   async (t) => {
     const node = await majorityOfTheUnion();
-    const plans = plansOf(membership, 1).filter(({ goal }) => goal === changesOfMembers);
+    const plans = planRuns(membership, 1).filter(({ goal }) => goal === changesOfMembers);
     const results = assess(membership, node, 1, { plans }).unexplained();
     const { id, verdict, details } = results.find(({ status }) => status === 'failed');
     t.equal(id, '11-membership/changes-of-members');

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { plansOf } from '../../../lib/grader/plans.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { batchSizeOf } from '../../../lib/trials/batch-size.ts';
 import { backByHint, backByOldRequests, batchOfOldEntries } from '../../../lib/trials/fitted.ts';
 import { leadsAgain } from '../../../lib/trials/leads-again.ts';
@@ -20,7 +20,7 @@ const base = hosts['eight-by-term'];
 
 function tellsApart(t, design, planted, assignment = assignmentFor(design)) {
   const trials = [leadsAgain, backByHint, backByOldRequests, batchOfOldEntries];
-  const plans = plansOf(assignment, 1).filter(({ script }) => trials.includes(script));
+  const plans = planRuns(assignment, 1).filter(({ script }) => trials.includes(script));
   t.equal(catchOf(design, assignment, plans), undefined);
   for (const mistake of planted) t.ok(catchOf({ ...design, mistake }, assignment, plans), mistake);
 }

@@ -1,7 +1,7 @@
 // A leader that copies of a rejection send back has to come forward again.
 
 import test from 'tape';
-import { plansOf } from '../../../lib/grader/plans.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { repairsLogs } from '../../../lib/trials/logs.ts';
 import { tryOut } from '../../../lib/trials/trial.ts';
 import { hosts } from '../../plain/family/hosts.ts';
@@ -28,7 +28,7 @@ const afterOldAcknowledgment = (node, next) => ({
 });
 
 const problemsOf = (node) =>
-  plansOf(assignmentFor(design), 1)
+  planRuns(assignmentFor(design), 1)
     .filter(({ goal }) => goal === repairsLogs)
     .flatMap(({ script, seed }) => tryOut(script, node, seed, [], {}).problem ?? []);
 

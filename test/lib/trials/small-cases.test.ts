@@ -3,8 +3,8 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/assignments.ts';
 import { assess } from '../../../lib/grader/assess.ts';
-import { firstLookAt } from '../../../lib/grader/first-look.ts';
-import { plansOf } from '../../../lib/grader/plans.ts';
+import { smokeTestOptions } from '../../../lib/grader/judge/smoke-test.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
 import { smallCommits, smallVotes } from '../../../lib/trials/small-cases.ts';
@@ -14,7 +14,7 @@ import figure2 from '../../plain/figure-2.ts';
 
 function inSmallCases(name, node) {
   const assignment = assignmentNamed(name);
-  const plans = plansOf(assignment, 1).filter(({ kind }) => kind === 'small');
+  const plans = planRuns(assignment, 1).filter(({ kind }) => kind === 'small');
   return assess(assignment, node, 1, { plans });
 }
 
@@ -81,7 +81,7 @@ test('a follower that keeps the entry that conflicts is shown with logs of one e
       me.log = me.log.upTo(me.log.firstConflict(prevLogIndex + 1, entries));
     },
   }));
-  const { shortest, cause } = assess(chapter, node, 1, firstLookAt(chapter)).explained()
+  const { shortest, cause } = assess(chapter, node, 1, smokeTestOptions(chapter)).explained()
     .explanation;
   const run = runActs({ node, nodes: shortest.nodes }, shortest.acts);
   t.equal(Math.max(...shortest.nodes.map((id) => logOf(run.stateOf(id)).lastIndex)), 1);

@@ -7,7 +7,7 @@ import { chapter } from '../../../chapters/11-membership/teaching/chapter.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { withFeatures } from '../../../chapters/features.ts';
 import { assess } from '../../../lib/grader/assess.ts';
-import { plansOf } from '../../../lib/grader/plans.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { deafLeader } from '../../../lib/trials/cut-off.ts';
 import { changesOfMembers } from '../../../lib/trials/members.ts';
 import { tryOut } from '../../../lib/trials/trial.ts';
@@ -15,7 +15,7 @@ import { inChapter11 } from '../../bugs/in-chapter.ts';
 import { raft } from '../../plain/raft.ts';
 
 function failuresOf(node) {
-  const plans = plansOf(chapter, 1).filter(
+  const plans = planRuns(chapter, 1).filter(
     ({ goal, seed }) => goal === changesOfMembers && seed === 2,
   );
   return assess(chapter, node, 1, { plans })

@@ -3,11 +3,11 @@
 import { chapter as chapter11 } from '../../../chapters/11-membership/teaching/chapter.ts';
 import { withFeatures } from '../../../chapters/features.ts';
 import { isAboutSafety } from '../../../lib/checks/stakes.ts';
-import { judge } from '../../../lib/grader/judge-by-rubric.ts';
-import { plansOf } from '../../../lib/grader/plans.ts';
-import { checksFor, play } from '../../../lib/grader/play.ts';
-import { resultsOf, safetyTest } from '../../../lib/grader/results.ts';
-import { counts } from '../../../lib/grader/report/report.ts';
+import { judge } from '../../../lib/grader/judge/judge.ts';
+import { planRuns } from '../../../lib/grader/judge/plans.ts';
+import { checksFor, play } from '../../../lib/grader/judge/play.ts';
+import { resultsOf, safetyTest } from '../../../lib/grader/report/results.ts';
+import { isPassed } from '../../../lib/grader/report/report.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import type { Design } from './design.ts';
 import { slownessOf } from './design.ts';
@@ -26,7 +26,7 @@ export const failuresOf = (
   assignment = assignmentFor(design),
 ): string[] =>
   resultsOf(assignment, judge(assignment, nodeWith(design), seed))
-    .filter((result) => !counts(result))
+    .filter((result) => !isPassed(result))
     .filter(({ id }) => !slownessOf(design) || id.endsWith(`/${safetyTest.name}`))
     .map(({ id, verdict, details }) => `${id}: ${verdict} ${details}`);
 
@@ -34,7 +34,7 @@ export const failuresOf = (
 export function catchOf(
   design: Design,
   assignment = assignmentFor(design),
-  plans = plansOf(assignment, 1),
+  plans = planRuns(assignment, 1),
 ): string | undefined {
   const { rubric } = assignment;
   const node = nodeWith(design);

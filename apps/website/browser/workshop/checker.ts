@@ -3,9 +3,9 @@
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Share } from '../../../../lib/exercise/share.ts';
-import { fitting, isBlank } from '../../../../lib/exercise/carry.ts';
+import { compatibleExercises, isBlank } from '../../../../lib/exercise/carry.ts';
 import { shareOf } from '../../../../lib/exercise/share.ts';
-import type { Carried } from '../../../../lib/exercise/imports.ts';
+import type { CarriedExercise } from '../../../../lib/exercise/imports.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { gapsOf, todosIn } from '../../../../lib/exercise/gaps.ts';
 import type { Texts } from '../../../../lib/exercise/rule-code.ts';
@@ -186,7 +186,7 @@ export class Checker {
   private async ownRaft(chapter: Chapter, text: string, signal: AbortSignal): Promise<OwnRaft> {
     const below = chaptersBefore(chapter);
     const files = { ...(await this.data).files };
-    const workOn = async (earlier: Chapter): Promise<Carried[]> => {
+    const workOn = async (earlier: Chapter): Promise<CarriedExercise[]> => {
       const written = stored(storageKey(earlier.name));
       if (written === undefined || isBlank(earlier, written)) return [];
       const name = exerciseFile(earlier);
@@ -195,10 +195,10 @@ export class Checker {
       const filled = await this.types.ask<string>({ fill: written, filling });
       return [{ chapter: earlier.name, name, written, text: filled }];
     };
-    const link = (carried: readonly Carried[]) =>
+    const link = (carried: readonly CarriedExercise[]) =>
       this.types.ask<Linked>({ link: text, earlier: { carried, files } });
     const candidates = (await Promise.all(below.map(workOn))).flat();
-    const carried = await fitting(candidates, async (some) =>
+    const carried = await compatibleExercises(candidates, async (some) =>
       Sandbox.load((await link(some)).program).then(
         () => true,
         () => false,

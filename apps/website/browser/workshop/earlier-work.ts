@@ -5,11 +5,11 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { OwnSource } from '../../../../lib/exercise/carry.ts';
 import { chaptersBelow, ownSource } from '../../../../lib/exercise/carry.ts';
-import type { Carried } from '../../../../lib/exercise/imports.ts';
+import type { CarriedExercise } from '../../../../lib/exercise/imports.ts';
 import type { Texts } from '../../../../lib/exercise/rule-code.ts';
 
 export interface EarlierWork {
-  readonly carried: readonly Carried[];
+  readonly carried: readonly CarriedExercise[];
   /** Our files that they or the open exercise import. */
   readonly files: Texts;
 }

@@ -1,6 +1,6 @@
 // What the website has for the workshop of each chapter, in `exercise.json`.
 
-import type { Need } from '../../../../lib/exercise/needs.ts';
+import type { ApiEntry } from '../../../../lib/exercise/api-reference.ts';
 import type { ExerciseTexts } from '../../../../lib/exercise/rule-code.ts';
 import type { Inherited } from '../../../grader/inherited.ts';
 
@@ -19,5 +19,5 @@ export interface ExerciseData extends ExerciseTexts {
   /** By the name of the rule. */
   readonly lessons: Readonly<Record<string, Lesson>>;
   /** What the student can use, in any rule. */
-  readonly needs: readonly Omit<Need, 'file'>[];
+  readonly needs: readonly Omit<ApiEntry, 'file'>[];
 }

@@ -5,13 +5,13 @@ import { isReached } from '../../../../chapters/capstone/teaching/reached.ts';
 import type { Violation } from '../../../../lib/checks/property.ts';
 import { harmPageOf } from '../../../../lib/checks/stakes.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
-import type { Explanation } from '../../../../lib/grader/explain.ts';
-import { firstLookAt, isTelling } from '../../../../lib/grader/first-look.ts';
-import { hasHarmRun, sayHarmRun } from '../../../../lib/grader/harm-runs.ts';
-import { Printout, printsOf } from '../../../../lib/grader/prints.ts';
+import type { Explanation } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { smokeTestOptions, canBeJudged } from '../../../../lib/grader/judge/smoke-test.ts';
+import { hasHarmRun, sayHarmRun } from '../../../../lib/grader/describe/harm-runs.ts';
+import { Printout, printsOf } from '../../../../lib/grader/diagnose/printed-output.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
-import { hasThrown } from '../../../../lib/grader/thrown.ts';
-import { sayFacts } from '../../../../lib/grader/words.ts';
+import { hasThrown } from '../../../../lib/grader/diagnose/throw-stack.ts';
+import { sayFacts } from '../../../../lib/grader/describe/sentences.ts';
 import type { SourceMap } from '../../../../lib/grader/sandbox/places.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Schedule } from '../../../../lib/search/shorten.ts';
@@ -71,10 +71,10 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const sample = new Printout();
   const node = await Sandbox.load(program, sample.print);
   const { verdict, explained } = assess(chapter, node, seed, {
-    ...(isFirstLook && firstLookAt(chapter)),
+    ...(isFirstLook && smokeTestOptions(chapter)),
     source: earlier ? sourceOn(earlier, chapter, text) : { file: openFile, text },
   });
-  if (isFirstLook && !isTelling(verdict)) return undefined;
+  if (isFirstLook && !canBeJudged(verdict)) return undefined;
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
   const { explanation, results } = explained({ traced }).withHarm();
   const failures = results.filter(({ status }) => status !== 'passed');

@@ -1,7 +1,7 @@
 // Gives the hints for a verdict's problem, one at a time. They start over with a new problem, and stay across edits that leave it as it is.
 
 import { useState } from 'preact/hooks';
-import { hintsFor } from '../../../../lib/exercise/hints.ts';
+import { chooseHints } from '../../../../lib/exercise/hints.ts';
 import { brokenIn } from '../../../../lib/exercise/steps.ts';
 import type { Verdict } from './checker.ts';
 import { withCode } from './with-code.tsx';
@@ -11,10 +11,10 @@ export function Hints({ verdict }: { readonly verdict: Verdict }) {
   if (verdict.kind !== 'judged' || verdict.mistakes.length > 0) return null;
   const { tried, own } = verdict;
   const ofEarlierWork = own?.kind === 'judged' ? own.problem : undefined;
-  const problem: Parameters<typeof hintsFor>[0] = ofEarlierWork ??
+  const problem: Parameters<typeof chooseHints>[0] = ofEarlierWork ??
     tried.failed?.problem ?? { rules: brokenIn(tried.steps)?.step.rules ?? [] };
   // This chapter's hints are not about the code of an earlier one.
-  const hints = hintsFor(problem, ofEarlierWork ? {} : tried.assignment);
+  const hints = chooseHints(problem, ofEarlierWork ? {} : tried.assignment);
   if (hints.length === 0) return null;
   const topic = problem.decision ?? JSON.stringify([problem.rules, problem.answer?.[0]]);
   const count = asked.topic === topic ? asked.count : 0;

@@ -5,7 +5,11 @@ import { decode, encode } from '@jridgewell/sourcemap-codec';
 import ts from 'typescript';
 import { todosIn } from '../../../../lib/exercise/gaps.ts';
 import type { NamedText } from '../../../../lib/exercise/imports.ts';
-import { carriedAt, placeMeant, sourceEnding } from '../../../../lib/exercise/imports.ts';
+import {
+  findCarriedFile,
+  resolveImportPath,
+  sourceEnding,
+} from '../../../../lib/exercise/imports.ts';
 import { importedPaths } from '../../../../lib/exercise/outline.ts';
 import type { SourceText } from '../../../../lib/exercise/rule-code.ts';
 import { filledIn } from '../../../../lib/exercise/rule-code.ts';
@@ -41,10 +45,10 @@ export function linked(path: string, exercise: NamedText, { carried, files }: Ea
   const mapped: MappedFile[] = [];
   for (const place of found) {
     const ours: NamedText = { name: place, text: files[`${place}.ts`] ?? '' };
-    const file = place === main ? exercise : (carriedAt(place, carried) ?? ours);
+    const file = place === main ? exercise : (findCarriedFile(place, carried) ?? ours);
     const module = compiled(place, file);
     const places = module.imported.flatMap((each) => {
-      const meant = placeMeant(each, place, carried);
+      const meant = resolveImportPath(each, place, carried);
       return meant === undefined ? [] : [[each, meant] as const];
     });
     for (const [, meant] of places) found.add(meant);

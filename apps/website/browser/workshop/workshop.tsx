@@ -1,7 +1,7 @@
 // The workshop on one screen: the task, the editor with the grader's verdict, and a cluster that runs the student's rules.
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { gapsOf, lineOf, todosIn, whyMoreGaps } from '../../../../lib/exercise/gaps.ts';
+import { gapsOf, lineOfRule, todosIn, explainExtraGaps } from '../../../../lib/exercise/gaps.ts';
 import { ruleAt } from '../../../../lib/exercise/rule-at.ts';
 import { newsIn, sayRun, sayStep, triedSteps } from '../../../../lib/exercise/steps.ts';
 import type { Mistake } from '../../../../lib/grader/compiler-errors/mistakes.ts';
@@ -99,7 +99,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const choose = (name: string) => {
     const now = editor.current?.text ?? '';
     setRule(name);
-    editor.current?.goTo(todosIn(now, chapter).get(name) ?? lineOf(name, now));
+    editor.current?.goTo(todosIn(now, chapter).get(name) ?? lineOfRule(name, now));
   };
 
   useEffect(() => {
@@ -209,7 +209,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
               tried && verdict.mistakes.length === 0 ? moodOfRule(tried, name) : 'open'
             }
             steps={steps}
-            whyMore={whyMoreGaps(chapter, written)}
+            whyMore={explainExtraGaps(chapter, written)}
             choose={(name) => {
               choose(name);
               focus();

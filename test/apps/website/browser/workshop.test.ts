@@ -5,7 +5,7 @@ import { listsOfNeedsIn } from '../../../../apps/website/browser/workshop/lists-
 import { withShorterRun } from '../../../../apps/website/browser/workshop/shorter-run.ts';
 import { standingOf } from '../../../../apps/website/browser/workshop/standing.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
-import { gapsOf, whyMoreGaps } from '../../../../lib/exercise/gaps.ts';
+import { gapsOf, explainExtraGaps } from '../../../../lib/exercise/gaps.ts';
 import { ruleAt } from '../../../../lib/exercise/rule-at.ts';
 import { triedSteps } from '../../../../lib/exercise/steps.ts';
 import { textOf } from '../../../../lib/root.ts';
@@ -123,7 +123,8 @@ test('an exercise is not solved while the run of a step goes wrong', (t) => {
 
 test('an exercise from 0.2.0 says why it has more rules than the lesson', (t) => {
   const replication = chapterNamed('04-replication');
-  t.match(whyMoreGaps(replication, blankOf020(replication)), /has 17 rules.*lesson says 6/);
-  for (const chapter of gradedChapters) t.equal(whyMoreGaps(chapter, blankOf(chapter)), undefined);
+  t.match(explainExtraGaps(replication, blankOf020(replication)), /has 17 rules.*lesson says 6/);
+  for (const chapter of gradedChapters)
+    t.equal(explainExtraGaps(chapter, blankOf(chapter)), undefined);
   t.end();
 });

@@ -8,7 +8,7 @@ import { classroomOutput, writeClassroom } from '../../../../lib/grader/report/c
 import { writeClassroom50 } from '../../../../lib/grader/report/classroom50.ts';
 import { writeExercism } from '../../../../lib/grader/report/exercism.ts';
 import { writeGradescope } from '../../../../lib/grader/report/gradescope.ts';
-import { counts, scoreOf } from '../../../../lib/grader/report/report.ts';
+import { isPassed, scoreOf } from '../../../../lib/grader/report/report.ts';
 import type { TestResult } from '../../../../lib/grader/report/report.ts';
 import {
   allMissing,
@@ -168,7 +168,7 @@ test("Classroom 50's result says whose it is, and has no field of our own", (t) 
 test('Classroom 50 gets named tests and whole points, and sees a success only if there is one', (t) => {
   const wrong = everyReport.filter(([, report]) => {
     const result = readClassroom50(report);
-    const isSuccess = !report.error && report.tests.length > 0 && report.tests.every(counts);
+    const isSuccess = !report.error && report.tests.length > 0 && report.tests.every(isPassed);
     return !(
       [result, ...result.tests].every(hasWholePoints) &&
       Math.abs(result.score - scoreOf(report.tests).points) <= 0.5 &&
@@ -206,7 +206,7 @@ test("a reader of Exercism's results sees every verdict of every report", (t) =>
     // An error stands for all tests, and only a report that has one itself may have passes.
     const seen =
       status === 'error' && report.error !== undefined
-        ? report.tests.filter(counts)
+        ? report.tests.filter(isPassed)
         : tests.filter((each) => each.status === 'pass');
     const all = status === 'error' ? report.tests : tests;
     // The format knows no points.

@@ -2,13 +2,17 @@
 
 import test from 'tape';
 import type { Unscored } from '../../../../lib/grader/report/manifest.ts';
-import { nameOf, readManifest, settle } from '../../../../lib/grader/report/manifest.ts';
+import {
+  nameOf,
+  parsePointsManifest,
+  assignPoints,
+} from '../../../../lib/grader/report/manifest.ts';
 
 const text = `{
   "03-voting": { "one-vote-a-term": 2, "clean-election": 0.5 },
   "04-replication": { "first-entry": 3 }
 }`;
-const manifest = readManifest(JSON.parse(text), 'points.json');
+const manifest = parsePointsManifest(JSON.parse(text), 'points.json');
 
 const result = (id: string, status: Unscored['status'] = 'passed'): Unscored => ({
   id,
@@ -32,7 +36,7 @@ test('a manifest keeps the order of its chapters and tests', (t) => {
 });
 
 test('a manifest with a mistake says where it is', (t) => {
-  const reading = (wrong: string) => () => readManifest(JSON.parse(wrong), 'points.json');
+  const reading = (wrong: string) => () => parsePointsManifest(JSON.parse(wrong), 'points.json');
   t.throws(reading('[]'), /^Error: points\.json: /);
   for (const worth of ['"2"', '-1', 'null']) {
     const message = `points.json: expected a number of points for 03-voting/a, not ${worth}`;
@@ -42,7 +46,7 @@ test('a manifest with a mistake says where it is', (t) => {
 });
 
 test('results get the order and the points of the manifest; a failure gets none', (t) => {
-  const settled = settle(
+  const settled = assignPoints(
     manifest,
     ['04-replication', '03-voting'],
     [
@@ -63,7 +67,7 @@ test('results get the order and the points of the manifest; a failure gets none'
 });
 
 test('a listed test without a result is missing and gets no points', (t) => {
-  t.deepEqual(settle(manifest, ['03-voting'], [result('03-voting/clean-election')])[0], {
+  t.deepEqual(assignPoints(manifest, ['03-voting'], [result('03-voting/clean-election')])[0], {
     id: '03-voting/one-vote-a-term',
     name: 'Voting: one vote a term',
     chapter: '03-voting',
@@ -75,7 +79,7 @@ test('a listed test without a result is missing and gets no points', (t) => {
     milliseconds: 0,
   });
   t.equal(
-    settle(manifest, ['03-voting'], []).length,
+    assignPoints(manifest, ['03-voting'], []).length,
     2,
     'only of the chapters that were asked for',
   );
@@ -84,7 +88,7 @@ test('a listed test without a result is missing and gets no points', (t) => {
 
 test('what the manifest does not list, or has twice, is an error', (t) => {
   const settling = (chapters: string[], results: Unscored[]) => () =>
-    settle(manifest, chapters, results);
+    assignPoints(manifest, chapters, results);
   t.throws(
     settling(['03-voting'], [result('03-voting/renamed')]),
     /^Error: points\.json: expected it to list 03-voting\/renamed$/,
@@ -105,8 +109,8 @@ test('a pass earns its share of the points, rounded down to a hundredth', (t) =>
     [3, 'passed', 0, 0],
     [3, 'failed', 0.5, 0],
   ]) {
-    const written = readManifest({ a: { b: worth } }, 'points.json');
-    const [settled] = settle(written, ['a'], [{ ...result('a/b', status), share }]);
+    const written = parsePointsManifest({ a: { b: worth } }, 'points.json');
+    const [settled] = assignPoints(written, ['a'], [{ ...result('a/b', status), share }]);
     t.deepEqual([settled.points, settled.maxPoints], [points, worth]);
   }
   t.end();
@@ -114,8 +118,8 @@ test('a pass earns its share of the points, rounded down to a hundredth', (t) =>
 
 test('a share of the points is rounded down to a hundredth, and loses no more than that', (t) => {
   const pointsFor = (share: number, worth: number) =>
-    settle(
-      readManifest({ a: { b: worth } }, 'points.json'),
+    assignPoints(
+      parsePointsManifest({ a: { b: worth } }, 'points.json'),
       ['a'],
       [{ ...result('a/b'), share }],
     )[0].points;

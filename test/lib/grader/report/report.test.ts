@@ -2,10 +2,10 @@
 
 import test from 'tape';
 import {
-  forStudent,
+  redactHiddenTests,
   mainFailureIn,
-  onClock,
-  scoreIn,
+  timeLimitNotes,
+  formatScore,
   scoreOf,
 } from '../../../../lib/grader/report/report.ts';
 import { resultOf } from '../made-up.ts';
@@ -19,7 +19,7 @@ test('points add up to a thousandth, without the errors of floating point', (t) 
   ]) {
     const tests = each.map((earned) => resultOf('a/b', { points: earned, maxPoints: 5 }));
     t.deepEqual(scoreOf(tests), { points, maxPoints });
-    t.deepEqual(scoreIn(tests).match(/[\d.]+/g), [`${points}`, `${maxPoints}`]);
+    t.deepEqual(formatScore(tests).match(/[\d.]+/g), [`${points}`, `${maxPoints}`]);
   }
   t.end();
 });
@@ -55,7 +55,7 @@ test('an explained failure comes first, then any other, and then a test that say
 
 test('a report says that the clock decided if it did so for any test', (t) => {
   const [quick, slow] = [resultOf('a/quick'), resultOf('a/slow', { wasTooSlow: true })];
-  t.deepEqual([onClock([quick]).length, onClock([quick, slow]).length], [0, 1]);
+  t.deepEqual([timeLimitNotes([quick]).length, timeLimitNotes([quick, slow]).length], [0, 1]);
   t.end();
 });
 
@@ -66,7 +66,7 @@ test('a student sees the points of a hidden test, and nothing that gives it away
     resultOf('a/secret-1', { ...secrets, status: 'failed', verdict: 'secret', maxPoints: 3 }),
     resultOf('a/secret-2', { ...secrets, verdict: 'fine', points: 2, maxPoints: 2 }),
   ];
-  const seen = forStudent({ submission: 'ada', tests });
+  const seen = redactHiddenTests({ submission: 'ada', tests });
   const scores = (some) => some.map((it) => [it.chapter, it.status, it.points, it.maxPoints]);
   t.deepEqual(scores(seen.tests), scores(tests));
   t.deepEqual([seen.submission, seen.tests[0], seen.tests[2].verdict], ['ada', tests[0], 'fine']);

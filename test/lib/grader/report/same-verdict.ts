@@ -1,6 +1,6 @@
 // What a reader of any format must see in a report: as many passes, and the same score.
 
-import { counts, scoreOf } from '../../../../lib/grader/report/report.ts';
+import { isPassed, scoreOf } from '../../../../lib/grader/report/report.ts';
 import type { Report } from '../../../../lib/grader/report/report.ts';
 import { everyReport } from './reports.ts';
 
@@ -12,7 +12,7 @@ export interface Seen {
 }
 
 const seenIn = ({ tests }: Report): Seen => {
-  const passed = tests.filter(counts).length;
+  const passed = tests.filter(isPassed).length;
   return { passed, failed: tests.length - passed, ...scoreOf(tests) };
 };
 

@@ -6,11 +6,11 @@ import test from 'tape';
 import { writeGradescope } from '../../../../lib/grader/report/gradescope.ts';
 import { writeWhole } from '../../../../lib/trace/files.ts';
 import type { Unscored } from '../../../../lib/grader/report/manifest.ts';
-import { readManifest, settle } from '../../../../lib/grader/report/manifest.ts';
+import { parsePointsManifest, assignPoints } from '../../../../lib/grader/report/manifest.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
 
 test('results written after each test are whole each time, and what has not run is missing', (t) => {
-  const manifest = readManifest({ '03-voting': { a: 1, b: 2, c: 3 } }, 'points.json');
+  const manifest = parsePointsManifest({ '03-voting': { a: 1, b: 2, c: 3 } }, 'points.json');
   const result = (id: string): Unscored => ({
     id,
     name: id,
@@ -25,7 +25,7 @@ test('results written after each test are whole each time, and what has not run 
   const results: Unscored[] = [];
   const scores = ['', '03-voting/a', '03-voting/b', '03-voting/c'].map((id) => {
     if (id !== '') results.push(result(id));
-    const tests = settle(manifest, ['03-voting'], results);
+    const tests = assignPoints(manifest, ['03-voting'], results);
     writeWhole(file, writeGradescope({ submission: 'ada', tests }));
     const read: unknown = JSON.parse(readFileSync(file, 'utf8'));
     return typeof read === 'object' && read !== null && 'score' in read ? read.score : undefined;

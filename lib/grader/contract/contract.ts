@@ -1,0 +1,256 @@
+// The names that every node of a chapter must use, because properties read them. A node that uses other names, or returns
+// something that is no state or effect, gets one sentence that says what to change.
+
+import { closest, distance } from 'fastest-levenshtein';
+import { isRecord } from '../../node/canonical.ts';
+import { GapError } from '../../exercise/todo.ts';
+import type { Effect, Message, NodeId, NodeState, RaftNode } from '../../node/contract.ts';
+import { publicPart } from '../../node/contract.ts';
+import { ContractError, LimitError } from '../sandbox/errors.ts';
+import type { Chapter } from '../../chapter/scenario.ts';
+import { FirstIndexValidator } from './first-index.ts';
+import { MissingFieldDetector } from './missing-fields.ts';
+import { isTexts, say, Shapes } from './shapes.ts';
+
+/** Without these, nothing can be judged. */
+const neededFields: readonly string[] = [
+  'role',
+  'currentTerm',
+  'votedFor',
+  'log',
+  'commitIndex',
+  'lastApplied',
+];
+
+/** The fields that the nodes of a chapter have in common, if its own node has them. A node may add others. */
+const contractFields = [
+  'currentTerm',
+  'role',
+  'votedFor',
+  'log',
+  'matchIndex',
+  'nextIndex',
+  'commitIndex',
+  'lastApplied',
+  'snapshot',
+  'configuration',
+] as const satisfies readonly (keyof NodeState)[];
+
+/** Only leaders need these, so others may keep any values there (Fig. 2, Volatile state on leaders). */
+export const leaderOnlyFields: readonly string[] = ['matchIndex', 'nextIndex'];
+
+/** The fields of messages that properties read. */
+const messageFields: Readonly<Record<string, 'number' | 'boolean'>> = {
+  term: 'number',
+  voteGranted: 'boolean',
+  success: 'boolean',
+};
+
+const roles: readonly unknown[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
+const timers: readonly unknown[] = ['election', 'heartbeat', 'contact'];
+
+/** A node, and what keeps it from being judged. */
+export class ValidatingNode implements RaftNode {
+  /** The first thing in which it does not keep the contract. */
+  broken: string | undefined;
+  /** The first gap of an exercise that it got to. */
+  gap: string | undefined;
+  /** The latest limit at which it was stopped. */
+  limit: LimitError | undefined;
+  /** Those of all limits so far. A run keeps only the message of an error. */
+  readonly limitMessages = new Set<string>();
+  private readonly node: RaftNode;
+  private readonly chapter: Chapter;
+  private readonly expected: object;
+  private readonly shapes: Shapes;
+  private readonly lacking: MissingFieldDetector;
+  private readonly firstIndex = new FirstIndexValidator();
+  private readonly known = new Set<NodeId>();
+  /** The types of the messages that the nodes have sent. */
+  private readonly sent = new Set<string>();
+
+  constructor(node: RaftNode, chapter: Chapter) {
+    this.node = node;
+    this.chapter = chapter;
+    this.expected = chapter.node.init('A', ['B', 'C']);
+    this.shapes = new Shapes(this.expected);
+    this.lacking = new MissingFieldDetector(chapter.rubric.abilities);
+  }
+
+  init(...args: Parameters<RaftNode['init']>): NodeState {
+    const [id, peers, saved] = args;
+    for (const name of [id, ...peers]) this.known.add(name);
+    const state = this.asked(() => this.node.init(...args));
+    this.checkState(state, id);
+    const misshapen = this.shapes.ofState(state);
+    const miscounted = saved ? undefined : this.firstIndex.adviceOnStart(state);
+    // Before nodes have a log, it does not matter how they count.
+    if (misshapen || 'log' in this.expected) this.follow(miscounted ?? misshapen);
+    return state;
+  }
+
+  step(...[before, event]: Parameters<RaftNode['step']>): ReturnType<RaftNode['step']> {
+    const result = this.asked(() => this.node.step(before, event));
+    if (!isRecord(result)) this.fail('step must return { state, effects }');
+    const { state, effects } = result;
+    if (state !== before) {
+      this.checkState(state, before.id);
+      this.follow(this.shapes.ofState(state, before));
+    }
+    if (!isList(effects)) this.fail('step must return { state, effects }');
+    for (const effect of effects) {
+      this.checkEffect(effect, before.id);
+      if (effect.type === 'persist' || 'log' in this.expected)
+        this.follow(this.firstIndex.adviceOn(effect, state));
+    }
+    this.lacking.see(before, event, result);
+    return result;
+  }
+
+  /**
+   * Once all runs are over: a type of message that the node calls something else. It may also send messages of its own, beside
+   * those of the chapter. If it has failed, also a field that it lacks.
+   */
+  checkNames(hasFailed: boolean): void {
+    if (hasFailed) this.broken ??= this.lacking.advice;
+    const { node, rubric } = this.chapter;
+    const own = [...this.sent].find(
+      (type) => !node.rules.some(({ on }) => on === type) && !(type in rubric.messages),
+    );
+    const missing = Object.keys(rubric.messages).filter((type) => !this.sent.has(type));
+    if (own === undefined || missing.length === 0) return;
+    this.broken ??= `there is no message ${say(own)}; the nearest name is ${closest(own, missing)}`;
+  }
+
+  /** Whether a field seems to be lacking, by the runs so far. */
+  get lacksField(): boolean {
+    return this.lacking.advice !== undefined;
+  }
+
+  /** Whether the nodes have sent every message whose name is fixed. */
+  get hasSentAll(): boolean {
+    return Object.keys(this.chapter.rubric.messages).every((type) => this.sent.has(type));
+  }
+
+  private asked<T>(ask: () => T): T {
+    try {
+      return ask();
+    } catch (error) {
+      if (error instanceof ContractError) this.fail(error.message);
+      if (error instanceof GapError) this.gap ??= error.gap;
+      if (error instanceof LimitError) {
+        // A node repeats the errors that it remembers, even after its final one.
+        if (!this.limit?.isFinal) this.limit = error;
+        this.limitMessages.add(error.message);
+      }
+      throw error;
+    }
+  }
+
+  private fail(message: string): never {
+    this.broken ??= message;
+    throw new Error(message);
+  }
+
+  private follow(advice: string | undefined): void {
+    if (advice !== undefined) this.fail(advice);
+  }
+
+  private checkState(state: NodeState, id: NodeId): void {
+    if (!isRecord(state)) this.fail(`a state must be an object, not ${say(state)}`);
+    for (const field of contractFields) {
+      if (field in state || !(field in this.expected) || leaderOnlyFields.includes(field)) continue;
+      const others = Object.keys(publicPart(state)).filter((name) => !(name in this.expected));
+      const similar = similarTo(field, others);
+      if (similar !== undefined) this.fail(`rename the field ${similar} of the state to ${field}`);
+      if (neededFields.includes(field)) this.fail(`the state needs the field ${field}`);
+    }
+    const { role, peers } = state;
+    if (state.id !== id)
+      this.fail(`the state of ${id} must keep its id, not change it to ${say(state.id)}`);
+    if (!roles.includes(role))
+      this.fail(`role must be one of ${roles.join(', ')}, not ${say(role)}`);
+    if (!isTexts(peers)) this.fail(`peers must be a list of names, not ${say(peers)}`);
+    for (const field of ['currentTerm', 'commitIndex', 'lastApplied'] as const) {
+      if (state[field] !== undefined && !Number.isSafeInteger(state[field])) {
+        this.fail(`${field} must be a whole number, not ${say(state[field])}`);
+      }
+    }
+  }
+
+  private checkEffect(effect: Effect, id: NodeId): void {
+    if (!isRecord(effect as unknown)) this.fail(`an effect must be an object, not ${say(effect)}`);
+    switch (effect.type) {
+      case 'send':
+        return this.checkMessage(effect.message, id);
+      case 'restartTimer':
+      case 'stopTimer':
+        if (!timers.includes(effect.timer)) this.fail(`there is no timer ${say(effect.timer)}`);
+        return;
+      case 'persist':
+        if (!isRecord(effect.fields)) this.fail('persist needs the fields to write');
+        return this.follow(this.shapes.ofWrite(effect.fields));
+      case 'apply':
+        if (!Number.isSafeInteger(effect.index))
+          this.fail(`the index of apply must be a whole number, not ${say(effect.index)}`);
+        if (typeof effect.command !== 'string')
+          this.fail(
+            `the command of apply must be a string, such as "no-op", not ${say(effect.command)}`,
+          );
+        return;
+      case 'answer':
+        if (typeof effect.command !== 'string' || typeof effect.applied !== 'boolean') {
+          this.fail('answer needs a command, and whether it was applied');
+        }
+        return;
+      default:
+        this.fail(`there is no effect ${say(fieldOf(effect, 'type'))}`);
+    }
+  }
+
+  private checkMessage(message: Message, id: NodeId): void {
+    if (!isRecord(message)) this.fail('send needs a message');
+    const { type, from, to } = message;
+    if (typeof type !== 'string') this.fail(`a message needs a type, not ${say(type)}`);
+    this.sent.add(type);
+    if (from !== id) this.fail(`a message from ${id} must say so, not ${say(from)}`);
+    if (!this.known.has(to)) this.fail(`there is no node ${say(to)} to send a message to`);
+    // PreVote may also be a flag of RequestVote.
+    const { messages } = this.chapter.rubric;
+    const fields = Object.hasOwn(messages, type) ? messages[type] : undefined;
+    if (!fields || fieldOf(message, 'preVote') === true) return;
+    for (const [field, kind] of Object.entries(messageFields)) {
+      if (!fields.includes(field)) continue;
+      const value = fieldOf(message, field);
+      if (value !== undefined && typeof value !== kind) {
+        this.fail(`${field} of ${type} must be a ${kind}, not ${say(value)}`);
+      }
+      if (value !== undefined) continue;
+      const others = Object.keys(message).filter(
+        (name) => !fields.includes(name) && typeof fieldOf(message, name) === kind,
+      );
+      if (others.length === 0) continue;
+      const unknown = others.filter((name) => !/^(last|prev)Log|^leaderCommit$/.test(name));
+      const other = unknown.length === 1 ? unknown[0] : similarTo(field, unknown);
+      if (other === undefined) this.fail(`${type} needs the field ${field}`);
+      this.fail(`rename the field ${other} of ${type} to ${field}`);
+    }
+  }
+}
+
+const fieldOf = (value: object, name: string): unknown => Reflect.get(value, name);
+
+/** A name that probably means the same: one that contains it, or needs few changes. */
+function similarTo(name: string, others: readonly string[]): string | undefined {
+  if (others.length === 0) return undefined;
+  const plain = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
+  const nearest = closest(name, others);
+  const wanted = plain(name);
+  const found = plain(nearest);
+  const isSimilar =
+    found !== '' &&
+    (wanted.includes(found) || found.includes(wanted) || distance(wanted, found) <= 3);
+  return isSimilar ? nearest : undefined;
+}
+
+const isList = (value: unknown): boolean => Array.isArray(value);

@@ -1,0 +1,187 @@
+// Notices fields that checks read, and that a node lacks or keeps under another name. Not every run needs every field, so this
+// matters only once the node fails: then it is told the field, because the checks may have misread it.
+
+import { messagesIn } from '../../checks/effects.ts';
+import { requestIn } from '../../checks/linearizability/operation.ts';
+import { field, isPreVote, termOf } from '../../checks/steps.ts';
+import { isRecord, sameContent } from '../../node/canonical.ts';
+import type { Effect, NodeEvent, NodeState, StepResult, Write } from '../../node/contract.ts';
+import { publicPart } from '../../node/contract.ts';
+import { isRead } from '../../node/key-value.ts';
+import { logOf } from '../../node/log.ts';
+import type { Abilities } from '../../trials/trial.ts';
+import { isTexts, say } from './shapes.ts';
+
+type Step = StepResult<NodeState>;
+
+const partsOfLogWrite = ['upTo', 'lastIncludedIndex', 'lastIncludedTerm', 'from', 'entries'];
+
+/**
+ * A field counts as lacking only if no node ever has it, and if the node shows that it has the thing itself. One that really
+ * forgets its vote or its sessions has made a mistake, and gets a run that shows it.
+ */
+export class MissingFieldDetector {
+  private readonly abilities: Abilities;
+  /** By the place of a field, such as `entry.client`: what to change. */
+  private readonly missed = new Map<string, string>();
+  private readonly present = new Set<string>();
+  /** By command, whether its latest request named a client. The answer to any other needs no client. */
+  private readonly isNamed = new Map<string, boolean>();
+
+  constructor(abilities: Abilities) {
+    this.abilities = abilities;
+  }
+
+  /** What to change first, in one sentence. Undefined if nothing. */
+  get advice(): string | undefined {
+    return [...this.missed].find(([place]) => !this.present.has(place))?.[1];
+  }
+
+  /** The step must have the shapes that `Shapes` demands. */
+  see(before: NodeState, event: NodeEvent, step: Step): void {
+    const { commands, changes } = this.abilities;
+    if (event.type === 'ElectionTimeout') this.seePreVote(before, step);
+    if (commands) this.seeEntries(before, event, step);
+    if (commands) this.seeSnapshot(before, event, step.state);
+    if (changes) this.seeConfiguration(before, event, step);
+    for (const effect of step.effects) this.seeEffect(effect, step.state);
+  }
+
+  private note(place: string, isThere: boolean, advice: string): void {
+    if (isThere) this.present.add(place);
+    else if (!this.missed.has(place)) this.missed.set(place, advice);
+  }
+
+  private seePreVote(before: NodeState, { state, effects }: Step): void {
+    const messages = messagesIn(effects);
+    if (messages.length === 0 || termOf(state) !== termOf(before)) return;
+    const isFlagged = messages.some(
+      (message) => message.type === 'RequestVote' && Object.values(message).some((v) => v === true),
+    );
+    if (state.role !== 'pre-candidate' && !isFlagged) return;
+    const advice = 'a request for a pre-vote needs the type PreVote, or the field preVote: true';
+    this.note('message.preVote', messages.some(isPreVote), advice);
+  }
+
+  private seeEntries(before: NodeState, event: NodeEvent, { state }: Step): void {
+    const request = requestIn(event);
+    if (!request) return;
+    const { command, client, sequence } = request;
+    this.isNamed.set(command, client !== undefined);
+    const entry = logOf(state).entryAt(logOf(before).lastIndex + 1);
+    if (!entry) return;
+    const text = JSON.stringify(entry, (_, value: unknown) =>
+      typeof value === 'bigint' ? String(value) : value,
+    );
+    const needs = (name: string) =>
+      `the entry for a request needs the field ${name}, as the request has it, but it is ${say(entry)}`;
+    if (entry.command === undefined || text.includes(command))
+      this.note('entry.command', entry.command === command, needs('command'));
+    if (!this.abilities.clients || client === undefined || isRead(command)) return;
+    if (!text.includes(client) && entry.sequence === undefined) return;
+    this.note('entry.client', entry.client === client, needs('client'));
+    this.note('entry.sequence', entry.sequence === sequence, needs('sequence'));
+  }
+
+  private seeSnapshot(before: NodeState, event: NodeEvent, state: NodeState): void {
+    const { snapshot, log } = state;
+    const { lastIncludedIndex, lastIndex } = logOf(state);
+    if (lastIncludedIndex > 0) {
+      const advice = 'a state whose log has discarded entries needs the field snapshot';
+      this.note('state.snapshot', snapshot !== undefined, advice);
+    }
+    const end = snapshot?.lastIncludedIndex ?? 0;
+    if (!snapshot || end <= (before.snapshot?.lastIncludedIndex ?? 0)) return;
+    const isOwn = event.type !== 'InstallSnapshot';
+    const hasShrunk = Array.isArray(log) && lastIndex < logOf(before).lastIndex;
+    if (lastIncludedIndex > 0 || (isOwn && hasShrunk)) {
+      const advice =
+        'after a snapshot, log must be { lastIncludedIndex, lastIncludedTerm, entries }';
+      this.note('log.lastIncludedIndex', lastIncludedIndex > 0, advice);
+    }
+    if (!this.abilities.changes) return;
+    const [name] = Object.entries(snapshot).find(([, value]) => isVoters(value, state)) ?? [];
+    if (name === undefined) return;
+    const advice = `rename the field ${name} of the snapshot to configuration`;
+    this.note('snapshot.configuration', Boolean(snapshot.configuration), advice);
+  }
+
+  private seeConfiguration(before: NodeState, event: NodeEvent, { state, effects }: Step): void {
+    const { configuration } = state;
+    const ofState = 'with changes of members, the state needs the field configuration';
+    if (configuration) this.present.add('state.configuration');
+    else if (event.type === 'ChangeConfiguration' && state.role === 'leader') {
+      const isRefused = effects.some(({ type }) => type === 'answer');
+      if (!isRefused && !sameContent(publicPart(before), publicPart(state)))
+        this.note('state.configuration', false, ofState);
+    }
+    if (logOf(state).lastConfigurationIndex > 0) this.present.add('entry.configuration');
+    if (this.present.has('entry.configuration') || state.role !== 'leader') return;
+    if (!configuration || sameContent(configuration, before.configuration ?? configuration)) return;
+    const ofEntry = 'an entry that changes the members needs the field configuration';
+    this.note('entry.configuration', false, ofEntry);
+  }
+
+  private seeEffect(effect: Effect, state: NodeState): void {
+    if (effect.type === 'send' && effect.message.type === 'RequestVoteReply') {
+      // Go leaves out what is false, if it is told to.
+      const isThere = field(effect.message, 'voteGranted') !== undefined;
+      if (isThere || state.votedFor === effect.message.to)
+        this.note('message.voteGranted', isThere, 'RequestVoteReply needs the field voteGranted');
+    }
+    if (effect.type === 'persist' && this.abilities.restarts) this.seeWrite(effect.fields, state);
+    if (effect.type !== 'answer' || !effect.applied || !this.present.has('entry.client')) return;
+    const { command, client, sequence, result } = effect;
+    if (client === undefined && !this.isNamed.get(command)) return;
+    const needs = (name: string) => `an answer to a named client needs the field ${name}`;
+    this.note('answer.client', typeof client === 'string', needs('client'));
+    this.note('answer.sequence', typeof sequence === 'number', needs('sequence'));
+    this.note('answer.result', result !== undefined, needs('result'));
+    if (client !== undefined && typeof (result ?? '') !== 'string') {
+      const advice = `the result of an answer must be a string or null, not ${say(result)}`;
+      this.note('answer.result as text', false, advice);
+    }
+  }
+
+  private seeWrite(fields: Write, state: NodeState): void {
+    const other = Object.keys(fields).find((name) => !(name in state));
+    const kept = {
+      currentTerm: state.currentTerm,
+      votedFor: state.votedFor,
+      log: logOf(state).lastIndex,
+      snapshot: state.snapshot?.lastIncludedIndex,
+    };
+    for (const [name, value] of Object.entries(kept)) {
+      if (name in fields) this.present.add(`persist.${name}`);
+      else if (value && other !== undefined) {
+        const advice = `persist must write ${name} under that name; it writes ${other}, which is no field of the state`;
+        this.note(`persist.${name}`, false, advice);
+      }
+    }
+    if (fields.lastApplied && !('machine' in state)) {
+      const [name] = Object.entries(fields).find(([, value]) => isKeyValues(value)) ?? [];
+      const advice = `a state machine that is on disk must be called machine, not ${name}`;
+      if (name !== undefined) this.note('state.machine', false, advice);
+    }
+    const log: unknown = fields.log;
+    if (!log) return;
+    const form = `in persist, log must say what changes, with the fields ${partsOfLogWrite.join(', ')}`;
+    if (!isRecord(log)) return this.note('write.entries', false, `${form}, and not be a list`);
+    const unknown = Object.keys(log).find((name) => !partsOfLogWrite.includes(name));
+    for (const part of partsOfLogWrite) {
+      if (part in log) this.present.add(`write.${part}`);
+      const isNeeded = !part.startsWith('lastIncluded') || kept.snapshot;
+      if (unknown !== undefined && isNeeded)
+        this.note(`write.${part}`, part in log, `${form}, and not ${unknown}`);
+    }
+  }
+}
+
+const isKeyValues = (value: unknown): boolean =>
+  isRecord(value) && Object.keys(value).length > 0 && isTexts(Object.values(value));
+
+/** Whether a value lists nodes, in groups or not. */
+const isVoters = (value: unknown, { id, peers }: NodeState): boolean => {
+  const names: readonly unknown[] = Array.isArray(value) ? value.flat() : [];
+  return isTexts(names) && [id, ...peers].some((name) => names.includes(name));
+};

@@ -1,0 +1,175 @@
+// The shapes that our checks and trials rely on when they read a state or a write. Whatever they can read is allowed, such as more
+// fields in an entry, or null for a field that a node does not use yet.
+
+import { isRecord } from '../../node/canonical.ts';
+import type { NodeState } from '../../node/contract.ts';
+
+/** A state or a write, of which nothing is known yet. */
+type Unchecked = { readonly [Field in keyof NodeState]?: unknown };
+
+/** What to change, in one sentence. Undefined if nothing. */
+type Advice = string | undefined;
+
+export function say(value: unknown): string {
+  if (typeof value === 'number' || typeof value === 'bigint') return String(value);
+  try {
+    return (JSON.stringify(value) ?? 'undefined').slice(0, 60);
+  } catch {
+    return 'a value that JSON cannot hold';
+  }
+}
+
+const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
+
+export const isTexts = (value: unknown): boolean =>
+  isList(value) && value.every((each) => typeof each === 'string');
+
+const isAbsent = (value: unknown): boolean => value === undefined || value === null;
+
+/** No run has nearly so many entries, and some checks go through all indexes up to one that they are given. */
+const maxIndex = 50_000;
+
+const anIndex = `the index of an entry (at most ${maxIndex.toLocaleString('en')}), or 0`;
+
+const isIndex = (value: unknown): boolean =>
+  Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= maxIndex;
+
+const must = (holds: boolean, what: string, be: string, found: unknown): Advice =>
+  holds ? undefined : `${what} must be ${be}, not ${say(found)}`;
+
+/** The entries of a log in any of its forms. Undefined if it is no log. */
+export function entriesIn(log: unknown): readonly unknown[] | undefined {
+  const plain = plainOf(log);
+  if (isList(plain)) return plain;
+  return isRecord(plain) && isList(plain.entries) ? plain.entries : undefined;
+}
+
+const plainOf = (log: unknown): unknown =>
+  isRecord(log) && typeof log.toJSON === 'function' ? Reflect.apply(log.toJSON, log, []) : log;
+
+export class Shapes {
+  /** The state of our own node. Of a field that it lacks, only what every trial reads is checked. */
+  private readonly expected: object;
+
+  constructor(expected: object) {
+    this.expected = expected;
+  }
+
+  /** Looks only at what is not the same as `before`. */
+  ofState(state: Unchecked, before: Unchecked = {}): Advice {
+    const { lastApplied } = state;
+    const changed = (field: keyof NodeState) =>
+      state[field] === before[field] ? undefined : state[field];
+    return (
+      must(!(Math.abs(Number(lastApplied)) > maxIndex), 'lastApplied', anIndex, lastApplied) ??
+      this.ofVote(changed('votedFor')) ??
+      this.ofLog(changed('log')) ??
+      this.ofSnapshot(changed('snapshot')) ??
+      this.ofConfiguration(changed('configuration')) ??
+      this.ofTable('nextIndex', state) ??
+      this.ofTable('matchIndex', state)
+    );
+  }
+
+  /** The fields of a `persist`. After a crash, they become part of a state. */
+  ofWrite({ currentTerm, votedFor, log, snapshot, configuration }: Unchecked): Advice {
+    const isTerm = currentTerm === undefined || Number.isSafeInteger(currentTerm);
+    const advice =
+      must(isTerm, 'currentTerm', 'a whole number', currentTerm) ??
+      this.ofVote(votedFor) ??
+      this.ofLogWrite(log) ??
+      this.ofSnapshot(snapshot) ??
+      this.ofConfiguration(configuration);
+    return advice && `in persist, ${advice}`;
+  }
+
+  private ofVote(votedFor: unknown): Advice {
+    if (!votedFor || !('votedFor' in this.expected)) return undefined;
+    return must(typeof votedFor === 'string', 'votedFor', 'the name of a node or null', votedFor);
+  }
+
+  private ofLog(log: unknown): Advice {
+    if (!log) return undefined;
+    const plain = plainOf(log);
+    if (isList(plain)) return this.ofEntries(plain);
+    if (!isRecord(plain) || !isList(plain.entries))
+      return must(false, 'log', 'a list of entries', log);
+    return ofEnd('log', plain) ?? this.ofEntries(plain.entries);
+  }
+
+  private ofLogWrite(log: unknown): Advice {
+    // A node may write ahead of its milestone. Nothing comes of a list, and until nodes restart, nobody misses it.
+    if (!log || isList(log)) return undefined;
+    if (!isRecord(log)) return must(false, 'log', '{ upTo, from, entries }', log);
+    for (const field of ['upTo', 'from', 'lastIncludedIndex', 'lastIncludedTerm']) {
+      if (!isAbsent(log[field]) && !Number.isSafeInteger(log[field]))
+        return must(false, `${field} of the log`, 'a whole number', log[field]);
+    }
+    if (Number(log.lastIncludedIndex) > maxIndex) return ofEnd('log', log);
+    const { entries, from } = log;
+    if (entries === undefined || (entries === null && from === undefined)) return undefined;
+    return isList(entries) ? this.ofEntries(entries) : must(false, 'entries', 'a list', entries);
+  }
+
+  private ofEntries(entries: readonly unknown[]): Advice {
+    for (const entry of entries) {
+      const isRead = 'log' in this.expected;
+      if (isAbsent(entry) || (isRead && !isRecord(entry)))
+        return must(false, 'an entry of the log', '{ term, command }', entry);
+      if (!isRead || !isRecord(entry)) continue;
+      const { term, command, configuration } = entry;
+      // The first entry of a new leader may have no command.
+      const isCommand = isAbsent(command) || typeof command === 'string';
+      const advice =
+        must(Number.isSafeInteger(term), 'the term of an entry', 'a whole number', term) ??
+        must(isCommand, 'the command of an entry', 'a string', command) ??
+        ('configuration' in this.expected ? this.ofConfiguration(configuration) : undefined);
+      if (advice) return advice;
+    }
+    return undefined;
+  }
+
+  private ofSnapshot(snapshot: unknown): Advice {
+    // A node that works ahead discards entries, and then its snapshot is read in any chapter.
+    const isUsed = isRecord(snapshot) && Boolean(snapshot.lastIncludedIndex);
+    if (!snapshot || !(isUsed || 'snapshot' in this.expected)) return undefined;
+    if (!isRecord(snapshot)) return must(false, 'snapshot', 'an object or null', snapshot);
+    const { machine, sessions, configuration } = snapshot;
+    const hasMachine = !isUsed || !isAbsent(machine) || !('snapshot' in this.expected);
+    const areSessions = !Object.values(sessions ?? {}).some(isAbsent);
+    return (
+      ofEnd('snapshot', snapshot) ??
+      must(hasMachine, 'machine of the snapshot', 'the keys and their values', machine) ??
+      must(areSessions, 'each session of a snapshot', '{ sequence, result }', sessions) ??
+      ('configuration' in this.expected ? this.ofConfiguration(configuration) : undefined)
+    );
+  }
+
+  private ofConfiguration(configuration: unknown): Advice {
+    if (isAbsent(configuration)) return undefined;
+    const isReadable =
+      isList(configuration) &&
+      (!('configuration' in this.expected) || configuration.every(isTexts));
+    const be = 'a list of groups of voters, such as [["A","B","C"]]';
+    return must(isReadable, 'configuration', be, configuration);
+  }
+
+  /** Only leaders need these. */
+  private ofTable(field: keyof NodeState, state: Unchecked): Advice {
+    const table = state[field];
+    if (state.role !== 'leader' || table === undefined || !(field in this.expected))
+      return undefined;
+    const isTable = typeof table === 'object' && table !== null;
+    const holds =
+      isTable && Object.values(table).every((each) => isAbsent(each) || typeof each === 'number');
+    return must(holds, `${field} of a leader`, 'an index for each peer, such as {"B":1}', table);
+  }
+}
+
+/** Where a snapshot ends, and a log after it begins. */
+const ofEnd = (
+  what: string,
+  { lastIncludedIndex: index, lastIncludedTerm: term }: Readonly<Record<string, unknown>>,
+): Advice =>
+  must(isIndex(index), `lastIncludedIndex of the ${what}`, anIndex, index) ??
+  must(Number.isSafeInteger(term), `lastIncludedTerm of the ${what}`, 'a whole number', term);

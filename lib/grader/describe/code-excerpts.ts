@@ -1,0 +1,260 @@
+// Chooses the code that a problem shows. That is only what the student wrote, and never a rule of ours.
+
+import type { Task } from '../../chapter/decision.ts';
+import { chapterNumber } from '../../chapter/files.ts';
+import type { Chapter } from '../../chapter/scenario.ts';
+import type { OwnSource } from '../../exercise/carry.ts';
+import { findStudentRule, findRuleSource } from '../../exercise/carry.ts';
+import { findDeclarationLine } from '../../exercise/gaps.ts';
+import type { Declaration, Excerpt, RuleSource } from '../../exercise/rule-source.ts';
+import {
+  actionsOf,
+  alone,
+  callsIn,
+  declarationsIn,
+  hasTodo,
+  namesIn,
+  ownPartOf,
+  partsOf,
+} from '../../exercise/rule-source.ts';
+import type { Syntax } from '../../exercise/tree.ts';
+import { allIn, lineAt, stringIn, treeOf } from '../../exercise/tree.ts';
+import { listenersTo } from '../../rules/step.ts';
+import type { Cause } from '../diagnose/evidence.ts';
+import type { ShownCode } from '../../exercise/problem.ts';
+import type { Place } from '../sandbox/errors.ts';
+import type { Source } from './sentences.ts';
+import { buildsOnEarlier } from './sentences.ts';
+
+const holds = ({ line, lines }: Excerpt, at = 0) => at >= line && at < line + lines.length;
+
+const isWritten = (code: Excerpt) => !hasTodo(code);
+
+const labeled = ({ file, line, lines }: Excerpt, label: string | undefined): ShownCode => ({
+  file,
+  line,
+  lines,
+  ...(label !== undefined && { label }),
+});
+
+/** Of pieces that begin on the same line, the first. */
+export const withoutRepeats = (code: readonly ShownCode[]): ShownCode[] =>
+  code.filter(
+    (each, at) =>
+      code.findIndex(({ file, line }) => file === each.file && line === each.line) === at,
+  );
+
+/** Whether the rule still has a todo, so that ours has run in its place. */
+export function isStoodInFor(rule: string, source: Source): boolean {
+  const line = findDeclarationLine(rule, source.text);
+  return declarationsIn(alone(source)).some((each) => holds(each, line) && hasTodo(each));
+}
+
+/** The code of each rule that is blamed. If the student wrote none of that, those of the student's rules that see the event. */
+export function blamedCode(cause: Cause, source: Source, chapter: Chapter): ShownCode[] {
+  const { node, tasks } = chapter;
+  const { event, alternative, line } = cause;
+  // If the first suspect breaks a line, its values need the room more than the code of the second.
+  const blamed = [cause, (!line && alternative) || []]
+    .flat()
+    .map((each) =>
+      buildsOnEarlier(source) ? codeInAllChapters(each, source) : codeOfCause(each, source),
+    );
+  // If a rule fires at the wrong time, the verdict tells what its action has done.
+  const conditions = (cause.foundBy === 'swapping' && cause.conditions) || [];
+  const fires = conditions.length > 0 && conditions.every(({ held }) => held);
+  const code = withoutRepeats([
+    ...blamed.flatMap((each) => each.slice(0, 1)),
+    ...blamed.flat(),
+    ...(fires ? codeOfTask(cause.rule, source, chapter).actions : []),
+  ]);
+  if (code.length > 0 || !event) return writtenFirst(code, tasks?.[cause.rule], source);
+  const module = alone(source);
+  const listeners = listenersTo(event, node.rules).flatMap(({ name }) => {
+    const rule = ownPartOf(name, module);
+    const own = rule && spanning(partsOf(rule), source);
+    return own && isWritten(own) ? labeled(own, `in ${name}, which listens to that`) : [];
+  });
+  return withHelpers(listeners, declarationsIn(module));
+}
+
+/** What the student has written for a rule's task: its actions, and then its conditions and functions. An older exercise has no task. */
+export function codeOfTask(name: string, source: Source, { node, tasks }: Chapter) {
+  const task = tasks?.[name];
+  const module = alone(source);
+  const rule = task && source.text.includes(task.purpose) ? ownPartOf(name, module) : undefined;
+  if (!task || !rule || isStoodInFor(name, source)) return { actions: [], rest: [] };
+  const { when = {}, writes = [] } = task;
+  const ours = node.rules.find((each) => each.name === name)?.conditions ?? [];
+  const conditions = [...rule.conditions].flatMap(([condition, code]) =>
+    condition in when || !ours.some((each) => each.name === condition) ? code : [],
+  );
+  const actions = actionsOf(rule).filter(({ lines: [first] }) =>
+    writes.some((each) => first?.trimStart().startsWith(each)),
+  );
+  const shown = (parts: readonly Excerpt[]) =>
+    parts.flatMap((part) => labeled(spanning([part], source) ?? part, `in ${name}`));
+  const helpers = declarationsIn(module).filter((each) => writes.includes(each.name));
+  return { actions: shown(actions), rest: [...shown(conditions), ...helpers.map(asHelper)] };
+}
+
+/** If a task asks only for functions, its rule came finished, and must not take their room. An older exercise has no task. */
+function writtenFirst(code: ShownCode[], task: Task | undefined, source: Source): ShownCode[] {
+  if (!task?.writes || task.when || !source.text.includes(task.purpose)) return code;
+  const all = declarationsIn(alone(source));
+  const asked = all.filter(({ name }) => task.writes?.includes(name));
+  if (asked.length < task.writes.length) return code;
+  const isAsked = ({ file, line }: ShownCode) =>
+    asked.some((each) => each.file === file && holds(each, line));
+  return code.some(isAsked) ? withHelpers(code.filter(isAsked), all) : code;
+}
+
+/** The condition or the action at fault, and then its helpers. */
+function codeOfCause(cause: Cause, source: Source): ShownCode[] {
+  const module = alone(source);
+  const all = declarationsIn(module);
+  const rule = ownPartOf(cause.rule, module);
+  const line = rule?.line ?? findDeclarationLine(cause.rule, source.text);
+  const whole = all.find((each) => holds(each, line));
+  if (!all.some(({ isRule }) => isRule)) {
+    const handler = whole ? [labeled(whole, undefined)] : handlerOf(cause, source);
+    return withHelpers(handler, all);
+  }
+  if (!whole) return [];
+  if (hasTodo(whole)) {
+    // Our rule calls the student's helpers, which an exercise declares right above it.
+    const above = all.slice(0, all.indexOf(whole));
+    const helpers = above.slice(above.findLastIndex(({ isRule }) => isRule) + 1).filter(isWritten);
+    return withHelpers(helpers.map(asHelper), all);
+  }
+  const parts = rule ? partsAtFault(cause, rule) : [];
+  return withHelpers([labeled(spanning(parts, source) ?? whole, `in ${cause.rule}`)], all);
+}
+
+/** The same if the student's earlier exercises have parts of the rule, or helpers that it calls. */
+function codeInAllChapters(cause: Cause, source: OwnSource): ShownCode[] {
+  const modules = [source, ...source.earlier];
+  const [own = [], all = []] = [findStudentRule, findRuleSource].map((find) => {
+    const rule = find(cause.rule, source);
+    return rule ? partsAtFault(cause, rule) : [];
+  });
+  if (all.length === 0)
+    return withChapters(
+      modules.flatMap((each) => codeOfCause(cause, each)),
+      source,
+    );
+  const pieces = modules.flatMap((module) => {
+    const piece = spanning(
+      own.filter(({ file }) => file === module.file),
+      module,
+    );
+    return piece ? labeled(piece, `in ${cause.rule}`) : [];
+  });
+  const ofStandIn = isStoodInFor(cause.rule, source) ? codeOfCause(cause, source) : [];
+  // Our parts of the rule may call the student's helpers too.
+  const ours = all.filter((part) => !own.includes(part));
+  const code = withHelpers([...pieces, ...ofStandIn, ...ours], modules.flatMap(declarationsIn));
+  return withChapters(
+    code.filter((each) => !ours.includes(each)),
+    source,
+  );
+}
+
+const withChapters = (code: readonly ShownCode[], { earlier }: OwnSource): ShownCode[] =>
+  code.map((each) => {
+    const chapter = earlier.find(({ file }) => file === each.file)?.chapter;
+    if (chapter === undefined) return each;
+    const from = `from chapter ${chapterNumber(chapter)}`;
+    return { ...each, label: each.label === undefined ? from : `${each.label}, ${from}` };
+  });
+
+/** None if the fault is in what surrounds them, such as the event that the rule listens to. */
+function partsAtFault(cause: Cause, rule: RuleSource): Excerpt[] {
+  if (cause.foundBy === 'line') return partsOf(rule);
+  const named = rule.conditions.get(cause.condition ?? '');
+  if (named) return [named];
+  const asked = (cause.conditions ?? []).flatMap(({ name }) => rule.conditions.get(name) ?? []);
+  if (cause.conditions?.length) return asked.length > 0 ? asked : [...rule.conditions.values()];
+  return cause.says === undefined ? actionsOf(rule) : [];
+}
+
+/** The whole lines from the first of these parts to the last. */
+function spanning(parts: readonly Excerpt[], source: Source): Excerpt | undefined {
+  if (parts.length === 0) return undefined;
+  const first = Math.min(...parts.map(({ line }) => line));
+  return linesOf(
+    source,
+    first,
+    Math.max(...parts.map(({ line, lines }) => line + lines.length - 1)),
+  );
+}
+
+function linesOf({ file, text }: Source, first: number, last: number): Excerpt {
+  const lines = text.split(/\r?\n/).slice(first - 1, last);
+  const indent = Math.min(...lines.map((line) => line.search(/\S/)).filter((at) => at >= 0));
+  return { file, line: first, lines: lines.map((line) => line.slice(indent)) };
+}
+
+/** In a node without rules: the `case` for the event, if there is exactly one. */
+function handlerOf({ event }: Cause, source: Source): ShownCode[] {
+  const [found, other] = allIn(treeOf(source.text)).flatMap(({ children }) =>
+    children.flatMap((label, at) => {
+      if (label.kind !== 'CaseLabel' || !event || stringIn(label.children[1]) !== event.type)
+        return [];
+      // Several labels may share their statements.
+      const isLabel = ({ kind }: Syntax) => ['CaseLabel', 'DefaultLabel', '}'].includes(kind);
+      const last = children.find(
+        (each, place) => place > at && !isLabel(each) && isLabel(children[place + 1] ?? label),
+      );
+      return linesOf(
+        source,
+        lineAt(label.start, source.text),
+        lineAt((last ?? label).end, source.text),
+      );
+    }),
+  );
+  return found && !other ? [labeled(found, `handles ${event?.type}`)] : [];
+}
+
+const asHelper = (helper: Declaration) => labeled(helper, `in ${helper.name}`);
+
+/** Those that the code uses itself come before those that they use. */
+function withHelpers(code: readonly ShownCode[], all: readonly Declaration[]): ShownCode[] {
+  const shown = [...code];
+  for (const user of shown) {
+    const find = (name: string, isVisible: (each: Declaration) => boolean | undefined) =>
+      all.find(
+        (each) => each.name === name && !each.isRule && isWritten(each) && isVisible(each),
+      ) ?? [];
+    const local = namesIn(user).flatMap((name) => find(name, ({ file }) => file === user.file));
+    // A function from another chapter may be called as `chapter4.isUpToDate(…)`.
+    const imported = callsIn(user)
+      .filter((name) => !all.some((each) => each.name === name && each.file === user.file))
+      .flatMap((name) => find(name, ({ isExported }) => isExported));
+    for (const helper of [...local, ...imported]) {
+      if (!shown.some(({ file, line }) => file === helper.file && holds(helper, line)))
+        shown.push(asHelper(helper));
+    }
+  }
+  return shown;
+}
+
+/** The function around each frame of a stack, with its line marked, and then their helpers. Of another file, only the place. */
+export function codeAt(places: readonly Place[], source: Source | undefined): ShownCode[] {
+  const earlier = buildsOnEarlier(source) ? source.earlier : [];
+  const modules = source ? [source, ...earlier].map(alone) : [];
+  const all = modules.flatMap(declarationsIn);
+  const frames = places.map(({ file, line }): ShownCode => {
+    const module = modules.find((each) => each.file === file);
+    if (!module) return { file, line, lines: [] };
+    const whole = all.find((each) => each.file === file && holds(each, line));
+    const name = whole?.isRule ? whole.name.replace(/[A-Z]/g, '-$&').toLowerCase() : whole?.name;
+    const rule = whole?.isRule && name ? ownPartOf(name, module) : undefined;
+    const parts = rule ? partsOf(rule).filter((each) => holds(each, line)) : [];
+    const around = spanning(parts, module) ?? whole ?? linesOf(module, line, line);
+    return { ...labeled(around, name && `in ${rule?.name ?? name}`), markedLine: line };
+  });
+  // The outer frames of a node without rules call nearly all of its functions.
+  const code = withoutRepeats([...frames, ...withHelpers(frames.slice(0, 1), all)]);
+  return buildsOnEarlier(source) ? withChapters(code, source) : code;
+}

@@ -1,0 +1,111 @@
+// Blame for any node: replays the failing run, and finds the first step that breaks a line which can explain such a failure.
+
+import type { Assignment } from '../../chapter/assignment.ts';
+import { ruleNamed } from '../../chapter/assignment.ts';
+import type { Rubric } from '../../chapter/rubric.ts';
+import { startingFrom } from '../../chapter/start.ts';
+import { checkerOf } from '../../checks/checker.ts';
+import { messagesIn } from '../../checks/effects.ts';
+import type { Line } from '../../checks/explaining/line.ts';
+import type { NodeStep, Violation } from '../../checks/property.ts';
+import { everyStep, factsOf } from '../../checks/property.ts';
+import { isAboutSafety } from '../../checks/stakes.ts';
+import { nodeStepOf, Run } from '../../cluster/run.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import { isMessage, isReply } from '../../node/contract.ts';
+import { sayMessage } from '../../trace/words.ts';
+import type { ViolatedRequirement, Cause, Evidence } from './evidence.ts';
+import { init } from './wrong-start.ts';
+
+export function blameByRequirements(
+  assignment: Assignment,
+  node: RaftNode,
+  { nodes, start, acts, violation }: Omit<Evidence, 'replays'>,
+): Cause | undefined {
+  const lines = linesFor(assignment.rubric, node, violation);
+  const steps: NodeStep[] = [];
+  // Only a property gets to see a step together with its history.
+  const recorder = everyStep({
+    name: '',
+    paper: '',
+    says: '',
+    needsHistory: true,
+    breaks: (now) => void steps.push(now),
+  });
+  let cause: Cause | 'unknown' | undefined;
+  const check = checkerOf(
+    [recorder, ...lines.map(({ property }) => property)],
+    (found, property) => {
+      const line = lines.find((each) => each.property === property);
+      cause ??= line && causeIn(assignment, line, found, steps);
+    },
+    // A line that cannot read a state accuses nobody.
+    () => {},
+  );
+  const run = new Run(startingFrom(start, node), { nodes });
+  for (const id of nodes) check({ step: 0, node: id, state: run.stateOf(id) });
+  run.listen((step) => {
+    const now = step.error === undefined && nodeStepOf(run.steps, step, run.cluster);
+    if (now) check(now);
+  });
+  for (const act of acts) if (!cause) run.attempt(act);
+  return cause === 'unknown' ? undefined : cause;
+}
+
+/** The lines that can explain a violation, or a stall if there is none. */
+function linesFor(rubric: Rubric, node: RaftNode, violation?: Violation): Line[] {
+  const graded = rubric.checks.filter(
+    ({ stake, appliesTo }) => stake !== 'difference' && (appliesTo?.(node) ?? true),
+  );
+  const failed = graded.find(({ property }) => property.name === violation?.property);
+  return rubric.lines.filter(({ needs, explains }) => {
+    const check = graded.find(({ property }) => property === needs);
+    if (needs && !check) return false;
+    if (!violation || explains === 'anything' || (check && check === failed)) return true;
+    return failed && isAboutSafety(failed) && (explains || (check && isAboutSafety(check)));
+  });
+}
+
+function causeIn(
+  assignment: Assignment,
+  { property: { name, says, paper }, rules, isEarlier, isShared }: Line,
+  violation: Violation,
+  steps: readonly NodeStep[],
+): Cause | 'unknown' | undefined {
+  const { step } = isEarlier ? violation.earlier : violation.later;
+  const now = steps.findLast((each) => each.step === step);
+  if (!now) return undefined;
+  const { node, interrupted, event = interrupted, lost: state = now.state } = now;
+  const history = steps.filter((each) => each.node === node && each.step <= step);
+  const before = history.at(-2)?.state ?? state;
+  const breach = { ...now, state, event, before, history };
+  const names = rules(breach);
+  const isStart = step === 0 || now.restarted;
+  if (!isStart && names.length === 0) return 'unknown';
+  if (!isStart && !assignment.node.rules.some((each) => names.includes(each.name)))
+    return undefined;
+  const [rule] = isStart ? [init] : names.flatMap((each) => ruleNamed(assignment, each) ?? []);
+  if (!rule) return undefined;
+  const otherStep = isShared?.(breach) && replyHandledIn(now, steps);
+  return {
+    foundBy: 'line',
+    line: { name, says, paper, facts: factsOf(violation), ...(otherStep && { otherStep }) },
+    rule: rule.name,
+    paper: rule.paper,
+    isInSubmission: rule === init,
+    step,
+    node,
+    ...(event && { event }),
+    ...(now.lost && { crashes: true }),
+  };
+}
+
+function replyHandledIn(
+  { event }: NodeStep,
+  steps: readonly NodeStep[],
+): ViolatedRequirement['otherStep'] {
+  if (!event || !isMessage(event) || !isReply(event) || 'voteGranted' in event) return undefined;
+  const sent = steps.find(({ effects }) => messagesIn(effects).includes(event));
+  const says = `${event.from} sends ${sayMessage(event)} to ${event.to}`;
+  return sent && { step: sent.step, node: sent.node, says };
+}

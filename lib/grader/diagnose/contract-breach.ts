@@ -1,0 +1,54 @@
+// Finds the rule that makes a node break the contract. That may be a rule of an earlier step, such as one that sends a bad index.
+
+import type { Assignment } from '../../chapter/assignment.ts';
+import { startingFrom } from '../../chapter/start.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import type { ByRule } from '../../rules/by-rule.ts';
+import { runActs } from '../../search/shorten.ts';
+import type { Cause } from './evidence.ts';
+import { blameBySwapping } from './blame-by-swapping.ts';
+import { StepBudget } from '../shrink/step-budget.ts';
+import { ValidatingNode } from '../contract/contract.ts';
+import { stepsToExplain } from './diagnose.ts';
+import type { Verdict } from '../judge/verdict.ts';
+
+/** The cause has no values, because those of such a node may have any shape. */
+export function diagnoseContractBreach(
+  assignment: Assignment,
+  node: RaftNode,
+  { breach }: Verdict,
+  rulesOf: () => ByRule | undefined,
+): Cause | undefined {
+  if (!breach || breach.acts.length === 0) return undefined;
+  const { start, nodes } = breach;
+  const budget = new StepBudget();
+  budget.grant(stepsToExplain(assignment));
+  const kept = (other: RaftNode) => new ValidatingNode(budget.ours(other), assignment);
+  const violationOf = (other: RaftNode) =>
+    runActs({ node: startingFrom(start, kept(other)), nodes, properties: [] }, breach.acts)
+      .violation;
+  try {
+    const rules = rulesOf();
+    const counted = kept(budget.submitted(node));
+    const violation = rules && violationOf(counted);
+    if (!violation) return undefined;
+    const acts = breach.acts.slice(0, violation.later.step);
+    const replays = [(other: RaftNode) => violationOf(other) !== undefined];
+    const evidence = { ...breach, acts, violation, replays };
+    const cause = budget.outcomeOf(() =>
+      blameBySwapping(assignment.node, counted, budget.submittedRules(rules), evidence),
+    );
+    const noValues = {
+      fields: [],
+      missing: [],
+      extra: [],
+      effects: [],
+      state: {},
+      ...(cause?.conditions && { conditions: [] }),
+    };
+    return cause && { ...cause, ...noValues };
+  } catch {
+    // What the node returns can't even be compared with ours. The verdict still says what to change.
+    return undefined;
+  }
+}

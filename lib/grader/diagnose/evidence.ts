@@ -1,0 +1,196 @@
+// What blame starts from, a run that goes wrong, and what it finds there.
+
+import type { Fact, Violation } from '../../checks/property.ts';
+import { Run } from '../../cluster/run.ts';
+import type {
+  Effect,
+  NodeEvent,
+  NodeId,
+  NodeState,
+  RaftNode,
+  Saved,
+  StepResult,
+} from '../../node/contract.ts';
+import type { ConditionExplanation } from '../../rules/step.ts';
+import { startingFrom } from '../../chapter/start.ts';
+import type { Schedule } from '../../search/shorten.ts';
+
+export interface Evidence extends Schedule {
+  readonly violation?: Violation;
+  /** Each tells whether another node goes wrong in the same way: in this run, or in the one that it was shortened from. */
+  readonly replays: readonly Replay[];
+  /** Other runs that a correct node passes. They can decide between two rules. */
+  readonly otherRuns?: readonly Replay[];
+  /** The rules that the exercise leaves to the student. */
+  readonly written?: readonly string[];
+  /** Does work that only improves a cause. Undefined if that takes too long. */
+  readonly ifCheap?: <T>(work: () => T) => T | undefined;
+}
+
+/** Whether a node fails in some run. */
+export type Replay = (node: RaftNode) => boolean;
+
+/** A line of the specification that a step breaks. */
+export interface ViolatedRequirement {
+  /** The name of the check. */
+  readonly name: string;
+  /** The line in our words, as a sentence. */
+  readonly says: string;
+  readonly paper: string;
+  /** The values that decide, and then what the node did. */
+  readonly facts: readonly Fact[];
+  /** If the fault may as well be in the follower's reply: the step in which it was sent. */
+  readonly otherStep?: Fact & { readonly node: NodeId };
+}
+
+/** The step and the rule that are to blame for a failure. */
+export type Cause = CauseByRequirement | CauseBySwapping;
+
+interface BlamedStep {
+  /** The name of a rule, or `init`. */
+  readonly rule: string;
+  readonly paper: string;
+  /** Whether the submission has this rule. Otherwise, it is ours, and stands for the code that does its job. */
+  readonly isInSubmission: boolean;
+  /** From 1, in the failing run. 0 is its start. */
+  readonly step: number;
+  readonly node: NodeId;
+  /** What the node handles; nothing if it starts. */
+  readonly event?: NodeEvent;
+  /** Whether it crashes before it has carried out all effects of that step. */
+  readonly crashes?: true;
+  /** If a later message from the same sender has arrived first: the step in which this one was sent. */
+  readonly overtakenSince?: number;
+}
+
+/** The first step that breaks a line. Nothing is known about the code that took it. */
+export interface CauseByRequirement extends BlamedStep {
+  readonly foundBy: 'line';
+  readonly line: ViolatedRequirement;
+  readonly says?: never;
+  readonly condition?: never;
+  readonly lacksCondition?: never;
+  readonly isAdded?: never;
+  readonly alternative?: never;
+}
+
+/** A step of a rule whose replacement by ours cures the run. */
+export interface CauseBySwapping extends BlamedStep {
+  readonly foundBy: 'swapping';
+  /** Absent if no check objects to that step. */
+  readonly line?: ViolatedRequirement;
+  /** What is wrong with the rule, if more is known than what the node does. */
+  readonly says?: string;
+  readonly condition?: string;
+  /** True if the rule fires because it does not have that condition of ours at all. */
+  readonly lacksCondition?: true;
+  /** If the rule fires and must not: our conditions that don't hold. */
+  readonly unmet?: readonly string[];
+  /** Whether we have no such rule, so that swapping has removed it. */
+  readonly isAdded?: true;
+  /** The conditions of the submission's own rule in this step. */
+  readonly conditions?: readonly ConditionExplanation[];
+  /** The fields that matter to the rule, as the earlier rules of that step have left them. */
+  readonly state?: Readonly<Record<string, unknown>>;
+  /** All that the node does in that step. */
+  readonly effects?: readonly Effect[];
+  /** The fields that it leaves with another value than ours would. */
+  readonly fields: readonly {
+    readonly name: string;
+    readonly theirs: unknown;
+    readonly ours: unknown;
+    /** Its value before that step. */
+    readonly before?: unknown;
+  }[];
+  /** What only our node does, and what only this one does. */
+  readonly missing: readonly Effect[];
+  readonly extra: readonly Effect[];
+  /** Another rule that may be at fault instead: replacing it by ours cures the same run. */
+  readonly alternative?: CauseBySwapping;
+}
+
+export const compareFields = (
+  names: readonly string[],
+  theirs: object,
+  ours: object,
+  before?: object,
+): CauseBySwapping['fields'] =>
+  names.map((name) => ({
+    name,
+    theirs: Reflect.get(theirs, name) as unknown,
+    ours: Reflect.get(ours, name) as unknown,
+    ...(before && { before: Reflect.get(before, name) as unknown }),
+  }));
+
+/** What a node did with an event. */
+export interface HandledStep extends StepResult<NodeState> {
+  /** From 1. */
+  readonly number: number;
+  readonly before: NodeState;
+  readonly event: NodeEvent;
+  /** What it threw instead. */
+  readonly error?: string;
+  readonly crashes?: true;
+  readonly overtakenSince?: number;
+}
+
+/** A node starts, or restarts from its disk. */
+export interface NodeStart {
+  readonly number: number;
+  readonly state: NodeState;
+  readonly saved?: Saved;
+}
+
+/** Our rules take over the states of the other node, and would apply entries without end. */
+const mostToApply = 10_000;
+
+/** What the nodes do in a run. */
+export function replaySteps(submitted: RaftNode, run: Schedule) {
+  const { nodes, start, acts } = run;
+  const starts: NodeStart[] = [];
+  const steps: HandledStep[] = [];
+  const node: RaftNode = {
+    init(id, peers, saved) {
+      const state = submitted.init(id, peers, saved);
+      starts.push({ number: steps.at(-1)?.number ?? 0, state, ...(saved && { saved }) });
+      return state;
+    },
+    step: (state, event) => submitted.step(state, event),
+  };
+  const replay = new Run(startingFrom(start, node), { nodes });
+  /** By the id of an envelope, the step that sent it. */
+  const sentIn = new Map<number, number>();
+  /** For each link, when the newest message that has arrived was sent. */
+  const newest = new Map<string, number>();
+  replay.listen(({ act, event, before, after, lost, effects = [], error, ...mail }) => {
+    const number = replay.steps;
+    const { envelope, copy } = mail;
+    const sent = (envelope && sentIn.get(envelope.id)) ?? number;
+    for (const { id } of mail.sent ?? []) sentIn.set(id, number);
+    if (copy) sentIn.set(copy.id, sent);
+    const latest = starts.at(-1);
+    if (act.type === 'restart' && latest) starts.splice(-1, 1, { ...latest, number });
+    if (!event || !before || !after) return;
+    const link = envelope && `${envelope.message.from} ${envelope.message.to}`;
+    const isOvertaken = link !== undefined && sent < (newest.get(link) ?? 0);
+    if (link && !isOvertaken) newest.set(link, sent);
+    // What a node did not get done before it crashed also shows what it is like.
+    const result =
+      lost && error === undefined ? node.step(before, event) : { state: after, effects };
+    steps.push({
+      number,
+      event,
+      before,
+      ...result,
+      ...(isOvertaken && { overtakenSince: sent }),
+      ...(error !== undefined ? { error } : lost && { crashes: true }),
+    });
+  });
+  for (const act of acts) replay.attempt(act);
+  if (
+    steps.some(({ state }) => (state.commitIndex ?? 0) - (state.lastApplied ?? 0) > mostToApply)
+  ) {
+    throw new Error('commitIndex is far beyond any log');
+  }
+  return { starts, steps };
+}

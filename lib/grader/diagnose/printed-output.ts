@@ -1,0 +1,80 @@
+// Finds out what a student's code prints. Steps are taken again in a sandbox of their own, so that printing changes no points.
+
+import { startingFrom } from '../../chapter/start.ts';
+import { Run } from '../../cluster/run.ts';
+import type { NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
+import type { Explanation } from './diagnose.ts';
+import { Sandbox } from '../sandbox/sandbox.ts';
+
+const maxLines = 50;
+
+/** The first lines of what is printed, without anything that could control a terminal. */
+export class Printout {
+  readonly lines: string[] = [];
+
+  readonly print = (text: string, node?: NodeId): void => {
+    const lines = text
+      .replace(/\p{Cc}\[[\d;]*m|\n$/gu, '')
+      .replaceAll('\t', '  ')
+      .split(/\r?\n/, maxLines - this.lines.length)
+      .map((line) => line.replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}]/gu, '\ufffd'));
+    this.lines.push(...lines.map((line) => (node ? `${node}: ${line}` : line)));
+  };
+}
+
+/** The whole failing run, or its failing step. If that step is silent, the last one before it that prints, or else the first after it. */
+type Extent = 'run' | 'step';
+
+export interface Printer {
+  readonly inStep: (state: NodeState, event: NodeEvent) => string[];
+  readonly inFailure: (explanation: Explanation, extent: Extent) => string[];
+}
+
+/** Undefined if the program (program.ts) never prints, or cannot be loaded. */
+export async function printerFor(program: string): Promise<Printer | undefined> {
+  if (!/\b(console|stdout|stderr)\b/.test(program)) return undefined;
+  let printout = new Printout();
+  const node = await Sandbox.load(program, (...given) => printout.print(...given)).catch(
+    () => undefined,
+  );
+  if (!node) return undefined;
+  const during = (work: () => unknown): string[] => {
+    printout = new Printout();
+    node.forget();
+    try {
+      work();
+    } catch {
+      // The verdict tells of the error. What was printed before it helps to find it.
+    }
+    return printout.lines;
+  };
+  return {
+    inStep: (state, event) => during(() => node.step(state, event)),
+    inFailure({ shortest: { nodes, start, acts, violation }, cause }, extent) {
+      const failing = cause?.step ?? violation?.later.step ?? acts.length;
+      let run: Run | undefined;
+      const atStart = during(() => (run = new Run(startingFrom(start, node), { nodes })));
+      let found: string[] = [];
+      for (const act of acts) {
+        const step = (run?.steps ?? 0) + 1;
+        if (extent === 'run' ? found.length >= maxLines : step > failing && found.length > 0) break;
+        const lines = during(() => run?.attempt(act));
+        if (extent === 'step' && lines.length > 0) found = [];
+        found.push(...lines.map((line) => `step ${step}, ${line}`));
+      }
+      return found.length > 0 ? found.slice(0, maxLines) : atStart;
+    },
+  };
+}
+
+/** What to show beside a verdict. `sample` is what the program printed first while it was judged. */
+export async function printsOf(
+  program: string,
+  explanation: Explanation | undefined,
+  sample: readonly string[],
+  extent: Extent,
+): Promise<readonly string[]> {
+  if (!explanation) return sample;
+  const lines = (await printerFor(program))?.inFailure(explanation, extent) ?? [];
+  return lines.length > 0 ? lines : sample.map((line) => `outside this run, ${line}`);
+}

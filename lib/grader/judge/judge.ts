@@ -1,0 +1,89 @@
+// Judges a node by what clusters of it do: which goals of its rubric they reach, and which checks they break on the way.
+
+import type { RaftNode } from '../../node/contract.ts';
+import type { Assignment } from '../../chapter/assignment.ts';
+import { checkLiveness } from './liveness.ts';
+import { ValidatingNode } from '../contract/contract.ts';
+import { Outcomes, scheduleOf } from './outcomes.ts';
+import type { Plan } from './plans.ts';
+import { planRuns } from './plans.ts';
+import { checksFor, play } from './play.ts';
+import { maxFloods, throwLimits, runPolicies } from '../score/score.ts';
+import type { ParallelPrecheck } from './parallel-precheck.ts';
+import type { Verdict } from './verdict.ts';
+
+export interface JudgeOptions {
+  /** The runs, if not all of them. */
+  readonly plans?: readonly Plan[];
+  readonly screening?: ParallelPrecheck | undefined;
+  /** Whether to play no more runs once a node is unsafe, throws, or misses a goal. */
+  readonly stopsAtFailure?: boolean;
+  /** It may throw, to end a judgment that is no longer wanted. */
+  readonly beforeRun?: () => void;
+}
+
+/** Judges a node. The same seed gives the same verdict. */
+export function judge(
+  assignment: Assignment,
+  submitted: RaftNode,
+  seed: number,
+  { plans: chosen, screening, stopsAtFailure, beforeRun }: JudgeOptions = {},
+): Verdict {
+  const { rubric } = assignment;
+  const plans = chosen ?? planRuns(assignment, seed);
+  const node = new ValidatingNode(submitted, assignment);
+  const allChecks = checksFor(node, rubric);
+  const outcomes = new Outcomes();
+  let breach: Verdict['breach'];
+  const keepsContract = () => node.broken === undefined && node.gap === undefined;
+  const keepsFlooding = () =>
+    outcomes.floods >= maxFloods && rubric.idea.some((goal) => outcomes.missed.has(goal));
+  // A step that runs into a limit takes long.
+  const throwsPerRun = () => (node.limit ? 1 : throwLimits.throwsPerRun);
+
+  function playIfNeeded(plan: Plan, place: number): void {
+    const { kind, goal } = plan;
+    const { isLast } = runPolicies[kind];
+    if (stopsAtFailure && outcomes.hasFailed) return;
+    // Once a node is known to be unsafe, no other check can cost it anything.
+    const checks =
+      outcomes.unsafe || keepsFlooding()
+        ? []
+        : allChecks.filter((each) => !outcomes.broken.has(each));
+    if (checks.length === 0 && (!goal || outcomes.missed.has(goal))) return;
+    // The other thread neither counts the small cases, nor tells which messages the node sends.
+    if (screening?.reaches(place) && kind !== 'small' && (isLast || node.hasSentAll)) return;
+    beforeRun?.();
+    const begunMs = performance.now();
+    const maxThrows = outcomes.throws < throwLimits.throwsInAll ? throwsPerRun() : 1;
+    const played = play(plan, node, rubric, { checks, maxThrows });
+    outcomes.add(plan, played, performance.now() - begunMs, node.limitMessages);
+    if (node.broken !== undefined) breach ??= scheduleOf(plan, played);
+  }
+
+  const last = new Map<number, Plan>();
+  for (const [place, plan] of plans.entries()) {
+    const { isLast, afterLimit } = runPolicies[plan.kind];
+    if (isLast || (node.limit && afterLimit === 'postponed')) last.set(place, plan);
+    else if (keepsContract()) playIfNeeded(plan, place);
+  }
+  node.checkNames(outcomes.missed.size > 0 || outcomes.unsafe !== undefined);
+  const canBeJudged = keepsContract() && !node.limit?.isFinal;
+  const hadNoStop = !node.limit;
+  const noProgress =
+    canBeJudged && !chosen && checkLiveness(node, assignment, plans, seed, throwsPerRun());
+  const settled: Partial<Verdict> = {
+    ...(node.gap === undefined
+      ? node.broken !== undefined && { contract: node.broken, ...(breach && { breach }) }
+      : { gap: node.gap }),
+    ...(keepsFlooding() && { keepsFlooding: true }),
+    // A node that had nearly used up a limit before these runs had no chance in them.
+    ...(noProgress && (hadNoStop || !node.limit?.isFinal) && { noProgress }),
+  };
+  const wasStopped = node.limit !== undefined;
+  if (canBeJudged) last.forEach(playIfNeeded);
+  screening?.end();
+  // Otherwise, a loop would spare an unsafe node the runs that catch it.
+  const exhausted = wasStopped && node.limit?.isFinal && node.limit.message;
+  return { ...outcomes.verdict, ...settled, ...(exhausted && { exhausted }) };
+}

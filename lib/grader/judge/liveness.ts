@@ -1,0 +1,116 @@
+// Whether a node keeps working in runs that it cannot know. A node that has stopped breaks no check, so its safety means nothing.
+// These runs ask for much less than a goal does, so that a node that is merely slow or unsteady is not charged again.
+
+import { randomFrom } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import type { Step } from '../../cluster/step.ts';
+import type { NodeId, RaftNode } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
+import type { Assignment } from '../../chapter/assignment.ts';
+import { leaderWithinMs, waitFor } from '../../trials/expectations.ts';
+import type { Trial } from '../../trials/trial.ts';
+import { miss, Missed, others } from '../../trials/trial.ts';
+import type { Plan } from './plans.ts';
+import { play } from './play.ts';
+import type { LivenessFailure } from './verdict.ts';
+
+/** One success is enough. A correct cluster may be unlucky in one run, but not in all of these. */
+const attempts = 4;
+
+/** So many leaders follow each other. */
+const leaders = 4;
+
+/** In this time, an old leader hears of the new one, and a command is committed. */
+const pauseMs = 100;
+
+/** Undefined if the node keeps working. */
+export function checkLiveness(
+  node: RaftNode,
+  { rubric, node: ours }: Assignment,
+  known: readonly Plan[],
+  seed: number,
+  maxThrows: number,
+): LivenessFailure | undefined {
+  const nodes = unknownCluster(known);
+  const random = randomFrom(seed);
+  const seeds = Array.from({ length: attempts }, () => random.between(1000, 1_000_000));
+  const leading = new Set<RaftNode>();
+  /** What went wrong in the last attempt, if all of them failed. */
+  const problemOf = (each: RaftNode, task: (run: Run) => void): string | undefined => {
+    const drive = (run: Run) => {
+      run.listen(({ after }) => after?.role === 'leader' && leading.add(each));
+      task(run);
+    };
+    const about = { name: 'at-work', title: '', paper: '', says: '', runs: attempts };
+    const trial: Trial = { ...about, nodes: () => nodes, play: drive };
+    let problem: string | undefined;
+    for (const seed of seeds) {
+      const plan: Plan = { kind: 'fixed', script: trial, goal: trial, seed };
+      const { stopped, threw } = play(plan, each, rubric, { checks: [], maxThrows });
+      if (!stopped) return undefined;
+      problem = threw && !(stopped instanceof Missed) ? 'a node fails in a step' : stopped.message;
+    }
+    return problem;
+  };
+  const withCommands = rubric.abilities.commands ? [leadOnRequest, commitCommand] : [];
+  for (const task of [replaceLeaders, ...withCommands]) {
+    const problem = problemOf(node, task);
+    // Not every protocol does all of it: Paxos has no log, and no leader until it gets a command.
+    if (problem === undefined || problemOf(ours, task) !== undefined) continue;
+    return {
+      says: `It fails all ${attempts} runs of ${nodes.length} nodes that were drawn from the seed. In the last one, ${problem}.`,
+      isTotal: !leading.has(node),
+    };
+  }
+  return undefined;
+}
+
+/** Early chapters have so few states that the other runs go through most of them. With other peers, every state is new. */
+function unknownCluster(known: readonly Plan[]): NodeId[] {
+  const sizes = new Set(known.map(({ script, seed }) => script.nodes(seed).length));
+  let size = 3;
+  while (sizes.has(size)) size++;
+  return Array.from({ length: size }, (_, place) => String.fromCharCode(65 + place));
+}
+
+const leadersIn = (run: Run): NodeId[] =>
+  run.cluster.nodes.filter((id) => run.stateOf(id).role === 'leader');
+
+function replaceLeaders(run: Run): void {
+  for (let count = 0; count < leaders; count++) {
+    const old = leadersIn(run);
+    run.partition(others(run, ...old), ...old.map((id) => [id]));
+    if (!waitFor(run, leaderWithinMs, () => leadersIn(run).some((id) => !old.includes(id)))) {
+      const since =
+        old.length === 0 ? 'without faults' : `while ${old.join(' and ')} cannot be reached`;
+      miss(`no node becomes leader in ${leaderWithinMs} ms ${since}`);
+    }
+    run.heal();
+    run.runFor(pauseMs);
+  }
+}
+
+/** A client sends a command again and again, until a step shows what it waits for. */
+function askUntil(run: Run, what: string, shows: (step: Step, command: string) => boolean): void {
+  const command = `x=${run.random.between(1000, 1_000_000)}`;
+  let isShown = false;
+  run.listen((step) => (isShown ||= shows(step, command)));
+  const withinMs = 2 * leaderWithinMs;
+  for (let waitedMs = 0; waitedMs < withinMs; waitedMs += pauseMs) {
+    run.request(leadersIn(run)[0] ?? run.random.pick(run.cluster.nodes), command);
+    if (waitFor(run, pauseMs, () => isShown)) return;
+  }
+  miss(`no node ${what} in ${withinMs} ms without faults`);
+}
+
+const leadOnRequest = (run: Run): void =>
+  askUntil(run, 'becomes leader', ({ after }) => after?.role === 'leader');
+
+const commitCommand = (run: Run): void =>
+  askUntil(
+    run,
+    'commits a command',
+    ({ after, effects = [] }, command) =>
+      effects.some((effect) => effect.type === 'apply' && effect.command === command) ||
+      (after !== undefined && logOf(after).entryAt(after.commitIndex ?? 0)?.command === command),
+  );

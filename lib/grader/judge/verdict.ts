@@ -1,0 +1,78 @@
+// What judging a node finds: its verdict, and the failures in it. policy.ts says what they cost.
+
+import type { Violation } from '../../checks/property.ts';
+import type { Check } from '../../checks/stakes.ts';
+import type { Schedule } from '../../search/shorten.ts';
+import type { Expectation, ShortRun, Trial } from '../../trials/trial.ts';
+import type { Plan } from './plans.ts';
+import type { Stall } from '../diagnose/stall.ts';
+
+export interface Verdict {
+  /** A name that the contract fixes and the node does not use. Then nothing else counts. */
+  readonly contract?: string;
+  /** The run in which it breaks the contract, if a single run shows that. */
+  readonly breach?: Schedule;
+  /** A gap of an exercise that the node got to. Then nothing else counts. */
+  readonly gap?: string;
+  /** Why its safety is unknown: it stopped answering at a limit, or a check could not read it. */
+  readonly exhausted?: string;
+  /** Whether runs were left out because so many were stopped as a flood. */
+  readonly keepsFlooding?: true;
+  readonly missed: ReadonlyMap<Trial, Failure>;
+  readonly unsafe?: Failure;
+  /** The first time that it threw, in the runs that are the same for everybody. */
+  readonly threw?: Failure;
+  readonly noProgress?: LivenessFailure;
+  /** Where it departs from the paper, or throws. */
+  readonly departures: readonly Failure[];
+  readonly differences: readonly Failure[];
+  /** For each kind of small cases, the number of runs that got to their case. */
+  readonly covered: ReadonlyMap<ShortRun, number>;
+  /** How long the runs of each goal took, and those without one. */
+  readonly milliseconds: ReadonlyMap<Trial | undefined, number>;
+}
+
+/** A node stops working in the random runs that it cannot know. */
+export interface LivenessFailure {
+  /** What was shown, as a sentence. */
+  readonly says: string;
+  /** Whether it does not even elect a first leader. */
+  readonly isTotal: boolean;
+}
+
+/** Something that went wrong, and the run up to there. */
+export type Failure = BrokenCheck | FailedStep | MissedGoal;
+
+interface FailedRun extends Schedule {
+  readonly plan: Plan;
+  /** What it means for a cluster, in one sentence. */
+  readonly harm: string;
+}
+
+export interface BrokenCheck extends FailedRun {
+  readonly kind: 'check';
+  readonly check: Check;
+  readonly violation: Violation;
+}
+
+/** A node throws, or is stopped at a limit. */
+export interface FailedStep extends FailedRun {
+  readonly kind: 'throw' | 'limit';
+  readonly check?: never;
+  readonly violation: Violation;
+}
+
+/** Something did not happen in time, or the run could not go on. */
+export interface MissedGoal extends FailedRun {
+  readonly kind: 'miss';
+  readonly check?: never;
+  readonly violation?: never;
+  readonly problem: string;
+  readonly expectation?: Expectation;
+  /** What ended the run, if it was not a deadline. */
+  readonly error?: Error;
+  /** Whether the acts end before the deadline. */
+  readonly isCut?: boolean;
+  /** What the cluster does until the deadline. Only an explained failure has it. */
+  readonly standstill?: Stall | undefined;
+}

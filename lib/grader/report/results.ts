@@ -1,0 +1,193 @@
+// Turns a verdict into one result for each test: the goals, `paper`, and `safety`. policy.ts decides which of them fail.
+
+import type { RaftNode } from '../../node/contract.ts';
+import type { Unscored } from './manifest.ts';
+import type { Assignment } from '../../chapter/assignment.ts';
+import { isAboutSafety } from '../../checks/stakes.ts';
+import type { Cause } from '../diagnose/evidence.ts';
+import { tapeCodeForCheck, tapeCodeForGoal } from './tape-code.ts';
+import type { Explanation } from '../diagnose/diagnose.ts';
+import type { Failure, Verdict } from '../judge/verdict.ts';
+import { goalFailureReason, paperFailureReason, safetyFailureReason } from '../score/score.ts';
+import { problemOf, problemOfBreach } from '../describe/describe.ts';
+import { findThrowStack } from '../diagnose/throw-stack.ts';
+import { sayExplained, sayUnexplained } from '../render/full-text.ts';
+import type { Source } from '../describe/sentences.ts';
+import { placeOf, sayNote, sayRule } from '../describe/sentences.ts';
+
+/** Something that is worth points. */
+export interface Test {
+  readonly name: string;
+  readonly title: string;
+}
+
+export const paperTest: Test = { name: 'paper', title: 'Otherwise keeps to the paper' };
+export const safetyTest: Test = { name: 'safety', title: 'Is safe, whatever the network does' };
+
+/** In the order in which they are shown. */
+export const testsOf = ({ rubric }: Assignment): Test[] => [...rubric.goals, paperTest, safetyTest];
+
+/** The result of a test in which nothing went wrong. */
+export const passingResult = (assignment: Assignment, { name, title }: Test): Unscored => ({
+  id: `${assignment.name}/${name}`,
+  name: `${assignment.title}: ${title}`,
+  chapter: assignment.name,
+  status: 'passed',
+  verdict: 'passed',
+  details: '',
+  milliseconds: 0,
+});
+
+/** A result for each test, all with the same verdict. */
+export const failAll = (
+  assignment: Assignment,
+  verdict: string,
+  more: Partial<Unscored> = {},
+): Unscored[] =>
+  testsOf(assignment).map((test) => ({
+    ...passingResult(assignment, test),
+    status: 'failed',
+    verdict,
+    ...more,
+  }));
+
+export interface Context {
+  readonly explanation?: Explanation | undefined;
+  /** The rule that makes the node break the contract. */
+  readonly causeOfContract?: Cause | undefined;
+  /** What else the result of the explained failure has. */
+  readonly shown?: Pick<Unscored, 'picture' | 'command' | 'trace' | 'notes'> | undefined;
+  readonly source?: Source | undefined;
+  /** The node, with errors that say where they were thrown. */
+  readonly traced?: RaftNode | undefined;
+  /** The goals for which a course gives no points. A node can earn the points for safety without them. */
+  readonly waived?: readonly string[] | undefined;
+  readonly notes?: readonly string[];
+}
+
+export function resultsOf(
+  assignment: Assignment,
+  verdict: Verdict,
+  context: Context = {},
+): Unscored[] {
+  const { contract, gap, departures, differences, milliseconds } = verdict;
+  if (gap !== undefined)
+    return failAll(assignment, `The rule ${gap} is still to be written.`, { waitsForTodo: true });
+  if (contract !== undefined) {
+    const { causeOfContract: cause, source } = context;
+    const says = `it does not keep the contract: ${contract}`;
+    const blame = cause && {
+      details: sayRule(cause, source),
+      problem: problemOfBreach(assignment, says, cause, source),
+      ...placeOf(cause, source),
+    };
+    return failAll(assignment, says, blame);
+  }
+  const resultOf = (test: Test, failure: Failure | string | undefined, took = 0): Unscored => ({
+    ...passingResult(assignment, test),
+    code: codeOf(assignment, test),
+    milliseconds: Math.round(took),
+    ...(failure !== undefined && { status: 'failed', ...said(assignment, failure, context) }),
+  });
+  const { goals } = assignment.rubric;
+  const paper = paperFailureReason(goals, verdict);
+  const safety = safetyFailureReason(assignment, verdict, context.waived);
+  const uncharged = departures.filter((each) => each !== paper).map(sayNote);
+  // If `paper` passes only because a missed goal has cost points already, the departures are listed under that goal.
+  const missed = paper === undefined && uncharged.length > 0 ? [...verdict.missed.keys()] : [];
+  const charged = missed.find(({ name }) => !context.waived?.includes(name)) ?? missed[0];
+  const notes = [
+    ...(context.notes ?? []),
+    ...(charged ? [] : uncharged),
+    ...differences.map(sayNote),
+  ];
+  return [
+    ...goals.map((goal) =>
+      withNotes(
+        resultOf(goal, goalFailureReason(goal, verdict), milliseconds.get(goal)),
+        goal === charged ? [notChargedTwice, ...uncharged] : [],
+      ),
+    ),
+    {
+      ...withNotes(resultOf(paperTest, paper), notes),
+      ...(charged && { details: sayLeftOut(charged) }),
+    },
+    {
+      ...resultOf(safetyTest, safety, milliseconds.get(undefined)),
+      ...(safety === undefined && { details: sayCovered(assignment, verdict) }),
+    },
+  ];
+}
+
+/** What a pass of `safety` covers. */
+function sayCovered({ rubric: { smallCases } }: Assignment, { covered }: Verdict): string {
+  const kinds = smallCases.map((kind) => {
+    const count = covered.get(kind) ?? 0;
+    return count === kind.runs
+      ? `every small case of ${kind.covers}`
+      : `the ${count} of ${kind.runs} small runs of ${kind.covers} that it could be steered through`;
+  });
+  return kinds.length > 0 ? `The runs include ${kinds.join(', and ')}. That is no proof.` : '';
+}
+
+const withNotes = (result: Unscored, notes: readonly string[]): Unscored =>
+  notes.length > 0 ? { ...result, notes: [...(result.notes ?? []), ...notes] } : result;
+
+function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
+  if (test === safetyTest) return checks.filter(isAboutSafety).map(tapeCodeForCheck).join('\n');
+  if (test !== paperTest) return tapeCodeForGoal(test);
+  return checks
+    .filter(({ stake }) => stake === 'departure')
+    .map(tapeCodeForCheck)
+    .join('\n');
+}
+
+const notChargedTwice = `The node also departs from the paper, as follows. That costs no extra points in "${paperTest.title}", because the same mistake may be why it misses a goal.`;
+
+const sayLeftOut = ({ title }: Test) =>
+  `This test doesn't count the departures listed under "${title}", so that no mistake costs twice. They still need a repair.`;
+
+function said(
+  assignment: Assignment,
+  failure: Failure | string,
+  { explanation, shown, source, traced }: Context,
+): Partial<Unscored> {
+  if (typeof failure === 'string') return { verdict: failure };
+  const told = explanation?.of === failure ? explanation.shortest : failure;
+  const thrownAt = traced ? findThrowStack(traced, told) : [];
+  if (explanation?.of !== failure) return { ...sayUnexplained(failure, thrownAt), ...thrownAt[0] };
+  const { cause } = explanation;
+  return {
+    ...sayExplained(assignment, explanation, source, thrownAt),
+    isMain: true,
+    problem: problemOf(assignment, explanation, source, thrownAt),
+    ...shown,
+    ...(cause && {
+      finding: {
+        rule: cause.rule,
+        paper: cause.paper,
+        condition: cause.condition,
+        step: cause.step,
+      },
+      ...placeOf(cause, source),
+    }),
+    ...thrownAt[0],
+  };
+}
+
+/** The results of an exercise in which our rules stood in for some. Goals earn the share of the rules that are written. */
+export function asUnfinished(
+  results: readonly Unscored[],
+  unwritten: readonly string[],
+  gaps: number,
+): Unscored[] {
+  const share = 1 - unwritten.length / gaps;
+  const verdict = `Still to be written: ${unwritten.join(', ')}. Until then, our rules stand in.`;
+  const whyShare = `With ${gaps - unwritten.length} of ${gaps} rules written, a test that passes earns that share of its points.`;
+  return results.map((result) => {
+    if (result.status !== 'passed') return result;
+    return result.id.endsWith(`/${safetyTest.name}`)
+      ? { ...result, status: 'failed', verdict, details: '', waitsForTodo: true }
+      : { ...result, share, details: `${result.details} ${whyShare}`.trimStart() };
+  });
+}

@@ -1,0 +1,12 @@
+// Our own goals and checks as the code of a tape suite.
+
+import type { Check } from '../../checks/stakes.ts';
+import type { Trial } from '../../trials/trial.ts';
+
+const quoted = (text: string) => `'${text.replaceAll("'", "\\'")}'`;
+
+export const tapeCodeForGoal = ({ name }: Pick<Trial, 'name'>): string =>
+  `reaches(t, ${quoted(name)});`;
+
+export const tapeCodeForCheck = ({ property }: Check): string =>
+  `keeps(t, ${quoted(property.name)});`;

@@ -1,0 +1,47 @@
+// Explains one failing run of a tape suite as the grader would: what the node did in a shortened run, the cause, and the harm.
+
+import type { Assignment } from '../../chapter/assignment.ts';
+import type { Check } from '../../checks/stakes.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import { byRule } from '../../rules/by-rule.ts';
+import { explain } from '../diagnose/diagnose.ts';
+import type { Failure } from '../judge/verdict.ts';
+import { judge } from '../judge/judge.ts';
+import type { Plan } from '../judge/plans.ts';
+import { JsonNode } from '../sandbox/json-node.ts';
+import type { Source } from '../describe/sentences.ts';
+import { sayExplained } from '../render/full-text.ts';
+
+export interface Diagnosis {
+  readonly says: string;
+  /** The run whose steps it counts. */
+  readonly shortest?: Failure;
+}
+
+/** Without a check, the run misses its goal, or a node throws in it. Undefined if the grader has nothing to add. */
+export function diagnoseRun(
+  assignment: Assignment,
+  { node, source }: { readonly node: RaftNode; readonly source?: Source | undefined },
+  plan: Plan,
+  check: Check | undefined,
+): Diagnosis | undefined {
+  const rubric = { ...assignment.rubric, checks: check ? [check] : [] };
+  // In a drawn run, the grader would ignore a throw.
+  const known: Plan = plan.kind === 'drawn' ? { ...plan, kind: 'fixed' } : plan;
+  // A single run has too few messages to tell whether the node has misnamed one.
+  const { contract: _, ...verdict } = judge({ ...assignment, rubric }, node, plan.seed, {
+    plans: [known],
+  });
+  if (verdict.gap !== undefined) return { says: `The rule ${verdict.gap} is still to be written.` };
+  const departures = verdict.departures.filter((each) => each.check === check);
+  const explanation = explain(
+    assignment,
+    node,
+    { ...verdict, departures, ...(check && { missed: new Map() }) },
+    () => (node instanceof JsonNode ? node.byRule() : byRule(node)),
+  );
+  if (!explanation) return undefined;
+  const { shortest } = explanation;
+  const said = sayExplained(assignment, explanation, source, []);
+  return { says: `${said.verdict}\n${said.details}`, shortest };
+}

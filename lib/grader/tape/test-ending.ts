@@ -1,0 +1,30 @@
+// Tells from the source of a test whether it ends by `t.end` or `t.plan`. A run can't tell: the call may come from a timer.
+
+import type { Syntax } from '../../exercise/tree.ts';
+import { allIn, calleeOf, itemsOf, keyOf, referenceIn, treeOf } from '../../exercise/tree.ts';
+
+const isEnding = (name: string | undefined) => name === 'end' || name === 'plan';
+
+const takesEnding = (pattern: Syntax | undefined) =>
+  pattern?.kind === 'ObjectPattern' && itemsOf(pattern).some((field) => isEnding(keyOf(field)));
+
+export function endsExplicitly(source: string): boolean {
+  const all = allIn(treeOf(`(${source})`));
+  const [parameter] = itemsOf(all.find(({ kind }) => kind === 'ParamList'));
+  const callsEnding = all.some((each) => isEnding(calleeOf(each)));
+  if (parameter?.kind === 'Spread') return callsEnding;
+  if (parameter?.kind !== 'VariableDefinition') return takesEnding(parameter);
+  const isTest = (each: Syntax | undefined) => referenceIn(each).join('.') === parameter.text;
+  const members = all.filter(
+    (each) => each.kind === 'MemberExpression' && isTest(each.children[0]),
+  );
+  const isTakenApart = ({ children }: Syntax) =>
+    children.some((each, at) => takesEnding(each) && isTest(children[at + 2]));
+  // Once the test is handed on, it may come back under another name, as in `later(t, (same) => same.end())`.
+  const isHandedOn = all.filter(isTest).length > members.length;
+  return (
+    members.some((each) => isEnding(keyOf(each))) ||
+    all.some(isTakenApart) ||
+    (isHandedOn && callsEnding)
+  );
+}

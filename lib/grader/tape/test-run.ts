@@ -1,0 +1,97 @@
+// The cluster that a course's test starts, and the error that ends the test if a node throws or is unsafe.
+
+import { join, sep } from 'node:path';
+import type { Violation } from '../../checks/property.ts';
+import { describeViolation } from '../../checks/property.ts';
+import { isAboutSafety } from '../../checks/stakes.ts';
+import type { NodeId, RaftNode } from '../../node/contract.ts';
+import type { Assignment } from '../../chapter/assignment.ts';
+import { safetyOf } from '../../chapter/rubric.ts';
+import { root } from '../../root.ts';
+import type { Schedule } from '../../search/shorten.ts';
+import { endless } from '../../trials/trial.ts';
+import type { Diagnosis } from './diagnose-run.ts';
+import { diagnoseRun } from './diagnose-run.ts';
+import { planReplay } from '../judge/plans.ts';
+import { severalLines } from '../report/clean.ts';
+import { WaitingRun } from './waiting-run.ts';
+import type { Source } from '../describe/sentences.ts';
+
+/** The node that is tested. */
+export interface Subject {
+  readonly node: RaftNode;
+  readonly seed: number;
+  readonly source?: Source | undefined;
+  /** Whether to look for the cause as soon as a test fails. That can use up a node's limits, so not where tests are worth points. */
+  readonly explains?: boolean;
+  /** Gets each run that may explain a failure. Its acts may still grow. */
+  readonly show?: (run: Schedule & { readonly seed: number }) => void;
+  /** Hears of each check that is skipped, in a sentence. */
+  readonly onSkip?: (note: string) => void;
+}
+
+/** Five of our nodes take about 200 steps in a second. */
+const maxSteps = 200_000;
+
+/** A step in which a node throws or is unsafe ends the test, so that no test can forget to look. */
+export class TestRun extends WaitingRun {
+  constructor(assignment: Assignment, subject: Subject, nodes: readonly NodeId[]) {
+    const { node, seed, explains = false } = subject;
+    super(node, { nodes, seed, properties: safetyOf(assignment.rubric) });
+    const errorAt = (violation: Violation) => {
+      const check = assignment.rubric.checks.find(
+        (each) => isAboutSafety(each) && each.property.name === violation.property,
+      );
+      const plan = { ...planReplay('course-test', { nodes, acts: [...this.acts] }), seed };
+      return new Violated(
+        violation,
+        explains,
+        () => check && diagnoseRun(assignment, subject, plan, check),
+      );
+    };
+    this.listen(() => {
+      if (this.violation) throw errorAt(this.violation);
+      if (this.steps > maxSteps) throw new Error(endless(maxSteps));
+    });
+  }
+}
+
+/** tape prints the stack of an error. So that is where the diagnosis goes, in place of the simulator's frames. */
+export class Violated extends Error {
+  readonly #diagnose: () => Diagnosis | undefined;
+  #diagnosis: Diagnosis | undefined;
+
+  constructor(violation: Violation, explainsNow: boolean, diagnose: () => Diagnosis | undefined) {
+    super(describeViolation(violation), { cause: violation });
+    this.#diagnose = diagnose;
+    const diagnosis = explainsNow && this.diagnosis();
+    const says = diagnosis
+      ? `The steps below are those of a shortened run.\n${diagnosis.says}`
+      : this.message;
+    this.stack = [severalLines(says), ...framesOfTest()].join('\n');
+  }
+
+  diagnosis(): Diagnosis | undefined {
+    return (this.#diagnosis ??= this.#diagnose());
+  }
+}
+
+/** The frames of the current stack that belong neither to us, nor to a package, nor to Node.js. */
+function framesOfTest(): string[] {
+  const foreign = [join(root, 'lib', sep), join(root, 'dist', sep), 'node_modules', 'node:'];
+  const { stack = '' } = withStackLimit(Infinity, () => new Error());
+  return stack
+    .split('\n')
+    .filter((frame) => /:\d+\)?$/.test(frame) && !foreign.some((each) => frame.includes(each)));
+}
+
+/** An error that is created during `run` keeps at most this many frames. */
+export function withStackLimit<T>(frames: number, run: () => T): T {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = frames;
+  try {
+    return run();
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}

@@ -1,0 +1,213 @@
+// What a tape suite can do with the node that it tests: start clusters of it, and ask for our own goals and checks.
+
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { Test } from 'tape';
+import type { Check } from '../../checks/stakes.ts';
+import { isAboutSafety } from '../../checks/stakes.ts';
+import { describeViolation } from '../../checks/property.ts';
+import type { NodeId } from '../../node/contract.ts';
+import type { Assignment } from '../../chapter/assignment.ts';
+import { named } from '../../terminal/flags.ts';
+import type { Trial } from '../../trials/trial.ts';
+import { Missed } from '../../trials/trial.ts';
+import type { Diagnosis } from './diagnose-run.ts';
+import { diagnoseRun } from './diagnose-run.ts';
+import { planRuns } from '../judge/plans.ts';
+import type { Plan } from '../judge/plans.ts';
+import type { RunOutcome } from '../judge/play.ts';
+import { checksFor, play } from '../judge/play.ts';
+import { oneLine } from '../report/clean.ts';
+import { causeInYaml } from '../report/tap.ts';
+import type { Subject } from './test-run.ts';
+import { TestRun, withStackLimit } from './test-run.ts';
+
+export interface UnderTest {
+  /** Starts a cluster of these nodes, by default A, B, and C. */
+  readonly start: (...nodes: NodeId[]) => TestRun;
+  /** Plays the runs of one of our goals, and says how it is missed. Undefined if it is reached. */
+  readonly missed: (goal: string) => string | undefined;
+  /** Says how one of our checks is broken in any of our runs. Undefined if no run shows that. Where tests are worth points, it also says if the check is undecided. */
+  readonly broken: (check: string) => string | undefined;
+  /** Asserts that the node reaches one of our goals, and explains a failure in its YAML. */
+  readonly reaches: (t: Test, goal: string) => void;
+  /** The same for one of our checks. If it is not broken, but a run was cut short, it is undecided: the assertion is skipped, or fails where tests are worth points. */
+  readonly keeps: (t: Test, check: string) => void;
+}
+
+export interface SuiteSubject extends Subject {
+  /** Whether the tests are worth points. Then an undecided check fails, or a node would gain by breaking another check sooner. */
+  readonly isScored?: boolean;
+}
+
+/** Whose node a suite tests, for the first and the last line of its output. */
+export const sayWhose = (
+  { name }: Assignment,
+  submission: string | undefined,
+  seed: number,
+): string =>
+  submission === undefined
+    ? `our own solution, not a submission (${name}, seed ${seed})`
+    : `${oneLine(submission)} (${name}, seed ${seed})`;
+
+/** The comments below tape's totals. */
+export const closingComments = (whose: string, skipped: number): string =>
+  (skipped > 0 ? `# Skipped checks, which tape counts as passes: ${skipped}\n` : '') +
+  `# Tested ${whose}\n`;
+
+/** Why `reaches` or `keeps` fails. It is no Error, because tape would print the stack, and `prove` stops at that. */
+export class Unmet {
+  readonly message: string;
+
+  constructor(message: string) {
+    this.message = message;
+  }
+}
+
+/** A run that misses a goal, or in which a check is not kept. */
+interface Found {
+  readonly plan: Plan;
+  readonly acts: RunOutcome['acts'];
+  readonly says: string;
+  readonly check?: Check | undefined;
+}
+
+/** What all of our runs show about the checks. */
+interface Breaches {
+  readonly found: Found[];
+  /** Why a run was not checked to its end. */
+  cutShort?: string | undefined;
+}
+
+/** `subject` is asked only once a test runs, because a submission takes time to load. */
+export function underTestOf(assignment: Assignment, subject: () => SuiteSubject): UnderTest {
+  const { rubric } = assignment;
+  const properties = rubric.checks.map(({ property }) => property);
+  const misses = new Map<Trial, Found | undefined>();
+  const diagnoses = new Map<Found, Diagnosis | undefined>();
+  let breaches: Breaches | undefined;
+
+  const missOf = (goal: Trial) => {
+    if (!misses.has(goal)) misses.set(goal, firstMiss(assignment, subject(), goal));
+    return misses.get(goal);
+  };
+  const allBreaches = () => (breaches ??= breachesIn(assignment, subject()));
+  // A node that throws has not shown that it keeps anything.
+  const breachOf = (wanted: Check['property']) =>
+    allBreaches().found.find(({ check }) => !check || check.property === wanted);
+
+  function whyUnearned({ name }: Check['property']): string | undefined {
+    const { cutShort } = allBreaches();
+    if (cutShort === undefined || !subject().isScored) return undefined;
+    return `"${name}" is undecided, so it earns no points. Repair this first: ${cutShort}.`;
+  }
+
+  function shown(found: Found, diagnosis?: Diagnosis): string {
+    const { script, seed, start } = found.plan;
+    const { acts } = diagnosis?.shortest ?? found;
+    subject().show?.({ nodes: script.nodes(seed), acts, seed, ...(start && { start }) });
+    return (diagnosis ?? found).says;
+  }
+
+  function assert(t: Test, claim: string, found: Found | undefined): void {
+    if (!found) return t.pass(claim);
+    if (subject().explains && !diagnoses.has(found)) {
+      // These come first, so that no result depends on what explaining leaves of the node's limits.
+      rubric.goals.forEach(missOf);
+      allBreaches();
+      diagnoses.set(found, diagnoseRun(assignment, subject(), found.plan, found.check));
+    }
+    fail(t, claim, shown(found, diagnoses.get(found)));
+  }
+
+  return {
+    start(...given) {
+      const { seed, show } = subject();
+      const nodes = given.length > 0 ? given : ['A', 'B', 'C'];
+      const run = new TestRun(assignment, subject(), nodes);
+      show?.({ nodes, acts: run.acts, seed });
+      return run;
+    },
+    missed(name) {
+      const found = missOf(named(name, rubric.goals, 'goal'));
+      return found && shown(found);
+    },
+    broken(name) {
+      const property = named(name, properties, 'check');
+      const found = breachOf(property);
+      return found ? shown(found) : whyUnearned(property);
+    },
+    reaches(t, name) {
+      const goal = named(name, rubric.goals, 'goal');
+      assert(t, `reaches the goal "${goal.title}"`, missOf(goal));
+    },
+    keeps(t, name) {
+      const property = named(name, properties, 'check');
+      const found = breachOf(property);
+      const { cutShort } = allBreaches();
+      if (found || cutShort === undefined)
+        return assert(t, `shows no violation of "${property.name}"`, found);
+      const claim = `"${property.name}" is undecided`;
+      const unearned = whyUnearned(property);
+      if (unearned !== undefined) return fail(t, claim, unearned);
+      t.skip(claim, { skip: cutShort });
+      subject().onSkip?.(`${claim}, because ${cutShort}.`);
+    },
+  };
+}
+
+function firstMiss(
+  assignment: Assignment,
+  { node, seed }: Subject,
+  goal: Trial,
+): Found | undefined {
+  for (const plan of planRuns(assignment, seed).filter((each) => each.goal === goal)) {
+    const { acts, stopped } = play(plan, node, assignment.rubric, { checks: [], maxThrows: 100 });
+    if (stopped) return { plan, acts, says: stopped.message };
+  }
+  return undefined;
+}
+
+function breachesIn(assignment: Assignment, { node, seed }: Subject): Breaches {
+  const watching = { checks: checksFor(node, assignment.rubric), maxThrows: 1 };
+  const breaches: Breaches = { found: [] };
+  for (const plan of planRuns(assignment, seed)) {
+    const played = play(plan, node, assignment.rubric, watching);
+    const { broken, threw } = played;
+    const all = [...broken, ...(threw ? [[undefined, threw.violation] as const] : [])];
+    for (const [check, violation] of all) {
+      const acts = played.acts.slice(0, violation.later.step);
+      breaches.found.push({ plan, check, acts, says: describeViolation(violation) });
+    }
+    breaches.cutShort ??= whyCutShort(played);
+  }
+  return breaches;
+}
+
+function whyCutShort({ broken, unread, stopped }: RunOutcome): string | undefined {
+  const unsafe = [...broken.keys()].find(isAboutSafety);
+  if (unsafe) return `a run was cut short when it broke "${unsafe.property.name}"`;
+  if (unread) return `our check "${unread.property.name}" cannot read the node's state`;
+  // A run that misses its goal has been checked up to the deadline.
+  if (!stopped || stopped instanceof Missed) return undefined;
+  return `a run was cut short: ${oneLine(stopped.message)}`;
+}
+
+function fail(t: Test, claim: string, why: string): void {
+  // tape would begin an error's stack with `|-`, at which `prove` stops. But it copies the operator into the YAML as it is.
+  const operator = ['fail', ...causeInYaml(why)].join('\n    ');
+  const extra = { message: claim, operator, error: new Unmet(why) };
+  // With a stack, tape would name this line as the place of the failure.
+  withStackLimit(0, () => t.fail(claim, extra));
+}
+
+/** Gets the assignment that a suite names in `underTest`. */
+type SubjectFor = (assignment: Assignment) => SuiteSubject;
+
+const graded = new AsyncLocalStorage<SubjectFor>();
+
+/** The node that the grader tests while it runs a suite; undefined if the suite runs by itself. */
+export const gradedSubject = (assignment: Assignment): SuiteSubject | undefined =>
+  graded.getStore()?.(assignment);
+
+export const whileGrading = <T>(subjectFor: SubjectFor, run: () => T): T =>
+  graded.run(subjectFor, run);

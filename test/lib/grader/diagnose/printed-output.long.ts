@@ -1,0 +1,45 @@
+// A student's prints come with the verdict.
+
+import test from 'tape';
+import { solutionText } from '../../../../apps/grader/exercises.ts';
+import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { judgeJob } from '../../../../apps/grader/judge-job.ts';
+import { chapterNamed } from '../../../support.ts';
+
+const voting = chapterNamed('03-voting');
+const vote = 'me.votedFor = request.from;';
+
+async function judged(code: string) {
+  const submitted = submittedText(voting, solutionText(voting).replace(vote, code));
+  const job = { kind: 'runs', chapter: voting.name, submitted, seed: 1, waived: [] };
+  const looks = [];
+  const { results } = await judgeJob({ ...job, skipsSandbox: true, looksFirst: true }, (told) => {
+    if (told.firstLook) looks.push(told.firstLook.failure);
+  });
+  return { results, looks, main: results.find(({ isMain }) => isMain) };
+}
+
+test('a failure has the prints of its step, but the first answer does not wait for them', async (t) => {
+  const { looks, main } = await judged("console.log('votes', new Set([1]));");
+  t.equal(looks[0].printed, undefined);
+  for (const { facts, printed } of [looks[1], main.problem]) {
+    const [step] = /^step \d+/m.exec(facts.join('\n'));
+    t.match(printed.join('\n'), new RegExp(`^${step}, \\w: votes \\[1\\]$`));
+  }
+});
+
+test('a correct node that floods the terminal passes, and gets a harmless sample', async (t) => {
+  const log = String.raw`console.log('\x1b[31mred\x1b[2J\r\u202e\n' + 'x'.repeat(900));`;
+  const { results } = await judged(`for (let i = 0; i < 99; i++) ${log} ${vote}`);
+  t.ok(results.every(({ status }) => status === 'passed'));
+  const [{ printed }] = results;
+  t.match(printed[0], /^\w: red\ufffd\[2J\ufffd\ufffd$/);
+  t.equal(printed.length, 50);
+  t.ok(printed.every((line) => line.length <= 500));
+});
+
+test('what is printed before an error is shown, and `print` is as unknown as in `grade`', async (t) => {
+  const { main } = await judged(`console.log('before'); print('x'); ${vote}`);
+  t.match(main.verdict + main.details, /print'? is not defined/);
+  t.match(main.problem.printed.join('\n'), /^step \d+, \w: before$/);
+});

@@ -1,0 +1,115 @@
+// Slips in solutions that differ from ours, and slips that end a step, get their rule and their line.
+
+import test from 'tape';
+import { solutionText } from '../../../../apps/grader/exercises.ts';
+import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { scriptRunner } from '../../../../apps/grader/runner.ts';
+import { Pulse } from '../../../../apps/grader/pulse.ts';
+import { assess } from '../../../../lib/grader/assess.ts';
+import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
+import type { Run } from '../../../../lib/cluster/run.ts';
+import { electA } from '../../../../lib/exercise/step-runs.ts';
+import type { Edit } from '../../../bugs/edited.ts';
+import { withEdits } from '../../../bugs/edited.ts';
+import { chapterNamed } from '../../../support.ts';
+
+async function judged(chapter, edits: readonly Edit[], isDirect = true) {
+  const text = withEdits(solutionText(chapterNamed(chapter.name)), edits);
+  const pulse = isDirect ? new Pulse() : undefined;
+  const runner = await scriptRunner(submittedText(chapter, text), { pulse });
+  const options = { ...smokeTestOptions(chapter), source: { file: 'exercise.ts', text } };
+  const { explanation, results } = await runner.use(async (node) =>
+    assess(chapter, node, 1, options).explained({ traced: await runner.traced() }),
+  );
+  const result = results.find(({ isMain }) => isMain) ?? results[0];
+  return { ...result, cause: explanation?.cause, code: text.split('\n')[result.line - 1] };
+}
+
+/** As an exercise that asks for every rule. */
+const preVote = { ...chapterNamed('07-prevote'), finished: [] };
+const replication = chapterNamed('04-replication');
+
+/** The first edit is harmless, but our start-pre-vote would hide the second. */
+const noContactTimer: Edit[] = [
+  ['me.leaderId = null;\n    me.hearsLeader = false;', ''],
+  ['act.restartContactTimer();', ''],
+];
+
+test('if either of two rules cures a run, both are named, without their harmless differences', async (t) => {
+  const { cause } = await judged({ ...preVote, steps: [] }, noContactTimer);
+  t.deepEqual([cause.rule, cause.alternative?.rule], ['follow-leader', 'start-pre-vote']);
+  t.deepEqual(cause.missing, [{ type: 'restartTimer', timer: 'contact' }]);
+  t.deepEqual(
+    cause.alternative?.fields.map(({ name }) => name),
+    ['hearsLeader'],
+  );
+});
+
+test('a step of the exercise decides between two rules', async (t) => {
+  const play = (run: Run) => {
+    electA(run);
+    run.timeout('B', 'contact');
+  };
+  const steps = [{ nodes: ['A', 'B', 'C'], rules: [], play }];
+  const { cause } = await judged({ ...preVote, steps }, noContactTimer);
+  t.deepEqual([cause.rule, cause.alternative], ['follow-leader', undefined]);
+});
+
+test("a rule that comes finished is not blamed if one of the student's explains the run", async (t) => {
+  const given = preVote.node.rules.find(({ name }) => name === 'start-pre-vote');
+  const chapter = { ...preVote, steps: [], finished: [given] };
+  const { cause } = await judged(chapter, noContactTimer);
+  t.deepEqual([cause.rule, cause.alternative], ['follow-leader', undefined]);
+});
+
+test('an endless loop has its rule and its line', async (t) => {
+  const loop = 'while (me.lastApplied < me.commitIndex) me.log.entryAt(me.lastApplied);';
+  const { cause, code } = await judged(replication, [['do {', `${loop}\n$&`]], false);
+  t.deepEqual([cause?.rule, code?.trim()], ['apply-committed', loop]);
+});
+
+test('a log that is cut at NaN has its rule and its line, unless the node does not keep it', async (t) => {
+  const cut = 'me.log.upTo(NaN).append([{ term: 1, command: "x=1" }]);';
+  for (const isDirect of [true, false]) {
+    const kept = await judged(replication, [['do {', `me.log = ${cut}\n$&`]], isDirect);
+    t.deepEqual([kept.cause?.rule, kept.code?.trim()], ['apply-committed', `me.log = ${cut}`]);
+    t.match(kept.verdict, /log\.upTo needs an index, not NaN/);
+  }
+  t.equal((await judged(replication, [['do {', `${cut}\n$&`]])).status, 'passed');
+});
+
+test('a broken contract has its rule and its line', async (t) => {
+  const write = 'act.persist({ log: { from: 0, entries: me.log.entriesFrom(1) } });';
+  for (const isDirect of [true, false]) {
+    const { verdict, details, code, problem } = await judged(
+      replication,
+      [['do {', `${write} $&`]],
+      isDirect,
+    );
+    t.match(verdict, /does not keep the contract: .*index 0/);
+    t.match(details, /apply-committed/);
+    t.ok(problem?.code[0].lines.some((line) => line.includes(write)));
+    t.match(code ?? '', /const applyCommitted/);
+  }
+});
+
+test('of two suspects, the one whose step breaks the line is explained', async (t) => {
+  const noOp = 'me.log = me.log.append([{ term: me.currentTerm, command: noOp }]);';
+  const { cause, problem } = await judged(chapterNamed('06-partitions'), [
+    // Harmless: the no-op goes out with the next heartbeat.
+    [noOp, ''],
+    ['act.restartHeartbeatTimer();', `$& ${noOp}`],
+    ['me.log.termAt(majorityIndex(me)) ===', 'me.log.lastTerm ==='],
+  ]);
+  t.deepEqual([cause.rule, cause.alternative?.rule], ['advance-commit-index', 'become-leader']);
+  t.deepEqual(problem.rules, ['advance-commit-index', 'become-leader']);
+  t.deepEqual(
+    problem.code.filter(({ label }) => label === 'in become-leader'),
+    [],
+  );
+  t.equal(problem.code[0].label, 'in advance-commit-index');
+  t.match(
+    problem.facts.join('\n'),
+    /^The cause is in advance-commit-index\. It fires, and must not/,
+  );
+});

@@ -1,0 +1,45 @@
+// Nobody earns points by stopping. test/lib/grader/judge/stopping.long.ts tries the other chapters.
+
+import test from 'tape';
+import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { startElection, voting } from '../../../../chapters/03-voting/voting.ts';
+import { checkLiveness } from '../../../../lib/grader/judge/liveness.ts';
+import { planRuns } from '../../../../lib/grader/judge/plans.ts';
+import { replacing } from '../../../../lib/rules/node.ts';
+import { rulesFor } from '../../../../lib/rules/rule.ts';
+import { graded } from '../../../../tools/zoo.ts';
+import { bugs } from '../../../bugs/bugs.ts';
+import { rewardedIn } from './stopping.ts';
+import { longTest } from '../../../tiers.ts';
+
+longTest(
+  'a node that stops after its first election, or knows runs by heart, gets at most a third',
+  (t) => {
+    t.deepEqual(rewardedIn(assignmentNamed('01-roles')), []);
+    t.end();
+  },
+);
+
+test('a node that throws in every election after the first fails paper and safety', (t) => {
+  const throwing = rulesFor().refine(startElection, {
+    also(me) {
+      if (me.currentTerm > 1) throw new Error('oops');
+    },
+  });
+  const { failed, points, maxPoints } = graded({
+    chapter: '03-voting',
+    node: replacing(voting, throwing),
+  });
+  t.deepEqual(failed.slice(-2), ['paper', 'safety']);
+  t.ok(points <= maxPoints / 3);
+  t.end();
+});
+
+test('an ordinary mistake that slows a cluster down is not taken for stopping', (t) => {
+  for (const name of ['client-never-answered', 'heartbeats-too-rare']) {
+    const { chapter, node } = bugs.find((each) => each.name === name);
+    const assignment = assignmentNamed(chapter);
+    t.equal(checkLiveness(node, assignment, planRuns(assignment, 1), 1, 1), undefined, name);
+  }
+  t.end();
+});

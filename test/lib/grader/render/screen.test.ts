@@ -1,0 +1,48 @@
+// A problem fits any screen, and keeps the code that matters.
+
+import test from 'tape';
+import { layOutProblem } from '../../../../lib/grader/render/screen.ts';
+import { plainText, widthOf } from '../../../../lib/terminal/text.ts';
+
+const lines = Array.from({ length: 60 }, (_, at) => `call(${at + 10});`);
+const problem = {
+  says: 'A commits too early.',
+  facts: ['commitIndex is 2; with ours, 1'],
+  code: [
+    { file: 'a.ts', line: 10, lines, markedLine: 50 },
+    { file: 'a.ts', line: 1, lines: ['function half(n) {', '\treturn n / 2;', '}'] },
+  ],
+  printed: ['\x1b[2J\x1b[31mhello\r', '漢'.repeat(200)],
+  background: ['A committed entry can be lost.'],
+};
+
+test('a problem fits its room, and cannot control the terminal', (t) => {
+  for (const [columns, rows] of [
+    [80, 19],
+    [30, 8],
+    [10, 1],
+    [80, 0],
+    [200, Infinity],
+  ]) {
+    const shown = layOutProblem('✗', problem, { columns, rows });
+    t.ok(shown.length <= rows && shown.every((line) => widthOf(line) <= columns));
+    t.doesNotMatch(shown.join(''), /\p{Cc}(?!\[\d+m)|\[31mhello/u, 'only our own styles');
+  }
+  t.end();
+});
+
+test('long code is folded around its marked line, and leaves room for helpers, prints, and the stake', (t) => {
+  const shown = layOutProblem('✗', problem, { columns: 80, rows: 19 }).map(plainText).join('\n');
+  t.match(
+    shown,
+    /with ours, 1\na\.ts:50\n.*> 50 │ call\(50\).*more lines.*n \/ 2.*hello.*can be lost/s,
+  );
+  t.end();
+});
+
+test('a line that follows folded ones is marked', (t) => {
+  const code = [{ file: 'a.ts', line: 1, lines: ['one();', '// Why.', '// And how.', 'two();'] }];
+  const shown = layOutProblem('✗', { says: 'No.', facts: [], code }, { columns: 80, rows: 4 });
+  t.deepEqual(shown.slice(2).map(plainText), ['   1 │ one();', '⋮  4 │ two();']);
+  t.end();
+});
