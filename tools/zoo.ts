@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { assignmentNamed } from '../chapters/assignments.ts';
-import { explain } from '../lib/grader/diagnose/diagnose.ts';
+import { diagnose } from '../lib/grader/diagnose/diagnose.ts';
 import type { Plan } from '../lib/grader/judge/plans.ts';
 import { planRuns } from '../lib/grader/judge/plans.ts';
 import type { Verdict } from '../lib/grader/judge/verdict.ts';
@@ -81,7 +81,7 @@ function witnessesOf(bug: Bug, whole: Graded): string[] | undefined {
 export function resultOf(bug: Bug, runs?: readonly string[]) {
   const result = graded(bug, 1, runs);
   const { assignment, verdict, points, maxPoints } = result;
-  const blame = (rules?: () => undefined) => explain(assignment, bug.node, verdict, rules)?.cause;
+  const blame = (rules?: () => undefined) => diagnose(assignment, bug.node, verdict, rules)?.cause;
   const cause = blame();
   const [rule = '', hidden = ''] = [
     cause,

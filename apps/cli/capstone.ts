@@ -9,7 +9,7 @@ import { begunIn, gradeStages, stagesWith } from '../grader/capstone.ts';
 import { courseAt } from '../grader/course.ts';
 import type { ProgramFlags } from '../grader/programs.ts';
 import type { Workers } from '../grader/workers.ts';
-import { testsOf } from '../../lib/grader/report/results.ts';
+import { testsOf } from '../../lib/grader/score/score.ts';
 import type { Report, TestResult } from '../../lib/grader/report/report.ts';
 import {
   isPassed,

@@ -4,7 +4,7 @@ import type { Grading } from '../grader/grade.ts';
 import type { ShownHint } from '../../lib/exercise/hints.ts';
 import { chooseHints } from '../../lib/exercise/hints.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
-import type { SmokeTestResult } from '../../lib/grader/judge/smoke-test.ts';
+import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import type { Report, TestResult } from '../../lib/grader/report/report.ts';
 import { commandsOf, writeFailure } from '../../lib/grader/report/text.ts';
 import type { Exercise } from '../../lib/stepper/exercise.ts';

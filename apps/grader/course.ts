@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { isRecord } from '../../lib/node/canonical.ts';
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { testsOf } from '../../lib/grader/report/results.ts';
+import { testsOf } from '../../lib/grader/score/score.ts';
 import type { SuiteResult } from '../../lib/grader/suite.ts';
 import type { Manifest } from '../../lib/grader/report/manifest.ts';
 import { withNames } from '../../lib/grader/report/manifest.ts';

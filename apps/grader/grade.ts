@@ -1,7 +1,8 @@
 // Grades one submission.
 
 import type { Problem } from '../../lib/exercise/problem.ts';
-import { failAll, paperTest } from '../../lib/grader/report/results.ts';
+import { failAll } from '../../lib/grader/report/results.ts';
+import { paperTest } from '../../lib/grader/score/score.ts';
 import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
 import { assignPoints } from '../../lib/grader/report/manifest.ts';

@@ -1,6 +1,6 @@
 // What a thread is asked to do with a submission, and what it answers.
 
-import type { SmokeTestResult } from '../../lib/grader/judge/smoke-test.ts';
+import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
 import type { Program } from '../../lib/grader/sandbox/process-node.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';

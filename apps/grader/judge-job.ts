@@ -3,7 +3,7 @@
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { problemAt } from '../../lib/grader/compiler-errors/in-source.ts';
-import type { SmokeTestResult } from '../../lib/grader/judge/smoke-test.ts';
+import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { asUnfinished, failAll } from '../../lib/grader/report/results.ts';
 import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';

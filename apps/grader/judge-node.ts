@@ -2,14 +2,11 @@
 
 import type { Explained } from '../../lib/grader/assess.ts';
 import { assess } from '../../lib/grader/assess.ts';
-import type { Explanation } from '../../lib/grader/diagnose/diagnose.ts';
-import { worstFailure } from '../../lib/grader/diagnose/diagnose.ts';
-import type { SmokeTestResult } from '../../lib/grader/judge/smoke-test.ts';
-import {
-  smokeTestOptions,
-  toSmokeTestResult,
-  canBeJudged,
-} from '../../lib/grader/judge/smoke-test.ts';
+import type { Diagnosis } from '../../lib/grader/diagnose/diagnose.ts';
+import { worstFailure } from '../../lib/grader/judge/verdict.ts';
+import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
+import { smokeTestOptions, canBeJudged } from '../../lib/grader/judge/smoke-test.ts';
+import { toSmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import { codeAt } from '../../lib/grader/describe/code-excerpts.ts';
 import { LimitError } from '../../lib/grader/sandbox/errors.ts';
 import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
@@ -40,22 +37,22 @@ interface Outcome {
   readonly hasGap: boolean;
 }
 
-async function withPrints(runner: Runner, { explanation, results }: Explained) {
-  const printed = await runner.printed(explanation);
+async function withPrints(runner: Runner, { diagnosis, results }: Explained) {
+  const printed = await runner.printed(diagnosis);
   if (printed.length === 0) return results;
   return results.map((result) => {
     if (result.problem) return { ...result, problem: { ...result.problem, printed } };
-    return explanation ? result : { ...result, printed };
+    return diagnosis ? result : { ...result, printed };
   });
 }
 
 /** The run behind a problem, for the stepper. It is not written to a file, because the files are those of the graded runs. */
-function runOf(assignment: Assignment, node: RaftNode, { explanation, results }: Explained) {
+function runOf(assignment: Assignment, node: RaftNode, { diagnosis, results }: Explained) {
   const finding = results.find(({ isMain }) => isMain)?.finding;
   // The whole grading may know more about the place of an exception.
-  const isFromRun = explanation?.shortest.check ?? explanation?.shortest.kind === 'miss';
-  if (!explanation || !finding || !isFromRun) return undefined;
-  const trace = recordFailureTrace(assignment, node, explanation.shortest, explanation.cause);
+  const isFromRun = diagnosis?.shortest.check ?? diagnosis?.shortest.kind === 'miss';
+  if (!diagnosis || !finding || !isFromRun) return undefined;
+  const trace = recordFailureTrace(assignment, node, diagnosis.shortest, diagnosis.cause);
   return trace && { run: { trace: traceText(trace), finding } };
 }
 
@@ -82,7 +79,7 @@ export async function lookFirst(
   return run !== undefined;
 }
 
-/** If there is a failure to explain, `onPoints` hears the results before that, and `onHarm` the same mistake in a run that ends in harm. */
+/** If there is a failure to diagnose, `onPoints` hears the results before that, and `onHarm` the same mistake in a run that ends in harm. */
 export const judgeInFull = (
   judging: Judging,
   onPoints: (results: readonly Unscored[]) => void,
@@ -107,7 +104,7 @@ export const judgeInFull = (
     throwIfPointless();
     if (screening?.mayHaveChanged(verdict))
       return judgeInFull({ ...judging, job: { ...job, shared: undefined } }, onPoints, onHarm);
-    // A step that is stopped later, during the explanation, changes no points.
+    // A step that is stopped later, during the diagnosis, changes no points.
     let { wasTooSlow } = node;
     const hasGap = verdict.gap !== undefined;
     const isRefused = verdict.contract !== undefined;
@@ -141,7 +138,7 @@ export const judgeInFull = (
     if (!worstFailure(verdict) || hasGap || isRefused)
       return {
         hasGap,
-        results: await withPrints(runner, { results: points, explanation: undefined }),
+        results: await withPrints(runner, { results: points, diagnosis: undefined }),
       };
     onPoints(points);
     pulse.throwIfCancelled();
@@ -149,7 +146,7 @@ export const judgeInFull = (
     const { subfolderOf, writeRun } = await import('./write-run.ts');
     const subfolder = subfolderOf(assignment);
     const placeOfFile = 'place' in job.submitted ? job.submitted.place : undefined;
-    const show = ({ shortest, cause }: Explanation) => {
+    const show = ({ shortest, cause }: Diagnosis) => {
       if (!runs) return undefined;
       const requests = runs.program === undefined ? undefined : new Requests(node);
       const trace = recordFailureTrace(
@@ -168,7 +165,7 @@ export const judgeInFull = (
     };
     const graded = explained({ traced, show });
     const harm = onHarm && graded.withHarm();
-    if (harm?.explanation?.showsHarm) {
+    if (harm?.diagnosis?.showsHarm) {
       const run = runOf(assignment, node, harm);
       onHarm?.({ ...toSmokeTestResult(await withPrints(runner, harm)), ...run });
     }

@@ -2,7 +2,8 @@
 
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { passingResult, safetyTest, testsOf } from '../../lib/grader/report/results.ts';
+import { passingResult } from '../../lib/grader/report/results.ts';
+import { safetyTest, testsOf } from '../../lib/grader/score/score.ts';
 import type { Manifest } from '../../lib/grader/report/manifest.ts';
 import { parsePointsManifest, withNames } from '../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';

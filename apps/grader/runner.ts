@@ -1,7 +1,7 @@
 // Chooses where the node of a submission runs: as a process, in the sandbox, or, for its author, without the sandbox.
 
 import type { RaftNode } from '../../lib/node/contract.ts';
-import type { Explanation } from '../../lib/grader/diagnose/diagnose.ts';
+import type { Diagnosis } from '../../lib/grader/diagnose/diagnose.ts';
 import { Printout, printsOf } from '../../lib/grader/diagnose/printed-output.ts';
 import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
 import { LimitError } from '../../lib/grader/sandbox/errors.ts';
@@ -19,7 +19,7 @@ export interface Runner {
   /** The node with errors that say where they were thrown. */
   traced(): Promise<RaftNode | undefined>;
   /** What the node prints in the failing step, or else a sample from the latest work without the sandbox. */
-  printed(explanation?: Explanation): Promise<readonly string[]>;
+  printed(diagnosis?: Diagnosis): Promise<readonly string[]>;
 }
 
 /** Starting a program takes long, so all work shares one node, and what that has answered. */
@@ -70,7 +70,7 @@ export async function scriptRunner(
       return work(await fresh());
     },
     fresh,
-    printed: (explanation) => printsOf(program, explanation, sample.lines, 'step'),
+    printed: (diagnosis) => printsOf(program, diagnosis, sample.lines, 'step'),
     traced: () => loadTraced().catch(() => undefined),
   };
 }

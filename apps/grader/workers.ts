@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { SmokeTestResult } from '../../lib/grader/judge/smoke-test.ts';
+import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import { msOf, threadUsage } from '../../lib/grader/sandbox/stopwatch.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 import { Pulse } from './pulse.ts';

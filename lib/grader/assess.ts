@@ -7,8 +7,9 @@ import { byRule } from '../rules/by-rule.ts';
 import { JsonNode } from './sandbox/json-node.ts';
 import type { Assignment } from '../chapter/assignment.ts';
 import { diagnoseContractBreach } from './diagnose/contract-breach.ts';
-import type { Explanation } from './diagnose/diagnose.ts';
-import { explain, worstFailure } from './diagnose/diagnose.ts';
+import type { Diagnosis } from './diagnose/diagnose.ts';
+import { diagnose } from './diagnose/diagnose.ts';
+import { worstFailure } from './judge/verdict.ts';
 import { withHarm } from './diagnose/harm.ts';
 import type { JudgeOptions as Judging } from './judge/judge.ts';
 import { judge } from './judge/judge.ts';
@@ -20,11 +21,11 @@ export type Options = Judging & Pick<Context, 'source' | 'waived'>;
 
 interface Means extends Pick<Context, 'traced'> {
   /** Makes the failing run available to the student. */
-  readonly show?: (explanation: Explanation) => Context['shown'];
+  readonly show?: (diagnosis: Diagnosis) => Context['shown'];
 }
 
 export interface Explained {
-  readonly explanation: Explanation | undefined;
+  readonly diagnosis: Diagnosis | undefined;
   readonly results: readonly Unscored[];
 }
 
@@ -67,15 +68,14 @@ export function assess(
       // A node that loops has often used up its limits by now. Those of the traced one are fresh.
       const asked =
         worstFailure(verdict)?.kind === 'limit' && traced instanceof JsonNode ? traced : node;
-      const explanation = explain(assignment, asked, verdict, () => rulesOf(asked));
-      const shown = explanation && show?.(explanation);
-      const plain = { explanation, results: resultsWith({ explanation, traced, shown }) };
+      const diagnosis = diagnose(assignment, asked, verdict, () => rulesOf(asked));
+      const shown = diagnosis && show?.(diagnosis);
+      const plain = { diagnosis, results: resultsWith({ diagnosis, traced, shown }) };
       return {
         ...plain,
         withHarm() {
-          const harm =
-            explanation && withHarm(assignment, asked, explanation, () => rulesOf(asked));
-          return harm ? { explanation: harm, results: resultsWith({ explanation: harm }) } : plain;
+          const harm = diagnosis && withHarm(assignment, asked, diagnosis, () => rulesOf(asked));
+          return harm ? { diagnosis: harm, results: resultsWith({ diagnosis: harm }) } : plain;
         },
       };
     },

@@ -1,6 +1,6 @@
 // How far a capstone gets: which failure holds back the later milestones, and which one to look at first.
 
-import { safetyTest, testsOf } from '../../../lib/grader/report/results.ts';
+import { safetyTest, testsOf } from '../../../lib/grader/score/score.ts';
 import type { Unscored } from '../../../lib/grader/report/manifest.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';

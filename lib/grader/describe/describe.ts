@@ -6,7 +6,7 @@ import { ruleNamed } from '../../chapter/assignment.ts';
 import { factsOf } from '../../checks/property.ts';
 import type { ViolatedRequirement, Cause } from '../diagnose/evidence.ts';
 import { decisionOf } from '../diagnose/decision-of.ts';
-import type { Explanation } from '../diagnose/diagnose.ts';
+import type { Diagnosis } from '../diagnose/diagnose.ts';
 import { blamedCode, codeAt, isStoodInFor, withoutRepeats } from './code-excerpts.ts';
 import type { Problem } from '../../exercise/problem.ts';
 import { sayDeeds, sayFound } from './step-values.ts';
@@ -30,7 +30,7 @@ import {
 
 export function problemOf(
   assignment: Assignment,
-  { shortest, cause: found, showsHarm }: Explanation,
+  { shortest, cause: found, showsHarm }: Diagnosis,
   source: Source | undefined,
   thrownAt: readonly Place[],
 ): Problem {

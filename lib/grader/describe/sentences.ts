@@ -3,6 +3,7 @@
 import type { OwnSource } from '../../exercise/carry.ts';
 import { findStudentRule } from '../../exercise/carry.ts';
 import type { ViolatedRequirement, Cause } from '../diagnose/evidence.ts';
+import { hasSameFacts } from '../diagnose/evidence.ts';
 import { messagesIn } from '../../checks/effects.ts';
 import { factsOf } from '../../checks/property.ts';
 import type { Fact } from '../../checks/property.ts';
@@ -60,16 +61,6 @@ export const sayOutcome = (failure: Failure, line?: ViolatedRequirement) => {
   const isRisk = check && (check.stake !== 'guarantee' || hasSameFacts(line, failure));
   return `The ${isRisk ? 'risk' : 'harm'}: ${harm}`;
 };
-
-/** Whether a line has the same facts as the failed check. Then the verdict names the line, which is more precise. */
-export const hasSameFacts = (
-  line: ViolatedRequirement | undefined,
-  { violation }: Failure,
-): boolean =>
-  !!line &&
-  !!violation &&
-  line.name !== violation.property &&
-  sameContent(line.facts, factsOf(violation));
 
 /** The check that has failed the run. */
 export const brokenLineOf = ({ check, violation }: Failure): ViolatedRequirement | undefined =>

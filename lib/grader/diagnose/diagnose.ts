@@ -17,11 +17,12 @@ import { expect, Missed, missedIn, startOf } from '../../trials/trial.ts';
 import { StepBudget } from '../shrink/step-budget.ts';
 import { judge } from '../judge/judge.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
+import { worstFailure } from '../judge/verdict.ts';
 import { play } from '../judge/play.ts';
 import { findStall } from './stall.ts';
-import { hasSameFacts } from '../describe/sentences.ts';
+import { hasSameFacts } from './evidence.ts';
 
-export interface Explanation {
+export interface Diagnosis {
   /** The failure as the verdict has it. */
   readonly of: Failure;
   /** The same in the shortest run that was found. */
@@ -33,17 +34,13 @@ export interface Explanation {
   readonly error?: string;
 }
 
-/** What is unsafe comes first, then the goals in their order, then a departure from the paper. */
-export const worstFailure = ({ unsafe, missed, departures }: Verdict): Failure | undefined =>
-  unsafe ?? [...missed.values(), ...departures][0];
-
 /** `rules` gives the rules of a node that runs somewhere else. If the budget runs out, the run is longer, or no rules are swapped. */
-export function explain(
+export function diagnose(
   assignment: Assignment,
   node: RaftNode,
   verdict: Verdict,
   rules: () => ByRule | undefined = () => byRule(node),
-): Explanation | undefined {
+): Diagnosis | undefined {
   const of = worstFailure(verdict);
   if (!of || verdict.contract !== undefined || verdict.gap !== undefined) return undefined;
   let shortest = of;
@@ -109,7 +106,7 @@ function swapRules(
   assignment: Assignment,
   node: RaftNode,
   rulesOf: () => ByRule | undefined,
-  { of, shortest }: Explanation,
+  { of, shortest }: Diagnosis,
   verdict: Verdict,
 ): Swapped {
   const steps = stepsToExplain(assignment);

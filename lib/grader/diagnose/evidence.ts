@@ -1,6 +1,8 @@
 // What blame starts from, a run that goes wrong, and what it finds there.
 
 import type { Fact, Violation } from '../../checks/property.ts';
+import { factsOf } from '../../checks/property.ts';
+import { sameContent } from '../../node/canonical.ts';
 import { Run } from '../../cluster/run.ts';
 import type {
   Effect,
@@ -14,6 +16,7 @@ import type {
 import type { ConditionExplanation } from '../../rules/step.ts';
 import { startingFrom } from '../../chapter/start.ts';
 import type { Schedule } from '../../search/shorten.ts';
+import type { Failure } from '../judge/verdict.ts';
 
 export interface Evidence extends Schedule {
   readonly violation?: Violation;
@@ -42,6 +45,16 @@ export interface ViolatedRequirement {
   /** If the fault may as well be in the follower's reply: the step in which it was sent. */
   readonly otherStep?: Fact & { readonly node: NodeId };
 }
+
+/** Whether a line has the same facts as the failed check. Then the verdict names the line, which is more precise. */
+export const hasSameFacts = (
+  line: ViolatedRequirement | undefined,
+  { violation }: Failure,
+): boolean =>
+  !!line &&
+  !!violation &&
+  line.name !== violation.property &&
+  sameContent(line.facts, factsOf(violation));
 
 /** The step and the rule that are to blame for a failure. */
 export type Cause = CauseByRequirement | CauseBySwapping;

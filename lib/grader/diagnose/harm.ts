@@ -18,8 +18,9 @@ import { replaySteps } from './evidence.ts';
 import { RuleMixer } from './rule-mixer.ts';
 import { blameBySwapping } from './blame-by-swapping.ts';
 import { StepBudget } from '../shrink/step-budget.ts';
-import type { Explanation } from './diagnose.ts';
-import { explain, failsAgain, shortened, withLine, worstFailure } from './diagnose.ts';
+import type { Diagnosis } from './diagnose.ts';
+import { diagnose, failsAgain, shortened, withLine } from './diagnose.ts';
+import { worstFailure } from '../judge/verdict.ts';
 import { judge } from '../judge/judge.ts';
 import { brokenCheckIn } from '../judge/outcomes.ts';
 import type { Plan } from '../judge/plans.ts';
@@ -37,21 +38,21 @@ const maxRunsToBlame = 5;
 /** A longer run teaches less than the mistake alone. */
 const longestShown = 60;
 
-/** The explanation with a run that ends in harm. Undefined if no such run is cheap to find. */
+/** The diagnosis with a run that ends in harm. Undefined if no such run is cheap to find. */
 export function withHarm(
   assignment: Assignment,
   node: RaftNode,
-  explanation: Explanation,
+  diagnosis: Diagnosis,
   rulesOf: () => ByRule | undefined,
-): Explanation | undefined {
-  const { of, shortest, cause } = explanation;
+): Diagnosis | undefined {
+  const { of, shortest, cause } = diagnosis;
   // Only swapping proves that two runs fail for the same reason, and only a chapter has stored runs.
   if (cause?.foundBy !== 'swapping' || assignment.standsIn) return undefined;
   if (shortest.kind === 'miss' || shortest.check?.stake === 'guarantee')
-    return { ...explanation, showsHarm: true };
+    return { ...diagnosis, showsHarm: true };
   const rules = shortest.kind === 'check' && rulesOf();
   if (!rules) return undefined;
-  const search = { assignment, node, rules, explanation };
+  const search = { assignment, node, rules, diagnosis };
   try {
     const found = missedGoal(search) ?? brokenGuarantee(search);
     return found && { ...found, of, showsHarm: true };
@@ -65,12 +66,12 @@ interface Search {
   readonly assignment: Assignment;
   readonly node: RaftNode;
   readonly rules: ByRule;
-  readonly explanation: Explanation;
+  readonly diagnosis: Diagnosis;
 }
 
 /** The run of a goal is long, so it is only played if the decision at hand names that goal. */
-function missedGoal({ assignment, node, rules, explanation }: Search): Explanation | undefined {
-  const decision = decisionIn(assignment, explanation);
+function missedGoal({ assignment, node, rules, diagnosis }: Search): Diagnosis | undefined {
+  const decision = decisionIn(assignment, diagnosis);
   const { failures = [] } = decision ?? {};
   const goal = assignment.rubric.goals.find(({ name }) => failures.includes(name));
   if (!goal) return undefined;
@@ -78,19 +79,19 @@ function missedGoal({ assignment, node, rules, explanation }: Search): Explanati
     plans: [{ kind: 'fixed', script: goal, seed: 0, goal }],
   });
   if (worstFailure(verdict)?.kind !== 'miss') return undefined;
-  const found = explain(assignment, node, verdict, () => rules);
+  const found = diagnose(assignment, node, verdict, () => rules);
   return found && decisionIn(assignment, found) === decision ? found : undefined;
 }
 
-function brokenGuarantee(search: Search): Explanation | undefined {
-  const { assignment, explanation } = search;
-  const { of, shortest } = explanation;
+function brokenGuarantee(search: Search): Diagnosis | undefined {
+  const { assignment, diagnosis } = search;
+  const { of, shortest } = diagnosis;
   if (shortest.check?.stake !== 'unsafe') return undefined;
   const budget = new StepBudget();
   budget.grant(maxSteps);
   const node = budget.submitted(search.node);
   const rules = budget.submittedRules(search.rules);
-  const mistake = mistakeIn(assignment, explanation);
+  const mistake = mistakeIn(assignment, diagnosis);
   const ifSameMistake = (failure: Failure) => {
     const cause = causeOf(assignment, node, rules, failure);
     const found = cause && !budget.isSpent() && { of, shortest: failure, cause };
@@ -98,7 +99,7 @@ function brokenGuarantee(search: Search): Explanation | undefined {
   };
   const properties = [shortest.check.property];
   let blamed = 0;
-  const scripted = scriptedRunsOf(decisionIn(assignment, explanation));
+  const scripted = scriptedRunsOf(decisionIn(assignment, diagnosis));
   const stored = storedRunsOf(assignment);
   for (const plan of [...scripted, ...stored, ...sequelsOf(assignment, shortest), of.plan]) {
     if (budget.isSpent() || blamed === maxRunsToBlame) break;
@@ -149,15 +150,15 @@ function causeOf(assignment: Assignment, node: RaftNode, theirs: ByRule, failure
   return alternative && alternative.step > cause.step ? undefined : cause;
 }
 
-function decisionIn(assignment: Assignment, explanation: Explanation): Decision | undefined {
-  const { decision } = problemOf(assignment, explanation, undefined, []);
+function decisionIn(assignment: Assignment, diagnosis: Diagnosis): Decision | undefined {
+  const { decision } = problemOf(assignment, diagnosis, undefined, []);
   return assignment.decisions?.find(({ attack }) => attack === decision);
 }
 
 /** The decision at hand, or else the rule and the condition at fault. */
-const mistakeIn = (assignment: Assignment, explanation: Explanation): Decision | string =>
-  decisionIn(assignment, explanation) ??
-  JSON.stringify([explanation.cause?.rule, explanation.cause?.condition]);
+const mistakeIn = (assignment: Assignment, diagnosis: Diagnosis): Decision | string =>
+  decisionIn(assignment, diagnosis) ??
+  JSON.stringify([diagnosis.cause?.rule, diagnosis.cause?.condition]);
 
 /** Plays a run in which only the guarantees are checked. */
 function harmIn({ rubric }: Assignment, plan: Plan, node: RaftNode): BrokenCheck | undefined {

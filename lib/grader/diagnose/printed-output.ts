@@ -3,7 +3,7 @@
 import { startingFrom } from '../../chapter/start.ts';
 import { Run } from '../../cluster/run.ts';
 import type { NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
-import type { Explanation } from './diagnose.ts';
+import type { Diagnosis } from './diagnose.ts';
 import { Sandbox } from '../sandbox/sandbox.ts';
 
 const maxLines = 50;
@@ -27,7 +27,7 @@ type Extent = 'run' | 'step';
 
 export interface Printer {
   readonly inStep: (state: NodeState, event: NodeEvent) => string[];
-  readonly inFailure: (explanation: Explanation, extent: Extent) => string[];
+  readonly inFailure: (diagnosis: Diagnosis, extent: Extent) => string[];
 }
 
 /** Undefined if the program (program.ts) never prints, or cannot be loaded. */
@@ -70,11 +70,11 @@ export async function printerFor(program: string): Promise<Printer | undefined> 
 /** What to show beside a verdict. `sample` is what the program printed first while it was judged. */
 export async function printsOf(
   program: string,
-  explanation: Explanation | undefined,
+  diagnosis: Diagnosis | undefined,
   sample: readonly string[],
   extent: Extent,
 ): Promise<readonly string[]> {
-  if (!explanation) return sample;
-  const lines = (await printerFor(program))?.inFailure(explanation, extent) ?? [];
+  if (!diagnosis) return sample;
+  const lines = (await printerFor(program))?.inFailure(diagnosis, extent) ?? [];
   return lines.length > 0 ? lines : sample.map((line) => `outside this run, ${line}`);
 }

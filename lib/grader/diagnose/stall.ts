@@ -12,17 +12,7 @@ import type { Message, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { contentOf, list, sayMessage, sayVoters } from '../../trace/words.ts';
-
-export interface Stall {
-  /** One sentence that sums it up. */
-  readonly says: string;
-  /** The lost message, and the first of the exchanges that repeat. */
-  readonly facts: readonly Fact[];
-  /** The values that don't move, the one that the others wait for first. */
-  readonly stuck: readonly string[];
-  /** A run has to reach this step to show an exchange twice. */
-  readonly shownBy: number;
-}
+import type { Stall } from '../judge/verdict.ts';
 
 /** A request that arrives, and what its receiver sends back in that step. */
 interface Exchange {

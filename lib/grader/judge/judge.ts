@@ -8,7 +8,7 @@ import { Outcomes, scheduleOf } from './outcomes.ts';
 import type { Plan } from './plans.ts';
 import { planRuns } from './plans.ts';
 import { checksFor, play } from './play.ts';
-import { maxFloods, throwLimits, runPolicies } from '../score/score.ts';
+import { maxFloods, throwLimits, runPolicies } from './run-policies.ts';
 import type { ParallelPrecheck } from './parallel-precheck.ts';
 import type { Verdict } from './verdict.ts';
 

@@ -8,7 +8,7 @@ import { Missed } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
 import type { RunOutcome } from './play.ts';
 import { FloodError } from './play.ts';
-import { runPolicies } from '../score/score.ts';
+import { runPolicies } from './run-policies.ts';
 import type { BrokenCheck, Failure, Verdict } from './verdict.ts';
 
 export class Outcomes {

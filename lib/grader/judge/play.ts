@@ -13,7 +13,7 @@ import type { Rubric } from '../../chapter/rubric.ts';
 import { startingFrom } from '../../chapter/start.ts';
 import { floodIn, Missed, startOf } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
-import { runPolicies } from '../score/score.ts';
+import { runPolicies } from './run-policies.ts';
 
 /** Why a run ended early, if not because of something that did not happen. */
 class Abandoned extends Error {}

@@ -1,10 +1,7 @@
 // The first stage of an answer for somebody who waits: only the small cases and the shortest runs, up to the first failure. Most mistakes show in them.
 // They are among the runs of the whole grading, so a node that fails here fails there. Points cannot be known from them.
 
-import type { Unscored } from '../report/manifest.ts';
-import type { BlamedRule } from '../report/report.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
-import type { Problem } from '../../exercise/problem.ts';
 import type { Verdict } from './verdict.ts';
 import type { Plan } from './plans.ts';
 import { planRuns } from './plans.ts';
@@ -12,13 +9,6 @@ import { play } from './play.ts';
 
 /** About a tenth of the longest grading. Nine of ten known mistakes show within so many steps. */
 const maxSteps = 3000;
-
-export interface SmokeTestResult {
-  /** Nothing if all went well so far. */
-  readonly failure: Problem | undefined;
-  /** The run that the failure speaks of, as the text of a trace, and its cause. */
-  readonly run?: { readonly trace: string; readonly finding: BlamedRule };
-}
 
 /** The options with which `assess` takes a first look. */
 export const smokeTestOptions = (assignment: Assignment) => ({
@@ -29,11 +19,6 @@ export const smokeTestOptions = (assignment: Assignment) => ({
 /** Whether a first look has something to tell. What keeps a node from being judged is left to the whole grading. */
 export const canBeJudged = ({ contract, gap, exhausted }: Verdict): boolean =>
   contract === undefined && gap === undefined && exhausted === undefined;
-
-/** Only the explained failure is kept: the other results would take runs that were not played for passed. */
-export const toSmokeTestResult = (results: readonly Unscored[]): SmokeTestResult => ({
-  failure: results.find(({ isMain }) => isMain)?.problem,
-});
 
 /** By the name of the assignment. Each save asks for them again. */
 const shortest = new Map<string, readonly Plan[]>();

@@ -1,11 +1,10 @@
-// What judging a node finds: its verdict, and the failures in it. policy.ts says what they cost.
+// What judging a node finds: its verdict, and the failures in it. score.ts says what they cost.
 
-import type { Violation } from '../../checks/property.ts';
+import type { Fact, Violation } from '../../checks/property.ts';
 import type { Check } from '../../checks/stakes.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { Expectation, ShortRun, Trial } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
-import type { Stall } from '../diagnose/stall.ts';
 
 export interface Verdict {
   /** A name that the contract fixes and the node does not use. Then nothing else counts. */
@@ -31,6 +30,10 @@ export interface Verdict {
   /** How long the runs of each goal took, and those without one. */
   readonly milliseconds: ReadonlyMap<Trial | undefined, number>;
 }
+
+/** The failure to show first: a safety violation, or else the first missed goal, or else a departure from the paper. */
+export const worstFailure = ({ unsafe, missed, departures }: Verdict): Failure | undefined =>
+  unsafe ?? [...missed.values(), ...departures][0];
 
 /** A node stops working in the random runs that it cannot know. */
 export interface LivenessFailure {
@@ -75,4 +78,16 @@ export interface MissedGoal extends FailedRun {
   readonly isCut?: boolean;
   /** What the cluster does until the deadline. Only an explained failure has it. */
   readonly standstill?: Stall | undefined;
+}
+
+/** What a cluster keeps doing without making progress, such as a follower that rejects the same AppendEntries forever. */
+export interface Stall {
+  /** One sentence that sums it up. */
+  readonly says: string;
+  /** The lost message, and the first of the exchanges that repeat. */
+  readonly facts: readonly Fact[];
+  /** The values that don't move, the one that the others wait for first. */
+  readonly stuck: readonly string[];
+  /** A run has to reach this step to show an exchange twice. */
+  readonly shownBy: number;
 }

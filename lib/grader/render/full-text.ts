@@ -4,7 +4,7 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import type { Fact } from '../../checks/property.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { ViolatedRequirement, Cause } from '../diagnose/evidence.ts';
-import type { Explanation } from '../diagnose/diagnose.ts';
+import type { Diagnosis } from '../diagnose/diagnose.ts';
 import { hasHarmRun, sayHarmRun } from '../describe/harm-runs.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { TestResult } from '../report/report.ts';
@@ -59,7 +59,7 @@ export function sayUnexplained(failure: Failure, thrownAt: readonly Place[]): Sa
 
 export function sayExplained(
   assignment: Assignment,
-  { shortest, cause, error }: Explanation,
+  { shortest, cause, error }: Diagnosis,
   source: Source | undefined,
   thrownAt: readonly Place[],
 ): Said {

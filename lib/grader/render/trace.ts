@@ -11,7 +11,7 @@ import type { Trace } from '../../trace/trace.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import { findingsOf } from './trace-findings.ts';
 import type { Failure } from '../judge/verdict.ts';
-import { paperTest, safetyTest } from '../report/results.ts';
+import { paperTest, safetyTest } from '../score/score.ts';
 import { sayFacts, sayHarm } from '../describe/sentences.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 

@@ -1,4 +1,4 @@
-// Turns a verdict into one result for each test: the goals, `paper`, and `safety`. policy.ts decides which of them fail.
+// Turns a verdict into one result for each test: the goals, `paper`, and `safety`. score.ts decides which of them fail.
 
 import type { RaftNode } from '../../node/contract.ts';
 import type { Unscored } from './manifest.ts';
@@ -6,26 +6,15 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 import type { Cause } from '../diagnose/evidence.ts';
 import { tapeCodeForCheck, tapeCodeForGoal } from './tape-code.ts';
-import type { Explanation } from '../diagnose/diagnose.ts';
+import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
-import { goalFailureReason, paperFailureReason, safetyFailureReason } from '../score/score.ts';
+import type { Test } from '../score/score.ts';
+import { paperTest, safetyTest, score, testsOf } from '../score/score.ts';
 import { problemOf, problemOfBreach } from '../describe/describe.ts';
 import { findThrowStack } from '../diagnose/throw-stack.ts';
 import { sayExplained, sayUnexplained } from '../render/full-text.ts';
 import type { Source } from '../describe/sentences.ts';
 import { placeOf, sayNote, sayRule } from '../describe/sentences.ts';
-
-/** Something that is worth points. */
-export interface Test {
-  readonly name: string;
-  readonly title: string;
-}
-
-export const paperTest: Test = { name: 'paper', title: 'Otherwise keeps to the paper' };
-export const safetyTest: Test = { name: 'safety', title: 'Is safe, whatever the network does' };
-
-/** In the order in which they are shown. */
-export const testsOf = ({ rubric }: Assignment): Test[] => [...rubric.goals, paperTest, safetyTest];
 
 /** The result of a test in which nothing went wrong. */
 export const passingResult = (assignment: Assignment, { name, title }: Test): Unscored => ({
@@ -52,7 +41,7 @@ export const failAll = (
   }));
 
 export interface Context {
-  readonly explanation?: Explanation | undefined;
+  readonly diagnosis?: Diagnosis | undefined;
   /** The rule that makes the node break the contract. */
   readonly causeOfContract?: Cause | undefined;
   /** What else the result of the explained failure has. */
@@ -90,8 +79,9 @@ export function resultsOf(
     ...(failure !== undefined && { status: 'failed', ...said(assignment, failure, context) }),
   });
   const { goals } = assignment.rubric;
-  const paper = paperFailureReason(goals, verdict);
-  const safety = safetyFailureReason(assignment, verdict, context.waived);
+  const outcomes = score(assignment, verdict, context.waived);
+  const paper = outcomes.get(paperTest);
+  const safety = outcomes.get(safetyTest);
   const uncharged = departures.filter((each) => each !== paper).map(sayNote);
   // If `paper` passes only because a missed goal has cost points already, the departures are listed under that goal.
   const missed = paper === undefined && uncharged.length > 0 ? [...verdict.missed.keys()] : [];
@@ -104,7 +94,7 @@ export function resultsOf(
   return [
     ...goals.map((goal) =>
       withNotes(
-        resultOf(goal, goalFailureReason(goal, verdict), milliseconds.get(goal)),
+        resultOf(goal, outcomes.get(goal), milliseconds.get(goal)),
         goal === charged ? [notChargedTwice, ...uncharged] : [],
       ),
     ),
@@ -150,17 +140,17 @@ const sayLeftOut = ({ title }: Test) =>
 function said(
   assignment: Assignment,
   failure: Failure | string,
-  { explanation, shown, source, traced }: Context,
+  { diagnosis, shown, source, traced }: Context,
 ): Partial<Unscored> {
   if (typeof failure === 'string') return { verdict: failure };
-  const told = explanation?.of === failure ? explanation.shortest : failure;
+  const told = diagnosis?.of === failure ? diagnosis.shortest : failure;
   const thrownAt = traced ? findThrowStack(traced, told) : [];
-  if (explanation?.of !== failure) return { ...sayUnexplained(failure, thrownAt), ...thrownAt[0] };
-  const { cause } = explanation;
+  if (diagnosis?.of !== failure) return { ...sayUnexplained(failure, thrownAt), ...thrownAt[0] };
+  const { cause } = diagnosis;
   return {
-    ...sayExplained(assignment, explanation, source, thrownAt),
+    ...sayExplained(assignment, diagnosis, source, thrownAt),
     isMain: true,
-    problem: problemOf(assignment, explanation, source, thrownAt),
+    problem: problemOf(assignment, diagnosis, source, thrownAt),
     ...shown,
     ...(cause && {
       finding: {

@@ -1,36 +1,38 @@
-// The grading policy: what counts in each kind of run, and which tests a verdict fails. docs/grader.md says the same for teachers.
+// Decides which tests a verdict fails. docs/grader.md says the same for teachers.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Trial } from '../../trials/trial.ts';
-import type { RunKind } from '../judge/plans.ts';
-import type { LivenessFailure, Verdict } from '../judge/verdict.ts';
+import { maxFloods } from '../judge/run-policies.ts';
+import type { Failure, LivenessFailure, Verdict } from '../judge/verdict.ts';
 
-interface RunPolicy {
-  /** The checks that watch the run. */
-  readonly checks: 'all' | 'safety';
-  /** What comes of a step that throws or is stopped. Only a run that charges for that also charges for a flood. */
-  readonly failedStep: 'charged' | 'ignored' | 'ends the run';
-  /** Once a step was stopped, whether the run waits until the end. Many short runs into the same limit would leave nothing for the goals. */
-  readonly afterLimit: 'played' | 'postponed';
-  /** A last run comes after all else is settled, so using up a limit in it costs nothing, unless a step was stopped before. */
-  readonly isLast: boolean;
+/** A test that is worth points: a goal, `paper`, or `safety`. */
+export interface Test {
+  readonly name: string;
+  readonly title: string;
 }
 
-export const runPolicies: Readonly<Record<RunKind, RunPolicy>> = {
-  small: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'postponed', isLast: false },
-  fixed: { checks: 'all', failedStep: 'charged', afterLimit: 'played', isLast: false },
-  drawn: { checks: 'safety', failedStep: 'ignored', afterLimit: 'played', isLast: false },
-  heavy: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'played', isLast: true },
-};
+export const paperTest: Test = { name: 'paper', title: 'Otherwise keeps to the paper' };
+export const safetyTest: Test = { name: 'safety', title: 'Is safe, whatever the network does' };
 
-/** A program in another language starts again after each throw, which takes long. After `throwsInAll`, a run ends at its first. */
-export const throwLimits = { throwsPerRun: 100, throwsInAll: 1000 };
+/** The tests of an assignment, in the order in which they are shown. */
+export const testsOf = ({ rubric }: Assignment): Test[] => [...rubric.goals, paperTest, safetyTest];
 
-/**
- * A flooded run takes long. After this many, a node that has also missed a goal which `safety` asks for is no longer checked, and
- * plays only for its remaining goals.
- */
-export const maxFloods = 10;
+/** Why a test fails: a failing run, or a sentence if no single run shows it. Undefined if it passes. */
+export type TestOutcome = Failure | string | undefined;
+
+/** Scores a node that keeps the contract and has no gap. `waived` names the goals for which a course gives no points. */
+export function score(
+  assignment: Assignment,
+  verdict: Verdict,
+  waived?: readonly string[],
+): ReadonlyMap<Test, TestOutcome> {
+  const { goals } = assignment.rubric;
+  return new Map<Test, TestOutcome>([
+    ...goals.map((goal) => [goal, goalFailureReason(goal, verdict)] as const),
+    [paperTest, paperFailureReason(goals, verdict)],
+    [safetyTest, safetyFailureReason(assignment, verdict, waived)],
+  ]);
+}
 
 const unchecked = `It was not checked to the end, because the nodes send more and more messages in ${maxFloods} runs.`;
 

@@ -4,7 +4,7 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import type { Check } from '../../checks/stakes.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import { byRule } from '../../rules/by-rule.ts';
-import { explain } from '../diagnose/diagnose.ts';
+import { diagnose } from '../diagnose/diagnose.ts';
 import type { Failure } from '../judge/verdict.ts';
 import { judge } from '../judge/judge.ts';
 import type { Plan } from '../judge/plans.ts';
@@ -12,7 +12,7 @@ import { JsonNode } from '../sandbox/json-node.ts';
 import type { Source } from '../describe/sentences.ts';
 import { sayExplained } from '../render/full-text.ts';
 
-export interface Diagnosis {
+export interface RunDiagnosis {
   readonly says: string;
   /** The run whose steps it counts. */
   readonly shortest?: Failure;
@@ -24,7 +24,7 @@ export function diagnoseRun(
   { node, source }: { readonly node: RaftNode; readonly source?: Source | undefined },
   plan: Plan,
   check: Check | undefined,
-): Diagnosis | undefined {
+): RunDiagnosis | undefined {
   const rubric = { ...assignment.rubric, checks: check ? [check] : [] };
   // In a drawn run, the grader would ignore a throw.
   const known: Plan = plan.kind === 'drawn' ? { ...plan, kind: 'fixed' } : plan;
@@ -34,14 +34,14 @@ export function diagnoseRun(
   });
   if (verdict.gap !== undefined) return { says: `The rule ${verdict.gap} is still to be written.` };
   const departures = verdict.departures.filter((each) => each.check === check);
-  const explanation = explain(
+  const diagnosis = diagnose(
     assignment,
     node,
     { ...verdict, departures, ...(check && { missed: new Map() }) },
     () => (node instanceof JsonNode ? node.byRule() : byRule(node)),
   );
-  if (!explanation) return undefined;
-  const { shortest } = explanation;
-  const said = sayExplained(assignment, explanation, source, []);
+  if (!diagnosis) return undefined;
+  const { shortest } = diagnosis;
+  const said = sayExplained(assignment, diagnosis, source, []);
   return { says: `${said.verdict}\n${said.details}`, shortest };
 }

@@ -10,7 +10,7 @@ import { safetyOf } from '../../chapter/rubric.ts';
 import { root } from '../../root.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import { endless } from '../../trials/trial.ts';
-import type { Diagnosis } from './diagnose-run.ts';
+import type { RunDiagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
 import { planReplay } from '../judge/plans.ts';
 import { severalLines } from '../report/clean.ts';
@@ -58,10 +58,14 @@ export class TestRun extends WaitingRun {
 
 /** tape prints the stack of an error. So that is where the diagnosis goes, in place of the simulator's frames. */
 export class Violated extends Error {
-  readonly #diagnose: () => Diagnosis | undefined;
-  #diagnosis: Diagnosis | undefined;
+  readonly #diagnose: () => RunDiagnosis | undefined;
+  #diagnosis: RunDiagnosis | undefined;
 
-  constructor(violation: Violation, explainsNow: boolean, diagnose: () => Diagnosis | undefined) {
+  constructor(
+    violation: Violation,
+    explainsNow: boolean,
+    diagnose: () => RunDiagnosis | undefined,
+  ) {
     super(describeViolation(violation), { cause: violation });
     this.#diagnose = diagnose;
     const diagnosis = explainsNow && this.diagnosis();
@@ -71,7 +75,7 @@ export class Violated extends Error {
     this.stack = [severalLines(says), ...framesOfTest()].join('\n');
   }
 
-  diagnosis(): Diagnosis | undefined {
+  diagnosis(): RunDiagnosis | undefined {
     return (this.#diagnosis ??= this.#diagnose());
   }
 }

@@ -10,7 +10,7 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import { named } from '../../terminal/flags.ts';
 import type { Trial } from '../../trials/trial.ts';
 import { Missed } from '../../trials/trial.ts';
-import type { Diagnosis } from './diagnose-run.ts';
+import type { RunDiagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
 import { planRuns } from '../judge/plans.ts';
 import type { Plan } from '../judge/plans.ts';
@@ -83,7 +83,7 @@ export function underTestOf(assignment: Assignment, subject: () => SuiteSubject)
   const { rubric } = assignment;
   const properties = rubric.checks.map(({ property }) => property);
   const misses = new Map<Trial, Found | undefined>();
-  const diagnoses = new Map<Found, Diagnosis | undefined>();
+  const diagnoses = new Map<Found, RunDiagnosis | undefined>();
   let breaches: Breaches | undefined;
 
   const missOf = (goal: Trial) => {
@@ -101,7 +101,7 @@ export function underTestOf(assignment: Assignment, subject: () => SuiteSubject)
     return `"${name}" is undecided, so it earns no points. Repair this first: ${cutShort}.`;
   }
 
-  function shown(found: Found, diagnosis?: Diagnosis): string {
+  function shown(found: Found, diagnosis?: RunDiagnosis): string {
     const { script, seed, start } = found.plan;
     const { acts } = diagnosis?.shortest ?? found;
     subject().show?.({ nodes: script.nodes(seed), acts, seed, ...(start && { start }) });

@@ -3,7 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { passingResult, testsOf } from '../../../lib/grader/report/results.ts';
+import { passingResult } from '../../../lib/grader/report/results.ts';
+import { testsOf } from '../../../lib/grader/score/score.ts';
 import { parsePointsManifest, assignPoints } from '../../../lib/grader/report/manifest.ts';
 import { scoreOf } from '../../../lib/grader/report/report.ts';
 import { solutionText } from '../../../apps/grader/exercises.ts';

@@ -16,7 +16,7 @@ import { brokenIn, triedSteps } from '../../../lib/exercise/steps.ts';
 import { allIn, childOf, treeOf } from '../../../lib/exercise/tree.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { replaySteps } from '../../../lib/grader/diagnose/evidence.ts';
-import type { Explanation } from '../../../lib/grader/diagnose/diagnose.ts';
+import type { Diagnosis } from '../../../lib/grader/diagnose/diagnose.ts';
 import { smokeTestOptions } from '../../../lib/grader/judge/smoke-test.ts';
 import { layOutProblem } from '../../../lib/grader/render/screen.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
@@ -71,13 +71,13 @@ export function solvesByVerdicts(chapter: Chapter, student: Student): void {
     let harms = 0;
     let attempt = await attemptWith(known);
     for (;;) {
-      const { problem, explanation, failed } = answerTo(chapter, attempt);
+      const { problem, diagnosis, failed } = answerTo(chapter, attempt);
       if (failed.length === 0) break;
       const decision = decisions.find(({ attack }) => attack === problem?.decision);
       const isNew = decision !== undefined && !known.includes(decision);
       if (problem && (!isNew || process.env.SHOW_SCREENS)) show(problem, chapter);
-      if (!problem || !explanation) return t.fail(`no run explains this: ${failed[0]}`);
-      const { shortest, cause, showsHarm } = explanation;
+      if (!problem || !diagnosis) return t.fail(`no run explains this: ${failed[0]}`);
+      const { shortest, cause, showsHarm } = diagnosis;
       const failure = shortest.check?.property.name ?? shortest.plan.goal?.name;
       const found = JSON.stringify([cause?.rule, cause?.condition, cause?.line?.name, failure]);
       if (!isNew)
@@ -92,7 +92,7 @@ export function solvesByVerdicts(chapter: Chapter, student: Student): void {
       const repaired = await attemptWith(known);
       checkStage(t, chapter, decision, problem, attempt);
       t.ok(
-        changesBlamedStep(explanation, attempt, repaired),
+        changesBlamedStep(diagnosis, attempt, repaired),
         `${decision.attack}: the repair changes the blamed step`,
       );
       attempt = repaired;
@@ -145,12 +145,12 @@ type Attempt = Awaited<ReturnType<typeof attemptOf>>;
 function answerTo(chapter: Chapter, { node, source }: Attempt) {
   const assignment = assignmentNamed(chapter.name) ?? chapter;
   const answerWith = (options: object) => {
-    const { results, explanation } = assess(assignment, node, 1, { ...options, source })
+    const { results, diagnosis } = assess(assignment, node, 1, { ...options, source })
       .explained()
       .withHarm();
     const failed = results.filter(({ status }) => status !== 'passed');
     const problem = failed.find(({ isMain }) => isMain)?.problem;
-    return { problem, explanation, failed: failed.map(({ verdict }) => verdict) };
+    return { problem, diagnosis, failed: failed.map(({ verdict }) => verdict) };
   };
   const first = answerWith(smokeTestOptions(assignment));
   return first.problem ? first : answerWith({});
@@ -194,7 +194,7 @@ function checkStage(
   );
 }
 
-function changesBlamedStep({ shortest, cause }: Explanation, before: Attempt, after: Attempt) {
+function changesBlamedStep({ shortest, cause }: Diagnosis, before: Attempt, after: Attempt) {
   const { starts, steps } = replaySteps(before.node, shortest);
   const step = steps.find(({ number }) => number === cause?.step);
   const start = starts.findLast(({ number }) => number === cause?.step);

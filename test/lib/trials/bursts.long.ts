@@ -62,7 +62,7 @@ test('a follower that commits past the end of a batch is unsafe, with batches of
 
 test('its run is shortened to little more than one batch, and the rule is named', (t) => {
   withBatch(4, pastTheBatch, (node) => {
-    const { shortest, cause } = underLoad(repair, node).explained().explanation;
+    const { shortest, cause } = underLoad(repair, node).explained().diagnosis;
     t.ok(shortest.acts.length <= 35, `${shortest.acts.length} steps`);
     t.equal(cause?.rule, 'learn-commit-index');
   });
@@ -77,12 +77,12 @@ test('without the mistake, that node is safe, even with one entry for each heart
 test('a follower that takes the commit index from the probe of a read is unsafe', async (t) => {
   const clients = assignmentNamed('09-clients');
   const node = await readProbeCommits();
-  const { explanation, results } = underLoad(clients, node).explained();
+  const { diagnosis, results } = underLoad(clients, node).explained();
   t.equal(results.find(({ isMain }) => isMain).id, '09-clients/safety');
   // Either the probe must not carry that index, or the follower must not trust it.
-  const { rule, alternative } = explanation.cause;
+  const { rule, alternative } = diagnosis.cause;
   t.deepEqual([rule, alternative?.rule], ['confirm-read', 'read-by-index']);
-  t.ok(explanation.shortest.acts.length <= 25, `${explanation.shortest.acts.length} steps`);
+  t.ok(diagnosis.shortest.acts.length <= 25, `${diagnosis.shortest.acts.length} steps`);
   t.end();
 });
 

@@ -82,7 +82,7 @@ test('a follower that keeps the entry that conflicts is shown with logs of one e
     },
   }));
   const { shortest, cause } = assess(chapter, node, 1, smokeTestOptions(chapter)).explained()
-    .explanation;
+    .diagnosis;
   const run = runActs({ node, nodes: shortest.nodes }, shortest.acts);
   t.equal(Math.max(...shortest.nodes.map((id) => logOf(run.stateOf(id)).lastIndex)), 1);
   t.equal(cause.rule, 'truncate-conflict');

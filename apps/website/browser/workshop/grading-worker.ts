@@ -5,7 +5,7 @@ import { isReached } from '../../../../chapters/capstone/teaching/reached.ts';
 import type { Violation } from '../../../../lib/checks/property.ts';
 import { harmPageOf } from '../../../../lib/checks/stakes.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
-import type { Explanation } from '../../../../lib/grader/diagnose/diagnose.ts';
+import type { Diagnosis } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { smokeTestOptions, canBeJudged } from '../../../../lib/grader/judge/smoke-test.ts';
 import { hasHarmRun, sayHarmRun } from '../../../../lib/grader/describe/harm-runs.ts';
 import { Printout, printsOf } from '../../../../lib/grader/diagnose/printed-output.ts';
@@ -76,11 +76,11 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   });
   if (isFirstLook && !canBeJudged(verdict)) return undefined;
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
-  const { explanation, results } = explained({ traced }).withHarm();
+  const { diagnosis, results } = explained({ traced }).withHarm();
   const failures = results.filter(({ status }) => status !== 'passed');
   const main = failures.find(({ isMain }) => isMain) ?? failures[0];
-  const run = explanation && runOf(explanation);
-  const check = main?.isMain ? explanation?.of.check : undefined;
+  const run = diagnosis && runOf(diagnosis);
+  const check = main?.isMain ? diagnosis?.of.check : undefined;
   return {
     failed: main && {
       problem: main.problem ?? {
@@ -100,11 +100,11 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
     },
     isReached: !isFirstLook && isReached(chapter, results),
     notes: isFirstLook ? [] : results.flatMap(({ notes = [] }) => notes),
-    printed: await printsOf(program, explanation, sample.lines, 'run'),
+    printed: await printsOf(program, diagnosis, sample.lines, 'run'),
   };
 }
 
-function runOf({ shortest, cause, showsHarm }: Explanation): FailingRun | undefined {
+function runOf({ shortest, cause, showsHarm }: Diagnosis): FailingRun | undefined {
   const { nodes, start, acts, check, violation } = shortest;
   if (acts.length === 0) return undefined;
   return {

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/assignments.ts';
 import { writeRun } from '../../../../apps/grader/write-run.ts';
-import { explain } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
@@ -152,7 +152,7 @@ test('more fields in an entry cost nothing, and a run with them can be shown', (
       .filter(({ goal }) => goal)
       .slice(0, 1),
   });
-  const trace = recordFailureTrace(assignment, node, explain(assignment, node, verdict).shortest);
+  const trace = recordFailureTrace(assignment, node, diagnose(assignment, node, verdict).shortest);
   t.match(writeRun(trace, { folder }).picture, /<svg/);
   t.end();
 });

@@ -4,10 +4,11 @@ import { assignmentNamed } from '../../../../chapters/assignments.ts';
 import { pointsFor } from '../../../../apps/grader/points.ts';
 import { writeRun } from '../../../../apps/grader/write-run.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
-import { explain } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { resultsOf, testsOf } from '../../../../lib/grader/report/results.ts';
+import { resultsOf } from '../../../../lib/grader/report/results.ts';
+import { testsOf } from '../../../../lib/grader/score/score.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
 import { formats } from '../../../../lib/grader/report/formats.ts';
 import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
@@ -126,11 +127,11 @@ export function troubleWith(seed, folder) {
       ({ error }) => error instanceof TypeError || error instanceof RangeError,
     );
     if (ours && verdict.contract === undefined) throw ours.error;
-    const explanation = explain(assignment, node, verdict);
-    const trace = explanation && recordFailureTrace(assignment, node, explanation.shortest);
+    const diagnosis = diagnose(assignment, node, verdict);
+    const trace = diagnosis && recordFailureTrace(assignment, node, diagnosis.shortest);
     const shown = trace && writeRun(trace, { folder });
     if (shown && !shown.picture) throw new Error(shown.notes?.[0] ?? 'the diagram is missing');
-    const results = resultsOf(assignment, verdict, { explanation, shown });
+    const results = resultsOf(assignment, verdict, { diagnosis, shown });
     if (results.length !== testsOf(assignment).length) throw new Error('a result is missing');
     const tests = assignPoints(pointsFor([assignment]), [assignment.name], results);
     for (const { write } of Object.values(formats)) write({ submission: about, seed, tests });

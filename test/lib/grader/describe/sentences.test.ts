@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import test from 'tape';
-import { explain } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { resultsOf } from '../../../../lib/grader/report/results.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
 import { sayHandled } from '../../../../lib/grader/describe/sentences.ts';
@@ -20,18 +20,18 @@ import { longTest } from '../../../tiers.ts';
 
 function verdictOn(chapter: string, node: RaftNode) {
   const { assignment, verdict } = graded({ chapter, node });
-  const explanation = explain(assignment, node, verdict);
+  const diagnosis = diagnose(assignment, node, verdict);
   const source = { file: 'exercise.ts', text: solutionText(assignment.standsIn ?? assignment) };
   const results = resultsOf(assignment, verdict, {
-    explanation,
+    diagnosis,
     source,
     shown: { command: 'x'.repeat(100), debug: { step: 1, command: 'x'.repeat(100) } },
   });
   const tests = assignPoints(pointsFor([assignment]), [chapter], results);
   const text = writeText({ submission: 'exercise.ts', seed: 1, tests });
   const trace =
-    explanation && recordFailureTrace(assignment, node, explanation.shortest, explanation.cause);
-  return { text, main: tests.find(({ isMain }) => isMain), explanation, trace, source };
+    diagnosis && recordFailureTrace(assignment, node, diagnosis.shortest, diagnosis.cause);
+  return { text, main: tests.find(({ isMain }) => isMain), diagnosis, trace, source };
 }
 
 const verdicts = new Map();
@@ -81,8 +81,8 @@ longTest('the main message fits on 80×24, and its opening is said once', (t) =>
 });
 
 test('a missed deadline is shortened, and its run ends with what did not happen', (t) => {
-  const { explanation, trace } = bugNamed('own-vote-not-counted');
-  t.ok((trace?.steps.length ?? Infinity) < (explanation?.of.acts.length ?? 0) / 2);
+  const { diagnosis, trace } = bugNamed('own-vote-not-counted');
+  t.ok((trace?.steps.length ?? Infinity) < (diagnosis?.of.acts.length ?? 0) / 2);
   t.match(trace?.header.outcome.says ?? '', /The nodes never agree on a leader\. After 3000 ms/);
   t.end();
 });
@@ -109,9 +109,9 @@ longTest(
 );
 
 test('a run in which the mistake really happens is preferred to one in which it only would', (t) => {
-  const { main, explanation } = bugNamed('vote-not-stored');
+  const { main, diagnosis } = bugNamed('vote-not-stored');
   t.match(main.details, /votes for \w in term/);
-  t.equal(explanation.shortest.violation.property, 'A vote counts for one candidate');
+  t.equal(diagnosis.shortest.violation.property, 'A vote counts for one candidate');
   t.end();
 });
 
@@ -142,8 +142,8 @@ longTest('a verdict of chapter 1 does not talk about terms', (t) => {
 });
 
 test("a step in which the student's node differs from ours is not explained by our conditions", (t) => {
-  const { trace, explanation } = bugNamed('half-elects');
-  const wrong = trace?.steps[(explanation?.cause?.step ?? 0) - 1];
+  const { trace, diagnosis } = bugNamed('half-elects');
+  const wrong = trace?.steps[(diagnosis?.cause?.step ?? 0) - 1];
   t.ok(trace?.steps[0]?.fired);
   t.deepEqual([wrong?.changed?.role, wrong?.fired], ['leader', undefined]);
   t.end();

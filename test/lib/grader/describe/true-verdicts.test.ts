@@ -1,7 +1,7 @@
 // A verdict's account of a known mistake agrees with its run.
 
 import test from 'tape';
-import { explain } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { resultsOf } from '../../../../lib/grader/report/results.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
@@ -13,8 +13,8 @@ const hidden = () => undefined;
 function verdictOn(name: string, rulesOf?: typeof hidden): string {
   const bug = bugs.find((each) => each.name === name);
   const { assignment, verdict } = graded(bug, 1, recordOf(bug).witnesses);
-  const explanation = explain(assignment, bug.node, verdict, rulesOf);
-  const main = resultsOf(assignment, verdict, { explanation }).find(({ isMain }) => isMain);
+  const diagnosis = diagnose(assignment, bug.node, verdict, rulesOf);
+  const main = resultsOf(assignment, verdict, { diagnosis }).find(({ isMain }) => isMain);
   return `${main.verdict}\n${main.details}`;
 }
 

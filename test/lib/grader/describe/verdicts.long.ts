@@ -27,8 +27,8 @@ async function verdictOn(mistake, chapter: string) {
     : await mistake();
   try {
     const options = { plans: planRuns(assignment, 1), stopsAtFailure: true };
-    const { explanation, results } = assess(assignment, node, 1, options).explained();
-    return { ...explanation, ...results.find(({ isMain }) => isMain) };
+    const { diagnosis, results } = assess(assignment, node, 1, options).explained();
+    return { ...diagnosis, ...results.find(({ isMain }) => isMain) };
   } finally {
     node.stop();
   }
@@ -89,8 +89,8 @@ test('a leader that only applies late is not blamed for what a follower makes of
   };
   const assignment = assignmentNamed('capstone-repair');
   const plans = planRuns(assignment, 1).filter(({ kind }) => kind === 'heavy');
-  const { explanation } = assess(assignment, { ...member, step }, 1, { plans }).explained();
-  t.equal(explanation?.cause?.rule, 'learn-commit-index');
+  const { diagnosis } = assess(assignment, { ...member, step }, 1, { plans }).explained();
+  t.equal(diagnosis?.cause?.rule, 'learn-commit-index');
   t.end();
 });
 
@@ -102,14 +102,14 @@ test('a node that counts a late yes is not blamed for how it asks or answers', (
     return member.step(before, isYes ? { ...event, term: before.currentTerm + 1 } : event);
   };
   const assignment = withFeatures(['prevote', 'check-quorum']);
-  const { explanation } = assess(assignment, { ...member, step }, 1, {
+  const { diagnosis } = assess(assignment, { ...member, step }, 1, {
     stopsAtFailure: true,
   }).explained();
-  t.equal(explanation.shortest.violation.property, 'An election needs pre-votes from a majority');
-  const { step: blamed, event } = explanation.cause;
+  t.equal(diagnosis.shortest.violation.property, 'An election needs pre-votes from a majority');
+  const { step: blamed, event } = diagnosis.cause;
   t.deepEqual(
     [blamed, event.type, event.preVote],
-    [explanation.shortest.acts.length, 'RequestVoteReply', true],
+    [diagnosis.shortest.acts.length, 'RequestVoteReply', true],
   );
   t.end();
 });

@@ -4,7 +4,7 @@ import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/assignments.ts';
 import { blameByRequirements } from '../../../../lib/grader/diagnose/blame-by-requirements.ts';
 import { replaySteps } from '../../../../lib/grader/diagnose/evidence.ts';
-import { explain } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { play } from '../../../../lib/grader/judge/play.ts';
@@ -25,7 +25,7 @@ function blamed(
 ) {
   const plans = planRuns(assignment, 1).filter(isPlayed);
   const verdict = judge(assignment, node, 1, { plans, stopsAtFailure: true });
-  const { cause, shortest } = explain(assignment, node, verdict, () => undefined);
+  const { cause, shortest } = diagnose(assignment, node, verdict, () => undefined);
   const isRightStep = replaySteps(node, shortest).steps.some(
     ({ number, before, event }) =>
       [cause?.step, cause?.line.otherStep?.step].includes(number) &&

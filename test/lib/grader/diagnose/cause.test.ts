@@ -3,7 +3,7 @@
 import test from 'tape';
 import { leadersTellTheTruth } from '../../../../lib/checks/explaining/servers.ts';
 import { FirstIndexValidator } from '../../../../lib/grader/contract/first-index.ts';
-import { explain } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { sayAlternative } from '../../../../lib/grader/describe/sentences.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
@@ -18,7 +18,7 @@ import { longTest } from '../../../tiers.ts';
 
 function explained(name: string, node: RaftNode, stopsAtFailure = true) {
   const chapter = chapterNamed(name);
-  return explain(chapter, node, judge(chapter, node, 1, { stopsAtFailure }));
+  return diagnose(chapter, node, judge(chapter, node, 1, { stopsAtFailure }));
 }
 
 const causeIn = (name: string, node: RaftNode) => explained(name, node)?.cause;

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/assignments.ts';
 import { StepBudget } from '../../../../lib/grader/shrink/step-budget.ts';
-import { explain } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { byRule } from '../../../../lib/rules/by-rule.ts';
@@ -21,7 +21,7 @@ longTest('a wait of thousands of steps is not replayed rule by rule', (t) => {
   const stepBy = (...given) => (steps++, rules.stepBy(...given));
   const plans = planRuns(assignment, 1).filter(({ goal }) => goal);
   const verdict = judge(assignment, faulty, 1, { plans });
-  const { error } = explain(assignment, node, verdict, () => ({ ...rules, stepBy }));
+  const { error } = diagnose(assignment, node, verdict, () => ({ ...rules, stepBy }));
   t.equal(error, undefined);
   t.ok(steps < 150_000, `${steps} steps`);
   t.end();
@@ -37,7 +37,7 @@ test('a node that reaches its limit while its failure is explained is shown a ru
       if (steps++ >= limit) throw new LimitError('its steps take too long', { isFinal: true });
       return faulty.step(state, event);
     };
-    const { shortest, cause, error } = explain(assignment, { init: faulty.init, step }, verdict);
+    const { shortest, cause, error } = diagnose(assignment, { init: faulty.init, step }, verdict);
     const { nodes, acts, check, violation } = shortest;
     const again = runActs({ node: faulty, nodes, properties: [check.property] }, acts);
     t.deepEqual([again.violation, cause, error], [violation, undefined, undefined], `${limit}`);

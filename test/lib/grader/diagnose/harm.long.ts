@@ -5,7 +5,8 @@ import { fillingOf } from '../../../../apps/grader/exercises.ts';
 import { assignmentNamed } from '../../../../chapters/assignments.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { failsAgain } from '../../../../lib/grader/diagnose/diagnose.ts';
-import { smokeTestOptions, toSmokeTestResult } from '../../../../lib/grader/judge/smoke-test.ts';
+import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
+import { toSmokeTestResult } from '../../../../lib/grader/report/smoke-test-result.ts';
 import type { Edit } from '../../../bugs/edited.ts';
 import { loadExercise, withEdits } from '../../../bugs/edited.ts';
 
@@ -43,9 +44,9 @@ for (const [what, name, edits, guarantee] of [
 ] as const) {
   test(`${what} goes on to break ${guarantee}`, async (t) => {
     const { chapter, node, graded, live } = await lookAt(name, ...edits);
-    const { shortest } = live.explanation;
+    const { shortest } = live.diagnosis;
     const [before, after] = [graded, live].map(({ results }) => toSmokeTestResult(results).failure);
-    t.equal(graded.explanation.shortest.check.stake, 'unsafe', 'the graded run ends earlier');
+    t.equal(graded.diagnosis.shortest.check.stake, 'unsafe', 'the graded run ends earlier');
     t.equal(shortest.violation.property, guarantee);
     t.ok(after.says.startsWith(shortest.harm), after.says);
     t.deepEqual([after.rules, after.decision], [before.rules, before.decision]);
@@ -66,14 +67,14 @@ test('a run that needs a second mistake is not shown as the harm of the first', 
       'append.prevLogIndex > me.log.lastIndex',
     ],
   );
-  t.equal(graded.explanation.cause.rule, 'grant-vote');
-  t.equal(live.explanation, graded.explanation);
+  t.equal(graded.diagnosis.cause.rule, 'grant-vote');
+  t.equal(live.diagnosis, graded.diagnosis);
 });
 
 test('a decision that names a goal shows the run that misses it', async (t) => {
   const hears: Edit = ["me.role !== 'leader' && !me.hearsLeader", 'true'];
   const { graded, live } = await lookAt('07-prevote', hears);
-  t.equal(graded.explanation.shortest.check.stake, 'departure');
+  t.equal(graded.diagnosis.shortest.check.stake, 'departure');
   t.match(
     toSmokeTestResult(live.results).failure.says,
     /^A node that comes back deposes a healthy/,
@@ -84,6 +85,6 @@ test('a mistake that does no harm is told as it was graded', async (t) => {
   const timer = /(?<=request\.from;\s+)act\.restartElectionTimer\(\);/;
   const text = fillingOf(assignmentNamed('03-voting')).text;
   const { graded, live } = await lookAt('03-voting', [text, text.replace(timer, '')]);
-  t.equal(graded.explanation.shortest.check.stake, 'departure');
+  t.equal(graded.diagnosis.shortest.check.stake, 'departure');
   t.deepEqual(live.results, graded.results);
 });

@@ -18,11 +18,11 @@ async function judged(chapter, edits: readonly Edit[], isDirect = true) {
   const pulse = isDirect ? new Pulse() : undefined;
   const runner = await scriptRunner(submittedText(chapter, text), { pulse });
   const options = { ...smokeTestOptions(chapter), source: { file: 'exercise.ts', text } };
-  const { explanation, results } = await runner.use(async (node) =>
+  const { diagnosis, results } = await runner.use(async (node) =>
     assess(chapter, node, 1, options).explained({ traced: await runner.traced() }),
   );
   const result = results.find(({ isMain }) => isMain) ?? results[0];
-  return { ...result, cause: explanation?.cause, code: text.split('\n')[result.line - 1] };
+  return { ...result, cause: diagnosis?.cause, code: text.split('\n')[result.line - 1] };
 }
 
 /** As an exercise that asks for every rule. */

@@ -3,7 +3,8 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/assignments.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
-import { smokeTestOptions, toSmokeTestResult } from '../../../../lib/grader/judge/smoke-test.ts';
+import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
+import { toSmokeTestResult } from '../../../../lib/grader/report/smoke-test-result.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 

@@ -3,10 +3,10 @@
 import test from 'tape';
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { assignmentNamed } from '../../../../chapters/assignments.ts';
-import { explain } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { byRule } from '../../../../lib/rules/by-rule.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
-import { testsOf } from '../../../../lib/grader/report/results.ts';
+import { testsOf } from '../../../../lib/grader/score/score.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { messagesIn } from '../../../../lib/checks/effects.ts';
 import { manifest } from '../../../../apps/grader/points.ts';
@@ -139,7 +139,7 @@ test('the full verdict names the rule whose guard an exercise leaves to the stud
     'count-acknowledgment',
     'the reply is from the current term',
   );
-  const { cause } = explain(assignment, node, judge(assignment, node, 1), () => byRule(node));
+  const { cause } = diagnose(assignment, node, judge(assignment, node, 1), () => byRule(node));
   t.deepEqual(
     [cause.rule, cause.condition, cause.says],
     ['count-acknowledgment', 'the reply is from the current term', 'It fires, and must not.'],
