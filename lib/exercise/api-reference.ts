@@ -5,10 +5,10 @@ import ts from 'typescript';
 import { eventIn } from './syntax.ts';
 
 export interface ApiEntry {
-  /** As a rule writes it: `me.log.termAt(index: number): number | undefined`. */
+  /** The name as a rule would write it, with its type: `me.log.termAt(index: number): number | undefined`. */
   readonly signature: string;
   readonly says: string;
-  /** The file that declares it. */
+  /** The file that declares the field or function. */
   readonly file: string;
 }
 
@@ -26,15 +26,15 @@ export function buildApiReference(
   const event = declarations.map(eventIn).at(-1);
   const add = (name: string, symbol: ts.Symbol | undefined, call?: ts.Node) => {
     if (!symbol) return;
-    const meant = symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
+    const target = symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
     const message = call && messageIn(call);
-    const signature = name + after(checker, meant, message);
-    const comment = ts.displayPartsToString(meant.getDocumentationComment(checker));
+    const signature = name + formatType(checker, target, message);
+    const comment = ts.displayPartsToString(target.getDocumentationComment(checker));
     const [says = ''] = comment.replace(/\s+/g, ' ').split(/(?<=\.) (?=[A-Z`])/);
-    found.push({ signature, says, file: meant.declarations?.[0]?.getSourceFile().fileName ?? '' });
+    found.push({ signature, says, file: target.declarations?.[0]?.getSourceFile().fileName ?? '' });
   };
   const declarationOf = (node: ts.Node) => checker.getSymbolAtLocation(node)?.declarations?.[0];
-  /** What stands before a field of this: `me.`. Undefined if its fields are nothing that a rule is given. */
+  /** The prefix for an object's fields, such as `me.` or `me.log.`. Undefined for an object that rules aren't given. */
   const ownerOf = (node: ts.Node): string | undefined => {
     if (checker.getTypeAtLocation(node).getSymbol()?.name === 'Log') return 'me.log.';
     const declaration = ts.isIdentifier(node) ? declarationOf(node) : node;
@@ -71,14 +71,14 @@ export function buildApiReference(
   return found;
 }
 
-/** Each need once. Functions come first, and then the alphabet decides, so that the order gives nothing away. */
-export function mergeApiEntries(needs: readonly ApiEntry[]): ApiEntry[] {
+/** Removes duplicate entries and sorts them, functions first and then by name, so that the order gives nothing away. */
+export function mergeApiEntries(entries: readonly ApiEntry[]): ApiEntry[] {
   const keyOf = ({ signature }: ApiEntry) => `${/^[\w.]+\(/.test(signature) ? 0 : 1}${signature}`;
-  const byKey = new Map(needs.map((need) => [keyOf(need), need]));
-  return [...byKey].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, need]) => need);
+  const byKey = new Map(entries.map((entry) => [keyOf(entry), entry]));
+  return [...byKey].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, entry]) => entry);
 }
 
-/** For a parameter of a condition, an action, or a function beside them. Undefined for one of a callback inside those. */
+/** The prefix for a parameter's fields, such as `me.`. Undefined for a parameter of a nested callback. */
 function prefixOf(
   parameter: ts.ParameterDeclaration,
   event: string | undefined,
@@ -99,10 +99,10 @@ function messageIn(call: ts.Node): string | undefined {
 }
 
 /** What follows the name: the parameters and the result of a function, or the type of anything else. */
-function after(checker: ts.TypeChecker, symbol: ts.Symbol, message: string | undefined): string {
+function formatType(checker: ts.TypeChecker, symbol: ts.Symbol, message?: string): string {
   const type = checker.getTypeOfSymbol(symbol);
   const [signature] = type.getCallSignatures();
-  if (!signature) return `: ${plain(checker, type, symbol.declarations?.[0])}`;
+  if (!signature) return `: ${spell(checker, type, symbol.declarations?.[0])}`;
   const parameters = signature.parameters.map((each) => {
     const declaration = each.valueDeclaration;
     if (!declaration || !ts.isParameter(declaration)) return each.name;
@@ -111,26 +111,26 @@ function after(checker: ts.TypeChecker, symbol: ts.Symbol, message: string | und
     if (isState || each.name === 'act') return isState ? 'me' : 'act';
     if (each.name === 'body') return message ?? 'message';
     const isOptional = checker.isOptionalParameter(declaration);
-    const shown = wordsFor(checker, isOptional ? own.getNonNullableType() : own, declaration);
+    const shown = typeName(checker, isOptional ? own.getNonNullableType() : own, declaration);
     if (!ts.isIdentifier(declaration.name))
       return shown ?? (own.getProperty('from') ? 'message' : fieldsOf(checker, own));
     return `${each.name}${isOptional ? '?' : ''}${shown ? `: ${shown}` : ''}`;
   });
   const result = signature.getReturnType();
   const returns =
-    result.flags & ts.TypeFlags.Void ? '' : `: ${plain(checker, result, signature.declaration)}`;
+    result.flags & ts.TypeFlags.Void ? '' : `: ${spell(checker, result, signature.declaration)}`;
   return `(${parameters.join(', ')})${returns}`;
 }
 
 /** The types that the lessons speak of. Any other is shown by its fields. */
-const known = new Set(
+const lessonTypes = new Set(
   'string number boolean true false null undefined readonly Readonly Record NodeId Entry Log Configuration Snapshot'.split(
     ' ',
   ),
 );
 
 /** A type as it is declared, or else as the compiler writes it. Undefined if both have a name that a student doesn't know. */
-function wordsFor(
+function typeName(
   checker: ts.TypeChecker,
   type: ts.Type,
   declaration?: ts.Node,
@@ -146,16 +146,16 @@ function wordsFor(
         text
           ?.replace(/'[^']*'/g, '')
           .match(/\w+|[{]/g)
-          ?.every((word) => known.has(word)) ?? text !== undefined,
+          ?.every((word) => lessonTypes.has(word)) ?? text !== undefined,
     );
 }
 
 const isOptional = (declaration: ts.Node) =>
   ts.isPropertySignature(declaration) && declaration.questionToken !== undefined;
 
-/** Any type without a name of ours: `{ term, command } | null`. */
-function plain(checker: ts.TypeChecker, type: ts.Type, declaration?: ts.Node): string {
-  const words = wordsFor(
+/** Formats a type, and spells out those whose names students don't know: `{ term, command } | null`. */
+function spell(checker: ts.TypeChecker, type: ts.Type, declaration?: ts.Node): string {
+  const words = typeName(
     checker,
     type.isLiteral() ? checker.getBaseTypeOfLiteralType(type) : type,
     declaration,
@@ -164,13 +164,13 @@ function plain(checker: ts.TypeChecker, type: ts.Type, declaration?: ts.Node): s
   if (type.isUnion()) {
     const isNothing = (each: ts.Type) => Number((each.flags & ts.TypeFlags.Object) === 0);
     const types = type.types.toSorted((one, other) => isNothing(one) - isNothing(other));
-    return types.map((each) => plain(checker, each)).join(' | ');
+    return types.map((each) => spell(checker, each)).join(' | ');
   }
   const element = type.getNumberIndexType();
   const value = type.getStringIndexType();
-  if (value) return `Readonly<Record<string, ${plain(checker, value)}>>`;
+  if (value) return `Readonly<Record<string, ${spell(checker, value)}>>`;
   if (!element) return fieldsOf(checker, type);
-  return `readonly ${element.isUnion() ? `(${plain(checker, element)})` : plain(checker, element)}[]`;
+  return `readonly ${element.isUnion() ? `(${spell(checker, element)})` : spell(checker, element)}[]`;
 }
 
 function fieldsOf(checker: ts.TypeChecker, type: ts.Type): string {

@@ -9,15 +9,15 @@ import { eventIn, namesOf, namesUsed, parse } from './syntax.ts';
 
 /** What an exercise has around the gaps of a rule. */
 export interface Surroundings {
-  /** What stands above the rule. */
+  /** The comment to put above a rule. */
   readonly comment: (rule: RuleInfo, code: string) => string;
   /** The statements that an action of the rule, such as `then`, replaces. */
   readonly earlier: (rule: RuleInfo, action: string) => readonly ts.Statement[];
-  /** By the name of a rule. Of a rule without a task, the student writes every function, and those that it uses. */
+  /** Tasks by rule name. If a rule has none, the student writes all of its functions and the helpers that it uses. */
   readonly tasks: Readonly<Record<string, Task>>;
 }
 
-/** The text with its gaps. `rules` are by the names of their exports. */
+/** Turns a solution into an exercise, with todos for the student. `rules` is keyed by export name. */
 export function withGaps(
   file: SourceText,
   rules: ReadonlyMap<string, RuleInfo>,
@@ -49,7 +49,7 @@ export function withGaps(
 type Blank = (node: ts.Node) => string;
 
 /** The text of a node, with the replacement that `change` has for any node below it. */
-function changed(node: ts.Node, change: (node: ts.Node) => string | undefined): string {
+function rewrite(node: ts.Node, change: (node: ts.Node) => string | undefined): string {
   const { text } = node.getSourceFile();
   let written = '';
   let end = node.getStart();
@@ -67,7 +67,7 @@ function changed(node: ts.Node, change: (node: ts.Node) => string | undefined): 
 const blankFor =
   (gap: string, earlier: (action: string) => readonly ts.Statement[]): Blank =>
   (node) =>
-    changed(node, (each) => {
+    rewrite(node, (each) => {
       const { parent } = each;
       if (!ts.isFunctionLike(parent) || !('body' in parent) || parent.body !== each)
         return undefined;
@@ -86,8 +86,8 @@ const printer = ts.createPrinter({ removeComments: true });
 const withoutComments = (node: ts.Node) =>
   printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile());
 
-/** Two rules may share their conditions, as in `when: refusedInTime`. */
-function writtenOut(value: ts.Expression): ts.Expression | undefined {
+/** Resolves a constant to its value, because two rules may share their conditions, as in `when: refusedInTime`. */
+function inlineConstant(value: ts.Expression): ts.Expression | undefined {
   if (!ts.isIdentifier(value)) return value;
   return value
     .getSourceFile()
@@ -109,17 +109,17 @@ function asTask(statement: ts.Statement, gap: string, task: Task, blank: Blank):
   };
   const fieldOf = (field: ts.ObjectLiteralElementLike) => {
     const key = keyOf(field) ?? '';
-    const value = ts.isPropertyAssignment(field) ? writtenOut(field.initializer) : undefined;
+    const value = ts.isPropertyAssignment(field) ? inlineConstant(field.initializer) : undefined;
     if (key === 'when' && value && ts.isObjectLiteralExpression(value))
       return `when: {\n${value.properties.flatMap(conditionOf).join(',\n')}\n}`;
     return isAction(key) && unused.delete(key) ? blank(field) : withoutComments(field);
   };
-  const text = changed(statement, (node) => {
+  const text = rewrite(statement, (node) => {
     if (!ts.isObjectLiteralExpression(node)) return undefined;
     // A refinement keeps the earlier reference to the paper, because its own would say what is new.
     const isNew = node.properties.some((each) => keyOf(each) === 'name');
-    const left = isNew ? ['says'] : ['says', 'paper'];
-    const fields = node.properties.filter((each) => !left.includes(keyOf(each) ?? ''));
+    const omitted = isNew ? ['says'] : ['says', 'paper'];
+    const fields = node.properties.filter((each) => !omitted.includes(keyOf(each) ?? ''));
     const head = fields.filter((each) => /^(name|paper)$/.test(keyOf(each) ?? ''));
     const rest = fields.filter((each) => !head.includes(each));
     const says = `says: ${JSON.stringify(purpose)}`;

@@ -46,7 +46,7 @@ export async function compatibleExercises<Exercise extends CarriedExercise>(
 type FileAt = (place: string) => NamedText | undefined;
 
 /** The text of an exercise in which each line keeps its number, without the declarations that have a todo. */
-function asItRuns({ name, written }: CarriedExercise): string {
+function eraseUnfinished({ name, written }: CarriedExercise): string {
   const lines = written.split('\n');
   const all = declarationsIn(alone({ file: name, text: written }));
   for (const each of all.filter(hasTodo))
@@ -54,7 +54,7 @@ function asItRuns({ name, written }: CarriedExercise): string {
   return lines.join('\n');
 }
 
-/** The source at a place, whose imports lead where they do when it runs. `fileAt` gives whatever is not carried. */
+/** The module at a path, with imports resolved as at run time. `fileAt` supplies the files that aren't earlier exercises. */
 function moduleAt(
   place: string,
   carried: readonly CarriedExercise[],
@@ -72,7 +72,7 @@ function moduleAt(
   const isUnfinished = exercise && todoCount(exercise.written) > 0;
   known.set(place, {
     file: file.name,
-    text: exercise ? asItRuns(exercise) : file.text,
+    text: exercise ? eraseUnfinished(exercise) : file.text,
     imported,
     ourChapter: file.isOurs ? place.split('/')[1] : undefined,
     standIn: isUnfinished ? imported(`../../${topicFile(exercise.chapter)}`) : undefined,
@@ -82,11 +82,11 @@ function moduleAt(
 
 /** An exercise, with the student's earlier ones that it builds on. */
 export interface OwnSource extends Module {
-  /** The latest first. */
+  /** The student's earlier exercises, the latest chapter first. */
   readonly earlier: readonly (Module & { readonly chapter: string })[];
 }
 
-/** Undefined if there is no file at that place. */
+/** Links the exercise at `place` with the earlier ones that it builds on. Undefined if there is no such file. */
 export function ownSource(
   place: string,
   carried: readonly CarriedExercise[],
@@ -101,7 +101,7 @@ export function ownSource(
   return module && { ...module, earlier };
 }
 
-/** A rule as it runs. An exercise that only changes the node before it doesn't list the other rules. */
+/** Finds a rule's source in an exercise, or else in the earlier ones, because an exercise may list only the rules that it changes. */
 export function findRuleSource(
   name: string,
   source: Module & Partial<OwnSource>,

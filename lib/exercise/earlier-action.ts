@@ -24,7 +24,7 @@ export function startOf(action: ts.MethodDeclaration, earlier: readonly ts.State
     ...namesUsed(action),
     ...action.parameters.map(({ name }) => name.getText()),
   ]);
-  // A message that has changed has more fields now.
+  // A reply or broadcast that differs from ours no longer fits, because its message has gained fields.
   const stillFits = (statement: ts.Statement) =>
     earlier.some(stays) &&
     !/\bact\.(reply|broadcast)\(/.test(statement.getText()) &&

@@ -1,5 +1,6 @@
 // The gaps of a chapter's exercise: which rules a student writes, and which of them still hold a todo.
 
+import { listWordings } from '../../compat/reworded-conditions.ts';
 import { isLaterRule } from '../../compat/revisions.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import type { Hint } from '../chapter/decision.ts';
@@ -24,11 +25,11 @@ export function rulesWrittenIn({ node, hints, steps = [] }: Chapter): Gap[] {
   });
 }
 
-/** False for an exercise that leaves every rule of its chapter to the student. */
+/** Whether an exercise imports finished.ts, which has the rules that students are given. */
 export const importsFinished = (text: string): boolean =>
   importedPaths(text).some((path) => /\/finished(\.[jt]s)?$/i.test(path));
 
-/** False for a node that is written in another way. */
+/** Whether a source text has a list `rules: [...]`, unlike a node with a handwritten `step`. */
 export const listsRules = (text: string): boolean => ruleListIn(text) !== undefined;
 
 /** The list in `rules: [...]`, which may be a constant of its own. */
@@ -98,7 +99,7 @@ export function todosIn(text: string, chapter?: Chapter): ReadonlyMap<string, nu
   return new Map([...found].filter(([, line]) => line > 0));
 }
 
-/** The line with the declaration of a rule, or else the first one. */
+/** The line on which a rule is declared, or 1 if it isn't found. */
 export const lineOfRule = (rule: string, text: string): number =>
   findDeclarationLine(rule, text) ?? 1;
 
@@ -114,7 +115,10 @@ export function findDeclarationLine(
 ): number | undefined {
   const found = (rule === 'init' ? initIn(text) : undefined) ?? syntaxOfRule(rule, text);
   if (!found) return undefined;
-  const [field] = condition === undefined ? [] : fieldsNamed(condition, found.whole);
+  const [field] =
+    condition === undefined
+      ? []
+      : listWordings(condition).flatMap((each) => fieldsNamed(each, found.whole));
   return lineAt(field?.start ?? found.start, text);
 }
 

@@ -4,7 +4,7 @@
 import { outlineOf } from './outline.ts';
 
 export interface NamedText {
-  /** For messages: the path that its author knows. */
+  /** The file's path as its author knows it, for messages. */
   readonly name: string;
   readonly text: string;
   /** What the student wrote, if it is an earlier exercise. Its `text` has our rules wherever a todo is left. */
@@ -21,13 +21,13 @@ export interface CarriedExercise extends NamedText {
   readonly files?: ReadonlyMap<string, NamedText>;
 }
 
-/** Editors and mail programs add `.txt`, or an ending that is already there. */
+/** Matches a source file's extension, even as editors and mail programs mangle it: `.ts.txt` or `.ts.ts`. */
 export const sourceEnding = /(\.[cm]?[jt]sx?)+(\.txt)?$/i;
 
 /** A bridge stands beside a file of our solution. It exports what the student's exercise does, and ours for the rest. */
 const bridgeEnding = '.own';
 
-function normalized(path: string): string {
+function normalize(path: string): string {
   const names: string[] = [];
   for (const name of path.split('/')) {
     if (name === '..' && (names.at(-1) ?? '..') !== '..') names.pop();
@@ -40,24 +40,24 @@ function normalized(path: string): string {
 export function pathInPackage(path: string): string | undefined {
   if (path === 'raft-notebook') return 'apps/api/node.ts';
   return path.startsWith('raft-notebook/')
-    ? normalized(path.slice('raft-notebook/'.length))
+    ? normalize(path.slice('raft-notebook/'.length))
     : undefined;
 }
 
 const inChapter = (place: string) => /^chapters\/([^/]+)\/([^/]+)$/.exec(place)?.slice(1) ?? [];
 
-/** The place that an import means, in lowercase, because most students' disks don't tell the difference. */
+/** Resolves an import to a path from the root, without extension. It is lowercase, because most students' file systems ignore case. */
 export function resolveImportPath(
   path: string,
   importer: string,
   carried: readonly CarriedExercise[] = [],
 ): string | undefined {
-  const meant = path.startsWith('.') ? normalized(`${importer}/../${path}`) : pathInPackage(path);
-  const place = meant?.replace(sourceEnding, '').toLowerCase();
+  const target = path.startsWith('.') ? normalize(`${importer}/../${path}`) : pathInPackage(path);
+  const place = target?.replace(sourceEnding, '').toLowerCase();
   const [chapter, file = ''] = inChapter(place ?? '');
   const isReplaced =
     carried.some((each) => each.chapter === chapter) && !['exercise', 'state'].includes(file);
-  // Within a chapter nothing changes, or an exercise would import itself through finished.ts.
+  // Imports within a chapter aren't redirected, or an exercise would import itself through finished.ts.
   return isReplaced && !importer.startsWith(`chapters/${chapter}/`) ? place + bridgeEnding : place;
 }
 
@@ -66,9 +66,9 @@ function exportsOf({ chapter, text, files }: CarriedExercise): string[] {
   const texts = new Map([[`chapters/${chapter}/exercise`, text]]);
   for (const [importer, each] of texts) {
     for (const path of outlineOf(each).exportsAllOf) {
-      const meant = resolveImportPath(path, importer);
-      if (meant === undefined || inChapter(meant)[1] === 'exercise') continue;
-      const place = files?.has(meant) ? meant : `${meant}/index`;
+      const target = resolveImportPath(path, importer);
+      if (target === undefined || inChapter(target)[1] === 'exercise') continue;
+      const place = files?.has(target) ? target : `${target}/index`;
       const file = files?.get(place);
       if (file) texts.set(place, file.text);
     }

@@ -6,28 +6,28 @@ import { allIn, argumentsOf, bare, childOf, hasName, stringIn, treeOf } from './
 /** A variable, a function, a class, or an enum at the top level. */
 export interface Declared {
   readonly name: string;
-  /** The name, or the pattern that it is in. */
+  /** The declared identifier, or the destructuring pattern that contains it. */
   readonly target: Syntax;
-  /** It may declare other names, too. */
+  /** The whole declaring statement, which may declare other names, too. */
   readonly statement: Syntax;
-  /** What a variable starts as, unless it is only a part of that. */
+  /** A variable's initializer. Undefined for a destructured name. */
   readonly value: Syntax | undefined;
 }
 
 /** What an import or an export stands for. */
 export interface Binding {
-  /** `*` for the whole module. */
+  /** The original name, before any `as`, or `*` for the whole module. */
   readonly name: string;
   /** The path of the module that has this name. Undefined for the module itself. */
   readonly from: string | undefined;
 }
 
-/** Types are left out. */
+/** A module's top-level declarations, imports, and exports, without types. */
 export interface Outline {
   readonly declared: readonly Declared[];
-  /** By the name that this module uses. */
+  /** The imports, keyed by local name. */
   readonly imports: ReadonlyMap<string, Binding>;
-  /** By the name that other modules use. */
+  /** The exports, keyed by exported name. */
   readonly exports: ReadonlyMap<string, Binding>;
   /** The path in each `export * from`. */
   readonly exportsAllOf: readonly string[];
@@ -37,12 +37,12 @@ const outlines = new WeakMap<Syntax, Outline>();
 
 export function outlineOf(text: string): Outline {
   const tree = treeOf(text);
-  const outline = outlines.get(tree) ?? outlined(tree.children);
+  const outline = outlines.get(tree) ?? buildOutline(tree.children);
   outlines.set(tree, outline);
   return outline;
 }
 
-function outlined(statements: readonly Syntax[]): Outline {
+function buildOutline(statements: readonly Syntax[]): Outline {
   const ofKind = (kind: string) =>
     statements.filter((each) => each.kind === kind && !childOf(each, 'type'));
   const declared = statements.flatMap(declaredBy);
@@ -120,6 +120,6 @@ export function importedPaths(text: string): string[] {
   });
 }
 
-/** A guess, for choosing among several files without running them. */
+/** Guesses whether a source text defines a node, to choose among files without running them. */
 export const looksLikeNode = (text: string): boolean =>
   hasName(text, 'nodeFromRules') || (hasName(text, 'init') && hasName(text, 'step'));

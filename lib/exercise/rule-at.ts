@@ -6,7 +6,7 @@ import type { Syntax } from './tree.ts';
 import { lineAt, referencesIn, treeOf } from './tree.ts';
 
 /**
- * One of `rules`, or undefined between them. A helper belongs to the rule that its todo names, or named in the `blank` exercise. One
+ * The rule that a line belongs to, if any. A helper belongs to the rule that its todo names, or named in the `blank` exercise. One
  * that the student has added belongs to the first rule that uses it. A comment belongs to the statement below it.
  */
 export function ruleAt(

@@ -9,10 +9,10 @@ import { isExported, namesOf, namesUsed, parse } from './syntax.ts';
 
 export type { SourceText };
 
-/** How a file gets its `rule` and `refine`. */
+/** Matches the left side of `const { rule, refine } = rulesFor<…>`. */
 const typedRules = /^const \{.*\}(?= = rulesFor<)/;
 
-/** Texts by their place in the project. */
+/** The contents of source files, keyed by their paths in the project. */
 export type Texts = Readonly<Record<string, string>>;
 
 /** What a browser needs to check and run an exercise. */
@@ -26,9 +26,9 @@ export interface ExerciseTexts {
 /** One name that a file imports. */
 interface Import {
   readonly keyword: string;
-  /** As it is written: `refine`, or `* as chapter3`. */
+  /** The import specifier as written: `refine`, or `* as chapter3`. */
   readonly name: string;
-  /** What the file calls it. */
+  /** The local name: `chapter3` for `* as chapter3`. */
   readonly local: string;
   readonly from: string;
 }
@@ -116,7 +116,7 @@ export function filledIn(exercise: SourceText, solution: SourceText): string {
   const missing = parse(solution).statements.filter(
     (each) => typedRules.test(each.getText()) || !namesOf(each).some((name) => names.has(name)),
   );
-  // `join` keeps only declarations, so the exports in a list such as `export { a as b }` are added again below them.
+  // Merging keeps only declarations, so the exports in a list such as `export { a as b }` are added again below them.
   const marked = new Set(written.filter(isExported).flatMap(namesOf));
   const listed = [...outlineOf(textOf(written)).exports].filter(([name]) => !marked.has(name));
   const isListed = (statement: ts.Statement) =>

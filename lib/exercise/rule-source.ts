@@ -1,5 +1,6 @@
 // Finds the source lines of a rule's conditions and actions, including those that it inherits.
 
+import { resolveCondition } from '../../compat/reworded-conditions.ts';
 import { identifierOf, ruleListIn, todoCount, resolveConstant } from './gaps.ts';
 import type { Binding, Declared } from './outline.ts';
 import { outlineOf } from './outline.ts';
@@ -20,10 +21,10 @@ import {
 } from './tree.ts';
 
 export interface Module {
-  /** The path that its reader knows. */
+  /** The module's path, as shown to the user. */
   readonly file: string;
   readonly text: string;
-  /** The module that an import in this one means, if its text is at hand. */
+  /** Resolves one of this module's imports. Undefined if its source isn't available. */
   readonly imported: (path: string) => Module | undefined;
   /** The chapter whose solution it is part of. Undefined for a student's file. */
   readonly ourChapter?: string | undefined;
@@ -31,7 +32,7 @@ export interface Module {
   readonly standIn?: Module | undefined;
 }
 
-/** A file whose imports lead nowhere. */
+/** Wraps one file as a module whose imports are never resolved. */
 export const alone = ({ file, text }: Pick<Module, 'file' | 'text'>): Module => ({
   file,
   text,
@@ -41,9 +42,9 @@ export const alone = ({ file, text }: Pick<Module, 'file' | 'text'>): Module => 
 /** A condition or an action, as it is written. */
 export interface Excerpt {
   readonly file: string;
-  /** Of its first line, from 1. */
+  /** The number of the excerpt's first line, from 1. */
   readonly line: number;
-  /** Without the indentation of the first. */
+  /** The source lines, dedented by the first line's indentation. */
   readonly lines: readonly string[];
 }
 
@@ -67,16 +68,16 @@ export const partsOf = (rule: RuleSource): Excerpt[] => [
   ...actionsOf(rule),
 ];
 
-const rulesOf = new WeakMap<Module, readonly RuleSource[]>();
+const ruleCache = new WeakMap<Module, readonly RuleSource[]>();
 
 /** The rule with a name such as `grant-vote` that a module lists, or else declares. */
 export function ruleNamed(name: string, module: Module): RuleSource | undefined {
-  const rules = rulesOf.get(module) ?? rulesIn(module);
-  rulesOf.set(module, rules);
+  const rules = ruleCache.get(module) ?? rulesIn(module);
+  ruleCache.set(module, rules);
   return rules.find((each) => each.name === name);
 }
 
-/** The same, also if the rule refines one whose text is not at hand. Then it has only what this module adds. */
+/** Finds a rule by name, even if it refines one whose source is unavailable. The result then has only what this module adds. */
 export function ownPartOf(name: string, module: Module): RuleSource | undefined {
   const { declared } = outlineOf(module.text);
   const constant = declared.find((each) => each.name === identifierOf(name));
@@ -96,7 +97,7 @@ const isRuleCall = (syntax: Syntax) => ['rule', 'refine'].includes(calleeOf(synt
 export const usesRules = (text: string): boolean =>
   allIn(treeOf(text)).some((each) => isRuleCall(each) || calleeOf(each) === 'rulesFor');
 
-/** Each has the lines of its whole statement. The names in a pattern, such as `{ rule, refine }`, are left out. */
+/** A module's top-level declarations, each with its whole statement. Destructured names, as in `{ rule, refine }`, are left out. */
 export function declarationsIn(module: Module): Declaration[] {
   const { declared, exports } = outlineOf(module.text);
   const exported = [...exports.values()].filter(({ from }) => from === undefined);
@@ -126,10 +127,10 @@ function rulesIn(module: Module): RuleSource[] {
   return [...listed, ...made.reverse()].flatMap((each) => ruleFrom(each, module, 0) ?? []);
 }
 
-/** A half-typed file can refer to itself in a circle. */
+/** Limits how many references lead to a rule, because a half-typed file can have a cycle. */
 const maxDepth = 60;
 
-/** A longer chain of exports could overflow the stack. */
+/** Limits how many re-exports are followed, so that the stack can't overflow. */
 const maxLookups = 500;
 
 /** The declaration that a name leads to. */
@@ -148,7 +149,7 @@ function exportOf(
   seen.add(`${module.file} ${name}`);
   const { exports, exportsAllOf } = outlineOf(module.text);
   const binding = exports.get(name);
-  if (binding) return boundTo(binding, member, module, seen);
+  if (binding) return resolveBinding(binding, member, module, seen);
   for (const other of [module.standIn, ...exportsAllOf.map(module.imported)]) {
     const found = exportOf([name, ...member], other, seen);
     if (found) return found;
@@ -156,7 +157,7 @@ function exportOf(
   return undefined;
 }
 
-function boundTo(
+function resolveBinding(
   { name, from }: Binding,
   member: readonly string[],
   module: Module,
@@ -177,7 +178,7 @@ export function definitionOf(
   if (declared) return { module, declared };
   const binding = outline.imports.get(name);
   return binding
-    ? boundTo(binding, member, module, seen)
+    ? resolveBinding(binding, member, module, seen)
     : exportOf([name, ...member], module.standIn, seen);
 }
 
@@ -215,7 +216,8 @@ export function ruleFrom(
     : new Map<string, Syntax>();
   // Conditions that are written elsewhere may replace any of the inherited ones.
   const conditions = new Map(when && base?.conditions);
-  for (const [key, field] of when ?? []) conditions.set(key, excerptOf(field, module));
+  for (const [key, field] of when ?? [])
+    conditions.set(resolveCondition(key), excerptOf(field, module));
   return {
     name,
     file: module.file,

@@ -20,9 +20,9 @@ export interface Share {
   readonly standIns: readonly StandIn[];
 }
 
-/** Something of ours that a later chapter gets. */
+/** A declaration of our solution that a later chapter uses in place of the student's. */
 interface Borrowed {
-  /** Under which it is imported: `countVote`. */
+  /** The name under which the declaration is exported: `countVote`. */
   readonly exported: string;
   /** For a rule, `count-vote`. For anything else, the same as `exported`. */
   readonly name: string;
@@ -36,13 +36,13 @@ type StandIn = { readonly chapter: string } & (
 
 type Earlier = Pick<Chapter, 'name' | 'finished'>;
 
-interface Choice {
+interface CarryChoice {
   readonly below: readonly Earlier[];
   readonly candidates: readonly CarriedExercise[];
   readonly carried: readonly CarriedExercise[];
 }
 
-export function shareOf({ node }: Chapter, source: OwnSource, choice: Choice): Share {
+export function shareOf({ node }: Chapter, source: OwnSource, choice: CarryChoice): Share {
   const own = node.rules.filter(({ name }) => {
     const rule = findStudentRule(name, source);
     return rule && partsOf(rule).length > 0;
@@ -75,7 +75,7 @@ function oursUsedBy(source: Module): Definition[] {
   return [...used.values()];
 }
 
-/** Without the state and the finished rules, which a student is given, unless the exercise has its own version of such a rule. */
+/** The declarations of `ours` from one chapter, except what students are given: the state, and finished rules that they haven't rewritten. */
 function borrowedFrom(
   { name: chapter, finished = [] }: Earlier,
   { name: file, written }: CarriedExercise,
@@ -99,7 +99,7 @@ function standInsFor(
 ): StandIn[] {
   const todos = [...todosIn(written).keys()];
   const others = borrowed.filter(({ name }) => !todos.includes(name));
-  // If we stand in for something that is exported, it is a helper with a todo, or shares a statement with one.
+  // If our code replaces a name that the student exports, that helper has a todo, or shares a statement with one.
   const isUnfinished = ({ exported }: Borrowed) =>
     todos.length > 0 && outlineOf(written).exports.has(exported);
   const names = [...todos, ...others.filter(isUnfinished).map(({ name }) => name)];
@@ -112,11 +112,11 @@ function standInsFor(
   ];
 }
 
-/** `chapter 8`, or `chapters 1 and 2`. */
+/** Names chapters by their numbers: `chapter 8`, or `chapters 1 and 2`. */
 export const sayChapters = (names: readonly string[]): string =>
   `chapter${names.length > 1 ? 's' : ''} ${list(names.map((name) => String(chapterNumber(name))))}`;
 
-/** How much is the student's, and then a sentence for each reason why our rules stand in. */
+/** Says how many rules have the student's code, and then gives each reason why our code stands in. */
 export function sayShare({ ownRules, allRules, standIns }: Share): string[] {
   const whole = (reason: StandIn['why'], sentence: (chapters: string) => string) => {
     const chapters = standIns.filter(({ why }) => why === reason).map(({ chapter }) => chapter);
@@ -125,7 +125,7 @@ export function sayShare({ ownRules, allRules, standIns }: Share): string[] {
   return [
     `Your code is in ${ownRules} of this node's ${allRules} rules.`,
     ...whole('unwritten', (them) => `Our code stands in for ${them}, which you haven't written.`),
-    ...standIns.flatMap(sayPart),
+    ...standIns.flatMap(describeStandIn),
     ...whole(
       'unfit',
       (them) => `Our code stands in for ${them}: this chapter can't build on yours.`,
@@ -133,8 +133,8 @@ export function sayShare({ ownRules, allRules, standIns }: Share): string[] {
   ];
 }
 
-/** Nothing if our code stands in for the whole chapter. */
-function sayPart(standIn: StandIn): string[] {
+/** Says which parts of a chapter our code replaces. Empty if it replaces the whole chapter. */
+function describeStandIn(standIn: StandIn): string[] {
   const chapter = `chapter ${chapterNumber(standIn.chapter)}`;
   if (standIn.why === 'unfinished')
     return [`Our code stands in for the todos in ${chapter}: ${list(standIn.names)}.`];

@@ -7,7 +7,7 @@ export interface SourceText {
   readonly text: string;
 }
 
-/** The latest text of each file. */
+/** Caches the latest syntax tree of each file. */
 const parsed = new Map<string, ts.SourceFile>();
 
 export function parse({ file, text }: SourceText): ts.SourceFile {
@@ -67,14 +67,13 @@ export function helpersOf(statement: ts.Statement, among: readonly ts.Statement[
   return below(statement);
 }
 
-/** What a rule calls its event, unless it takes it apart at once. */
+/** The name of a rule's event parameter, such as `request`. Undefined if it is always destructured or omitted. */
 export function eventIn(node: ts.Node): string | undefined {
   if (!ts.isFunctionLike(node)) return ts.forEachChild(node, eventIn);
   const name = node.parameters[1]?.name;
   return name && ts.isIdentifier(name) ? name.text : undefined;
 }
 
-/** True for a statement that the file exports. */
 export function isExported(statement: ts.Statement): boolean {
   const modifiers = ts.canHaveModifiers(statement) ? ts.getModifiers(statement) : undefined;
   return modifiers?.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword) ?? false;

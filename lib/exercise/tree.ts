@@ -3,7 +3,7 @@
 
 import { parser } from '@lezer/javascript';
 
-/** A piece of syntax. Comments are left out. */
+/** A node of the syntax tree. Comments are left out. */
 export interface Syntax {
   /** As Lezer's grammar calls it, such as `CallExpression`. For a keyword or a bracket, that is its text. */
   readonly kind: string;
@@ -15,18 +15,18 @@ export interface Syntax {
 
 const typeScript = parser.configure({ dialect: 'ts' });
 
-/** The latest texts. An editor asks several questions about each. */
+/** Caches the trees of recent texts, because an editor asks several questions about each. */
 const trees = new Map<string, Syntax>();
 const maxTrees = 200;
 
 export function treeOf(text: string): Syntax {
-  const tree = trees.get(text) ?? parsed(text);
+  const tree = trees.get(text) ?? buildTree(text);
   if (trees.size >= maxTrees) trees.clear();
   trees.set(text, tree);
   return tree;
 }
 
-/** Our own source needs less than 30. */
+/** The parser's budget, in stack entries per character. Our own source needs less than 30. */
 const maxWorkPerCharacter = 1000;
 
 /** Lezer's types leave out the stacks of a parse that is under way. */
@@ -38,7 +38,7 @@ type Parsing = ReturnType<typeof typeScript.startParse> & {
  * Lezer copies its stacks wherever the syntax is ambiguous, so thousands of open brackets would keep a grader busy for minutes. This
  * stops reading such a text. It counts work instead of time, so that every machine stops at the same place.
  */
-function parsedWithinLimit(text: string) {
+function parseWithinLimit(text: string) {
   const parsing: Parsing = typeScript.startParse(text);
   let workLeft = maxWorkPerCharacter * text.length;
   for (;;) {
@@ -49,12 +49,12 @@ function parsedWithinLimit(text: string) {
   }
 }
 
-function parsed(text: string): Syntax {
+function buildTree(text: string): Syntax {
   const statements: Syntax[] = [];
   const open = [statements];
   // Lezer doesn't know the result type in `(x): x is Entry =>`. As the union `x |  Entry`, it has the same length.
   const readable = text.replace(/is(?<=\)\s*:\s*[\w$]+\s+is)(?=\s)/g, '| ');
-  parsedWithinLimit(readable).iterate({
+  parseWithinLimit(readable).iterate({
     enter({ type, name: kind, from: start, to: end }) {
       if (kind.endsWith('Comment')) return false;
       if (type.isTop) return true;
@@ -70,7 +70,7 @@ function parsed(text: string): Syntax {
 
 const flattened = new WeakMap<Syntax, readonly Syntax[]>();
 
-/** A piece and everything in it, in the order of the text. */
+/** A syntax node and all of its descendants, in source order. */
 export function allIn(root: Syntax): readonly Syntax[] {
   const known = flattened.get(root);
   if (known) return known;
@@ -129,7 +129,7 @@ export function referenceIn(expression: Syntax | undefined): string[] {
   return owner?.kind === 'VariableName' && member !== undefined ? [owner.text, member] : [];
 }
 
-/** Each variable that a piece of code uses, as `referenceIn` gives it. `a.b` is there as both `a` and `a.b`. */
+/** Each variable that a piece of code uses, split at its dot. `a.b` gives both ['a', 'b'] and ['a']. */
 export const referencesIn = (code: Syntax): string[][] =>
   allIn(code).flatMap((each) => {
     if (each.kind === 'Property' && each.children.length === 1) return [[each.text]];
@@ -153,6 +153,6 @@ export const hasName = (text: string, name: string): boolean =>
     each.kind === 'Property' ? keyOf(each) === name : each.text === name,
   );
 
-/** From 1. */
+/** The number of the line that has a character offset, from 1. */
 export const lineAt = (index: number, text: string): number =>
   text.slice(0, index).split('\n').length;

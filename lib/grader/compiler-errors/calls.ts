@@ -41,7 +41,7 @@ export function exportsFor(code: Code): Export[] {
   );
 }
 
-/** In the style of the file's other imports. */
+/** The import statement for a symbol, in the style of the file's other imports. */
 export function importOf({ symbol, path }: Export, { file }: Code): string {
   const own = chapterOf(file);
   const from = importedPaths(file.text).some((each) => pathInPackage(each) !== undefined)

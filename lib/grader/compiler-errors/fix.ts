@@ -79,7 +79,7 @@ export const partsOf = (type: ts.Type): readonly ts.Type[] =>
 export const isOptional = ({ flags }: ts.Symbol): boolean =>
   (flags & ts.SymbolFlags.Optional) !== 0;
 
-/** Each between backticks, and an optional one with a question mark. */
+/** Lists field names in backticks, with a question mark after each optional one. */
 export const sayFields = (fields: readonly ts.Symbol[]): string =>
   fields.map((each) => `\`${each.name}${isOptional(each) ? '?' : ''}\``).join(', ');
 

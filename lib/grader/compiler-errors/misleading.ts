@@ -8,7 +8,7 @@ import { isEquality, isNumber, isStatement, methodCall, partsOf } from './fix.ts
 import { entryAt, isLog } from './log.ts';
 import type { suspects } from './suspects.ts';
 
-/** Each looks only at the lines that its suspect matches. */
+/** The fixers for code that compiles but misleads. Each sees only the lines that match its pattern in suspects.ts. */
 export const misleading: Readonly<Record<keyof typeof suspects, Fixer>> = {
   unused(node, code) {
     if (!ts.isCallExpression(node) || !isStatement(node)) return undefined;

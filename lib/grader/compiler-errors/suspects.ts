@@ -1,4 +1,4 @@
-// How lines look that may compile and still not do what they say.
+// Patterns for lines that may compile and still not do what they say.
 
 export const suspects = {
   unused:

@@ -12,8 +12,8 @@ import { FirstIndexValidator } from './first-index.ts';
 import { MissingFieldDetector } from './missing-fields.ts';
 import { isTexts, say, Shapes } from './shapes.ts';
 
-/** Without these, nothing can be judged. */
-const neededFields: readonly string[] = [
+/** The state fields without which a node can't be judged, if the chapter's own node has them. */
+const requiredFields: readonly string[] = [
   'role',
   'currentTerm',
   'votedFor',
@@ -36,7 +36,7 @@ const contractFields = [
   'configuration',
 ] as const satisfies readonly (keyof NodeState)[];
 
-/** Only leaders need these, so others may keep any values there (Fig. 2, Volatile state on leaders). */
+/** Fields that only leaders use. Other roles may keep any values there (Fig. 2, Volatile state on leaders). */
 export const leaderOnlyFields: readonly string[] = ['matchIndex', 'nextIndex'];
 
 /** The fields of messages that properties read. */
@@ -49,23 +49,23 @@ const messageFields: Readonly<Record<string, 'number' | 'boolean'>> = {
 const roles: readonly unknown[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const timers: readonly unknown[] = ['election', 'heartbeat', 'contact'];
 
-/** A node, and what keeps it from being judged. */
+/** Wraps a node, validates every state and effect that it returns, and records why it can't be judged. */
 export class ValidatingNode implements RaftNode {
-  /** The first thing in which it does not keep the contract. */
+  /** The node's first violation of the contract, as a sentence that says what to change. */
   broken: string | undefined;
-  /** The first gap of an exercise that it got to. */
+  /** The rule of the first `todo` that the node reached. */
   gap: string | undefined;
-  /** The latest limit at which it was stopped. */
+  /** The latest limit of time, memory, or size that the node exceeded. */
   limit: LimitError | undefined;
-  /** Those of all limits so far. A run keeps only the message of an error. */
+  /** The message of every LimitError so far, because a run keeps only an error's message. */
   readonly limitMessages = new Set<string>();
   private readonly node: RaftNode;
   private readonly chapter: Chapter;
   private readonly expected: object;
   private readonly shapes: Shapes;
-  private readonly lacking: MissingFieldDetector;
+  private readonly missingFields: MissingFieldDetector;
   private readonly firstIndex = new FirstIndexValidator();
-  private readonly known = new Set<NodeId>();
+  private readonly nodeIds = new Set<NodeId>();
   /** The types of the messages that the nodes have sent. */
   private readonly sent = new Set<string>();
 
@@ -74,45 +74,45 @@ export class ValidatingNode implements RaftNode {
     this.chapter = chapter;
     this.expected = chapter.node.init('A', ['B', 'C']);
     this.shapes = new Shapes(this.expected);
-    this.lacking = new MissingFieldDetector(chapter.rubric.abilities);
+    this.missingFields = new MissingFieldDetector(chapter.rubric.abilities);
   }
 
   init(...args: Parameters<RaftNode['init']>): NodeState {
     const [id, peers, saved] = args;
-    for (const name of [id, ...peers]) this.known.add(name);
-    const state = this.asked(() => this.node.init(...args));
+    for (const name of [id, ...peers]) this.nodeIds.add(name);
+    const state = this.recordErrors(() => this.node.init(...args));
     this.checkState(state, id);
     const misshapen = this.shapes.ofState(state);
     const miscounted = saved ? undefined : this.firstIndex.adviceOnStart(state);
-    // Before nodes have a log, it does not matter how they count.
-    if (misshapen || 'log' in this.expected) this.follow(miscounted ?? misshapen);
+    // In chapters without a log, it doesn't matter whether a node counts entries from 0 or 1.
+    if (misshapen || 'log' in this.expected) this.failIfAdvised(miscounted ?? misshapen);
     return state;
   }
 
   step(...[before, event]: Parameters<RaftNode['step']>): ReturnType<RaftNode['step']> {
-    const result = this.asked(() => this.node.step(before, event));
+    const result = this.recordErrors(() => this.node.step(before, event));
     if (!isRecord(result)) this.fail('step must return { state, effects }');
     const { state, effects } = result;
     if (state !== before) {
       this.checkState(state, before.id);
-      this.follow(this.shapes.ofState(state, before));
+      this.failIfAdvised(this.shapes.ofState(state, before));
     }
     if (!isList(effects)) this.fail('step must return { state, effects }');
     for (const effect of effects) {
       this.checkEffect(effect, before.id);
       if (effect.type === 'persist' || 'log' in this.expected)
-        this.follow(this.firstIndex.adviceOn(effect, state));
+        this.failIfAdvised(this.firstIndex.adviceOn(effect, state));
     }
-    this.lacking.see(before, event, result);
+    this.missingFields.see(before, event, result);
     return result;
   }
 
   /**
-   * Once all runs are over: a type of message that the node calls something else. It may also send messages of its own, beside
-   * those of the chapter. If it has failed, also a field that it lacks.
+   * Call after all runs. Sets `broken` if a failed node lacks a field, or if a message type seems misnamed: the node sent
+   * an unknown type, such as `VoteRequest`, and never an expected one. Extra types alone are fine.
    */
   checkNames(hasFailed: boolean): void {
-    if (hasFailed) this.broken ??= this.lacking.advice;
+    if (hasFailed) this.broken ??= this.missingFields.advice;
     const { node, rubric } = this.chapter;
     const own = [...this.sent].find(
       (type) => !node.rules.some(({ on }) => on === type) && !(type in rubric.messages),
@@ -124,7 +124,7 @@ export class ValidatingNode implements RaftNode {
 
   /** Whether a field seems to be lacking, by the runs so far. */
   get lacksField(): boolean {
-    return this.lacking.advice !== undefined;
+    return this.missingFields.advice !== undefined;
   }
 
   /** Whether the nodes have sent every message whose name is fixed. */
@@ -132,14 +132,14 @@ export class ValidatingNode implements RaftNode {
     return Object.keys(this.chapter.rubric.messages).every((type) => this.sent.has(type));
   }
 
-  private asked<T>(ask: () => T): T {
+  private recordErrors<T>(call: () => T): T {
     try {
-      return ask();
+      return call();
     } catch (error) {
       if (error instanceof ContractError) this.fail(error.message);
       if (error instanceof GapError) this.gap ??= error.gap;
       if (error instanceof LimitError) {
-        // A node repeats the errors that it remembers, even after its final one.
+        // A node rethrows cached errors, which must not replace the limit that stopped it for good.
         if (!this.limit?.isFinal) this.limit = error;
         this.limitMessages.add(error.message);
       }
@@ -152,7 +152,7 @@ export class ValidatingNode implements RaftNode {
     throw new Error(message);
   }
 
-  private follow(advice: string | undefined): void {
+  private failIfAdvised(advice: string | undefined): void {
     if (advice !== undefined) this.fail(advice);
   }
 
@@ -163,7 +163,7 @@ export class ValidatingNode implements RaftNode {
       const others = Object.keys(publicPart(state)).filter((name) => !(name in this.expected));
       const similar = similarTo(field, others);
       if (similar !== undefined) this.fail(`rename the field ${similar} of the state to ${field}`);
-      if (neededFields.includes(field)) this.fail(`the state needs the field ${field}`);
+      if (requiredFields.includes(field)) this.fail(`the state needs the field ${field}`);
     }
     const { role, peers } = state;
     if (state.id !== id)
@@ -189,7 +189,7 @@ export class ValidatingNode implements RaftNode {
         return;
       case 'persist':
         if (!isRecord(effect.fields)) this.fail('persist needs the fields to write');
-        return this.follow(this.shapes.ofWrite(effect.fields));
+        return this.failIfAdvised(this.shapes.ofWrite(effect.fields));
       case 'apply':
         if (!Number.isSafeInteger(effect.index))
           this.fail(`the index of apply must be a whole number, not ${say(effect.index)}`);
@@ -214,7 +214,7 @@ export class ValidatingNode implements RaftNode {
     if (typeof type !== 'string') this.fail(`a message needs a type, not ${say(type)}`);
     this.sent.add(type);
     if (from !== id) this.fail(`a message from ${id} must say so, not ${say(from)}`);
-    if (!this.known.has(to)) this.fail(`there is no node ${say(to)} to send a message to`);
+    if (!this.nodeIds.has(to)) this.fail(`there is no node ${say(to)} to send a message to`);
     // PreVote may also be a flag of RequestVote.
     const { messages } = this.chapter.rubric;
     const fields = Object.hasOwn(messages, type) ? messages[type] : undefined;
@@ -240,13 +240,13 @@ export class ValidatingNode implements RaftNode {
 
 const fieldOf = (value: object, name: string): unknown => Reflect.get(value, name);
 
-/** A name that probably means the same: one that contains it, or needs few changes. */
+/** The closest of `others`, if it probably means `name`, as `voted_for` means `votedFor`. */
 function similarTo(name: string, others: readonly string[]): string | undefined {
   if (others.length === 0) return undefined;
-  const plain = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
+  const normalize = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
   const nearest = closest(name, others);
-  const wanted = plain(name);
-  const found = plain(nearest);
+  const wanted = normalize(name);
+  const found = normalize(nearest);
   const isSimilar =
     found !== '' &&
     (wanted.includes(found) || found.includes(wanted) || distance(wanted, found) <= 3);

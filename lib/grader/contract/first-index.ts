@@ -12,15 +12,12 @@ const countFromOne = (shown: string) =>
   `count the entries of the log from 1, as Figure 2 does, with 0 for none: ${shown}`;
 
 export class FirstIndexValidator {
-  /**
-   * Whether a new node has an entry already. That alone shows nothing: a log may begin with a real entry at index 1, such as the
-   * first configuration (thesis §4.4).
-   */
+  /** Whether a new log has one entry. It may be a dummy, or a real one, such as the first configuration (thesis §4.4). */
   private startsWithEntry = false;
-  /** Whether it has written its only entry at index 1. Then a write at 0 is another mistake, such as backing up too far. */
+  /** Whether the node has persisted its only entry at index 1. If so, a write at 0 is another bug, such as backing up too far. */
   private countsFromOne = false;
 
-  /** What to change in a node that starts without a disk. Its state may have any shape. */
+  /** Advice if a fresh node has a dummy entry or counts from 0. The state may still be malformed. */
   adviceOnStart({ log, commitIndex, lastApplied }: NodeState): string | undefined {
     const entries = entriesIn(log) ?? [];
     const [first] = entries;
@@ -32,11 +29,11 @@ export class FirstIndexValidator {
       : undefined;
   }
 
-  /** The same for an effect, and the state after its step. */
+  /** Advice if an effect shows a dummy entry or an entry at index 0. `state` is the state after the step. */
   adviceOn(effect: Effect, state: NodeState): string | undefined {
     if (effect.type === 'send') {
-      const saysEmpty = this.startsWithEntry && Reflect.get(effect.message, 'lastLogIndex') === 0;
-      return saysEmpty && logOf(state).lastIndex === 1 ? dummy : undefined;
+      const claimsEmpty = this.startsWithEntry && Reflect.get(effect.message, 'lastLogIndex') === 0;
+      return claimsEmpty && logOf(state).lastIndex === 1 ? dummy : undefined;
     }
     if (effect.type === 'persist') {
       const { from, entries } = effect.fields.log ?? {};
@@ -48,7 +45,8 @@ export class FirstIndexValidator {
     }
     if (effect.type !== 'apply' || effect.index > 1) return undefined;
     const isAt = (index: number) => logOf(state).entryAt(index)?.command === effect.command;
-    if (isAt(effect.index) || !isAt(effect.index + 1)) return undefined;
+    const isOffByOne = !isAt(effect.index) && isAt(effect.index + 1);
+    if (!isOffByOne) return undefined;
     if (this.startsWithEntry) return dummy;
     return effect.index === 0 ? countFromOne('apply gives the first entry index 0') : undefined;
   }

@@ -1,5 +1,5 @@
-// Notices fields that checks read, and that a node lacks or keeps under another name. Not every run needs every field, so this
-// matters only once the node fails: then it is told the field, because the checks may have misread it.
+// Detects fields that our checks read, but that a node omits or names differently. Not every run needs every field, so a
+// missing one is reported only if the node fails, because the checks may then have misread it.
 
 import { messagesIn } from '../../checks/effects.ts';
 import { requestIn } from '../../checks/linearizability/operation.ts';
@@ -17,27 +17,27 @@ type Step = StepResult<NodeState>;
 const partsOfLogWrite = ['upTo', 'lastIncludedIndex', 'lastIncludedTerm', 'from', 'entries'];
 
 /**
- * A field counts as lacking only if no node ever has it, and if the node shows that it has the thing itself. One that really
- * forgets its vote or its sessions has made a mistake, and gets a run that shows it.
+ * A field counts as missing only if no node ever has it, although a node uses the feature: it persists `vote`, but never
+ * `votedFor`. A node that really forgets its vote has a bug, and gets a counterexample instead.
  */
 export class MissingFieldDetector {
   private readonly abilities: Abilities;
-  /** By the place of a field, such as `entry.client`: what to change. */
-  private readonly missed = new Map<string, string>();
+  /** Advice for each field that was absent at least once, keyed by a path such as `entry.client`. */
+  private readonly adviceByField = new Map<string, string>();
   private readonly present = new Set<string>();
-  /** By command, whether its latest request named a client. The answer to any other needs no client. */
-  private readonly isNamed = new Map<string, boolean>();
+  /** For each command, whether its latest request named a client. Only then must the answer name one. */
+  private readonly hasClient = new Map<string, boolean>();
 
   constructor(abilities: Abilities) {
     this.abilities = abilities;
   }
 
-  /** What to change first, in one sentence. Undefined if nothing. */
+  /** How to fix the first missing field, in one sentence. Undefined if none is missing. */
   get advice(): string | undefined {
-    return [...this.missed].find(([place]) => !this.present.has(place))?.[1];
+    return [...this.adviceByField].find(([path]) => !this.present.has(path))?.[1];
   }
 
-  /** The step must have the shapes that `Shapes` demands. */
+  /** Records which fields a step has and lacks. The step must already have passed the checks in shapes.ts. */
   see(before: NodeState, event: NodeEvent, step: Step): void {
     const { commands, changes } = this.abilities;
     if (event.type === 'ElectionTimeout') this.seePreVote(before, step);
@@ -47,9 +47,9 @@ export class MissingFieldDetector {
     for (const effect of step.effects) this.seeEffect(effect, step.state);
   }
 
-  private note(place: string, isThere: boolean, advice: string): void {
-    if (isThere) this.present.add(place);
-    else if (!this.missed.has(place)) this.missed.set(place, advice);
+  private note(path: string, isPresent: boolean, advice: string): void {
+    if (isPresent) this.present.add(path);
+    else if (!this.adviceByField.has(path)) this.adviceByField.set(path, advice);
   }
 
   private seePreVote(before: NodeState, { state, effects }: Step): void {
@@ -67,7 +67,7 @@ export class MissingFieldDetector {
     const request = requestIn(event);
     if (!request) return;
     const { command, client, sequence } = request;
-    this.isNamed.set(command, client !== undefined);
+    this.hasClient.set(command, client !== undefined);
     const entry = logOf(state).entryAt(logOf(before).lastIndex + 1);
     if (!entry) return;
     const text = JSON.stringify(entry, (_, value: unknown) =>
@@ -124,15 +124,19 @@ export class MissingFieldDetector {
 
   private seeEffect(effect: Effect, state: NodeState): void {
     if (effect.type === 'send' && effect.message.type === 'RequestVoteReply') {
-      // Go leaves out what is false, if it is told to.
-      const isThere = field(effect.message, 'voteGranted') !== undefined;
-      if (isThere || state.votedFor === effect.message.to)
-        this.note('message.voteGranted', isThere, 'RequestVoteReply needs the field voteGranted');
+      // Go's `omitempty` drops false, so voteGranted counts as missing only if the vote was granted.
+      const isPresent = field(effect.message, 'voteGranted') !== undefined;
+      if (isPresent || state.votedFor === effect.message.to)
+        this.note('message.voteGranted', isPresent, 'RequestVoteReply needs the field voteGranted');
     }
     if (effect.type === 'persist' && this.abilities.restarts) this.seeWrite(effect.fields, state);
-    if (effect.type !== 'answer' || !effect.applied || !this.present.has('entry.client')) return;
+    if (effect.type === 'answer') this.seeAnswer(effect);
+  }
+
+  private seeAnswer(effect: Extract<Effect, { type: 'answer' }>): void {
+    if (!effect.applied || !this.present.has('entry.client')) return;
     const { command, client, sequence, result } = effect;
-    if (client === undefined && !this.isNamed.get(command)) return;
+    if (client === undefined && !this.hasClient.get(command)) return;
     const needs = (name: string) => `an answer to a named client needs the field ${name}`;
     this.note('answer.client', typeof client === 'string', needs('client'));
     this.note('answer.sequence', typeof sequence === 'number', needs('sequence'));

@@ -4,10 +4,10 @@
 import { isRecord } from '../../node/canonical.ts';
 import type { NodeState } from '../../node/contract.ts';
 
-/** A state or a write, of which nothing is known yet. */
+/** A state, or the fields of a `persist`, before validation. */
 type Unchecked = { readonly [Field in keyof NodeState]?: unknown };
 
-/** What to change, in one sentence. Undefined if nothing. */
+/** How to fix an invalid value, in one sentence. Undefined if the value is valid. */
 type Advice = string | undefined;
 
 export function say(value: unknown): string {
@@ -26,7 +26,7 @@ export const isTexts = (value: unknown): boolean =>
 
 const isAbsent = (value: unknown): boolean => value === undefined || value === null;
 
-/** No run has nearly so many entries, and some checks go through all indexes up to one that they are given. */
+/** The largest valid log index. No run comes near it, and a huge index would stall checks that loop up to it. */
 const maxIndex = 50_000;
 
 const anIndex = `the index of an entry (at most ${maxIndex.toLocaleString('en')}), or 0`;
@@ -39,98 +39,98 @@ const must = (holds: boolean, what: string, be: string, found: unknown): Advice 
 
 /** The entries of a log in any of its forms. Undefined if it is no log. */
 export function entriesIn(log: unknown): readonly unknown[] | undefined {
-  const plain = plainOf(log);
+  const plain = toPlainLog(log);
   if (isList(plain)) return plain;
   return isRecord(plain) && isList(plain.entries) ? plain.entries : undefined;
 }
 
-const plainOf = (log: unknown): unknown =>
+const toPlainLog = (log: unknown): unknown =>
   isRecord(log) && typeof log.toJSON === 'function' ? Reflect.apply(log.toJSON, log, []) : log;
 
 export class Shapes {
-  /** The state of our own node. Of a field that it lacks, only what every trial reads is checked. */
+  /** The initial state of the chapter's own node. Fields that it lacks are validated more loosely. */
   private readonly expected: object;
 
   constructor(expected: object) {
     this.expected = expected;
   }
 
-  /** Looks only at what is not the same as `before`. */
+  /** Validates a state. Skips the vote, log, snapshot, and configuration if unchanged since `before`. */
   ofState(state: Unchecked, before: Unchecked = {}): Advice {
     const { lastApplied } = state;
     const changed = (field: keyof NodeState) =>
       state[field] === before[field] ? undefined : state[field];
     return (
       must(!(Math.abs(Number(lastApplied)) > maxIndex), 'lastApplied', anIndex, lastApplied) ??
-      this.ofVote(changed('votedFor')) ??
-      this.ofLog(changed('log')) ??
-      this.ofSnapshot(changed('snapshot')) ??
-      this.ofConfiguration(changed('configuration')) ??
-      this.ofTable('nextIndex', state) ??
-      this.ofTable('matchIndex', state)
+      this.checkVote(changed('votedFor')) ??
+      this.checkLog(changed('log')) ??
+      this.checkSnapshot(changed('snapshot')) ??
+      this.checkConfiguration(changed('configuration')) ??
+      this.checkPeerIndexes('nextIndex', state) ??
+      this.checkPeerIndexes('matchIndex', state)
     );
   }
 
-  /** The fields of a `persist`. After a crash, they become part of a state. */
+  /** Validates the fields of a `persist`, because they become part of a state after a crash. */
   ofWrite({ currentTerm, votedFor, log, snapshot, configuration }: Unchecked): Advice {
     const isTerm = currentTerm === undefined || Number.isSafeInteger(currentTerm);
     const advice =
       must(isTerm, 'currentTerm', 'a whole number', currentTerm) ??
-      this.ofVote(votedFor) ??
-      this.ofLogWrite(log) ??
-      this.ofSnapshot(snapshot) ??
-      this.ofConfiguration(configuration);
+      this.checkVote(votedFor) ??
+      this.checkLogWrite(log) ??
+      this.checkSnapshot(snapshot) ??
+      this.checkConfiguration(configuration);
     return advice && `in persist, ${advice}`;
   }
 
-  private ofVote(votedFor: unknown): Advice {
+  private checkVote(votedFor: unknown): Advice {
     if (!votedFor || !('votedFor' in this.expected)) return undefined;
     return must(typeof votedFor === 'string', 'votedFor', 'the name of a node or null', votedFor);
   }
 
-  private ofLog(log: unknown): Advice {
+  private checkLog(log: unknown): Advice {
     if (!log) return undefined;
-    const plain = plainOf(log);
-    if (isList(plain)) return this.ofEntries(plain);
+    const plain = toPlainLog(log);
+    if (isList(plain)) return this.checkEntries(plain);
     if (!isRecord(plain) || !isList(plain.entries))
       return must(false, 'log', 'a list of entries', log);
-    return ofEnd('log', plain) ?? this.ofEntries(plain.entries);
+    return checkLastIncluded('log', plain) ?? this.checkEntries(plain.entries);
   }
 
-  private ofLogWrite(log: unknown): Advice {
-    // A node may write ahead of its milestone. Nothing comes of a list, and until nodes restart, nobody misses it.
+  private checkLogWrite(log: unknown): Advice {
+    // Persisting the log as a plain list stores nothing, but that is harmless until nodes restart.
     if (!log || isList(log)) return undefined;
     if (!isRecord(log)) return must(false, 'log', '{ upTo, from, entries }', log);
     for (const field of ['upTo', 'from', 'lastIncludedIndex', 'lastIncludedTerm']) {
       if (!isAbsent(log[field]) && !Number.isSafeInteger(log[field]))
         return must(false, `${field} of the log`, 'a whole number', log[field]);
     }
-    if (Number(log.lastIncludedIndex) > maxIndex) return ofEnd('log', log);
+    if (Number(log.lastIncludedIndex) > maxIndex) return checkLastIncluded('log', log);
     const { entries, from } = log;
     if (entries === undefined || (entries === null && from === undefined)) return undefined;
-    return isList(entries) ? this.ofEntries(entries) : must(false, 'entries', 'a list', entries);
+    return isList(entries) ? this.checkEntries(entries) : must(false, 'entries', 'a list', entries);
   }
 
-  private ofEntries(entries: readonly unknown[]): Advice {
+  private checkEntries(entries: readonly unknown[]): Advice {
     for (const entry of entries) {
-      const isRead = 'log' in this.expected;
-      if (isAbsent(entry) || (isRead && !isRecord(entry)))
+      const chapterHasLog = 'log' in this.expected;
+      if (isAbsent(entry) || (chapterHasLog && !isRecord(entry)))
         return must(false, 'an entry of the log', '{ term, command }', entry);
-      if (!isRead || !isRecord(entry)) continue;
+      if (!chapterHasLog || !isRecord(entry)) continue;
       const { term, command, configuration } = entry;
       // The first entry of a new leader may have no command.
       const isCommand = isAbsent(command) || typeof command === 'string';
       const advice =
         must(Number.isSafeInteger(term), 'the term of an entry', 'a whole number', term) ??
         must(isCommand, 'the command of an entry', 'a string', command) ??
-        ('configuration' in this.expected ? this.ofConfiguration(configuration) : undefined);
+        ('configuration' in this.expected ? this.checkConfiguration(configuration) : undefined);
       if (advice) return advice;
     }
     return undefined;
   }
 
-  private ofSnapshot(snapshot: unknown): Advice {
-    // A node that works ahead discards entries, and then its snapshot is read in any chapter.
+  private checkSnapshot(snapshot: unknown): Advice {
+    // Once a node has taken a snapshot, checks read it, even in a chapter without snapshots.
     const isUsed = isRecord(snapshot) && Boolean(snapshot.lastIncludedIndex);
     if (!snapshot || !(isUsed || 'snapshot' in this.expected)) return undefined;
     if (!isRecord(snapshot)) return must(false, 'snapshot', 'an object or null', snapshot);
@@ -138,14 +138,14 @@ export class Shapes {
     const hasMachine = !isUsed || !isAbsent(machine) || !('snapshot' in this.expected);
     const areSessions = !Object.values(sessions ?? {}).some(isAbsent);
     return (
-      ofEnd('snapshot', snapshot) ??
+      checkLastIncluded('snapshot', snapshot) ??
       must(hasMachine, 'machine of the snapshot', 'the keys and their values', machine) ??
       must(areSessions, 'each session of a snapshot', '{ sequence, result }', sessions) ??
-      ('configuration' in this.expected ? this.ofConfiguration(configuration) : undefined)
+      ('configuration' in this.expected ? this.checkConfiguration(configuration) : undefined)
     );
   }
 
-  private ofConfiguration(configuration: unknown): Advice {
+  private checkConfiguration(configuration: unknown): Advice {
     if (isAbsent(configuration)) return undefined;
     const isReadable =
       isList(configuration) &&
@@ -154,8 +154,8 @@ export class Shapes {
     return must(isReadable, 'configuration', be, configuration);
   }
 
-  /** Only leaders need these. */
-  private ofTable(field: keyof NodeState, state: Unchecked): Advice {
+  /** Validates nextIndex or matchIndex, which only leaders need. */
+  private checkPeerIndexes(field: keyof NodeState, state: Unchecked): Advice {
     const table = state[field];
     if (state.role !== 'leader' || table === undefined || !(field in this.expected))
       return undefined;
@@ -166,8 +166,8 @@ export class Shapes {
   }
 }
 
-/** Where a snapshot ends, and a log after it begins. */
-const ofEnd = (
+/** Validates lastIncludedIndex and lastIncludedTerm of a snapshot or a compacted log. */
+const checkLastIncluded = (
   what: string,
   { lastIncludedIndex: index, lastIncludedTerm: term }: Readonly<Record<string, unknown>>,
 ): Advice =>

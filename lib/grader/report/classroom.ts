@@ -5,13 +5,13 @@ import { isPassed, scoreOf } from './report.ts';
 import { explanation, oneLine } from './clean.ts';
 
 /** An environment variable holds the result in base64, and Linux allows it 128 KiB. */
-const mostCharacters = 90_000;
+const maxCharacters = 90_000;
 
 /** The report for GitHub Classroom: JSON in ASCII, with less of each test's details when there is too much. */
 export function writeClassroom(report: Report): string {
   for (const limit of [4000, 1000, 250]) {
     const text = json(report, limit);
-    if (text.length <= mostCharacters) return text;
+    if (text.length <= maxCharacters) return text;
   }
   return json(report, 0);
 }
@@ -47,7 +47,7 @@ const testOf = (test: TestResult, limit: number) => ({
   status: statuses[test.status],
   score: test.points,
   message: oneLine(test.verdict, limit > 0 ? 300 : 60),
-  // The only text that the reporter prints for a failed test.
+  // test_code is the only explanation that the reporter prints for a failed test.
   test_code: test.status === 'passed' || limit === 0 ? '' : explanation(test, limit),
   filename: oneLine(test.file ?? ''),
   line_no: test.line ?? 0,

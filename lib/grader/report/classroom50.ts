@@ -19,7 +19,7 @@ export function writeClassroom50({ error, tests }: Report, env = process.env): s
     commit: env.COMMIT_URL,
     release: env.RELEASE_URL,
     review: env.REVIEW_URL,
-    // The runner replaces it with the time of the commit.
+    // Classroom 50's runner replaces datetime with the time of the commit.
     datetime: new Date().toISOString().replace(/\.\d+/, ''),
     ...wholePoints(tests),
     // Classroom 50 takes a result without tests for a success.

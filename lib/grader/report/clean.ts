@@ -1,4 +1,4 @@
-// Makes text from a student's program safe in every format. What one format needs besides, its writer escapes.
+// Sanitizes text from a student's program for all result formats. Each format's writer adds its own escaping.
 
 import { stripVTControlCharacters } from 'node:util';
 import type { TestResult } from './report.ts';
@@ -15,30 +15,30 @@ export function severalLines(text: string, limit = 16_000): string {
   const left = text.length - limit;
   const kept = stripVTControlCharacters(left > 0 ? text.slice(0, limit) : text)
     .replace(/\r\n?|[\v\f\u0085\u2028\u2029]/gu, '\n')
-    .replace(unseen, '\ufffd');
-  const safe = withoutCommands(kept).trimEnd();
+    .replace(unprintable, '\ufffd');
+  const safe = escapeWorkflowCommands(kept).trimEnd();
   return left > 0 ? `${safe}\n… and ${left} more characters` : safe;
 }
 
 /** Control characters but `\t` and `\n`, lone surrogates, non-characters, and what turns the writing direction. */
-const unseen = /(?![\t\n])[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}\p{Bidi_Control}]/gu;
+const unprintable = /(?![\t\n])[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}\p{Bidi_Control}]/gu;
 
 /** GitHub Actions obeys `::` at the start of a printed line, whatever spaces precede it, and `##[` anywhere. */
-const withoutCommands = (text: string): string =>
+const escapeWorkflowCommands = (text: string): string =>
   text.replace(/^([^\S\n]*):(?=:)/gmu, '$1: ').replaceAll('##[', '# #[');
 
-/** What a format without fields of its own says of a test. For a plain pass one line; at most about `limit` characters of details. */
+/** A test's verdict, location, details, and notes as one text. The details are cut at about `limit` characters. */
 export function explanation(test: TestResult, limit?: number): string {
   const { verdict, finding, details } = test;
-  // The details of a finding say where it is, and so do those of an exception.
-  const isPlaced = finding !== undefined || details.includes(`${test.file}:${test.line}`);
-  const head = [oneLine(verdict), ...(isPlaced ? [] : placeLines(test))].join('\n');
+  // The details of a blamed rule or an exception already give the location.
+  const hasLocation = finding !== undefined || details.includes(`${test.file}:${test.line}`);
+  const head = [oneLine(verdict), ...(hasLocation ? [] : placeLines(test))].join('\n');
   return [head, severalLines(details, limit), ...notesOf(test)]
     .filter((part) => part !== '')
     .join('\n\n');
 }
 
-/** A test in a list for people. */
+/** A test's label in a list: `Voting: one vote a term (2 of 2)`. */
 export const nameWithPoints = ({ name, points, maxPoints }: TestResult): string =>
   `${oneLine(name)} (${points} of ${maxPoints})`;
 

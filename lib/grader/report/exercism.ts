@@ -20,7 +20,7 @@ export function writeExercism(report: Report): string {
   return JSON.stringify(results, null, 2) + '\n';
 }
 
-/** Undefined if a test ran. If none could, such as after a syntax error, all failures say exactly the same. */
+/** Why no test could run, or undefined. A syntax error, for example, shows as no passes and identical failures. */
 function whyNothingRan({ error, tests }: Report): string | undefined {
   if (error !== undefined) return severalLines(error);
   if (tests.some(isPassed)) return undefined;

@@ -12,9 +12,9 @@ import { writeTap } from './tap.ts';
 import { writeText } from './text.ts';
 
 export interface Format {
-  /** Of a file in this format, without the dot. */
+  /** The file extension, without the dot. */
   readonly extension: string;
-  /** The whole report. A partial one is as good: what has not run is `missing`. */
+  /** Serializes a report. It may be partial, with `missing` for the tests that haven't run. */
   readonly write: (report: Report) => string;
 }
 
@@ -31,15 +31,15 @@ export const formatNames = [
 
 export type FormatName = (typeof formatNames)[number];
 
-const hiding = (write: Format['write']) => (report: Report) => write(redactHiddenTests(report));
+const redacted = (write: Format['write']) => (report: Report) => write(redactHiddenTests(report));
 
 export const formats: Readonly<Record<FormatName, Format>> = {
-  text: { extension: 'txt', write: hiding(writeText) },
-  html: { extension: 'html', write: hiding(writeHtml) },
-  tap: { extension: 'tap', write: hiding(writeTap) },
+  text: { extension: 'txt', write: redacted(writeText) },
+  html: { extension: 'html', write: redacted(writeHtml) },
+  tap: { extension: 'tap', write: redacted(writeTap) },
   gradescope: { extension: 'json', write: writeGradescope },
-  classroom: { extension: 'json', write: hiding(writeClassroom) },
-  classroom50: { extension: 'json', write: hiding(writeClassroom50) },
-  junit: { extension: 'xml', write: hiding(writeJUnit) },
-  exercism: { extension: 'json', write: hiding(writeExercism) },
+  classroom: { extension: 'json', write: redacted(writeClassroom) },
+  classroom50: { extension: 'json', write: redacted(writeClassroom50) },
+  junit: { extension: 'xml', write: redacted(writeJUnit) },
+  exercism: { extension: 'json', write: redacted(writeExercism) },
 };

@@ -15,24 +15,25 @@ import { explanation, oneLine, severalLines } from './clean.ts';
 export function writeGradescope(report: Report): string {
   const { error, seed, tests } = report;
   const graded = ['Graded', ...(filesOf(report).length > 0 ? [filesOf(report).join(', ')] : [])];
-  const said = error ?? (seed === undefined ? undefined : `${graded.join(' ')} with seed ${seed}.`);
-  const unnamed = redactHiddenTests(report).tests;
+  const summary =
+    error ?? (seed === undefined ? undefined : `${graded.join(' ')} with seed ${seed}.`);
+  const redacted = redactHiddenTests(report).tests;
   const shown = tests.map((test, place): TestResult =>
-    isSecretPoints(test) ? { ...(unnamed[place] ?? test), visibility: 'after_published' } : test,
+    hasHiddenPoints(test) ? { ...(redacted[place] ?? test), visibility: 'after_published' } : test,
   );
   const milliseconds = tests.reduce((total, test) => total + test.milliseconds, 0);
   const results = {
-    // Stated although each test has its score: without tests, Gradescope asks for it.
+    // Gradescope requires a total score if there are no tests.
     score: scoreOf(tests).points,
     execution_time: Math.round(milliseconds) / 1000,
-    ...(said === undefined ? {} : { output: severalLines(said) }),
+    ...(summary === undefined ? {} : { output: severalLines(summary) }),
     output_format: 'text',
     visibility: 'visible',
-    // What a submission prints is its own; only instructors see it.
+    // Only instructors see what a submission prints.
     stdout_visibility: 'hidden',
     tests: [
       ...[...byChapter({ ...report, tests: shown }).values()].flatMap((those) => those.map(testOf)),
-      ...tests.filter(isSecretPoints).map(forInstructor),
+      ...tests.filter(hasHiddenPoints).map(forInstructor),
     ],
   };
   return JSON.stringify(results, null, 2) + '\n';
@@ -42,7 +43,7 @@ export function writeGradescope(report: Report): string {
  * Gradescope's `hidden` is for tests without points: it leaves the total in view, which gives their result away. So the points
  * go into a test without a name, which conceals the total until the grades are published, and only the rest is `hidden`.
  */
-const isSecretPoints = ({ visibility, maxPoints }: TestResult) =>
+const hasHiddenPoints = ({ visibility, maxPoints }: TestResult) =>
   visibility === 'hidden' && maxPoints > 0;
 
 function forInstructor(test: TestResult) {

@@ -52,7 +52,7 @@ export function writeHtml(report: Report): string {
 const hasFailure = (tests: readonly TestResult[]) =>
   tests.some(({ status }) => status === 'failed');
 
-/** An exception at the same line is the same one, at whatever step of a run it comes. */
+/** Whether a failure only repeats the main one, such as the same exception from the same line at another step. */
 const repeats = (test: TestResult, main: TestResult): boolean =>
   test.verdict === main.verdict &&
   test.trace === undefined &&
@@ -68,14 +68,14 @@ function chapterLines(tests: readonly TestResult[]): string[] {
       ...test,
       notes: test.notes?.filter((note) => note !== main?.verdict) ?? [],
     }));
-  const alike = new Map<string, [TestResult, ...TestResult[]]>();
+  const byReason = new Map<string, [TestResult, ...TestResult[]]>();
   for (const test of [...(main ? [main] : []), ...failed]) {
     const told = main && repeats(test, main) ? main : test;
     const reason = [told.verdict, told.details, told.trace].join('\n');
-    if (!alike.get(reason)?.push(test)) alike.set(reason, [test]);
+    if (!byReason.get(reason)?.push(test)) byReason.set(reason, [test]);
   }
   return [
-    ...[...alike.values()].flatMap(failureLines),
+    ...[...byReason.values()].flatMap(failureLines),
     ...tests
       .filter(isPassed)
       .flatMap((test) => [
@@ -97,13 +97,13 @@ function failureLines([test, ...others]: readonly [TestResult, ...TestResult[]])
     ...[test, ...others].map((each) => `<h3>${headOf(each)}</h3>`),
     `<pre>${escaped(explanation(test))}</pre>`,
     ...others.flatMap(noteLines),
-    ...(test.trace === undefined ? [] : [downloadOf(test.id, test.trace)]),
+    ...(test.trace === undefined ? [] : [downloadLink(test.id, test.trace)]),
     test.picture === undefined ? '' : `<figure tabindex="0">${test.picture}</figure>`,
   ];
 }
 
-/** The page is sent to a student, so it holds the run itself, and no path. */
-function downloadOf(id: string, trace: string): string {
+/** A download link with the trace embedded, because the student who gets the page doesn't have the grader's files. */
+function downloadLink(id: string, trace: string): string {
   const name = `${id.replace(/[^\w+-]/g, '-')}.trace.jsonl`;
   const data = `data:application/jsonl;charset=utf-8,${encodeURIComponent(trace)}`;
   return `<p><a download="${name}" href="${data}">Download this run</a>, and step through it with <code>npx raft-notebook run ${name}</code></p>`;

@@ -70,15 +70,15 @@ function outcome(test: TestResult): string[] {
 type Attributes = Readonly<Record<string, string>>;
 
 function element(name: string, attributes: Attributes, children: readonly string[] = []): string[] {
-  const open = `<${name}${written(attributes)}`;
+  const open = `<${name}${formatAttributes(attributes)}`;
   if (children.length === 0) return [`${open}/>`];
   return [`${open}>`, ...children, `</${name}>`];
 }
 
 const textElement = (name: string, attributes: Attributes, text: string): string =>
-  `<${name}${written(attributes)}>${escaped(text)}</${name}>`;
+  `<${name}${formatAttributes(attributes)}>${escaped(text)}</${name}>`;
 
-const written = (attributes: Attributes): string =>
+const formatAttributes = (attributes: Attributes): string =>
   Object.entries(attributes)
     .map(([key, value]) => ` ${key}="${escaped(value)}"`)
     .join('');
@@ -90,6 +90,6 @@ const entities: Readonly<Record<string, string>> = {
   '"': '&quot;',
 };
 
-/** The text as XML and HTML hold it. */
+/** Escapes text for XML or HTML. */
 export const escaped = (text: string): string =>
   text.replace(/[&<>"]/g, (character) => entities[character] ?? character);

@@ -5,16 +5,15 @@ import { UsageError } from '../../terminal/flags.ts';
 import type { TestResult } from './report.ts';
 import { isPassed } from './report.ts';
 
-/** Chapter, test, points; chapters and tests in the order of the file. */
+/** The points that each test is worth, by chapter and then by test, in the order of the file. */
 export interface Manifest {
-  /** The file it was read from, for messages. */
+  /** The manifest's path, for messages. */
   readonly file: string;
   readonly chapters: ReadonlyMap<string, ReadonlyMap<string, number>>;
-  /** What people call each test, by its id. A test that never ran has no result to tell that. */
+  /** Display names by test ID, for tests that never ran and so have no result to name them. */
   readonly names?: ReadonlyMap<string, string>;
 }
 
-/** The manifest, with the names of these tests, too. */
 export const withNames = (
   manifest: Manifest,
   tests: readonly Pick<TestResult, 'id' | 'name'>[],
@@ -106,13 +105,13 @@ const neverRan = (id: string, chapter: string, name = nameOf(id)): Unscored => (
   milliseconds: 0,
 });
 
-/** An id for people: `03-voting/one-vote-a-term` is `Voting: one vote a term`. */
+/** A test's display name: `03-voting/one-vote-a-term` is `Voting: one vote a term`. */
 export function nameOf(id: string): string {
   const [chapter = '', test = ''] = id.split('/');
   return `${topicOf(chapter)}: ${test.replaceAll('-', ' ')}`;
 }
 
-/** A chapter for people: `05-conflict-backoff` is `Conflict backoff`. */
+/** A chapter's display name: `05-conflict-backoff` is `Conflict backoff`. */
 export function topicOf(chapter: string): string {
   const topic = chapter.replaceAll('-', ' ').replace(/^\d+ /, '');
   return `${topic.charAt(0).toUpperCase()}${topic.slice(1)}`;

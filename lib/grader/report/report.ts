@@ -23,7 +23,7 @@ export type Visibility = (typeof visibilities)[number];
 export interface TestResult {
   /** `03-voting/one-vote-a-term`: chapter and test, as the manifest lists them. */
   readonly id: string;
-  /** For people: `Voting: one vote a term`. */
+  /** The display name: `Voting: one vote a term`. */
   readonly name: string;
   readonly chapter: string;
   readonly status: Status;
@@ -40,7 +40,7 @@ export interface TestResult {
   readonly problem?: Problem;
   /** Whether nothing could run, as after a syntax error. */
   readonly failsToLoad?: true;
-  /** Whether it fails only because a rule is still to be written. */
+  /** Whether the test fails only because a rule is still to be written. */
   readonly waitsForTodo?: true;
   /** A sample of what the node printed, if no run fails. Otherwise, `problem` has the prints. No result format has them. */
   readonly printed?: readonly string[];
@@ -48,19 +48,19 @@ export interface TestResult {
   readonly wasTooSlow?: true;
   /** Why an instructor should look at a failure: the file may be the wrong one, or not load, or this computer may be to blame. */
   readonly doubt?: string;
-  /** What is worth knowing, and costs no points. */
+  /** Remarks for the student that cost no points, such as a type error. */
   readonly notes?: readonly string[];
   /** Whether one of its notes reports a type error. */
   readonly hasTypeError?: true;
-  /** The part of its points that it earns if it passes; all of them if not given. */
+  /** The fraction of its points that the test earns if it passes. The default is 1. */
   readonly share?: number;
-  /** Opens the run that went wrong, on the computer that graded it. */
+  /** The shell command that opens the failing run, on the computer that graded it. */
   readonly command?: string;
-  /** Opens one step of that run in a debugger. Only a verdict on one file, in a terminal, has it. */
+  /** The command that debugs a step of the failing run. Set only when one file is graded in a terminal. */
   readonly debug?: { readonly step: number; readonly command: string };
   /** An SVG of the run that went wrong. */
   readonly picture?: string;
-  /** That run as a trace file. */
+  /** The failing run, as the content of a trace file. */
   readonly trace?: string;
   /** The test as a tape suite would have it. */
   readonly code?: string;
@@ -69,17 +69,17 @@ export interface TestResult {
   /** A place in the submission, when one is known; the line counts from 1. */
   readonly file?: string;
   readonly line?: number;
-  /** Wall time, in milliseconds. */
+  /** How long the test took, by the wall clock. */
   readonly milliseconds: number;
 }
 
 /** The verdict on one submission. */
 export interface Report {
-  /** With the same number, the same submission gets the same result. */
+  /** The random seed. With the same seed, the same submission gets the same result. */
   readonly seed?: number;
-  /** The path that was given, for people. */
+  /** The submission's path as it was given, for display. */
   readonly submission: string;
-  /** Who has handed it in, if a platform says so. */
+  /** The submission's author, if the course platform names one. */
   readonly student?: string;
   /** Set if the error leaves the submission without a grade, and not with 0 points. */
   readonly isUngraded?: true;
@@ -92,13 +92,12 @@ export interface Report {
   readonly tests: readonly TestResult[];
 }
 
-/** True for a test that earns its points. */
 export const isPassed = ({ status }: Pick<TestResult, 'status'>): boolean => status === 'passed';
 
 export const timeLimitNote =
   'The clock decided this result: the node was stopped at a limit of time, and again when it was graded alone. Another machine may give other points.';
 
-/** That sentence, if it holds for one of these tests. It is also a note of their chapter, but not every format shows every note. */
+/** `timeLimitNote`, if any of these tests timed out. For formats that don't show the chapter's notes. */
 export const timeLimitNotes = (tests: readonly TestResult[]): string[] =>
   tests.some(({ wasTooSlow }) => wasTooSlow) ? [timeLimitNote] : [];
 
@@ -147,11 +146,11 @@ export const mainFailureOf = (tests: readonly TestResult[]): TestResult | undefi
   tests.find(({ status }) => status === 'failed') ??
   tests.find(({ status, details }) => status === 'missing' && details !== '');
 
-/** The same, for a whole report. */
+/** The failure to look at first in a whole report, preferably from its `mainChapter`. */
 export const mainFailureIn = ({ tests, mainChapter }: Report): TestResult | undefined =>
   mainFailureOf(tests.filter(({ chapter }) => chapter === mainChapter)) ?? mainFailureOf(tests);
 
-/** The chapters in which something ran, and a line for the others: one for each reason. */
+/** Splits the chapters into those that ran and those that didn't. The latter get one line of text per reason. */
 export function whatRan(report: Report): {
   readonly ran: readonly (readonly [chapter: string, tests: readonly TestResult[]])[];
   readonly neverRan: readonly string[];

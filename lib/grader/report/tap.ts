@@ -13,24 +13,24 @@ export function writeTap(report: Report): string {
     'TAP version 13',
     ...(report.seed === undefined ? [] : [`# seed ${report.seed}`]),
     ...filesOf(report).map((file) => `# graded ${oneLine(file)}`),
-    // With a bar, no comment can begin with `Subtest`.
+    // The `|` keeps a line of the error from being parsed as `# Subtest`.
     ...problem.map((each) => `# | ${each}`),
     ...(chapters.length === 0
       ? onlyFailure('there is a test', report.error ?? 'There is no test.')
       : [`1..${chapters.length}`]),
     ...chapters.flatMap(([chapter, tests], index) => [
-      // A reader matches the comment with the point below as they stand, so that neither may need an escape.
-      `# Subtest: ${plain(chapter)}`,
+      // TAP parsers match a subtest's name with its test point literally, so the name must need no escapes.
+      `# Subtest: ${subtestName(chapter)}`,
       `    1..${tests.length}`,
       ...tests.flatMap(testLines).map((each) => `    ${each}`),
-      `${tests.every(isPassed) ? 'ok' : 'not ok'} ${index + 1} - ${plain(chapter)}`,
+      `${tests.every(isPassed) ? 'ok' : 'not ok'} ${index + 1} - ${subtestName(chapter)}`,
       ...summary(tests, report.error),
     ]),
   ];
   return lines.join('\n') + '\n';
 }
 
-/** tap-junit and tap-arc overlook `Bail out!`, and tap-spec crashes at a failure that has no comment as its heading. */
+/** One failing test, in place of `Bail out!`, which tap-junit and tap-arc overlook. tap-spec crashes without the heading. */
 const onlyFailure = (claim: string, why: string): string[] => [
   '# Nothing was tested',
   `not ok 1 - ${claim}`,
@@ -41,7 +41,7 @@ const onlyFailure = (claim: string, why: string): string[] => [
   '# fail  1',
 ];
 
-/** A reporter at the end of a pipe sees neither stderr nor the exit code, and may take no output for a pass. */
+/** Failing TAP for tests that can't start. A piped reporter sees neither stderr nor the exit code, and may treat silence as a pass. */
 export const refusalAsTap = (why: string): string =>
   ['TAP version 13', ...onlyFailure('the tests can start', why)].join('\n');
 
@@ -58,7 +58,7 @@ export function withTotalsLast(print: (text: string) => void) {
   };
 }
 
-const plain = (chapter: string): string => oneLine(chapter).replace(/[^\w .-]/g, '_');
+const subtestName = (chapter: string): string => oneLine(chapter).replace(/[^\w .-]/g, '_');
 
 /** Why a chapter fails. tap-junit and tap-spec don't read subtests, and tap-spec exits with 0 unless a failure has YAML. */
 function summary(tests: readonly TestResult[], error: string | undefined): string[] {
@@ -90,7 +90,7 @@ export const causeInYaml = (why: string): string[] => [
 export const yamlBlock = (lines: readonly string[]): string[] =>
   ['---', ...lines, '...'].map((each) => `  ${each}`);
 
-/** Ends with the points, so that a name cannot end with `{`, which opens a subtest for some readers. */
+/** One test as TAP. The score follows the name, because a trailing `{` opens a subtest in some parsers. */
 function testLines(test: TestResult, index: number): string[] {
   const name = oneLine(test.name).replace(/[\\#]/g, '\\$&');
   const points = `(${test.points} of ${test.maxPoints} points)`;
@@ -99,7 +99,7 @@ function testLines(test: TestResult, index: number): string[] {
   return [point, ...(test.status === 'passed' ? [] : diagnostics(test)), ...notes];
 }
 
-/** A YAML block. JSON's strings and numbers are YAML's too. */
+/** The YAML block below a failed test. Values are written as JSON, which is valid YAML. */
 function diagnostics({ status, verdict, finding, file, line, details }: TestResult): string[] {
   const fields = {
     status,

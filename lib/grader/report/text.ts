@@ -20,7 +20,7 @@ interface Options {
   readonly isList?: boolean;
 }
 
-/** Without escape sequences unless color is asked for, which means a terminal. What a submission says stands behind a bar. */
+/** The report as text. `color` implies a terminal. Text that a submission can influence is quoted behind a `│`. */
 export function writeText(report: Report, { color = false, only, isList }: Options = {}): string {
   const { error, submission } = report;
   if (report.isUngraded)
@@ -28,11 +28,11 @@ export function writeText(report: Report, { color = false, only, isList }: Optio
   const main = error === undefined ? mainFailureIn(report) : undefined;
   const { ran, neverRan } = whatRan(report);
   const shown = ran.filter(([chapter]) => only === undefined || chapter === only);
-  // Nothing else explains a course's own tests.
+  // Other failures with a run are explained too, because the main failure doesn't cover a course's own tests.
   const withRuns = shown
-    .flatMap(([, those]) => those)
+    .flatMap(([, tests]) => tests)
     .filter((test) => test !== main && test.command !== undefined);
-  const said = new Set(main && [main.verdict]);
+  const printed = new Set(main && [main.verdict]);
   const sections: string[][] = [
     [
       styled('strong', oneLine(submission)),
@@ -40,11 +40,11 @@ export function writeText(report: Report, { color = false, only, isList }: Optio
         .filter((file) => file !== submission)
         .map((file) => `Graded file: ${oneLine(file)}`),
     ],
-    ...shown.map(([chapter, those]) => [
-      styled('strong', `${oneLine(chapter)}: ${formatScore(those)}`),
-      ...those.flatMap((test) => [
-        ...testLines(test, said),
-        ...notesOf(test).flatMap((note) => wrapped(note, '    │ ')),
+    ...shown.map(([chapter, tests]) => [
+      styled('strong', `${oneLine(chapter)}: ${formatScore(tests)}`),
+      ...tests.flatMap((test) => [
+        ...testLines(test, printed),
+        ...notesOf(test).flatMap((note) => wrapInMargin(note, '    │ ')),
       ]),
     ]),
   ];
@@ -56,27 +56,27 @@ export function writeText(report: Report, { color = false, only, isList }: Optio
             (told) => told && isSameMistake(test, told, report),
           ),
       )
-      .map((test) => inFull(test, color)),
-    ...(main ? [inFull(main, color)] : []),
+      .map((test) => failureLines(test, color)),
+    ...(main ? [failureLines(main, color)] : []),
     ...(error === undefined ? [] : [[styled('bad', 'It could not run:'), ...barred(error)]]),
   ];
   return [
     ...sections,
     ...(isList ? [] : explained),
-    [...neverRan.flatMap(neverRanLines), ...closing(report)],
+    [...neverRan.flatMap(neverRanLines), ...scoreLines(report)],
   ]
-    .map((lines) => written(lines, color))
+    .map((lines) => joinLines(lines, color))
     .join('\n');
 }
 
-const written = (lines: readonly string[], color: boolean) =>
+const joinLines = (lines: readonly string[], color: boolean) =>
   lines.map((each) => `${color ? each : plainText(each)}\n`).join('');
 
-/** One failure, as the report explains its main one. */
+/** One failure in full: its name, its explanation, and the commands that open its run. */
 export const writeFailure = (test: TestResult, color: boolean): string =>
-  written(inFull(test, color), color);
+  joinLines(failureLines(test, color), color);
 
-/** One program may show a mistake in every chapter by which it is judged, each time in another step. */
+/** Whether two chapters' main failures are one bug in one file, even if it shows at different steps. */
 const isSameMistake = (one: TestResult, other: TestResult, { files }: Report) =>
   one.isMain &&
   other.isMain &&
@@ -89,19 +89,19 @@ const neverRanLines = (line: string): string[] =>
     (row, place) => `${place === 0 ? styled(marks.missing.style, marks.missing.mark) : ' '} ${row}`,
   );
 
-/** What was `said` for another test is not repeated. The details of a pass tell what it covers. */
-function testLines(test: TestResult, said: Set<string>): string[] {
+/** A test's line in the list, with its verdict, or what a pass covers, unless `printed` has that text already. */
+function testLines(test: TestResult, printed: Set<string>): string[] {
   const { status, verdict, details } = test;
   const { mark, style } = marks[status];
   const line = `  ${styled(style, mark)} ${nameWithPoints(test)}`;
   if (status === 'missing') return [`${line}: ${oneLine(verdict)}`];
   const says = status === 'passed' ? details : verdict;
-  if ((status === 'passed' && !details) || said.has(says)) return [line];
-  said.add(says);
-  return [line, ...wrapped(oneLine(says, status === 'passed' ? 1000 : undefined), '    │ ')];
+  if ((status === 'passed' && !details) || printed.has(says)) return [line];
+  printed.add(says);
+  return [line, ...wrapInMargin(oneLine(says, status === 'passed' ? 1000 : undefined), '    │ ')];
 }
 
-function inFull(test: TestResult, isTerminal: boolean): string[] {
+function failureLines(test: TestResult, isTerminal: boolean): string[] {
   const { mark, style } = marks[test.status];
   return [
     styled(style, `${mark} ${oneLine(test.name)}`),
@@ -136,16 +136,16 @@ function commandLines(label: string, typed: string, isTerminal: boolean): string
   return rows;
 }
 
-/** What a submission may have had a say in, as rows behind a bar. */
+/** Sanitizes and wraps text that a submission can influence, and starts each row with `│`. */
 export const barred = (text: string): string[] =>
   severalLines(text, Infinity)
     .split('\n')
-    .flatMap((line) => wrapped(line.replaceAll('\t', '    '), '  │ '));
+    .flatMap((line) => wrapInMargin(line.replaceAll('\t', '    '), '  │ '));
 
 const columns = 80;
 
 /** A line as rows that each begin with the margin. An indented line goes on with a deeper indent. */
-function wrapped(line: string, margin: string): string[] {
+function wrapInMargin(line: string, margin: string): string[] {
   const [indent = ''] = /^ {0,8}/.exec(line) ?? [];
   const width = columns - margin.length - (indent ? indent.length + 2 : 0);
   return wrap(line.trimStart(), width).map((row, place) =>
@@ -153,7 +153,7 @@ function wrapped(line: string, margin: string): string[] {
   );
 }
 
-function closing({ seed, tests }: Report): string[] {
+function scoreLines({ seed, tests }: Report): string[] {
   const number = (wanted: Status) => tests.filter(({ status }) => status === wanted).length;
   const counted = [
     `${number('passed')} passed`,

@@ -1,12 +1,12 @@
-// Why a submission has no answer.
+// The errors that loading or stepping a submission can throw.
 
-/** A line in one of its own files, from 1. */
+/** A line in one of the submission's files, from 1. */
 export interface Place {
   readonly file: string;
   readonly line: number;
 }
 
-/** Its own code has thrown or crashed. */
+/** The submission's code has thrown or crashed. */
 export class ThrownError extends Error {
   /** The frames in its own files, the innermost first. */
   readonly places: readonly Place[];

@@ -46,7 +46,6 @@ export interface Question {
 export const requestOf = ({ state, event }: Question): string =>
   event === '' ? `{"init":${state}}` : `{"step":{"state":${state},"event":${event}}}`;
 
-/** What a node answers. */
 export type NodeOutput = StepResult<NodeState>;
 
 /** What else inside.ts may say. */

@@ -15,7 +15,7 @@ export interface SystemLimits {
   readonly fileMegabytes: number;
 }
 
-/** The most that an answer may have, and that is kept of standard error. */
+/** The size limit of a program's answer, and of what is kept of its standard error. */
 export const maxBytes = 400_000;
 
 /** Only `wait` blocks, so that a program that hangs can be stopped. */

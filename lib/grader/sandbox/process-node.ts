@@ -23,7 +23,6 @@ import {
   WrongAnswer,
 } from './process.ts';
 
-/** A program in any language. */
 export interface Program extends Launch {
   /** What compiles it, if it has to be compiled. */
   readonly build?: string;

@@ -22,7 +22,7 @@ const bytes = Buffer.allocUnsafe(maxBytes);
 /** The program did something other than answer with one line. */
 export class WrongAnswer extends Error {}
 
-/** The program printed something that is no answer, as a rule to debug. */
+/** The program printed something other than an answer, usually debug output. */
 export class StrayOutput extends WrongAnswer {
   constructor(message: string) {
     super(`standard output is only for answers, so debug on standard error; ${message}`);
@@ -102,7 +102,7 @@ export class Process {
   }
 }
 
-/** Whether the errors of a program say so, in the words of Python, Go, or the system. */
+/** Whether a program's standard error says that it ran out of memory, in the words of Python, Go, or the system. */
 export const isOutOfMemory = (errors: string): boolean =>
   /MemoryError|out of memory|cannot allocate memory/i.test(errors);
 

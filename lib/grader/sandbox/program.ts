@@ -12,11 +12,11 @@ import { fileAt, isJavaScript, ownFileAt, resolveImport } from './submitted.ts';
 /** Bundling takes 20 ms. Only a file that was made to block the bundler takes longer than this. */
 const maxBundlingMs = 20_000;
 
-/** The script. It returns the function that steps the node (inside.ts). Throws ProgramError or LimitError. */
+/** Bundles a submission into a script that returns the function that steps the node (inside.ts). Throws ProgramError or LimitError. */
 export const programOf = async (submitted: Submitted): Promise<string> =>
   (await bundled(submitted, false)).program;
 
-/** The same with a source map. `written` is the exercise as its author wrote it, if our rules were filled in. */
+/** Bundles a submission with a source map. `written` is the exercise as its author wrote it, if our rules were filled in. */
 export async function mappedProgramOf(submitted: Submitted, written?: string) {
   const { program, map } = await bundled(submitted, true);
   const { mappings, sources } = JSON.parse(map) as { mappings: string; sources: string[] };

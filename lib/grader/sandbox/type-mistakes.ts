@@ -10,7 +10,6 @@ import type { Submitted } from './submitted.ts';
 import { isJavaScript } from './submitted.ts';
 import { compilerOptions, fileImported, globalsFile, mayRead, slashed } from './type-scope.ts';
 
-/** A mistake that the compiler found. */
 export interface TypeMistake {
   /** The submission's own file. */
   readonly file: string;

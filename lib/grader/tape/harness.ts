@@ -16,11 +16,11 @@ export interface Failed {
 export interface Ran {
   readonly name: string;
   readonly code: string;
-  /** The first one, in the test or in a subtest. */
+  /** The first failed assertion, in the test or in a subtest. */
   failed?: Failed;
 }
 
-type Row = Failed & {
+type TapeEvent = Failed & {
   readonly type: string;
   readonly ok?: boolean;
   readonly skip?: unknown;
@@ -29,7 +29,7 @@ type Row = Failed & {
 
 type Args = readonly (string | TestOptions | TestCase)[];
 
-/** Takes what tape's `test` takes. */
+/** Defines a test, with the same arguments as tape's `test`. */
 export type Define = (...args: Args) => void;
 
 export interface Listeners {
@@ -40,10 +40,10 @@ export interface Listeners {
   readonly onTap?: ((text: string) => void) | undefined;
 }
 
-/** A simulation takes no real time. So a test that has had nothing to do for this long waits in vain. */
-const patience = { ticks: 50, tickMs: 100 };
+/** When an unfinished test counts as hung. Simulations are synchronous, so 5 idle seconds are plenty. */
+const idleLimit = { ticks: 50, tickMs: 100 };
 
-/** Adds what else a suite may use of the module `tape`. */
+/** Makes `test` a stand-in for the module `tape`, by adding `skip`, `only`, and the hooks. */
 export function asTape(test: Define): Define {
   const only = () => {
     throw new Error('test.only would leave out the other tests');
@@ -52,7 +52,7 @@ export function asTape(test: Define): Define {
   return Object.assign(test, { test, only, skip: nothing, onFinish: nothing, onFailure: nothing });
 }
 
-/** `define` gets a stand-in for the module `tape`. Throws what `define` throws. */
+/** Runs the tests that `define` registers with a stand-in for tape. Throws what `define` throws. */
 export async function runTests(
   define: (tape: Define) => void,
   listeners: Listeners,
@@ -72,12 +72,9 @@ export async function runTests(
       hasTests = true;
       const guard: TestCase = (t) => {
         if (isTop) {
-          all.push(
-            (current = {
-              name: args.find((arg) => typeof arg === 'string') ?? '',
-              code: String(play),
-            }),
-          );
+          const name = args.find((arg) => typeof arg === 'string') ?? '';
+          current = { name, code: String(play) };
+          all.push(current);
           listeners.onStart(current);
         }
         open.add(t);
@@ -95,7 +92,7 @@ export async function runTests(
 
   const tap = listeners.onTap && harness.createStream();
   const rows = harness.createStream({ objectMode: true });
-  rows.on('data', (row: Row | string) => {
+  rows.on('data', (row: TapeEvent | string) => {
     idleTicks = 0;
     if (typeof row === 'string' || row.ok !== false || row.skip || row.todo) return;
     if (!current || current.failed) return;
@@ -107,14 +104,14 @@ export async function runTests(
   // A suite that throws while it loads, or has no tests, must not print `# ok`.
   tap?.on('data', (text: string) => hasTests && listeners.onTap?.(text));
 
-  const watch = setInterval(() => {
+  const watchdog = setInterval(() => {
     const waiting = [...open].at(-1);
-    if (!waiting || ++idleTicks < patience.ticks) return;
+    if (!waiting || ++idleTicks < idleLimit.ticks) return;
     waiting.fail('the test never ends: it needs t.end(), as many assertions as it plans, or async');
     waiting.end();
     open.delete(waiting);
-  }, patience.tickMs);
+  }, idleLimit.tickMs);
   await ended;
-  clearInterval(watch);
+  clearInterval(watchdog);
   return all;
 }

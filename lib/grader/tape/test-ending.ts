@@ -18,13 +18,13 @@ export function endsExplicitly(source: string): boolean {
   const members = all.filter(
     (each) => each.kind === 'MemberExpression' && isTest(each.children[0]),
   );
-  const isTakenApart = ({ children }: Syntax) =>
+  const destructuresEnding = ({ children }: Syntax) =>
     children.some((each, at) => takesEnding(each) && isTest(children[at + 2]));
-  // Once the test is handed on, it may come back under another name, as in `later(t, (same) => same.end())`.
-  const isHandedOn = all.filter(isTest).length > members.length;
+  // Once `t` is passed to a function, it may come back under another name, as in `later(t, (same) => same.end())`.
+  const isPassedOn = all.filter(isTest).length > members.length;
   return (
     members.some((each) => isEnding(keyOf(each))) ||
-    all.some(isTakenApart) ||
-    (isHandedOn && callsEnding)
+    all.some(destructuresEnding) ||
+    (isPassedOn && callsEnding)
   );
 }

@@ -17,23 +17,23 @@ import { severalLines } from '../report/clean.ts';
 import { WaitingRun } from './waiting-run.ts';
 import type { Source } from '../describe/sentences.ts';
 
-/** The node that is tested. */
+/** The node that a suite tests, and how its failures are reported. */
 export interface Subject {
   readonly node: RaftNode;
   readonly seed: number;
   readonly source?: Source | undefined;
-  /** Whether to look for the cause as soon as a test fails. That can use up a node's limits, so not where tests are worth points. */
+  /** Whether to diagnose a failure at once. Off when tests are worth points, because shrinking can use up the node's limits. */
   readonly explains?: boolean;
-  /** Gets each run that may explain a failure. Its acts may still grow. */
+  /** Called with each run that may explain a failure. The test may still append to its `acts`. */
   readonly show?: (run: Schedule & { readonly seed: number }) => void;
-  /** Hears of each check that is skipped, in a sentence. */
-  readonly onSkip?: (note: string) => void;
+  /** Called whenever an undecided check is skipped. */
+  readonly onSkip?: () => void;
 }
 
-/** Five of our nodes take about 200 steps in a second. */
+/** The step limit of a test's run. Five of our nodes take about 200 steps per simulated second. */
 const maxSteps = 200_000;
 
-/** A step in which a node throws or is unsafe ends the test, so that no test can forget to look. */
+/** A run that throws as soon as a node throws or violates safety, so that no test can forget to check. */
 export class TestRun extends WaitingRun {
   constructor(assignment: Assignment, subject: Subject, nodes: readonly NodeId[]) {
     const { node, seed, explains = false } = subject;
@@ -56,7 +56,7 @@ export class TestRun extends WaitingRun {
   }
 }
 
-/** tape prints the stack of an error. So that is where the diagnosis goes, in place of the simulator's frames. */
+/** Ends a test at a violation. tape prints an error's stack, so the diagnosis replaces the simulator's frames there. */
 export class Violated extends Error {
   readonly #diagnose: () => RunDiagnosis | undefined;
   #diagnosis: RunDiagnosis | undefined;

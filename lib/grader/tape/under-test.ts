@@ -30,7 +30,7 @@ export interface UnderTest {
   readonly broken: (check: string) => string | undefined;
   /** Asserts that the node reaches one of our goals, and explains a failure in its YAML. */
   readonly reaches: (t: Test, goal: string) => void;
-  /** The same for one of our checks. If it is not broken, but a run was cut short, it is undecided: the assertion is skipped, or fails where tests are worth points. */
+  /** Asserts that the node passes one of our checks. If no run breaks it, but one was cut short, it is undecided: the assertion is skipped, or fails where tests are worth points. */
   readonly keeps: (t: Test, check: string) => void;
 }
 
@@ -39,7 +39,7 @@ export interface SuiteSubject extends Subject {
   readonly isScored?: boolean;
 }
 
-/** Whose node a suite tests, for the first and the last line of its output. */
+/** Names the tested node, its assignment, and the seed, for the TAP comments `# Testing` and `# Tested`. */
 export const sayWhose = (
   { name }: Assignment,
   submission: string | undefined,
@@ -49,7 +49,7 @@ export const sayWhose = (
     ? `our own solution, not a submission (${name}, seed ${seed})`
     : `${oneLine(submission)} (${name}, seed ${seed})`;
 
-/** The comments below tape's totals. */
+/** The TAP comments just above tape's totals: how many checks were skipped, and whose node was tested. */
 export const closingComments = (whose: string, skipped: number): string =>
   (skipped > 0 ? `# Skipped checks, which tape counts as passes: ${skipped}\n` : '') +
   `# Tested ${whose}\n`;
@@ -64,7 +64,7 @@ export class Unmet {
 }
 
 /** A run that misses a goal, or in which a check is not kept. */
-interface Found {
+interface FailingRun {
   readonly plan: Plan;
   readonly acts: RunOutcome['acts'];
   readonly says: string;
@@ -72,51 +72,51 @@ interface Found {
 }
 
 /** What all of our runs show about the checks. */
-interface Breaches {
-  readonly found: Found[];
+interface CheckResults {
+  readonly found: FailingRun[];
   /** Why a run was not checked to its end. */
   cutShort?: string | undefined;
 }
 
-/** `subject` is asked only once a test runs, because a submission takes time to load. */
+/** Builds the helpers that `underTest` returns. `subject` is called only once a test runs, because a submission is slow to load. */
 export function underTestOf(assignment: Assignment, subject: () => SuiteSubject): UnderTest {
   const { rubric } = assignment;
   const properties = rubric.checks.map(({ property }) => property);
-  const misses = new Map<Trial, Found | undefined>();
-  const diagnoses = new Map<Found, RunDiagnosis | undefined>();
-  let breaches: Breaches | undefined;
+  const misses = new Map<Trial, FailingRun | undefined>();
+  const diagnoses = new Map<FailingRun, RunDiagnosis | undefined>();
+  let breaches: CheckResults | undefined;
 
   const missOf = (goal: Trial) => {
-    if (!misses.has(goal)) misses.set(goal, firstMiss(assignment, subject(), goal));
+    if (!misses.has(goal)) misses.set(goal, findMissedRun(assignment, subject(), goal));
     return misses.get(goal);
   };
-  const allBreaches = () => (breaches ??= breachesIn(assignment, subject()));
-  // A node that throws has not shown that it keeps anything.
+  const allBreaches = () => (breaches ??= runChecks(assignment, subject()));
+  // An exception has no `check`, and counts against every check.
   const breachOf = (wanted: Check['property']) =>
     allBreaches().found.find(({ check }) => !check || check.property === wanted);
 
-  function whyUnearned({ name }: Check['property']): string | undefined {
+  function explainUndecided({ name }: Check['property']): string | undefined {
     const { cutShort } = allBreaches();
     if (cutShort === undefined || !subject().isScored) return undefined;
     return `"${name}" is undecided, so it earns no points. Repair this first: ${cutShort}.`;
   }
 
-  function shown(found: Found, diagnosis?: RunDiagnosis): string {
+  function showRun(found: FailingRun, diagnosis?: RunDiagnosis): string {
     const { script, seed, start } = found.plan;
     const { acts } = diagnosis?.shortest ?? found;
     subject().show?.({ nodes: script.nodes(seed), acts, seed, ...(start && { start }) });
     return (diagnosis ?? found).says;
   }
 
-  function assert(t: Test, claim: string, found: Found | undefined): void {
+  function assert(t: Test, claim: string, found: FailingRun | undefined): void {
     if (!found) return t.pass(claim);
     if (subject().explains && !diagnoses.has(found)) {
-      // These come first, so that no result depends on what explaining leaves of the node's limits.
+      // Judge all goals and checks before diagnosing, which can use up the node's limits.
       rubric.goals.forEach(missOf);
       allBreaches();
       diagnoses.set(found, diagnoseRun(assignment, subject(), found.plan, found.check));
     }
-    fail(t, claim, shown(found, diagnoses.get(found)));
+    fail(t, claim, showRun(found, diagnoses.get(found)));
   }
 
   return {
@@ -129,12 +129,12 @@ export function underTestOf(assignment: Assignment, subject: () => SuiteSubject)
     },
     missed(name) {
       const found = missOf(named(name, rubric.goals, 'goal'));
-      return found && shown(found);
+      return found && showRun(found);
     },
     broken(name) {
       const property = named(name, properties, 'check');
       const found = breachOf(property);
-      return found ? shown(found) : whyUnearned(property);
+      return found ? showRun(found) : explainUndecided(property);
     },
     reaches(t, name) {
       const goal = named(name, rubric.goals, 'goal');
@@ -147,19 +147,19 @@ export function underTestOf(assignment: Assignment, subject: () => SuiteSubject)
       if (found || cutShort === undefined)
         return assert(t, `shows no violation of "${property.name}"`, found);
       const claim = `"${property.name}" is undecided`;
-      const unearned = whyUnearned(property);
+      const unearned = explainUndecided(property);
       if (unearned !== undefined) return fail(t, claim, unearned);
       t.skip(claim, { skip: cutShort });
-      subject().onSkip?.(`${claim}, because ${cutShort}.`);
+      subject().onSkip?.();
     },
   };
 }
 
-function firstMiss(
+function findMissedRun(
   assignment: Assignment,
   { node, seed }: Subject,
   goal: Trial,
-): Found | undefined {
+): FailingRun | undefined {
   for (const plan of planRuns(assignment, seed).filter((each) => each.goal === goal)) {
     const { acts, stopped } = play(plan, node, assignment.rubric, { checks: [], maxThrows: 100 });
     if (stopped) return { plan, acts, says: stopped.message };
@@ -167,9 +167,9 @@ function firstMiss(
   return undefined;
 }
 
-function breachesIn(assignment: Assignment, { node, seed }: Subject): Breaches {
+function runChecks(assignment: Assignment, { node, seed }: Subject): CheckResults {
   const watching = { checks: checksFor(node, assignment.rubric), maxThrows: 1 };
-  const breaches: Breaches = { found: [] };
+  const breaches: CheckResults = { found: [] };
   for (const plan of planRuns(assignment, seed)) {
     const played = play(plan, node, assignment.rubric, watching);
     const { broken, threw } = played;
@@ -200,7 +200,7 @@ function fail(t: Test, claim: string, why: string): void {
   withStackLimit(0, () => t.fail(claim, extra));
 }
 
-/** Gets the assignment that a suite names in `underTest`. */
+/** Supplies the node to test for the assignment that a suite names in `underTest`. */
 type SubjectFor = (assignment: Assignment) => SuiteSubject;
 
 const graded = new AsyncLocalStorage<SubjectFor>();

@@ -11,9 +11,9 @@ import type { RuleNode } from '../../rules/node.ts';
 import { Command, currentLeader } from '../../trials/expectations.ts';
 import { Missed } from '../../trials/trial.ts';
 
-/** One of our nodes. A run learns the type of its state, but `step` takes any, so that a node of any type can wrap it. */
+/** A chapter's reference node. A run infers `State` from it, but its `step` takes any state, so that any node can wrap it. */
 export interface Solution<State extends NodeState = NodeState> extends RuleNode {
-  /** Only carries the type. No node has this method. */
+  /** A phantom method, from which TypeScript infers `State`. No node has it. */
   stateType?(state: State): void;
   without(...part: Parameters<RuleNode['without']>): Solution<State>;
   edited(...change: Parameters<RuleNode['edited']>): Solution<State>;
@@ -25,7 +25,7 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
   private readonly hasEqualTimeouts: boolean;
 
   constructor(node: NodeWith<State>, options: RunOptions);
-  /** For one of several nodes whose states have different types. */
+  /** This overload accepts a union of nodes whose states have different types. */
   constructor(node: RaftNode, options: RunOptions);
   constructor(node: RaftNode, options: RunOptions) {
     super(node, options);
@@ -50,7 +50,7 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
 
   /** Waits until the largest group of nodes that hear each other follows one leader. Throws if it doesn't. */
   leader<Any extends never = never>(): NodeId | Any;
-  // The same for a subclass from version 0.1.0 with its own `leader()`. There, TypeScript does that only if there are overloads.
+  // This overload lets a subclass written for 0.1.0 keep its own `leader()`: only with overloads is `Any` compared as `any`.
   leader<Any extends never = never>(...none: []): NodeId | Any;
   leader(): NodeId {
     return this.explainingWait(() => currentLeader(this, largestGroup(this)).id);
@@ -77,7 +77,7 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
     this.explainingWait(() => new Command(this, command).untilApplied(largestGroup(this)));
   }
 
-  /** If a wait is in vain, says why. */
+  /** Runs `wait`. If it fails, the error names the likely cause: a violated property, or a missing seed. */
   private explainingWait<T>(wait: () => T): T {
     try {
       return wait();

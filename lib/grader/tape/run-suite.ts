@@ -1,0 +1,198 @@
+// Runs a course's own tests on a submission, and puts their failures into words.
+
+import { inspect } from 'node:util';
+import type { Test } from 'tape';
+import { formerIdWords } from '../../../compat/former-names.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import type { Unscored } from '../report/manifest.ts';
+import type { Assignment } from '../../chapter/assignment.ts';
+import { chapterOf } from '../../chapter/assignment.ts';
+import { recordRun } from '../../chapter/scenario.ts';
+import { startingFrom } from '../../chapter/start.ts';
+import type { Trace } from '../../trace/trace.ts';
+import type { Define, Failed, Ran } from './harness.ts';
+import { asTape, runTests } from './harness.ts';
+import { passingResult } from '../report/results.ts';
+import { endsExplicitly } from './test-ending.ts';
+import { Violated } from './test-run.ts';
+import { explainedOnlyIfSame } from '../render/trace.ts';
+import type { SuiteSubject, UnderTest } from './under-test.ts';
+import { closingComments, sayWhose, underTestOf, Unmet, whileGrading } from './under-test.ts';
+import type { Source } from '../describe/sentences.ts';
+
+export type Start = UnderTest['start'];
+
+/** Instead of importing tape, a suite may export this as its default. Then its tests need no `t.end()`. */
+export type Suite = (
+  test: (name: string, play: (t: Test) => void | Promise<void>) => void,
+  start: Start,
+) => void;
+
+export interface SuiteFile {
+  /** `path` is the file's name in stack traces, and `shown` its name in messages to students. */
+  readonly path: string;
+  readonly shown: string;
+  /** Runs the file with a stand-in for the module `tape`, and returns its exports. */
+  readonly load: (tape: Define) => unknown;
+}
+
+interface Options {
+  /** Stores the run of a failure. */
+  readonly write?: ((trace: Trace) => Partial<Unscored>) | undefined;
+  /** The tests whose runs are not stored: `03-voting/after-a-crash`. */
+  readonly hidden?: readonly string[] | undefined;
+  /** Receives the TAP output of an unscored suite. Without `onTap`, the tests are worth points. */
+  readonly onTap?: ((text: string) => void) | undefined;
+  /** What the TAP calls the submission, and the file in which it gives the line of a cause. */
+  readonly title?: string | undefined;
+  readonly source?: Source | undefined;
+}
+
+export interface SuiteResult extends Unscored {
+  /** Whether the test itself has made a mistake, such as calling a function that does not exist. */
+  readonly isBroken?: true;
+  /** The test's ID in files that earlier releases wrote. */
+  readonly formerId: string;
+}
+
+type ShownRun = Parameters<NonNullable<SuiteSubject['show']>>[0];
+
+/** A failing run with more steps gets no trace, which would take too long to open. */
+const maxStepsInTrace = 20_000;
+
+/** The assignment that a suite passes to `underTest` while it loads. None of its tests run. */
+export function assignmentAskedBy(file: SuiteFile): Assignment | undefined {
+  let asked: Assignment | undefined;
+  whileGrading(
+    (assignment) => {
+      asked ??= assignment;
+      return { node: assignment.node, seed: 1 };
+    },
+    () => file.load(asTape(() => {})),
+  );
+  return asked;
+}
+
+/** Runs a suite on a node, with one result per test. In points.json, 'Elects one of five' is called `elects-one-of-five`. */
+export async function runSuite(
+  assignment: Assignment,
+  suite: Suite | SuiteFile,
+  node: RaftNode,
+  seed: number,
+  { write, hidden = [], onTap, title: submission = 'a submission', source }: Options = {},
+): Promise<SuiteResult[]> {
+  const file = typeof suite === 'function' ? undefined : suite;
+  let latest: ShownRun | undefined;
+  const runs = new Map<Ran, ShownRun>();
+  let skipped = 0;
+  const isScored = onTap === undefined;
+  const subject: SuiteSubject = {
+    node,
+    seed,
+    source,
+    isScored,
+    explains: !isScored,
+    show: (run) => void (latest = run),
+    onSkip: () => skipped++,
+  };
+  const whose = sayWhose(assignment, node === assignment.node ? undefined : submission, seed);
+  const adaptTap = (text: string) =>
+    text.startsWith('TAP version') ? `${text}# Testing ${whose}\n` : forProve(text);
+  const all = await whileGrading(
+    () => subject,
+    () =>
+      runTests(
+        (tape) => {
+          const loaded = file ? file.load(tape) : { default: suite };
+          const { default: exported } = loaded as { readonly default?: Suite };
+          exported?.(
+            (name, play) => tape(name, withAutoEnd(play)),
+            underTestOf(assignment, () => subject).start,
+          );
+        },
+        {
+          onStart: () => (latest = undefined),
+          onFailure: (test) => latest && runs.set(test, { ...latest, acts: [...latest.acts] }),
+          onTap: onTap && ((text) => onTap(adaptTap(text))),
+        },
+      ),
+  );
+  const results = all.map((test, place): SuiteResult => {
+    const { name: title, code, failed } = test;
+    const name = idOf(title);
+    const formerId = `${assignment.name}/${hyphenated(formerIdWords(title))}`;
+    const result = { ...passingResult(assignment, { name, title }), code, formerId };
+    if (!failed) return result;
+    // All tests have run, so the search for a cause can no longer change a result.
+    const diagnosis = failed.error instanceof Violated ? failed.error.diagnosis() : undefined;
+    const why = describeFailure(failed, file, diagnosis?.says);
+    const shortest = diagnosis?.shortest && { ...diagnosis.shortest, seed };
+    const run = hidden.includes(result.id) ? undefined : (shortest ?? runs.get(test));
+    const isShown = write && run && run.acts.length > 0 && run.acts.length <= maxStepsInTrace;
+    // The trace format allows only ASCII in a scenario's name.
+    const scenario = /^[a-z0-9-]+$/.test(name) ? name : `course-test-${place + 1}`;
+    const about = { chapter: chapterOf(assignment).name, scenario, title, about: title };
+    const trace =
+      isShown &&
+      recordRun(
+        { ...about, outcome: { says: why.verdict, nodes: {} } },
+        startingFrom(run.start, explainedOnlyIfSame(node, chapterOf(assignment).node)),
+        { nodes: run.nodes, seed: run.seed, ...(run.start && { start: {} }) },
+        (again) => run.acts.forEach((act) => again.attempt(act)),
+      ).trace;
+    return { ...result, status: 'failed', ...why, ...(trace && write(trace)) };
+  });
+  for (const { command } of results)
+    if (command !== undefined) onTap?.(`# See this run: ${command}\n`);
+  if (results.length > 0) onTap?.(closingComments(whose, skipped));
+  return results;
+}
+
+/** `prove` reads only a part of YAML: it knows `|`, but stops at tape's `|-`. */
+const forProve = (tap: string) => tap.replace(/^( {4}\w+: \|)-$/gm, '$1');
+
+const hyphenated = (words: readonly string[] | null) => (words ?? ['test']).join('-').slice(0, 200);
+
+const idOf = (title: string): string =>
+  hyphenated(
+    title
+      .toLowerCase()
+      .normalize()
+      .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu),
+  );
+
+/** A test that neither plans, nor ends, nor returns a promise, is over when it returns. */
+function withAutoEnd(play: (t: Test) => void | Promise<void>) {
+  const test = (t: Test) => {
+    const returned = play(t);
+    return returned ?? (endsExplicitly(String(play)) ? undefined : Promise.resolve());
+  };
+  return Object.assign(test, { toString: () => String(play) });
+}
+
+function describeFailure(failed: Failed, file?: SuiteFile, diagnosis?: string) {
+  const { name = '', operator, expected, actual, error } = failed;
+  const thrown = operator === 'error' && error instanceof Error ? error : undefined;
+  const value = (each: unknown) =>
+    inspect(each, { depth: 4, breakLength: 70, maxStringLength: 2000 });
+  const values =
+    thrown || !('actual' in failed)
+      ? []
+      : [`expected: ${value(expected)}`, `actual:   ${value(actual)}`];
+  const stack = error instanceof Error ? (error.stack ?? '') : '';
+  const [, line] = (file && /^:(\d+)/.exec(stack.split(file.path)[1] ?? '')) ?? [];
+  const [verdict = '', ...more] = (
+    error instanceof Unmet ? error.message : (diagnosis ?? thrown?.message ?? name)
+  ).split('\n');
+  return {
+    verdict,
+    details: [
+      ...more,
+      ...values,
+      ...(file && line ? [`in the test at ${file.shown}:${line}`] : []),
+    ].join('\n'),
+    ...((thrown instanceof TypeError || thrown instanceof ReferenceError) && {
+      isBroken: true as const,
+    }),
+  };
+}
