@@ -1,6 +1,6 @@
 // The two stages in which a job judges a node, wherever that runs: a first look, and then all runs and the course's own tests.
 
-import type { Explained } from '../../lib/grader/assess.ts';
+import type { DiagnosedResults } from '../../lib/grader/assess.ts';
 import { assess } from '../../lib/grader/assess.ts';
 import type { Diagnosis } from '../../lib/grader/diagnose/diagnose.ts';
 import { worstFailure } from '../../lib/grader/judge/verdict.ts';
@@ -37,7 +37,7 @@ interface Outcome {
   readonly hasGap: boolean;
 }
 
-async function withPrints(runner: Runner, { diagnosis, results }: Explained) {
+async function withPrints(runner: Runner, { diagnosis, results }: DiagnosedResults) {
   const printed = await runner.printed(diagnosis);
   if (printed.length === 0) return results;
   return results.map((result) => {
@@ -47,7 +47,7 @@ async function withPrints(runner: Runner, { diagnosis, results }: Explained) {
 }
 
 /** The run behind a problem, for the stepper. It is not written to a file, because the files are those of the graded runs. */
-function runOf(assignment: Assignment, node: RaftNode, { diagnosis, results }: Explained) {
+function runOf(assignment: Assignment, node: RaftNode, { diagnosis, results }: DiagnosedResults) {
   const finding = results.find(({ isMain }) => isMain)?.finding;
   // The whole grading may know more about the place of an exception.
   const isFromRun = diagnosis?.shortest.check ?? diagnosis?.shortest.kind === 'miss';
@@ -94,15 +94,15 @@ export const judgeInFull = (
       if (node.wasTooSlow && !job.isAlone)
         throw new LimitError('it takes too long', { wasTooSlow: true });
     };
-    const screening = shared && new ParallelPrecheck(shared, () => node.shareUsed());
+    const precheck = shared && new ParallelPrecheck(shared, () => node.shareUsed());
     const { verdict, unexplained, explained } = assess(assignment, node, seed, {
       source,
       waived,
-      screening,
+      precheck,
       beforeRun: throwIfPointless,
     });
     throwIfPointless();
-    if (screening?.mayHaveChanged(verdict))
+    if (precheck?.mayHaveChanged(verdict))
       return judgeInFull({ ...judging, job: { ...job, shared: undefined } }, onPoints, onHarm);
     // A step that is stopped later, during the diagnosis, changes no points.
     let { wasTooSlow } = node;

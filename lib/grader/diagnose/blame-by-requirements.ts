@@ -1,4 +1,4 @@
-// Blame for any node: replays the failing run, and finds the first step that breaks a line which can explain such a failure.
+// Finds a cause in any node: replays the failing run up to the first step that violates a requirement (a `Line`) relevant to the failure.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import { ruleNamed } from '../../chapter/assignment.ts';
@@ -39,7 +39,7 @@ export function blameByRequirements(
       const line = lines.find((each) => each.property === property);
       cause ??= line && causeIn(assignment, line, found, steps);
     },
-    // A line that cannot read a state accuses nobody.
+    // A requirement that throws on an unexpected state counts as met.
     () => {},
   );
   const run = new Run(startingFrom(start, node), { nodes });

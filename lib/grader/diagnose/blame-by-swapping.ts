@@ -18,17 +18,17 @@ import { findWrongStart } from './wrong-start.ts';
 /** A long run repeats itself, so only the first and the last few steps that differ from ours in one way are taken apart. */
 const stepsPerEnd = 4;
 
-/** Each step that might be the wrong one costs a replay. */
+/** How many suspect steps to test. Each one costs a replay. */
 const stepsToTry = 6;
 
-/** Undefined if our rules cannot work with the state of this node, or if no single rule makes the difference. */
+/** Finds the rule to blame. Undefined if our rules can't work with this node's state, or if no single rule makes the difference. */
 export function blameBySwapping(
   reference: RuleNode,
   node: RaftNode,
   theirs: ByRule,
   evidence: Evidence,
 ): CauseBySwapping | undefined {
-  const cause = causeAgainst(reference, node, theirs, evidence);
+  const cause = findCause(reference, node, theirs, evidence);
   const [replay] = evidence.replays;
   if (!cause?.lacksCondition || !replay) return cause;
   // If our rule passes this run without that condition, too, the condition would only have hidden a wrong action.
@@ -36,13 +36,13 @@ export function blameBySwapping(
   const other = evidence.ifCheap?.(() =>
     replay(lenient)
       ? undefined
-      : causeAgainst(lenient, node, theirs, { ...evidence, replays: [replay] }, cause.rule),
+      : findCause(lenient, node, theirs, { ...evidence, replays: [replay] }, cause.rule),
   );
   return other?.rule === cause.rule ? other : cause;
 }
 
 /** If `firingAlike` names a rule, there is a cause only if that rule fires exactly when the reference's does. */
-function causeAgainst(
+function findCause(
   reference: RuleNode,
   node: RaftNode,
   theirs: ByRule,
@@ -56,7 +56,7 @@ function causeAgainst(
   const mixer = new RuleMixer(reference, ours, node, theirs);
   const { starts, steps } = replaySteps(node, evidence);
   const start = findWrongStart(reference, evidence.nodes, starts);
-  const found = sampleOf(mixer, steps).flatMap((step) => mixer.differencesIn(step));
+  const found = sampleDifferingSteps(mixer, steps).flatMap((step) => mixer.differencesIn(step));
   if (found.some((each) => each.rule === firingAlike && each.theirs.isFired !== each.ours.isFired))
     return undefined;
   const suspects = [...new Set([...(start ? ['init'] : []), ...found.map(({ rule }) => rule)])];
@@ -77,7 +77,7 @@ function causeAgainst(
   const causeIn = (rule: string) => {
     if (rule === 'init') return start;
     const own = found.filter((each) => each.rule === rule);
-    return causeAmong(own, { mixer, rule, swapped: insteadOfBlamed(rule), replay }, evidence);
+    return pickStepToBlame(own, { mixer, rule, swapped: insteadOfBlamed(rule), replay }, evidence);
   };
   const insteadOfBlamed = (rule: string) => new Set([...swapped].with(0, rule));
   const curedBy = (rule: string) => mixer.with(insteadOfBlamed(rule));
@@ -88,19 +88,19 @@ function causeAgainst(
     (rule) =>
       !swapped.has(rule) && ifCheap?.(() => !decisiveReplays.some((fails) => fails(curedBy(rule)))),
   );
-  const likeliest = likeliestOf([blamed, ...rivals], curedBy, evidence);
+  const likeliest = narrowSuspects([blamed, ...rivals], curedBy, evidence);
   // A rule that we don't have is removed, not replaced. Other runs may fail for lack of it, so they can't clear it.
   const isAdded = blamed !== 'init' && reference.rules.every(({ name }) => name !== blamed);
   const [first, alternative] = [...new Set(isAdded ? [blamed, ...likeliest] : likeliest)]
     .slice(0, 2)
     .flatMap((rule) => (rule === blamed ? cause : ifCheap?.(() => causeIn(rule))) ?? [])
-    // The later step may only fail to make up for the earlier one.
+    // Blame the earlier step first: the later one may just have failed to repair its damage.
     .sort((one, other) => one.step - other.step);
   return first ? { ...first, ...(alternative && { alternative }) } : cause;
 }
 
 /** Of the rules that cure the failing run, keeps those that also cure other runs, and then those that the student has written. */
-function likeliestOf(
+function narrowSuspects(
   rules: readonly string[],
   curedBy: (rule: string) => RaftNode,
   { ifCheap, otherRuns = [], written = [] }: Evidence,
@@ -125,13 +125,13 @@ interface Cure {
 }
 
 /** Picks the step to show from those in which a rule differs from ours. */
-function causeAmong(
+function pickStepToBlame(
   found: readonly RuleDifference[],
   cure: Cure,
   evidence: Evidence,
 ): CauseBySwapping | undefined {
   const { mixer, swapped, replay } = cure;
-  const own = evidence.ifCheap?.(() => harmfulOf(found, cure)) ?? found;
+  const own = evidence.ifCheap?.(() => keepHarmfulParts(found, cure)) ?? found;
   const isDecisive = ({ step }: RuleDifference) => {
     const isThatStep = (before: unknown, event: unknown) =>
       sameContent(event, step.event) && sameContent(before, step.before);
@@ -139,7 +139,7 @@ function causeAmong(
   };
   // A rule may also differ without harm. The step to show is the last one in which ours prevents the violation.
   const tried = evidence.violation && own.length > 1 ? own.slice(-stepsToTry) : [];
-  const clearest = clearestOf(own);
+  const clearest = pickClearest(own);
   // Before a stall, it is the first such step, because the later ones may only repeat it.
   const stalling = () =>
     [...new Set([clearest ?? [], own].flat())].slice(0, stepsToTry).find(isDecisive);
@@ -156,13 +156,20 @@ function causeAmong(
     ...(step.crashes && { crashes: step.crashes }),
     ...(step.overtakenSince !== undefined && { overtakenSince: step.overtakenSince }),
   };
-  const cause = { ...at, fields, missing, extra, effects: step.effects, ...about(mixer, wrong) };
+  const cause = {
+    ...at,
+    fields,
+    missing,
+    extra,
+    effects: step.effects,
+    ...classifyMistake(mixer, wrong),
+  };
   const state = pickRelevantFields(mixer.reference, cause, wrong.state, event);
   return { foundBy: 'swapping', ...cause, state };
 }
 
 /** Keeps the fields and effects that cure the run by themselves, or without which it isn't cured. */
-function harmfulOf(
+function keepHarmfulParts(
   found: readonly RuleDifference[],
   { mixer, rule, swapped, replay }: Cure,
 ): readonly RuleDifference[] {
@@ -181,8 +188,8 @@ function harmfulOf(
     .filter((each) => differingParts(each).length > 0);
 }
 
-/** Some steps for each way in which the node differs from ours. */
-function sampleOf(mixer: RuleMixer, steps: readonly HandledStep[]): HandledStep[] {
+/** Samples the first and last few steps for each way in which the node differs from ours. */
+function sampleDifferingSteps(mixer: RuleMixer, steps: readonly HandledStep[]): HandledStep[] {
   const byKind = new Map<string, HandledStep[]>();
   for (const step of steps) {
     const kind = mixer.kindOfDifferenceIn(step);
@@ -196,11 +203,11 @@ function sampleOf(mixer: RuleMixer, steps: readonly HandledStep[]): HandledStep[
 }
 
 /** That a rule fires when it should not, or the reverse, says more than a detail of what it does. */
-const clearestOf = (found: readonly RuleDifference[]) =>
+const pickClearest = (found: readonly RuleDifference[]) =>
   found.find(({ theirs, ours }) => theirs.isFired !== ours.isFired) ?? found[0];
 
 /** What is wrong with a rule, as far as its conditions tell. */
-function about(
+function classifyMistake(
   { theirs: submitted, ours: reference }: RuleMixer,
   { rule, state, event, theirs, ours }: RuleDifference,
 ) {

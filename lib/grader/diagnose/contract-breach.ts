@@ -3,33 +3,31 @@
 import type { Assignment } from '../../chapter/assignment.ts';
 import { startingFrom } from '../../chapter/start.ts';
 import type { RaftNode } from '../../node/contract.ts';
-import type { ByRule } from '../../rules/by-rule.ts';
 import { runActs } from '../../search/shorten.ts';
 import type { Cause } from './evidence.ts';
 import { blameBySwapping } from './blame-by-swapping.ts';
 import { StepBudget } from '../shrink/step-budget.ts';
 import { ValidatingNode } from '../contract/contract.ts';
-import { stepsToExplain } from './diagnose.ts';
+import { maxStepsToDiagnose, submittedRulesOf } from './diagnose.ts';
 import type { Verdict } from '../judge/verdict.ts';
 
-/** The cause has no values, because those of such a node may have any shape. */
+/** The cause leaves out states and effects, because those of a node that breaks the contract may have any shape. */
 export function diagnoseContractBreach(
   assignment: Assignment,
   node: RaftNode,
   { breach }: Verdict,
-  rulesOf: () => ByRule | undefined,
 ): Cause | undefined {
   if (!breach || breach.acts.length === 0) return undefined;
   const { start, nodes } = breach;
   const budget = new StepBudget();
-  budget.grant(stepsToExplain(assignment));
-  const kept = (other: RaftNode) => new ValidatingNode(budget.ours(other), assignment);
+  budget.grant(maxStepsToDiagnose(assignment));
+  const validated = (other: RaftNode) => new ValidatingNode(budget.ours(other), assignment);
   const violationOf = (other: RaftNode) =>
-    runActs({ node: startingFrom(start, kept(other)), nodes, properties: [] }, breach.acts)
+    runActs({ node: startingFrom(start, validated(other)), nodes, properties: [] }, breach.acts)
       .violation;
   try {
-    const rules = rulesOf();
-    const counted = kept(budget.submitted(node));
+    const rules = submittedRulesOf(node);
+    const counted = validated(budget.submitted(node));
     const violation = rules && violationOf(counted);
     if (!violation) return undefined;
     const acts = breach.acts.slice(0, violation.later.step);

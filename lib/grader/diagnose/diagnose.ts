@@ -1,4 +1,4 @@
-// Picks the failure that a student should look at first, shortens its run, and finds its cause.
+// Picks the failure that a student should look at first, shrinks its run, and finds its cause.
 
 import { blameByRequirements } from './blame-by-requirements.ts';
 import type { Cause, CauseBySwapping, Evidence, Replay } from './evidence.ts';
@@ -7,26 +7,25 @@ import type { RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { byRule } from '../../rules/by-rule.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
-import { startingFrom } from '../../chapter/start.ts';
 import type { Step } from '../../cluster/step.ts';
 import { gapsOf } from '../../exercise/gaps.ts';
 import { playStep } from '../../exercise/steps.ts';
-import { runActs, shorten } from '../../search/shorten.ts';
-import { actsUntilRepeat, shortenMiss } from '../../search/shorten-miss.ts';
-import { expect, Missed, missedIn, startOf } from '../../trials/trial.ts';
+import { actsUntilRepeat } from '../../search/shorten-miss.ts';
+import { JsonNode } from '../sandbox/json-node.ts';
+import type { Counterexample } from '../shrink/shrink.ts';
+import { failsAgain, failsInPlan, runStarterFor, shrink } from '../shrink/shrink.ts';
 import { StepBudget } from '../shrink/step-budget.ts';
 import { judge } from '../judge/judge.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 import { worstFailure } from '../judge/verdict.ts';
-import { play } from '../judge/play.ts';
 import { findStall } from './stall.ts';
 import { hasSameFacts } from './evidence.ts';
 
 export interface Diagnosis {
   /** The failure as the verdict has it. */
   readonly of: Failure;
-  /** The same in the shortest run that was found. */
-  readonly shortest: Failure;
+  /** The same failure after shrinking. */
+  readonly shortest: Counterexample;
   readonly cause?: Cause;
   /** Whether the verdict opens with the harm at the end of that run, and not with the mistake. */
   readonly showsHarm?: true;
@@ -34,12 +33,16 @@ export interface Diagnosis {
   readonly error?: string;
 }
 
-/** `rules` gives the rules of a node that runs somewhere else. If the budget runs out, the run is longer, or no rules are swapped. */
+/** Gives access to a node's rules one by one, even in a sandbox. Undefined if the node isn't a list of rules. */
+export const submittedRulesOf = (node: RaftNode): ByRule | undefined =>
+  node instanceof JsonNode ? node.byRule() : byRule(node);
+
+/** Diagnoses the verdict's worst failure, if any. When the step budget runs out, the run stays longer, or no rules are swapped. */
 export function diagnose(
   assignment: Assignment,
   node: RaftNode,
   verdict: Verdict,
-  rules: () => ByRule | undefined = () => byRule(node),
+  rules: () => ByRule | undefined = () => submittedRulesOf(node),
 ): Diagnosis | undefined {
   const of = worstFailure(verdict);
   if (!of || verdict.contract !== undefined || verdict.gap !== undefined) return undefined;
@@ -47,14 +50,10 @@ export function diagnose(
   if (of.acts.length === 0) return { of, shortest };
   const budget = new StepBudget();
   const counted = budget.submitted(node);
-  const steps = stepsToExplain(assignment);
+  const steps = maxStepsToDiagnose(assignment);
   try {
-    budget.grant(shares.shortening * steps);
-    try {
-      shortest = shortened(assignment, counted, of, budget);
-    } catch (error) {
-      if (!budget.isSpent()) throw error;
-    }
+    budget.grant(budgetShares.shrinking * steps);
+    shortest = shrink(assignment, counted, of, budget);
     const { cause: swapped, cut } = swapRules(
       budget,
       assignment,
@@ -63,15 +62,15 @@ export function diagnose(
       { of, shortest },
       verdict,
     );
-    // Two more replays, whatever is left.
+    // Checking the requirements and truncating a stall take only one replay each, so they always run.
     budget.grant(Infinity);
     const broken = budget.outcomeOf(() =>
       blameByRequirements(assignment, counted, cut ?? shortest),
     );
-    const cause = swapped ? withLine(swapped, broken, shortest) : broken;
+    const cause = swapped ? addRequirement(swapped, broken, shortest) : broken;
     return {
       of,
-      shortest: cut ?? budget.outcomeOf(() => withoutRepeats(counted, shortest, cause)) ?? shortest,
+      shortest: cut ?? budget.outcomeOf(() => truncateStall(counted, shortest, cause)) ?? shortest,
       ...(cause && { cause }),
     };
   } catch (error) {
@@ -80,8 +79,8 @@ export function diagnose(
   }
 }
 
-/** Adds a broken line to the cause that swapping has found. If swapping has two suspects, the one that breaks the line comes first. */
-export function withLine(
+/** Adds the violated requirement to a cause found by swapping. Of two suspect rules, the one that violates it comes first. */
+export function addRequirement(
   swapped: CauseBySwapping,
   broken: Cause | undefined,
   failure: Failure,
@@ -94,13 +93,13 @@ export function withLine(
   return first.step === step || hasSameFacts(line, failure) ? { ...swapped, line } : swapped;
 }
 
-interface Swapped {
+interface SwapResult {
   readonly cause?: CauseBySwapping | undefined;
-  /** The failure without its repeats, if the cause was looked for in that. */
+  /** The truncated failure, if the budget only allowed for a search in that. */
   readonly cut?: Failure;
 }
 
-/** What swapping rules finds within the budget. */
+/** Swaps rules on the best evidence that the budget allows: both runs, only the shrunk run, or only its start. */
 function swapRules(
   budget: StepBudget,
   assignment: Assignment,
@@ -108,9 +107,9 @@ function swapRules(
   rulesOf: () => ByRule | undefined,
   { of, shortest }: Diagnosis,
   verdict: Verdict,
-): Swapped {
-  const steps = stepsToExplain(assignment);
-  const isCovered = () => budget.coversReplaysOf(shortest.acts.length);
+): SwapResult {
+  const steps = maxStepsToDiagnose(assignment);
+  const canAffordReplays = () => budget.coversReplaysOf(shortest.acts.length);
   const counted =
     (fails: Replay): Replay =>
     (other) =>
@@ -122,31 +121,31 @@ function swapRules(
     written: gapsOf(assignment).map(({ rule }) => rule.name),
     ifCheap: (work) => budget.forFree(work, stepsToImprove),
   });
-  const again = (other: RaftNode) => failsAgain(other, shortest);
-  const inPlan = (other: RaftNode) => failsInPlan(assignment, other, of);
-  budget.grant(shares.cause * steps);
+  const inShrunkRun = (other: RaftNode) => failsAgain(other, shortest);
+  const inOriginalRun = (other: RaftNode) => failsInPlan(assignment, other, of);
+  budget.grant(budgetShares.cause * steps);
   if (budget.isSpent()) return {};
   const own = rulesOf();
   if (!own) return {};
   const rules = budget.submittedRules(own);
   const causeBy = (evidence: Evidence) =>
-    isCovered()
+    canAffordReplays()
       ? budget.outcomeOf(() => ({ cause: blameBySwapping(assignment.node, node, rules, evidence) }))
       : undefined;
-  const thorough = causeBy(evidenceOf(again, inPlan));
-  if (thorough) return thorough;
+  const fromBothRuns = causeBy(evidenceOf(inShrunkRun, inOriginalRun));
+  if (fromBothRuns) return fromBothRuns;
   // The run in which the failure was found may be too long to play it again and again.
-  budget.grant(shares.causeInShortRun * steps);
-  if (isCovered()) return causeBy(evidenceOf(again)) ?? {};
+  budget.grant(budgetShares.causeInShortRun * steps);
+  if (canAffordReplays()) return causeBy(evidenceOf(inShrunkRun)) ?? {};
   // Even the shortest run is long. But swapping needs only its part before the repeats, and a replay with the right rule, which
   // passes and so is soon over. That the node itself fails is known.
   const cut = budget.forFree(() => {
-    if (shortest.violation) again(node);
-    return withoutRepeats(node, shortest, undefined);
+    if (shortest.violation) inShrunkRun(node);
+    return truncateStall(node, shortest, undefined);
   });
   if (!cut) return {};
-  const asItWas = shortest === of ? inPlan : again;
-  const replays = [(other: RaftNode) => other === node || asItWas(budget.ours(other))];
+  const untruncated = shortest === of ? inOriginalRun : inShrunkRun;
+  const replays = [(other: RaftNode) => other === node || untruncated(budget.ours(other))];
   const evidence = { ...cut, replays };
   return {
     cut,
@@ -154,7 +153,7 @@ function swapRules(
   };
 }
 
-/** The steps of the exercise, and the runs of the node's failures. In these, any failure counts. */
+/** Replays that break a tie between suspect rules: the steps of the exercise, and every run that the node has failed. */
 function otherRunsOf(assignment: Assignment, { unsafe, missed, departures }: Verdict): Replay[] {
   const { steps = [] } = assignment;
   const failures = [...(unsafe ? [unsafe] : []), ...missed.values(), ...departures];
@@ -167,109 +166,23 @@ function otherRunsOf(assignment: Assignment, { unsafe, missed, departures }: Ver
   ];
 }
 
-/** For each attempt to improve a cause that is already found. */
+/** The step budget of each attempt to refine a cause that is already found. */
 const stepsToImprove = 1500;
 
-/** Explaining may take about as long as judging a correct node, which takes the longer the more goals there are. */
-export const stepsToExplain = ({ rubric }: Assignment): number => 4000 + 1000 * rubric.goals.length;
+/** A diagnosis may take about as long as judging a correct node, so its budget grows with the number of goals. */
+export const maxStepsToDiagnose = ({ rubric }: Assignment): number =>
+  4000 + 1000 * rubric.goals.length;
 
-/** How these steps are divided. What one part leaves goes to the next. */
-const shares = { shortening: 0.6, cause: 0.3, causeInShortRun: 0.1 };
+/** Each phase's share of the step budget. Unused steps carry over to the next phase. */
+const budgetShares = { shrinking: 0.6, cause: 0.3, causeInShortRun: 0.1 };
 
-const startFor =
-  ({ plan: { script, seed }, start }: Failure) =>
-  (node: RaftNode) =>
-    startOf(script, startingFrom(start, node), seed);
-
-const settingFor = ({ nodes, start, check }: Failure, node: RaftNode) => ({
-  node: startingFrom(start, node),
-  nodes,
-  properties: check ? [check.property] : [],
-});
-
-export function shortened(
-  assignment: Assignment,
-  node: RaftNode,
-  failure: Failure,
-  budget: StepBudget,
-): Failure {
-  // Each attempt would take long, and a node is only stopped so often before it no longer answers.
-  if (failure.kind === 'limit') return failure;
-  const { isSpent } = budget;
-  const correct = budget.ours(assignment.node);
-  const { acts } = failure;
-  if (failure.kind === 'miss') {
-    const { expectation } = failure;
-    if (!expectation) return failure;
-    // Each attempt waits until the deadline.
-    if (!budget.coversReplaysOf(acts.length - expectation.after)) return failure;
-    const found = shortenMiss(
-      { start: startFor(failure), node, correct, isSpent },
-      acts,
-      expectation,
-    );
-    if (!found) return failure;
-    const { after, missed } = found;
-    return {
-      ...failure,
-      acts: found.acts,
-      problem: missed.message,
-      expectation: { ...expectation, after },
-    };
-  }
-  const { violation } = failure;
-  const setting = settingFor(failure, node);
-  // An earlier step in which a node throws ends the replay.
-  if (runActs(setting, acts).violation?.property !== violation.property) return failure;
-  // Reads by lease rely on clocks, and an arbitrary part of a run does not keep to them.
-  const ours = settingFor(failure, correct);
-  const isFair = !runActs(ours, acts).violation;
-  return {
-    ...failure,
-    ...shorten(
-      { ...setting, isSpent, ...(isFair && { correct: ours.node }) },
-      acts,
-      violation.property,
-    ),
-  };
-}
-
-/** Whether another node fails after the same acts. */
-export function failsAgain(node: RaftNode, failure: Failure): boolean {
-  const { kind, acts, violation } = failure;
-  if (kind !== 'miss')
-    return runActs(settingFor(failure, node), acts).violation?.property === violation.property;
-  const { expectation } = failure;
-  if (!expectation) return false;
-  const run = startFor(failure)(node);
-  for (const act of acts.slice(0, expectation.after)) run.attempt(act);
-  return (
-    missedIn(() => expect(run, expectation.harm, expectation.check))?.harm === failure.harm &&
-    !run.violation
-  );
-}
-
-/** Whether another node fails in the run in which the failure was found. */
-function failsInPlan(
-  { rubric }: Assignment,
-  node: RaftNode,
-  { plan, check, violation, harm }: Failure,
-): boolean {
-  const { broken, threw, stopped } = play(plan, node, rubric, {
-    checks: check ? [check] : [],
-    maxThrows: 1,
-  });
-  if (violation) return check ? broken.size > 0 : threw !== undefined;
-  return !threw && stopped !== undefined && (!(stopped instanceof Missed) || stopped.harm === harm);
-}
-
-/** A wait in vain ends once it only repeats itself. */
-function withoutRepeats(node: RaftNode, failure: Failure, cause: Cause | undefined): Failure {
+/** Cuts off a missed goal's run where it starts to repeat itself, and records the stall. */
+function truncateStall(node: RaftNode, failure: Failure, cause: Cause | undefined): Failure {
   if (failure.kind !== 'miss') return failure;
   const { acts, expectation } = failure;
   const named = cause?.line?.facts.map(({ step }) => step) ?? [];
   const after = Math.max(expectation?.after ?? 0, cause?.step ?? 0, ...named);
-  const run = startFor(failure)(node);
+  const run = runStarterFor(failure)(node);
   const steps: Step[] = [];
   run.listen((step) => steps.push(step));
   const untilRepeat = actsUntilRepeat(run, acts, after);

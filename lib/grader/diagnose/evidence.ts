@@ -1,4 +1,4 @@
-// What blame starts from, a run that goes wrong, and what it finds there.
+// The input and the output of the search for a cause: the evidence of a failing run, and the step and rule to blame.
 
 import type { Fact, Violation } from '../../checks/property.ts';
 import { factsOf } from '../../checks/property.ts';
@@ -46,7 +46,7 @@ export interface ViolatedRequirement {
   readonly otherStep?: Fact & { readonly node: NodeId };
 }
 
-/** Whether a line has the same facts as the failed check. Then the verdict names the line, which is more precise. */
+/** Whether a violated requirement has the same facts as the failed check. The requirement is then the more precise of the two. */
 export const hasSameFacts = (
   line: ViolatedRequirement | undefined,
   { violation }: Failure,
@@ -65,7 +65,7 @@ interface BlamedStep {
   readonly paper: string;
   /** Whether the submission has this rule. Otherwise, it is ours, and stands for the code that does its job. */
   readonly isInSubmission: boolean;
-  /** From 1, in the failing run. 0 is its start. */
+  /** The step's number in the failing run, from 1. Step 0 is the start of the nodes. */
   readonly step: number;
   readonly node: NodeId;
   /** What the node handles; nothing if it starts. */
@@ -76,7 +76,7 @@ interface BlamedStep {
   readonly overtakenSince?: number;
 }
 
-/** The first step that breaks a line. Nothing is known about the code that took it. */
+/** The first step that violates a requirement. Nothing is known about the code that took it. */
 export interface CauseByRequirement extends BlamedStep {
   readonly foundBy: 'line';
   readonly line: ViolatedRequirement;
@@ -115,7 +115,7 @@ export interface CauseBySwapping extends BlamedStep {
     /** Its value before that step. */
     readonly before?: unknown;
   }[];
-  /** What only our node does, and what only this one does. */
+  /** The effects that only our node has (`missing`), and those that only the submission has (`extra`). */
   readonly missing: readonly Effect[];
   readonly extra: readonly Effect[];
   /** Another rule that may be at fault instead: replacing it by ours cures the same run. */
@@ -137,11 +137,11 @@ export const compareFields = (
 
 /** What a node did with an event. */
 export interface HandledStep extends StepResult<NodeState> {
-  /** From 1. */
+  /** The step's number in the run, from 1. */
   readonly number: number;
   readonly before: NodeState;
   readonly event: NodeEvent;
-  /** What it threw instead. */
+  /** The error message, if the node threw. */
   readonly error?: string;
   readonly crashes?: true;
   readonly overtakenSince?: number;
@@ -154,10 +154,10 @@ export interface NodeStart {
   readonly saved?: Saved;
 }
 
-/** Our rules take over the states of the other node, and would apply entries without end. */
+/** Caps commitIndex - lastApplied. Given a faulty node's huge commitIndex, our rules would apply entries almost forever. */
 const mostToApply = 10_000;
 
-/** What the nodes do in a run. */
+/** Replays a run, and records every start and every step of its nodes. */
 export function replaySteps(submitted: RaftNode, run: Schedule) {
   const { nodes, start, acts } = run;
   const starts: NodeStart[] = [];

@@ -19,14 +19,15 @@ import { RuleMixer } from './rule-mixer.ts';
 import { blameBySwapping } from './blame-by-swapping.ts';
 import { StepBudget } from '../shrink/step-budget.ts';
 import type { Diagnosis } from './diagnose.ts';
-import { diagnose, failsAgain, shortened, withLine } from './diagnose.ts';
+import { diagnose, addRequirement, submittedRulesOf } from './diagnose.ts';
+import { failsAgain, shrink } from '../shrink/shrink.ts';
 import { worstFailure } from '../judge/verdict.ts';
 import { judge } from '../judge/judge.ts';
 import { brokenCheckIn } from '../judge/outcomes.ts';
 import type { Plan } from '../judge/plans.ts';
 import { planReplay } from '../judge/plans.ts';
 import { checksFor, play } from '../judge/play.ts';
-import { problemOf } from '../describe/describe.ts';
+import { decisionOf } from './decision-of.ts';
 import type { BrokenCheck, Failure } from '../judge/verdict.ts';
 
 /** A fraction of what explaining a failure may take. */
@@ -43,14 +44,13 @@ export function withHarm(
   assignment: Assignment,
   node: RaftNode,
   diagnosis: Diagnosis,
-  rulesOf: () => ByRule | undefined,
 ): Diagnosis | undefined {
   const { of, shortest, cause } = diagnosis;
   // Only swapping proves that two runs fail for the same reason, and only a chapter has stored runs.
   if (cause?.foundBy !== 'swapping' || assignment.standsIn) return undefined;
   if (shortest.kind === 'miss' || shortest.check?.stake === 'guarantee')
     return { ...diagnosis, showsHarm: true };
-  const rules = shortest.kind === 'check' && rulesOf();
+  const rules = shortest.kind === 'check' && submittedRulesOf(node);
   if (!rules) return undefined;
   const search = { assignment, node, rules, diagnosis };
   try {
@@ -112,9 +112,7 @@ function brokenGuarantee(search: Search): Diagnosis | undefined {
     const whole = ifSameMistake(failure);
     if (!whole) continue;
     // If a node has several mistakes, the shortest run may be about another one.
-    const short = budget.outcomeOf(() =>
-      ifSameMistake(shortened(assignment, node, failure, budget)),
-    );
+    const short = budget.outcomeOf(() => ifSameMistake(shrink(assignment, node, failure, budget)));
     const found = short ?? whole;
     if (found.shortest.acts.length <= longestShown) return found;
   }
@@ -141,7 +139,7 @@ function causeOf(assignment: Assignment, node: RaftNode, theirs: ByRule, failure
     { ...failure, replays: [(other) => failsAgain(other, failure)], ifCheap: (work) => work() },
   );
   if (!swapped) return undefined;
-  const { alternative, ...cause } = withLine(
+  const { alternative, ...cause } = addRequirement(
     swapped,
     blameByRequirements(assignment, node, failure),
     failure,
@@ -150,9 +148,10 @@ function causeOf(assignment: Assignment, node: RaftNode, theirs: ByRule, failure
   return alternative && alternative.step > cause.step ? undefined : cause;
 }
 
-function decisionIn(assignment: Assignment, diagnosis: Diagnosis): Decision | undefined {
-  const { decision } = problemOf(assignment, diagnosis, undefined, []);
-  return assignment.decisions?.find(({ attack }) => attack === decision);
+function decisionIn(assignment: Assignment, { shortest, cause }: Diagnosis): Decision | undefined {
+  const { check, plan } = shortest;
+  const failed = [cause?.line?.name, check?.property.name, (plan.goal ?? plan.script).name];
+  return decisionOf(assignment, cause, failed);
 }
 
 /** The decision at hand, or else the rule and the condition at fault. */

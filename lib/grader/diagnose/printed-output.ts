@@ -67,7 +67,7 @@ export async function printerFor(program: string): Promise<Printer | undefined> 
   };
 }
 
-/** What to show beside a verdict. `sample` is what the program printed first while it was judged. */
+/** The program's output in the failing run, or else `sample`, which is what it printed first while it was judged. */
 export async function printsOf(
   program: string,
   diagnosis: Diagnosis | undefined,

@@ -7,7 +7,7 @@ import { hasPart } from '../../rules/node.ts';
 import { watched } from '../../rules/step.ts';
 import type { CauseBySwapping } from './evidence.ts';
 
-/** In the order of the state, which doesn't tell the field that decides. */
+/** Keeps the fields in the state's own order, so that their order doesn't give away which one matters. */
 export function pickRelevantFields(
   reference: RuleNode,
   { rule, conditions, fields }: Pick<CauseBySwapping, 'rule' | 'conditions' | 'fields'>,

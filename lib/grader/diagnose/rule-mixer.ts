@@ -83,7 +83,7 @@ export class RuleMixer {
     };
   }
 
-  /** A mixer in which our version of a rule is the student's, except for these parts (see `partsOf`). */
+  /** A mixer in which our version of a rule is the student's, except for these parts (see `differingParts`). */
   takingOnly(rule: string, parts: readonly string[]): RuleMixer {
     const stepBy: ByRule['stepBy'] = (name, state, event) => {
       const ours = this.ours.stepBy(name, state, event);

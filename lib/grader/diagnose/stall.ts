@@ -33,7 +33,7 @@ type StatesOf = (id: NodeId) => readonly NodeState[];
 
 const fewestRepeats = 3;
 
-/** The wait begins after step `after`, and `cluster` is at its end. Undefined if nothing stands still that could move. */
+/** Finds the exchange that repeats without progress, if any. The wait begins after step `after`, and `cluster` is its final state. */
 export function findStall(
   steps: readonly Step[],
   after: number,
@@ -91,7 +91,7 @@ function stuckPairs(cluster: Cluster, statesOf: StatesOf, late: readonly Step[])
     .toSorted((one, other) => other.stuck.length - one.stuck.length);
 }
 
-/** Whether a yes is enough depends on the voters, which no message shows. */
+/** Says that a candidate isn't elected. Names its voters where that matters, because no message shows them. */
 function sayUnelected(state: NodeState, late: readonly Step[]): string {
   const { id } = state;
   const replies = late.flatMap(({ node, event }) =>
@@ -171,7 +171,7 @@ function repeatsIn(all: readonly Exchange[], half: number): Exchange[] {
   );
 }
 
-/** The lost messages of the same two nodes, kinds, and term, unless the exchange says the same again. */
+/** Finds earlier lost messages with the type, sender, receiver, and term of the repeating ones, but with other content. */
 function lostBefore(steps: readonly Step[], { step, request, reply }: Exchange): Fact[] {
   const isOtherThan = (lost: Message, repeated: Message | undefined) =>
     repeated &&

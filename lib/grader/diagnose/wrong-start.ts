@@ -24,7 +24,7 @@ const causeInInit = (
   extra: [],
 });
 
-/** The first start after which a node knows more or less than ours would. */
+/** Finds the first start or restart after which a node's state differs from ours, as when it forgets votedFor. */
 export function findWrongStart(
   reference: RaftNode,
   nodes: readonly NodeId[],

@@ -13,12 +13,12 @@ import type { ParallelPrecheck } from './parallel-precheck.ts';
 import type { Verdict } from './verdict.ts';
 
 export interface JudgeOptions {
-  /** The runs, if not all of them. */
+  /** The runs to play. By default, all runs of the rubric. */
   readonly plans?: readonly Plan[];
-  readonly screening?: ParallelPrecheck | undefined;
+  readonly precheck?: ParallelPrecheck | undefined;
   /** Whether to play no more runs once a node is unsafe, throws, or misses a goal. */
   readonly stopsAtFailure?: boolean;
-  /** It may throw, to end a judgment that is no longer wanted. */
+  /** Called before each run. It may throw to cancel the judging. */
   readonly beforeRun?: () => void;
 }
 
@@ -27,7 +27,7 @@ export function judge(
   assignment: Assignment,
   submitted: RaftNode,
   seed: number,
-  { plans: chosen, screening, stopsAtFailure, beforeRun }: JudgeOptions = {},
+  { plans: chosen, precheck, stopsAtFailure, beforeRun }: JudgeOptions = {},
 ): Verdict {
   const { rubric } = assignment;
   const plans = chosen ?? planRuns(assignment, seed);
@@ -38,7 +38,7 @@ export function judge(
   const keepsContract = () => node.broken === undefined && node.gap === undefined;
   const keepsFlooding = () =>
     outcomes.floods >= maxFloods && rubric.idea.some((goal) => outcomes.missed.has(goal));
-  // A step that runs into a limit takes long.
+  // Hitting a limit is slow, so once a node has hit one, each run ends at its first failed step.
   const throwsPerRun = () => (node.limit ? 1 : throwLimits.throwsPerRun);
 
   function playIfNeeded(plan: Plan, place: number): void {
@@ -50,9 +50,10 @@ export function judge(
       outcomes.unsafe || keepsFlooding()
         ? []
         : allChecks.filter((each) => !outcomes.broken.has(each));
-    if (checks.length === 0 && (!goal || outcomes.missed.has(goal))) return;
-    // The other thread neither counts the small cases, nor tells which messages the node sends.
-    if (screening?.reaches(place) && kind !== 'small' && (isLast || node.hasSentAll)) return;
+    const hasOpenGoal = goal && !outcomes.missed.has(goal);
+    if (checks.length === 0 && !hasOpenGoal) return;
+    // Skip a run that passed the precheck, unless we need it to count small cases or to see which messages the node sends.
+    if (precheck?.reaches(place) && kind !== 'small' && (isLast || node.hasSentAll)) return;
     beforeRun?.();
     const begunMs = performance.now();
     const maxThrows = outcomes.throws < throwLimits.throwsInAll ? throwsPerRun() : 1;
@@ -61,10 +62,10 @@ export function judge(
     if (node.broken !== undefined) breach ??= scheduleOf(plan, played);
   }
 
-  const last = new Map<number, Plan>();
+  const postponed = new Map<number, Plan>();
   for (const [place, plan] of plans.entries()) {
     const { isLast, afterLimit } = runPolicies[plan.kind];
-    if (isLast || (node.limit && afterLimit === 'postponed')) last.set(place, plan);
+    if (isLast || (node.limit && afterLimit === 'postponed')) postponed.set(place, plan);
     else if (keepsContract()) playIfNeeded(plan, place);
   }
   node.checkNames(outcomes.missed.size > 0 || outcomes.unsafe !== undefined);
@@ -77,13 +78,13 @@ export function judge(
       ? node.broken !== undefined && { contract: node.broken, ...(breach && { breach }) }
       : { gap: node.gap }),
     ...(keepsFlooding() && { keepsFlooding: true }),
-    // A node that had nearly used up a limit before these runs had no chance in them.
+    // Don't charge for liveness if the node only ran out of limits that earlier runs had nearly used up.
     ...(noProgress && (hadNoStop || !node.limit?.isFinal) && { noProgress }),
   };
   const wasStopped = node.limit !== undefined;
-  if (canBeJudged) last.forEach(playIfNeeded);
-  screening?.end();
-  // Otherwise, a loop would spare an unsafe node the runs that catch it.
+  if (canBeJudged) postponed.forEach(playIfNeeded);
+  precheck?.end();
+  // If the node used up its limits, safety is unknown. Otherwise, an endless loop could evade the remaining checks.
   const exhausted = wasStopped && node.limit?.isFinal && node.limit.message;
   return { ...outcomes.verdict, ...settled, ...(exhausted && { exhausted }) };
 }

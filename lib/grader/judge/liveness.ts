@@ -14,16 +14,16 @@ import type { Plan } from './plans.ts';
 import { play } from './play.ts';
 import type { LivenessFailure } from './verdict.ts';
 
-/** One success is enough. A correct cluster may be unlucky in one run, but not in all of these. */
+/** How many runs a node gets for each task. One success is enough, because even a correct cluster can be unlucky. */
 const attempts = 4;
 
-/** So many leaders follow each other. */
-const leaders = 4;
+/** How many leaders a cluster must elect in a row, each while the previous one is cut off. */
+const leadersInARow = 4;
 
-/** In this time, an old leader hears of the new one, and a command is committed. */
+/** Long enough for an old leader to hear of the new one, or for a command to be committed. */
 const pauseMs = 100;
 
-/** Undefined if the node keeps working. */
+/** Checks that a cluster elects leaders and commits commands in runs drawn from the seed. Undefined if it does. */
 export function checkLiveness(
   node: RaftNode,
   { rubric, node: ours }: Assignment,
@@ -65,7 +65,7 @@ export function checkLiveness(
   return undefined;
 }
 
-/** Early chapters have so few states that the other runs go through most of them. With other peers, every state is new. */
+/** Picks a cluster size that no other run has, so that a node can't pass by memorizing the states of those runs. */
 function unknownCluster(known: readonly Plan[]): NodeId[] {
   const sizes = new Set(known.map(({ script, seed }) => script.nodes(seed).length));
   let size = 3;
@@ -77,7 +77,7 @@ const leadersIn = (run: Run): NodeId[] =>
   run.cluster.nodes.filter((id) => run.stateOf(id).role === 'leader');
 
 function replaceLeaders(run: Run): void {
-  for (let count = 0; count < leaders; count++) {
+  for (let count = 0; count < leadersInARow; count++) {
     const old = leadersIn(run);
     run.partition(others(run, ...old), ...old.map((id) => [id]));
     if (!waitFor(run, leaderWithinMs, () => leadersIn(run).some((id) => !old.includes(id)))) {

@@ -8,7 +8,7 @@ import { planRuns } from './plans.ts';
 import { checksFor, play } from './play.ts';
 import type { Verdict } from './verdict.ts';
 
-/** No rubric has more runs. */
+/** An upper bound on a rubric's runs, which sets the size of the shared memory. */
 const maxPlans = 1000;
 
 /**
@@ -62,7 +62,7 @@ export class ParallelPrecheck {
     return Atomics.load(this.cells, isOver) === 1;
   }
 
-  /** Plays runs until it meets the judge. */
+  /** Plays the runs from the last one backward, until it reaches the one that the judge is playing. */
   screen(assignment: Assignment, submitted: RaftNode, seed: number): void {
     const { rubric } = assignment;
     const node = new ValidatingNode(submitted, assignment);
@@ -70,7 +70,7 @@ export class ParallelPrecheck {
     for (const [place, plan] of [...planRuns(assignment, seed).entries()].reverse()) {
       if (this.isOver || place <= Atomics.load(this.cells, judged)) return;
       const { broken, threw, stopped, unread } = play(plan, node, rubric, { checks, maxThrows: 1 });
-      // What a check only asks a node may fail without a trace in the run.
+      // A node can also fail while a check probes it, which the run's outcome doesn't show.
       if (node.broken !== undefined || node.gap !== undefined || node.limit) return;
       Atomics.store(this.cells, percentUsed, Math.ceil(100 * this.shareUsed()));
       if (broken.size === 0 && !node.lacksField && !threw && !stopped && !unread)

@@ -14,7 +14,7 @@ import { isOnDisk, startingFrom } from '../../chapter/start.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { Abilities, ShortRun, Trial } from '../../trials/trial.ts';
 
-/** policy.ts says what counts in each kind. */
+/** run-policies.ts says what counts in each kind of run. */
 export type RunKind =
   /** One of the small cases of committing, voting, and repair. */
   | 'small'
@@ -22,10 +22,10 @@ export type RunKind =
   | 'fixed'
   /** Chosen by the seed of the grading. It only keeps a node from learning the others by heart. */
   | 'drawn'
-  /** It asks more than a node has to carry. */
+  /** A stress run, with more load than a node is required to handle. */
   | 'heavy';
 
-/** One run, for any node. */
+/** The script and the seed of one run, which can be played with any node. */
 export interface Plan {
   readonly kind: RunKind;
   readonly script: ShortRun;
@@ -63,7 +63,7 @@ function isSameRun(one: Plan, other: Plan, usual: Abilities): boolean {
   const { script, seed, goal } = one;
   if (script !== other.script || seed !== other.seed || goal !== other.goal) return false;
   if (script.ignoresAbilities) return true;
-  // That nodes catch up is a demand, and a run without a goal makes none.
+  // `repairs` only affects what a goal demands, so it can't distinguish runs without a goal.
   const relevant = ({ abilities = usual }: Plan) => ({
     ...abilities,
     ...(!goal && { repairs: true }),
@@ -73,12 +73,12 @@ function isSameRun(one: Plan, other: Plan, usual: Abilities): boolean {
 
 function ownPlans(assignment: Assignment, seed: number): Plan[] {
   const { smallCases, goals, shortRuns, heavyRuns } = assignment.rubric;
-  // The same for each trial, so that it does not depend on which others the rubric has.
+  // All trials share one drawn seed, so that adding a trial doesn't change the runs of the others.
   const drawn = randomFrom(seed).between(1000, 1_000_000);
   const runsOf = ({ runs, runsBesideHeavy = runs }: ShortRun) =>
     heavyRuns.length > 0 ? runsBesideHeavy : runs;
   return [
-    // The first failure is the one that is explained.
+    // Small cases come first, because the first failure is the one that gets diagnosed.
     ...smallCases.flatMap((script) => eachSeed('small', script)),
     ...goals.flatMap((goal) => eachSeed('fixed', goal).map((plan) => ({ ...plan, goal }))),
     ...recordedPlans(assignment),
@@ -131,7 +131,7 @@ export function planReplay(name: string, { nodes, start, acts }: Schedule): Plan
   return { kind: 'fixed', script, seed: 0, ...(start && { start }) };
 }
 
-/** What makes nodes stop waiting for the leader that they had before they restarted. */
+/** The acts that time out every node, so that none still waits for its leader from before the restart. */
 function afterRestart(node: RaftNode, { nodes, start }: Scenario): readonly Act[] {
   const run = new Run(startingFrom(start, node), { nodes });
   for (const id of nodes) run.timeout(id);

@@ -15,7 +15,7 @@ import { floodIn, Missed, startOf } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
 import { runPolicies } from './run-policies.ts';
 
-/** Why a run ended early, if not because of something that did not happen. */
+/** Ends a run early for a reason other than a missed deadline, such as too many exceptions. */
 class Abandoned extends Error {}
 
 export class FloodError extends Abandoned {}
@@ -38,7 +38,7 @@ export interface RunOutcome {
   readonly unread?: Check;
   /** Why the run did not get to its end. */
   readonly stopped?: Error;
-  /** Whether it got to its end, no node threw, and the checks could read every state. */
+  /** Whether the run got to its end, no node threw, and the checks could read every state. */
   readonly isComplete: boolean;
 }
 
@@ -160,7 +160,7 @@ class Watch {
   }
 }
 
-/** The checks that this node has to keep. One that cannot even be asked has to keep them all. */
+/** The checks that apply to this node. If the node throws while a check probes it, that check applies. */
 export const checksFor = (node: RaftNode, { checks }: Rubric): readonly Check[] =>
   checks.filter(({ appliesTo }) => {
     try {

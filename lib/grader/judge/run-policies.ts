@@ -5,9 +5,9 @@ import type { RunKind } from './plans.ts';
 interface RunPolicy {
   /** The checks that watch the run. */
   readonly checks: 'all' | 'safety';
-  /** What comes of a step that throws or is stopped. Only a run that charges for that also charges for a flood. */
+  /** What a step costs if it throws or hits a limit. A flood of messages also costs points only if this is 'charged'. */
   readonly failedStep: 'charged' | 'ignored' | 'ends the run';
-  /** Once a step was stopped, whether the run waits until the end. Many short runs into the same limit would leave nothing for the goals. */
+  /** Whether the run is postponed once a node has hit a limit, so that short runs cannot use up what the goals need. */
   readonly afterLimit: 'played' | 'postponed';
   /** A last run comes after all else is settled, so using up a limit in it costs nothing, unless a step was stopped before. */
   readonly isLast: boolean;

@@ -1,4 +1,4 @@
-// The first stage of an answer for somebody who waits: only the small cases and the shortest runs, up to the first failure. Most mistakes show in them.
+// A quick first answer for a live screen: only the small cases and the shortest runs, up to the first failure. Most mistakes show in them.
 // They are among the runs of the whole grading, so a node that fails here fails there. Points cannot be known from them.
 
 import type { Assignment } from '../../chapter/assignment.ts';
@@ -7,20 +7,20 @@ import type { Plan } from './plans.ts';
 import { planRuns } from './plans.ts';
 import { play } from './play.ts';
 
-/** About a tenth of the longest grading. Nine of ten known mistakes show within so many steps. */
+/** The step budget of a smoke test, about a tenth of the longest grading. Nine of ten known mistakes show within it. */
 const maxSteps = 3000;
 
-/** The options with which `assess` takes a first look. */
+/** The options that make `assess` run only a smoke test. */
 export const smokeTestOptions = (assignment: Assignment) => ({
   plans: shortestPlans(assignment),
   stopsAtFailure: true,
 });
 
-/** Whether a first look has something to tell. What keeps a node from being judged is left to the whole grading. */
+/** False if the node breaks the contract, has an unwritten rule, or used up its limits. Only the full grading reports those. */
 export const canBeJudged = ({ contract, gap, exhausted }: Verdict): boolean =>
   contract === undefined && gap === undefined && exhausted === undefined;
 
-/** By the name of the assignment. Each save asks for them again. */
+/** Caches the plans by assignment name, because `watch` needs them after every save. */
 const shortest = new Map<string, readonly Plan[]>();
 
 /** The length of a run is the number of steps that it takes with our own node. */

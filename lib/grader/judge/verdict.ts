@@ -7,11 +7,11 @@ import type { Expectation, ShortRun, Trial } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
 
 export interface Verdict {
-  /** A name that the contract fixes and the node does not use. Then nothing else counts. */
+  /** How the node breaks the contract, such as by misnaming a field. If set, every test fails. */
   readonly contract?: string;
-  /** The run in which it breaks the contract, if a single run shows that. */
+  /** The run in which the node breaks the contract, if a single run shows that. */
   readonly breach?: Schedule;
-  /** A gap of an exercise that the node got to. Then nothing else counts. */
+  /** The unwritten rule of an exercise that a run has reached. If set, every test fails. */
   readonly gap?: string;
   /** Why its safety is unknown: it stopped answering at a limit, or a check could not read it. */
   readonly exhausted?: string;
@@ -19,10 +19,10 @@ export interface Verdict {
   readonly keepsFlooding?: true;
   readonly missed: ReadonlyMap<Trial, Failure>;
   readonly unsafe?: Failure;
-  /** The first time that it threw, in the runs that are the same for everybody. */
+  /** The node's first exception in the fixed runs. */
   readonly threw?: Failure;
   readonly noProgress?: LivenessFailure;
-  /** Where it departs from the paper, or throws. */
+  /** The runs in which the node departs from the paper, or throws. */
   readonly departures: readonly Failure[];
   readonly differences: readonly Failure[];
   /** For each kind of small cases, the number of runs that got to their case. */
@@ -37,9 +37,9 @@ export const worstFailure = ({ unsafe, missed, departures }: Verdict): Failure |
 
 /** A node stops working in the random runs that it cannot know. */
 export interface LivenessFailure {
-  /** What was shown, as a sentence. */
+  /** What the cluster failed to do, as a sentence. */
   readonly says: string;
-  /** Whether it does not even elect a first leader. */
+  /** Whether the cluster never elects any leader. */
   readonly isTotal: boolean;
 }
 
@@ -48,7 +48,7 @@ export type Failure = BrokenCheck | FailedStep | MissedGoal;
 
 interface FailedRun extends Schedule {
   readonly plan: Plan;
-  /** What it means for a cluster, in one sentence. */
+  /** What the failure means for a cluster, in one sentence. */
   readonly harm: string;
 }
 

@@ -41,18 +41,18 @@ const nothingReached = 'It reaches no goal, and a node that does nothing breaks 
 const onlyInKnownRuns = ({ says }: LivenessFailure) =>
   `The runs that are the same for everybody count only if it also elects a leader in others. ${says}`;
 
-/** Why a goal earns nothing; undefined if it earns its points. The next two say the same of `paper` and `safety`. */
+/** Why a goal earns no points. Undefined if it passes. */
 export const goalFailureReason = (goal: Trial, { missed, noProgress }: Verdict) =>
   missed.get(goal) ?? (noProgress?.isTotal ? onlyInKnownRuns(noProgress) : undefined);
 
-/** A departure that has already cost a goal must not cost more, and nobody can tell which one has. Throwing always costs. */
+/** Why `paper` fails. After a missed goal, departures are free, because one of them may be its cause. Throwing always costs. */
 export function paperFailureReason(goals: readonly Trial[], verdict: Verdict) {
   const { unsafe, threw, noProgress, missed, departures } = verdict;
   if (unsafe) return 'An unsafe node does not keep to the paper.';
   if (verdict.keepsFlooding) return unchecked;
   if (missed.size === goals.length) return nothingReached;
   if (noProgress?.isTotal) return onlyInKnownRuns(noProgress);
-  // If a goal has shown that run already, its sentence is enough.
+  // If a missed goal already shows the run that throws, don't show that run twice.
   if (threw && missed.size > 0) return [...missed.values()].includes(threw) ? threw.harm : threw;
   return missed.size > 0 ? undefined : departures[0];
 }

@@ -1,16 +1,16 @@
-// Limits the work that goes into explaining a failure. It counts steps, not time, so an explanation is the same on every machine.
+// Limits the work of shrinking and diagnosing. It counts steps, not time, so a diagnosis is the same on every machine.
 
 import type { NodeEvent, NodeState, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { ContractError, LimitError } from '../sandbox/errors.ts';
 
-/** A step of a submission counts as one, and as one more for each this many characters of JSON that it is given. */
+/** Large states cost more: a submission's step with 8,000 characters of JSON as input counts as 1 + 2 steps. */
 const charactersPerStep = 4000;
 
 /** A step that needs no sandbox takes about this share of the time: one of our nodes, or one whose answer is remembered. */
-const cheapStep = 1 / 40;
+const cheapStepCost = 1 / 40;
 
-/** Nothing is learned about a run from fewer attempts. */
+/** A search isn't worth starting unless the budget covers this many replays. */
 const fewestReplays = 3;
 
 /**
@@ -20,23 +20,23 @@ const fewestReplays = 3;
 export class StepBudget {
   private stepsLeft = 0;
   /** Whether the submission has reached a limit of its own, after which it no longer answers. */
-  private isGone = false;
+  private isNodeExhausted = false;
   private readonly asked = new Set<string>();
   private readonly texts = new WeakMap<NodeState, string>();
 
-  readonly isSpent = (): boolean => this.isGone || this.stepsLeft < 0;
+  readonly isSpent = (): boolean => this.isNodeExhausted || this.stepsLeft < 0;
 
-  /** Adds to what is left. */
+  /** Adds steps to the budget, and forgives any overdraft. */
   grant(steps: number): void {
     this.stepsLeft = Math.max(0, this.stepsLeft) + steps;
   }
 
-  /** Whether it is worth beginning work that plays this many new steps again and again. */
+  /** Whether the budget covers several replays of a run with this many steps. */
   coversReplaysOf(steps: number): boolean {
     return this.stepsLeft >= fewestReplays * steps;
   }
 
-  /** What some work comes to. Undefined if the budget did not last until its end. */
+  /** Runs `work` and returns its result, or undefined if the budget ran out on the way. */
   outcomeOf<T>(work: () => T): T | undefined {
     try {
       const outcome = work();
@@ -47,7 +47,7 @@ export class StepBudget {
     }
   }
 
-  /** Does some work without charge, if it takes at most so many steps. The answers that it gets are remembered, so they are cheap from then on. */
+  /** Runs `work` on a separate budget of `maxSteps`. The steps that it takes are cached, so they are cheap from then on. */
   forFree<T>(work: () => T, maxSteps = Infinity): T | undefined {
     const { stepsLeft } = this;
     this.stepsLeft = maxSteps;
@@ -60,8 +60,8 @@ export class StepBudget {
 
   submitted(node: RaftNode): RaftNode {
     return {
-      init: (...given) => this.paid(cheapStep, () => node.init(...given)),
-      step: (state, event) => this.paid(this.costOf(state, event), () => node.step(state, event)),
+      init: (...given) => this.charge(cheapStepCost, () => node.init(...given)),
+      step: (state, event) => this.charge(this.costOf(state, event), () => node.step(state, event)),
     };
   }
 
@@ -69,14 +69,14 @@ export class StepBudget {
     return {
       ...rules,
       stepBy: (rule, state, event) =>
-        this.paid(this.costOf(state, event, rule), () => rules.stepBy(rule, state, event)),
+        this.charge(this.costOf(state, event, rule), () => rules.stepBy(rule, state, event)),
     };
   }
 
   ours(node: RaftNode): RaftNode {
     return {
       init: (...given) => node.init(...given),
-      step: (state, event) => this.paid(cheapStep, () => node.step(state, event)),
+      step: (state, event) => this.charge(cheapStepCost, () => node.step(state, event)),
     };
   }
 
@@ -87,16 +87,16 @@ export class StepBudget {
     const question = text + textOf(event) + rule;
     const isKnown = this.asked.has(question);
     this.asked.add(question);
-    return (1 + question.length / charactersPerStep) * (isKnown ? cheapStep : 1);
+    return (1 + question.length / charactersPerStep) * (isKnown ? cheapStepCost : 1);
   }
 
-  private paid<T>(steps: number, ask: () => T): T {
+  private charge<T>(steps: number, ask: () => T): T {
     this.stepsLeft -= steps;
     if (this.isSpent()) throw new Error('the budget is spent');
     try {
       return ask();
     } catch (error) {
-      this.isGone = isLastAnswer(error);
+      this.isNodeExhausted = isFatal(error);
       throw error;
     }
   }
@@ -112,5 +112,5 @@ function textOf(value: object): string {
 }
 
 /** Whether a node that fails like this will fail in every step from now on, whatever its code says. */
-const isLastAnswer = (error: unknown): boolean =>
+const isFatal = (error: unknown): boolean =>
   error instanceof ContractError || (error instanceof LimitError && error.isFinal);

@@ -3,22 +3,20 @@
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Check } from '../../checks/stakes.ts';
 import type { RaftNode } from '../../node/contract.ts';
-import { byRule } from '../../rules/by-rule.ts';
 import { diagnose } from '../diagnose/diagnose.ts';
 import type { Failure } from '../judge/verdict.ts';
 import { judge } from '../judge/judge.ts';
 import type { Plan } from '../judge/plans.ts';
-import { JsonNode } from '../sandbox/json-node.ts';
 import type { Source } from '../describe/sentences.ts';
 import { sayExplained } from '../render/full-text.ts';
 
 export interface RunDiagnosis {
   readonly says: string;
-  /** The run whose steps it counts. */
+  /** The shrunk run, which the step numbers in `says` refer to. */
   readonly shortest?: Failure;
 }
 
-/** Without a check, the run misses its goal, or a node throws in it. Undefined if the grader has nothing to add. */
+/** `check` is undefined if the run misses its goal, or a node throws. Returns undefined if the grader has nothing to add. */
 export function diagnoseRun(
   assignment: Assignment,
   { node, source }: { readonly node: RaftNode; readonly source?: Source | undefined },
@@ -34,12 +32,11 @@ export function diagnoseRun(
   });
   if (verdict.gap !== undefined) return { says: `The rule ${verdict.gap} is still to be written.` };
   const departures = verdict.departures.filter((each) => each.check === check);
-  const diagnosis = diagnose(
-    assignment,
-    node,
-    { ...verdict, departures, ...(check && { missed: new Map() }) },
-    () => (node instanceof JsonNode ? node.byRule() : byRule(node)),
-  );
+  const diagnosis = diagnose(assignment, node, {
+    ...verdict,
+    departures,
+    ...(check && { missed: new Map() }),
+  });
   if (!diagnosis) return undefined;
   const { shortest } = diagnosis;
   const said = sayExplained(assignment, diagnosis, source, []);

@@ -4,7 +4,7 @@ import test from 'tape';
 import { fillingOf } from '../../../../apps/grader/exercises.ts';
 import { assignmentNamed } from '../../../../chapters/assignments.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
-import { failsAgain } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { failsAgain } from '../../../../lib/grader/shrink/shrink.ts';
 import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
 import { toSmokeTestResult } from '../../../../lib/grader/report/smoke-test-result.ts';
 import type { Edit } from '../../../bugs/edited.ts';

@@ -73,14 +73,14 @@ test('runs that another thread has found clean are skipped, and the verdict stay
   const { step, init } = voting.node.without('count-vote', 'the reply is from the current term');
   let steps = 0;
   const node: RaftNode = { init, step: (state, event) => ((steps += 1), step(state, event)) };
-  const judged = (screening?: ParallelPrecheck) => {
+  const judged = (precheck?: ParallelPrecheck) => {
     steps = 0;
-    const { unsafe, missed } = judge(voting, node, 1, { screening });
+    const { unsafe, missed } = judge(voting, node, 1, { precheck });
     return { steps, found: [unsafe?.violation, [...missed.keys()]] };
   };
-  const screening = new ParallelPrecheck();
-  screening.screen(voting, node, 1);
-  const [alone, helped] = [judged(), judged(screening)];
+  const precheck = new ParallelPrecheck();
+  precheck.screen(voting, node, 1);
+  const [alone, helped] = [judged(), judged(precheck)];
   t.ok(alone.found[0]);
   t.deepEqual(helped.found, alone.found);
   t.ok(helped.steps < alone.steps);
@@ -130,13 +130,13 @@ test('a node that may be near a limit is spared no run, or else is judged again'
   const helper = new ParallelPrecheck(undefined, () => 0.3);
   helper.screen(roles, roles.node, 1);
   let share = 0.3;
-  const screening = new ParallelPrecheck(helper.memory, () => share);
-  t.deepEqual([screening.reaches(1), screening.mayHaveChanged({})], [false, false]);
+  const precheck = new ParallelPrecheck(helper.memory, () => share);
+  t.deepEqual([precheck.reaches(1), precheck.mayHaveChanged({})], [false, false]);
   share = 0.1;
-  t.deepEqual([screening.reaches(1), screening.mayHaveChanged({})], [true, false]);
-  t.ok(screening.mayHaveChanged({ contract: 'it lacks a field' }));
+  t.deepEqual([precheck.reaches(1), precheck.mayHaveChanged({})], [true, false]);
+  t.ok(precheck.mayHaveChanged({ contract: 'it lacks a field' }));
   share = 0.3;
-  t.ok(screening.mayHaveChanged({}));
+  t.ok(precheck.mayHaveChanged({}));
   t.end();
 });
 

@@ -1,0 +1,100 @@
+// Shrinks a failing run to a counterexample, by removing acts for as long as the node still fails in the same way.
+
+import type { Assignment } from '../../chapter/assignment.ts';
+import { startingFrom } from '../../chapter/start.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import { runActs, shorten } from '../../search/shorten.ts';
+import { shortenMiss } from '../../search/shorten-miss.ts';
+import { expect, Missed, missedIn, startOf } from '../../trials/trial.ts';
+import { play } from '../judge/play.ts';
+import type { BrokenCheck, FailedStep, Failure, MissedGoal } from '../judge/verdict.ts';
+import type { StepBudget } from './step-budget.ts';
+
+/** A failure in the shortest run that was found for it. */
+export type Counterexample = Failure;
+
+/** Shrinks as far as the budget allows, which may be not at all. `node` must already charge its steps to that budget. */
+export function shrink(
+  assignment: Assignment,
+  node: RaftNode,
+  failure: Failure,
+  budget: StepBudget,
+): Counterexample {
+  // Replaying an endless loop is slow, and after a few such replays the sandbox stops answering.
+  if (failure.kind === 'limit') return failure;
+  const correct = budget.ours(assignment.node);
+  try {
+    return failure.kind === 'miss'
+      ? shrinkMiss(failure, node, correct, budget)
+      : shrinkViolation(failure, node, correct, budget);
+  } catch (error) {
+    if (budget.isSpent()) return failure;
+    throw error;
+  }
+}
+
+function shrinkMiss(failure: MissedGoal, node: RaftNode, correct: RaftNode, budget: StepBudget) {
+  const { acts, expectation } = failure;
+  // Every attempt has to replay the whole wait, up to the deadline.
+  if (!expectation || !budget.coversReplaysOf(acts.length - expectation.after)) return failure;
+  const setting = { start: runStarterFor(failure), node, correct, isSpent: budget.isSpent };
+  const found = shortenMiss(setting, acts, expectation);
+  if (!found) return failure;
+  const shifted = { ...expectation, after: found.after };
+  return { ...failure, acts: found.acts, problem: found.missed.message, expectation: shifted };
+}
+
+function shrinkViolation(
+  failure: BrokenCheck | FailedStep,
+  node: RaftNode,
+  correct: RaftNode,
+  { isSpent }: StepBudget,
+) {
+  // The judge plays on after a node throws, but a replay ends there, and may never reach the violation.
+  if (!failsAgain(node, failure)) return failure;
+  // Our node must pass the shrunk run. For example, removing acts can break the timing that lease reads rely on.
+  const ours = settingFor(failure, correct);
+  const isFair = !runActs(ours, failure.acts).violation;
+  const setting = { ...settingFor(failure, node), isSpent, ...(isFair && { correct: ours.node }) };
+  return { ...failure, ...shorten(setting, failure.acts, failure.violation.property) };
+}
+
+export const runStarterFor =
+  ({ plan: { script, seed }, start }: Failure) =>
+  (node: RaftNode) =>
+    startOf(script, startingFrom(start, node), seed);
+
+const settingFor = ({ nodes, start, check }: Failure, node: RaftNode) => ({
+  node: startingFrom(start, node),
+  nodes,
+  properties: check ? [check.property] : [],
+});
+
+/** Whether another node fails after the same acts. */
+export function failsAgain(node: RaftNode, failure: Failure): boolean {
+  const { kind, acts, violation } = failure;
+  if (kind !== 'miss')
+    return runActs(settingFor(failure, node), acts).violation?.property === violation.property;
+  const { expectation } = failure;
+  if (!expectation) return false;
+  const run = runStarterFor(failure)(node);
+  for (const act of acts.slice(0, expectation.after)) run.attempt(act);
+  return (
+    missedIn(() => expect(run, expectation.harm, expectation.check))?.harm === failure.harm &&
+    !run.violation
+  );
+}
+
+/** Whether another node fails in the run in which the failure was found. */
+export function failsInPlan(
+  { rubric }: Assignment,
+  node: RaftNode,
+  { plan, check, violation, harm }: Failure,
+): boolean {
+  const { broken, threw, stopped } = play(plan, node, rubric, {
+    checks: check ? [check] : [],
+    maxThrows: 1,
+  });
+  if (violation) return check ? broken.size > 0 : threw !== undefined;
+  return !threw && stopped !== undefined && (!(stopped instanceof Missed) || stopped.harm === harm);
+}
