@@ -1,11 +1,13 @@
 // What our rules have gained since 0.1.0. A share link and the record of a real cluster name their revision, and are replayed
 // without what came later.
 
+import { listWordings } from './reworded-conditions.ts';
+
 /** A link that names none has revision 1. Revising a scenario takes a new revision, too: see `former-runs/`. */
 export const latestRevision = 5;
 
 /** By the name of a rule, or `rule / condition`, the revision that added it to every chapter that has it. */
-const additions: Readonly<Record<string, number>> = {
+export const additions: Readonly<Record<string, number>> = {
   'skip-old-acknowledgment': 3,
   'read-alone': 3,
   'postpone-compaction': 3,
@@ -53,7 +55,7 @@ export function partsAddedTo(
     isNewer(rule)
       ? [{ rule }]
       : conditions
-          .filter(({ name }) => isNewer(`${rule} / ${name}`))
+          .filter(({ name }) => listWordings(name).some((each) => isNewer(`${rule} / ${each}`)))
           .map(({ name: condition }) => ({ rule, condition })),
   );
 }

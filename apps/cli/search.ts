@@ -2,6 +2,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { Option } from 'commander';
+import { listWordings } from '../../compat/reworded-conditions.ts';
 import type { Property } from '../../lib/checks/property.ts';
 import type { Part, RuleNode } from '../../lib/rules/node.ts';
 import { lacking } from '../../lib/rules/node.ts';
@@ -225,6 +226,8 @@ function partOf({ rules }: RuleNode, text: string): Part {
   const rule = named(name, rules, 'rule');
   if (start === undefined) return { rule: rule.name };
   if (rule.conditions.length === 0) throw new UsageError(`The rule ${name} has no conditions.`);
-  const found = rule.conditions.find((condition) => condition.name.startsWith(start));
+  const found = rule.conditions.find((condition) =>
+    listWordings(condition.name).some((each) => each.startsWith(start)),
+  );
   return { rule: name, condition: (found ?? named(start, rule.conditions, 'condition')).name };
 }

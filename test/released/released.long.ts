@@ -16,7 +16,7 @@ import { promisify } from 'node:util';
 import test from 'tape';
 import '../../bin/refresh.js';
 import { root, textOf } from '../../lib/root.ts';
-import { traceText } from '../../lib/trace/format.ts';
+import { parseTrace, traceText } from '../../lib/trace/format.ts';
 import { placeIn } from '../../apps/website/browser/address.ts';
 import { play } from '../../apps/website/browser/live-run.ts';
 import { chapterNamed } from '../support.ts';
@@ -65,7 +65,10 @@ test('a share link leads to the same run', (t) => {
   const { header, steps } = play(place.live).trace;
   // These only say how to tell and draw the run.
   const { story: _story, shows: _shows, turningPoints: _points, ...run } = header;
-  t.equal(traceText({ header: run, steps }), stored('share-link.trace.jsonl'));
+  t.equal(
+    traceText({ header: run, steps }),
+    traceText(parseTrace(stored('share-link.trace.jsonl'), 'share-link')),
+  );
   t.end();
 });
 

@@ -1,10 +1,11 @@
 // Puts a moment of a live run into the address of the page, and finds it there again.
 
+import { resolvePart } from '../../../compat/reworded-conditions.ts';
 import { isFormer, scenarioAsOf } from '../../../compat/former-runs/as-of.ts';
 import { correctedSince, latestRevision, partsSince } from '../../../compat/revisions.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
 import type { Part } from '../../../lib/rules/node.ts';
-import { partName } from '../../../lib/rules/node.ts';
+import { hasPart, partName } from '../../../lib/rules/node.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { scenarioNamed } from './fresh.ts';
 import type { LiveRun, ReaderMove } from './live-run.ts';
@@ -61,7 +62,9 @@ export function placeIn(address: string, chapter: Chapter): Place | undefined {
     ...asRecorded(chapter, scenarioAsOf(revision, chapter.name, scenario)),
     ...(upTo !== null && { upTo: countIn(upTo) ?? 0 }),
     moves: listIn(fields.get('moves')).filter(isMove),
-    without: listIn(fields.get('without')).filter((each) => isPartOf(chapter, each)),
+    without: listIn(fields.get('without'))
+      .filter((each) => isPartOf(chapter, each))
+      .map(resolvePart),
   };
   const newer = partsSince(revision, chapter);
   if (newer.length + correctedSince(revision, chapter).length === 0) return { step, live };
@@ -152,10 +155,9 @@ const isMove = (value: unknown): value is ReaderMove =>
 
 export const isPartOf = ({ node }: Chapter, value: unknown): value is Part => {
   if (typeof value !== 'object' || value === null || !('rule' in value)) return false;
-  const rule = node.rules.find(({ name }) => name === value.rule);
+  const { rule } = value;
   const condition = 'condition' in value ? value.condition : undefined;
-  return (
-    rule !== undefined &&
-    (condition === undefined || rule.conditions.some(({ name }) => name === condition))
-  );
+  if (typeof rule !== 'string') return false;
+  if (condition === undefined) return hasPart(node, { rule });
+  return typeof condition === 'string' && hasPart(node, { rule, condition });
 };

@@ -7,7 +7,7 @@ import type { Finding } from '../../../lib/search/missing-part.ts';
 import { sayMissing } from '../../../lib/search/missing-part.ts';
 import { prologueOf } from '../../../lib/trace/trace.ts';
 import { linkedIn } from './address.ts';
-import { brokenRun, hasRun, runNameOf } from './broken-run.ts';
+import { brokenRun, hasRun, resolveLink } from './broken-run.ts';
 import { isEmbedded } from './lecture/embed.ts';
 import { play } from './live-run.ts';
 import { Live } from './live.tsx';
@@ -20,8 +20,7 @@ interface Props {
   readonly address: string;
 }
 
-const isLinked = (finding: Finding, address: string) =>
-  new URLSearchParams(address).get('run') === runNameOf(finding);
+const isLinked = (finding: Finding, address: string) => resolveLink(finding, address) !== undefined;
 
 function Broken({ chapter, findings, address }: Props) {
   const [place, setPlace] = useState(
@@ -32,10 +31,8 @@ function Broken({ chapter, findings, address }: Props) {
   );
   const finding = findings[place];
   const live = useMemo(() => finding && brokenRun(chapter, finding), [finding]);
-  const linked = useMemo(
-    () => finding && live && isLinked(finding, address) && linkedIn(address, live.chapter),
-    [live],
-  );
+  const link = finding && resolveLink(finding, address);
+  const linked = useMemo(() => live && link !== undefined && linkedIn(link, live.chapter), [live]);
   return (
     <div class="broken-run">
       {findings.length > 1 && (

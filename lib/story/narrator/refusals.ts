@@ -11,6 +11,14 @@ type Reason = (me: NodeState, field: (name: string) => string) => string;
 const stale: Reason = (me, field) =>
   `${field('from')} is still in term ${field('term')}, and ${me.id} is in term ${me.currentTerm}`;
 
+const hearsLeader: Reason = (me) => {
+  if (me.role === 'leader') return 'it is the leader itself';
+  // A node that restarts has heard from nobody, and waits in case it had before.
+  return fieldOf(me, 'leaderId') === null
+    ? 'it waits out a timeout first, in case there is a leader'
+    : 'it has recently heard from a leader';
+};
+
 /** By the name of a rule that refuses, or of the condition that has failed. */
 export const reasons: Readonly<Record<string, Reason>> = {
   'refuse-stale-leader': stale,
@@ -23,13 +31,7 @@ export const reasons: Readonly<Record<string, Reason>> = {
     `it has already voted for ${votedFor === id ? 'itself' : votedFor} in term ${currentTerm}`,
   "the candidate's log is at least as up to date": (_, field) =>
     `its own log is more up to date than ${field('from')}'s`,
-  'does not hear from a leader': (me) => {
-    if (me.role === 'leader') return 'it is the leader itself';
-    // A node that restarts has heard from nobody, and waits in case it had before.
-    return fieldOf(me, 'leaderId') === null
-      ? 'it waits out a timeout first, in case there is a leader'
-      : 'it has recently heard from a leader';
-  },
+  'does not hear from a leader': hearsLeader,
   "the candidate's next term is newer than mine": ({ currentTerm }) =>
     `it is already in term ${currentTerm}`,
   'no newer term was promised': ({ currentTerm }) => `it has promised term ${currentTerm}`,
@@ -64,7 +66,7 @@ export function refusalIn(step: Happened, me: NodeState): Refusal | undefined {
   if (!event) return undefined;
   const field = (name: string) => String(Reflect.get(event, name));
   if (fired.some(({ rule }) => rule === 'disregard-candidate')) {
-    const why = reasons['does not hear from a leader']?.(me, field) ?? '';
+    const why = hearsLeader(me, field);
     return { phrase: ['ignore', field('from')], why };
   }
   const reason = fired
