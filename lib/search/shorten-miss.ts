@@ -32,7 +32,7 @@ interface Setting {
 export function shortenMiss(
   { start, node, correct, isSpent = () => false }: Setting,
   acts: readonly Act[],
-  { harm, after, check }: Expectation,
+  { symptom, after, check }: Expectation,
 ): MissedRun | undefined {
   const played = (each: RaftNode, some: readonly Act[]) => {
     const run = start(each);
@@ -49,9 +49,9 @@ export function shortenMiss(
     const run = played(node, some);
     const before = [...run.acts];
     const isFair = faultsIn(run.cluster) === faults;
-    const missed = isFair ? missedIn(() => expect(run, harm, check)) : undefined;
+    const missed = isFair ? missedIn(() => expect(run, symptom, check)) : undefined;
     steps += run.steps;
-    if (missed?.harm !== harm || run.violation) return false;
+    if (missed?.symptom !== symptom || run.violation) return false;
     if (missedIn(() => check(played(correct, before))) || isSpent()) return false;
     [kept, best] = [before, { acts: run.acts, after: before.length, missed }];
     return true;

@@ -6,6 +6,7 @@ import { logOf } from '../node/log.ts';
 import { list } from '../trace/words.ts';
 import { currentLeader, leaderOf, replicate, stillLeads, waitFor } from './expectations.ts';
 import { expect, leads, miss, others } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 /** An administrator waits this long before asking again, and gives up after this many times. */
 const patience = { waitMs: 1000, times: 12 };
@@ -64,7 +65,7 @@ export const changeTo = (
   voters: readonly NodeId[],
   isFarEnough: (run: Run) => boolean = () => false,
 ): void =>
-  expect(run, 'A change of members never ends.', (run) => {
+  expect(run, symptoms.changeNeverEnds, (run) => {
     let refusals = 0;
     let isRefused = false;
     for (let times = 0; times < patience.times; times++) {

@@ -5,6 +5,7 @@ import type { ClientCommand } from '../node/contract.ts';
 import { Command, currentLeader, replicate, waitFor } from './expectations.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, miss, nodesNamed, others } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 /** Counts the messages from now on that go to a node. */
 function messagesTo(run: Run, node: string): () => number {
@@ -20,8 +21,12 @@ const requests = 60;
 const pauseMs = 1;
 
 /** Many clients ask the leader, one right after the other. It may send a follower one message for every two of them. */
-function burst(run: Run, what: string, requestOf: (number: number) => ClientCommand): void {
-  expect(run, `The leader floods its followers when many clients ${what}.`, (run) => {
+function burst(
+  run: Run,
+  what: 'read' | 'write',
+  requestOf: (number: number) => ClientCommand,
+): void {
+  expect(run, symptoms[`${what}Flood`], (run) => {
     replicate(run, 'x=0');
     const leader = currentLeader(run);
     const [follower = leader.id] = others(run, leader.id);
@@ -75,7 +80,7 @@ export const largeMessages: Trial = {
   runs: 1,
   nodes: () => nodesNamed(3),
   play: (run) =>
-    expect(run, 'A follower that is behind gets its entries a few at a time.', (run) => {
+    expect(run, symptoms.slowCatchUp, (run) => {
       replicate(run, 'x=0');
       const leader = currentLeader(run);
       const [away = leader.id] = others(run, leader.id);

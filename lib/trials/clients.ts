@@ -11,6 +11,7 @@ import { leadAgainAfterRead } from './interrupted-reads.ts';
 import { crashBeforeCommit } from './logs.ts';
 import type { ShortRun, Trial } from './trial.ts';
 import { expect, isolate, leads, miss, missedIn, nodesNamed, others, restartAll } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 const append = { client: 'Ann', sequence: 1, command: 'x+=a' };
 
@@ -22,7 +23,7 @@ export const exactlyOnce: Trial = {
   runs: 1,
   nodes: () => nodesNamed(3),
   play: (run) =>
-    expect(run, 'A client cannot safely send a command again.', (run) => {
+    expect(run, symptoms.unsafeRetry, (run) => {
       serve(run, append);
       serve(run, append);
       const { result } = serve(run, { client: 'Ben', sequence: 1, command: 'x?' });

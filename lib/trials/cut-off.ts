@@ -7,6 +7,7 @@ import { changeTo } from './administrator.ts';
 import { elect, leaderWithinMs, replicate, stillLeads, waitFor } from './expectations.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, leads, miss, nodesNamed, others, restartAll } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 export const deafLeader: Trial = {
   name: 'deaf-leader',
@@ -18,7 +19,7 @@ export const deafLeader: Trial = {
   play(run, seed, { changes }) {
     const withNewNodes = changes === true && seed % 2 === 1;
     if (withNewNodes) changeTo(run, nodesNamed(3));
-    const deaf = expect(run, 'A leader that cannot commit blocks the cluster.', (run) => {
+    const deaf = expect(run, symptoms.leaderBlocks, (run) => {
       const { id } = elect(run);
       const voters = run.stateOf(id).configuration?.flat() ?? run.cluster.nodes;
       const heard = withNewNodes ? beginToAdd(run, id, voters) : others(run, id).slice(0, 1);
@@ -64,7 +65,7 @@ export const quietReturn: Trial = {
     // A node whose log has fallen behind could not win anyway, so some runs have no requests.
     const load = seed % 3 === 1 ? { requestEveryMs: 100 } : {};
     for (let returns = 0; returns < 2; returns++) {
-      expect(run, 'A node that comes back deposes a healthy leader.', (run) => {
+      expect(run, symptoms.leaderDeposed, (run) => {
         const { cluster } = run;
         const leader = elect(run);
         const away = others(run, leader.id)[seed % 2] ?? leader.id;

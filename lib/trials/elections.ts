@@ -6,6 +6,7 @@ import { beat } from './exchange.ts';
 import { elect, keepLeader, leaderWithinMs, stillLeads, waitFor } from './expectations.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, leads, miss, missedIn, nodesNamed, others } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 export const leaderCrashes: Trial = {
   name: 'leader-crashes',
@@ -37,7 +38,7 @@ export const oldLeader: Trial = {
   runs: 2,
   nodes: () => nodesNamed(3),
   play: (run) =>
-    expect(run, 'An old leader is not told apart from its successor.', (run) => {
+    expect(run, symptoms.leadersConfused, (run) => {
       const old = elect(run);
       isolate(run, old.id);
       const next = elect(run, others(run, old.id));
@@ -54,7 +55,7 @@ export const oldLeader: Trial = {
 
 /** Splits the network. No node in a group that is not a majority may become leader. */
 const electNobody = (run: Run, forMs: number, ...groups: NodeId[][]) =>
-  expect(run, 'A node leads without a majority.', (run) => {
+  expect(run, symptoms.minorityLeads, (run) => {
     const { nodes } = run.cluster;
     const tooFew = groups.filter((group) => 2 * group.length <= nodes.length).flat();
     run.partition(...groups);

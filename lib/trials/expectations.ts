@@ -5,6 +5,7 @@ import type { Load } from '../cluster/schedule.ts';
 import type { ClientAnswer, ClientCommand, NodeId, NodeState } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 import { expect, logAt, miss, missedIn } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 /** Once nothing disturbs it, a cluster follows one leader within this time. */
 export const leaderWithinMs = 3000;
@@ -29,7 +30,7 @@ export function asWhole(run: Run, check: (run: Run) => unknown): void {
   const after = run.steps;
   const missed = missedIn(() => check(run));
   if (!missed) return;
-  missed.expectation = { harm: missed.harm, after, check };
+  missed.expectation = { symptom: missed.symptom, after, check };
   throw missed;
 }
 
@@ -75,7 +76,7 @@ const sayRoles = (run: Run, among?: readonly NodeId[]): string =>
 
 /** Waits until all running members, or those among some nodes, have followed one leader for a moment. */
 export const elect = (run: Run, among?: readonly NodeId[], withinMs = leaderWithinMs): Leader =>
-  expect(run, 'The nodes never agree on a leader.', (run) => {
+  expect(run, symptoms.noLeader, (run) => {
     let leader = leaderOf(run, among);
     let sinceMs = 0;
     for (let waitedMs = 10; leader || waitedMs <= withinMs; waitedMs += 10) {
@@ -94,7 +95,7 @@ export const currentLeader = (run: Run, among?: readonly NodeId[]): Leader =>
 
 /** Lets the cluster run for a while, in which its leader must not change. */
 export const keepLeader = (run: Run, forMs: number, load: Load = {}): Leader =>
-  expect(run, 'A healthy leader does not stay.', (run) => {
+  expect(run, symptoms.unstableLeader, (run) => {
     const leader = currentLeader(run);
     for (let waitedMs = 0; waitedMs < forMs; waitedMs += 100) {
       run.runFor(100, load);
@@ -212,13 +213,10 @@ export class Command {
   }
 }
 
-export const neverAnswered = 'A client never gets an answer.';
-export const neverApplied = 'A command never reaches every node.';
-
 /** A client sends a command to the leader, and is told that it was applied. */
 export const serve = (run: Run, request: string | ClientCommand, among?: readonly NodeId[]) =>
-  expect(run, neverAnswered, (run) => new Command(run, request).untilAnswered(among));
+  expect(run, symptoms.neverAnswered, (run) => new Command(run, request).untilAnswered(among));
 
 /** A client sends a command to the leader, and every running member applies it, and all entries before it. */
 export const replicate = (run: Run, command: string, among?: readonly NodeId[]): void =>
-  expect(run, neverApplied, (run) => new Command(run, command).untilApplied(among));
+  expect(run, symptoms.neverApplied, (run) => new Command(run, command).untilApplied(among));

@@ -12,13 +12,13 @@ import {
   currentLeader,
   elect,
   leaderOf,
-  neverApplied,
   replicate,
   waitFor,
 } from './expectations.ts';
 import { stormyTiming } from './mixes.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, logAt, miss, nodesNamed, others, restartAll } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 /** A node misses some commands, which change this many keys. Returns the leader. */
 function missCommands(run: Run, away: NodeId, count: number, keys: number): NodeId {
@@ -57,7 +57,7 @@ export const leftBehind: Trial = {
 /** A node misses a single command again and again, so that in some round it is the last one of a snapshot. */
 function missOneByOne(run: Run): void {
   for (let round = 1; round <= 6; round++) {
-    expect(run, neverApplied, (run) => {
+    expect(run, symptoms.neverApplied, (run) => {
       const leader = currentLeader(run);
       const command = new Command(run, `y=${round}`);
       isolate(run, others(run, leader.id)[0] ?? leader.id);
@@ -133,7 +133,7 @@ const missSnapshot = (keys: number, interrupt: (run: Run, nodes: Three) => void)
 function writeOn(run: Run): void {
   const [away = 'B'] = others(run, currentLeader(run).id);
   missCommands(run, away, 20, 12);
-  expect(run, 'While clients keep writing, a node never catches up.', (run) => {
+  expect(run, symptoms.neverCatchesUp, (run) => {
     const missed = Math.max(...others(run).map((id) => run.stateOf(id).lastApplied ?? 0));
     const applied = () => run.stateOf(away).lastApplied ?? 0;
     // It may need two snapshots, and get each in many small chunks.
@@ -240,7 +240,7 @@ export const shortLogs: Trial = {
   runs: 1,
   nodes: () => nodesNamed(3),
   play: (run) =>
-    expect(run, 'The log grows forever.', (run) => {
+    expect(run, symptoms.logGrowsForever, (run) => {
       const keepingAll = () => others(run).find((id) => logAt(run, id).lastIncludedIndex === 0);
       for (let value = 1; value <= mostCommands && keepingAll(); value++) {
         run.request(currentLeader(run).id, `x=${value}`);

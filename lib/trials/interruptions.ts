@@ -11,6 +11,7 @@ import type { Outage } from './fewest.ts';
 import { withFewest } from './fewest.ts';
 import type { Abilities } from './trial.ts';
 import { expect, miss, others } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 interface Interruption extends Pick<Outage, 'leader'> {
   /** The new voters, by their places among all nodes: first the leader, then the other voters, then the rest. */
@@ -73,7 +74,7 @@ export function goOn(run: Run, among: readonly NodeId[], { clients }: Abilities)
 }
 
 const endJoint = (run: Run, among: readonly NodeId[]): void =>
-  expect(run, 'A joint configuration never ends.', (run) => {
+  expect(run, symptoms.stuckInJoint, (run) => {
     for (let leaders = 0; leaders < 3; leaders++) {
       const leader = currentLeader(run, among);
       const isOver = () => !isJoint(run, leader.id) || !stillLeads(run, leader);

@@ -3,11 +3,12 @@
 import type { Run } from '../cluster/run.ts';
 import type { ClientCommand, NodeId } from '../node/contract.ts';
 import { list } from '../trace/words.ts';
-import { asWhole, leaderWithinMs, neverAnswered, repairPerEntryMs } from './expectations.ts';
+import { asWhole, leaderWithinMs, repairPerEntryMs } from './expectations.ts';
 import type { Outage } from './fewest.ts';
 import { fewestOf, leadersAmong, whileEnough } from './fewest.ts';
 import type { Abilities } from './trial.ts';
 import { logAt, miss, others } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 const askAgainEveryMs = 300;
 
@@ -81,6 +82,6 @@ function askEveryLeader(run: Run, request: ClientCommand): void {
   const who = `${list(leaders) || 'nobody'} ${leaders.length > 1 ? 'lead' : 'leads'}`;
   miss(
     `a client has sent ${command} to every leader for ${withinMs} ms, but has no result. Now ${who}`,
-    neverAnswered,
+    symptoms.neverAnswered,
   );
 }

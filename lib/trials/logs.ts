@@ -8,13 +8,13 @@ import {
   currentLeader,
   elect,
   leaderWithinMs,
-  neverApplied,
   replicate,
   waitFor,
 } from './expectations.ts';
 import { repairUpToRejection, repeatRejections } from './repeated-rejections.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, logAt, miss, nodesNamed, oneRunOfEach, others } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 export const replicates: Trial = {
   name: 'replicates',
@@ -57,7 +57,7 @@ function meetNewerLog(run: Run): void {
   run.runFor(400);
   run.crash(third);
   run.heal();
-  expect(run, 'A node with an old log becomes leader.', (run) => {
+  expect(run, symptoms.staleLogWins, (run) => {
     const lastTermOf = (id: NodeId) => logAt(run, id).lastTerm;
     const isOlder = lastTermOf(first) < lastTermOf(second);
     const { id } = elect(run, undefined, 2 * leaderWithinMs);
@@ -105,7 +105,7 @@ export const successor: Trial = {
   ignoresAbilities: true,
   nodes: () => nodesNamed(3),
   play(run) {
-    expect(run, neverApplied, (run) => {
+    expect(run, symptoms.neverApplied, (run) => {
       const leader = elect(run);
       const last = new Command(run, 'x=6');
       // One follower misses more entries than fit into a message.
@@ -156,7 +156,7 @@ export const inheritedEntries: Trial = {
   nodes: () => nodesNamed(3),
   play(run) {
     crashBeforeCommit(run, new Command(run, 'x=1'));
-    expect(run, 'An entry stays uncommitted until a client sends another command.', (run) => {
+    expect(run, symptoms.commitNeedsCommand, (run) => {
       const { id } = elect(run);
       const { lastIndex } = logAt(run, id);
       const committed = () => run.stateOf(id).commitIndex ?? 0;

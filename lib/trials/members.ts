@@ -20,6 +20,7 @@ import { changeQuietly } from './quiet-changes.ts';
 import { stallChanges } from './stalled-changes.ts';
 import type { Trial } from './trial.ts';
 import { expect, isolate, leads, logAt, miss, nodesNamed, others, restartAll } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 const leaderId = (run: Run): NodeId => currentLeader(run).id;
 const followers = (run: Run): NodeId[] => others(run, leaderId(run));
@@ -78,7 +79,7 @@ export const changesOfMembers: Trial = {
 
 /** The leader is asked only once to add a node. That node hears nothing for longer than a catch-up round may take. */
 const addDespiteLosses = (run: Run) =>
-  expect(run, 'After a lost message, a change of members never ends.', (run) => {
+  expect(run, symptoms.changeStuckAfterLoss, (run) => {
     replicate(run, 'before-losses=1');
     const leader = currentLeader(run);
     const [added] = others(run, ...votersOf(run, leader.id));
@@ -146,16 +147,12 @@ export const newMemberLeads: Trial = {
     run.dropAll();
     run.heal();
     run.restart(unaware);
-    expect(
-      run,
-      'No leader is elected: a node must also vote for a candidate outside its configuration.',
-      (run) => {
-        if (waitFor(run, 6000, () => others(run, leader).some((id) => leads(run, id)))) return;
-        miss(
-          `only ${added} can win, and it needs the vote of ${unaware}, whose configuration lacks it`,
-        );
-      },
-    );
+    expect(run, symptoms.outsiderGetsNoVote, (run) => {
+      if (waitFor(run, 6000, () => others(run, leader).some((id) => leads(run, id)))) return;
+      miss(
+        `only ${added} can win, and it needs the vote of ${unaware}, whose configuration lacks it`,
+      );
+    });
     serve(run, 'x=3');
   },
 };

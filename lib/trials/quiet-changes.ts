@@ -7,6 +7,7 @@ import { areVoters, stopOthers, votersOf } from './administrator.ts';
 import { appliedWithinMs, currentLeader, replicate, stillLeads, waitFor } from './expectations.ts';
 import type { Abilities } from './trial.ts';
 import { expect, leads, miss, others } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 /** A leader may refuse until it has applied the last change, and told its followers. */
 const refusals = { most: 5, pauseMs: 200 };
@@ -39,7 +40,7 @@ const askForVoters = (run: Run, node: NodeId, voters: readonly NodeId[]) =>
 
 /** One change follows the other, with no command in between. */
 const removeTwo = (run: Run) =>
-  expect(run, 'A change of members waits for a client to send a command.', (run) => {
+  expect(run, symptoms.changeNeedsCommand, (run) => {
     const leader = currentLeader(run);
     // A new leader may need a command, to commit an entry of its own term.
     replicate(run, 'x=2');
@@ -57,7 +58,7 @@ const removeTwo = (run: Run) =>
 
 /** Only the new node has to catch up (thesis §4.2.1). A careful leader may refuse, but then it says so. */
 const addWhileDown = (run: Run) =>
-  expect(run, 'A change of members waits for a node that no majority needs.', (run) => {
+  expect(run, symptoms.changeNeedsSpareNode, (run) => {
     const { id } = currentLeader(run);
     const [down, ...rest] = followersOf(run, id);
     const [added] = others(run, ...votersOf(run, id));
@@ -75,7 +76,7 @@ const addWhileDown = (run: Run) =>
 
 /** The leader gives up after about an election timeout (thesis §3.10), or refuses at once. */
 const handOverInVain = (run: Run) =>
-  expect(run, 'An administrator never hears that a transfer has failed.', (run) => {
+  expect(run, symptoms.transferFailsSilently, (run) => {
     const leader = currentLeader(run);
     const [target] = followersOf(run, leader.id);
     if (target === undefined) return;
@@ -89,7 +90,7 @@ const handOverInVain = (run: Run) =>
 
 /** A follower refuses (thesis Fig. 4.1), or passes the request on. */
 const askFollower = (run: Run, transfers: boolean) =>
-  expect(run, 'An administrator who asks a follower never gets an answer.', (run) => {
+  expect(run, symptoms.followerIgnoresAdministrator, (run) => {
     const leader = currentLeader(run).id;
     const [node, removed] = followersOf(run, leader);
     if (node === undefined || removed === undefined) return;

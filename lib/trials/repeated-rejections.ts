@@ -4,9 +4,10 @@ import { field } from '../checks/steps.ts';
 import type { Run } from '../cluster/run.ts';
 import type { Envelope } from '../cluster/step.ts';
 import { batchSizeOf } from './batch-size.ts';
-import { Command, neverApplied } from './expectations.ts';
+import { Command } from './expectations.ts';
 import { Steering } from './steering.ts';
 import { expect, miss, missedIn } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 /** For three nodes. A leader may go back as far as it likes, if it also comes forward again. */
 export function repeatRejections(run: Run, repair = repairAndCommit): void {
@@ -25,7 +26,7 @@ export function repeatRejections(run: Run, repair = repairAndCommit): void {
     steer.beat('A');
     steer.talk(['A', 'C']);
   });
-  if (!notSteered) expect(run, neverApplied, commitAgain);
+  if (!notSteered) expect(run, symptoms.neverApplied, commitAgain);
 }
 
 /** B is down, and A has repaired C's log and committed more than a batch. Returns a copy of C's first rejection. */

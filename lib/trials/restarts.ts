@@ -4,6 +4,7 @@ import type { Run } from '../cluster/run.ts';
 import { Command, currentLeader, replicate } from './expectations.ts';
 import type { Trial } from './trial.ts';
 import { expect, logAt, miss, nodesNamed } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 export const powerFailure: Trial = {
   name: 'power-failure',
@@ -21,7 +22,7 @@ export const powerFailure: Trial = {
 };
 
 const survive = (run: Run, key: string) =>
-  expect(run, 'A finished command is lost in a power failure.', (run) => {
+  expect(run, symptoms.commandLost, (run) => {
     const before = new Command(run, `${key}=1`);
     before.untilApplied();
     // This one is under way.

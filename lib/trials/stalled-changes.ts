@@ -15,6 +15,7 @@ import {
 } from './expectations.ts';
 import type { Abilities } from './trial.ts';
 import { expect, logAt, miss, others } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 /** One of three nodes is removed and added again. Then the leader removes itself. */
 export function stallChanges(run: Run, { transfers }: Abilities): void {
@@ -38,7 +39,7 @@ const askAgainEveryMs = 100;
  * to the speed of any design: the new node lacks one entry at most, but the leader never sees it with the whole log.
  */
 const addUnderWrites = (run: Run): void =>
-  expect(run, 'While clients keep writing, a new node never becomes a voter.', (run) => {
+  expect(run, symptoms.neverPromoted, (run) => {
     replicate(run, 'before-writes=1');
     const leader = currentLeader(run);
     const voters = votersOf(run, leader.id);
@@ -83,7 +84,7 @@ function dropCopies(run: Run): void {
 
 /** Once the leader is no longer a voter, it hears from only half of the voters. With itself, that would be a majority. */
 const removeDeafLeader = (run: Run): void =>
-  expect(run, 'A leader that cannot commit its own removal blocks the cluster.', (run) => {
+  expect(run, symptoms.removalBlocks, (run) => {
     replicate(run, 'before-removal=1');
     const leader = currentLeader(run);
     const { id } = leader;

@@ -9,11 +9,11 @@ import {
   currentLeader,
   elect,
   keepLeader,
-  neverAnswered,
   waitFor,
 } from './expectations.ts';
 import type { Trial } from './trial.ts';
 import { expect, miss, nodesNamed, others } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 export const steadyLeader: Trial = {
   name: 'steady-leader',
@@ -61,7 +61,7 @@ function everyKind(sequence: number): ClientCommand[] {
 
 /** Several requests arrive at once, so they may be finished together. Each needs its own answer, and a retry would hide its lack. */
 const serveTogether = (run: Run, requests: readonly ClientCommand[]) =>
-  expect(run, neverAnswered, (run) => {
+  expect(run, symptoms.neverAnswered, (run) => {
     const leader = currentLeader(run);
     const commands = requests.map((request) => new Command(run, request, { isPatient: true }));
     for (const command of commands) command.sendTo(leader);
@@ -77,7 +77,7 @@ const serveDespiteLoss = (
   text: string,
   link: (leader: NodeId, follower: NodeId) => readonly [from: NodeId, to: NodeId],
 ) =>
-  expect(run, 'After one lost message, a command is never finished.', (run) => {
+  expect(run, symptoms.commandStuckAfterLoss, (run) => {
     const leader = currentLeader(run);
     const command = new Command(run, text);
     run.dropAll();
@@ -91,7 +91,7 @@ const serveDespiteLoss = (
 
 /** A follower refuses, and a property judges where it sends the client. It may also pass the request on (thesis §6.2). */
 const askFollowers = (run: Run, requests: readonly ClientCommand[]) =>
-  expect(run, 'A client that asks a follower never gets an answer.', (run) => {
+  expect(run, symptoms.followerIgnoresClient, (run) => {
     let answers: ClientAnswer[] = [];
     run.listen(({ effects = [] }) =>
       answers.push(...effects.filter((each) => each.type === 'answer')),

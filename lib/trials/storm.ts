@@ -8,19 +8,13 @@ import type { Run } from '../cluster/run.ts';
 import type { Faults, Load } from '../cluster/schedule.ts';
 import type { ClientCommand } from '../node/contract.ts';
 import { askForOthers, changeTo, isChanging, stopOthers } from './administrator.ts';
-import {
-  asWhole,
-  currentLeader,
-  neverAnswered,
-  replicate,
-  serve,
-  waitFor,
-} from './expectations.ts';
+import { asWhole, currentLeader, replicate, serve, waitFor } from './expectations.ts';
 import { withFewest } from './fewest.ts';
 import { goOn, unhurried } from './interruptions.ts';
 import type { Mix } from './mixes.ts';
 import type { Abilities } from './trial.ts';
 import { expect, isolate, leads, miss, others } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 /** Long enough for several elections. */
 const stormMs = 1500;
@@ -144,7 +138,7 @@ const faultsOf = ({ isLossy, crashes, partitions }: Mix): Faults => ({
 });
 
 const answerAll = (run: Run, clients: Clients) =>
-  expect(run, neverAnswered, (run) => {
+  expect(run, symptoms.neverAnswered, (run) => {
     const since = run.cluster.now;
     if (waitFor(run, answeredWithinMs, () => !clients.unansweredSince(since))) return;
     miss(`${clients.unansweredSince(since)} asks again and again, but gets no answer`);

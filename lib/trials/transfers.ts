@@ -8,6 +8,7 @@ import { votersOf } from './administrator.ts';
 import { currentLeader, elect, leaderOf, serve, stillLeads, waitFor } from './expectations.ts';
 import type { Abilities, Trial } from './trial.ts';
 import { expect, leads, logAt, miss, nodesNamed, others } from './trial.ts';
+import { symptoms } from './symptoms.ts';
 
 export const underLoad: Trial = {
   name: 'handing-over-under-load',
@@ -34,7 +35,7 @@ export const underLoad: Trial = {
 const catchUpMs = 6000;
 
 const handOver = (run: Run) =>
-  expect(run, 'A busy leader cannot hand over.', (run) => {
+  expect(run, symptoms.transferStarves, (run) => {
     const leader = elect(run);
     const [target = leader.id] = others(run, leader.id);
     const ask = (count: number) => {

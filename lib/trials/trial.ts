@@ -9,6 +9,8 @@ import type { Step } from '../cluster/step.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
 import type { Log } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
+import type { Symptom } from './symptoms.ts';
+import { symptoms } from './symptoms.ts';
 
 /** What the nodes of a chapter are made for. A trial asks nothing else of them. */
 export interface Abilities {
@@ -66,8 +68,7 @@ export interface SmallCases extends ShortRun {
 
 /** What a cluster must achieve from whatever state it is in. So the acts that led there can be shortened. */
 export interface Expectation {
-  /** What it means if this is missed, in one sentence without names and numbers. */
-  readonly harm: string;
+  readonly symptom: Symptom;
   /** The number of acts before it. */
   readonly after: number;
   readonly check: (run: Run) => unknown;
@@ -75,24 +76,23 @@ export interface Expectation {
 
 /** Something did not happen in time. The message says what. */
 export class Missed extends Error {
-  /** What it means, in one sentence. */
-  harm = 'The cluster does not get its work done.';
+  symptom: Symptom = symptoms.noProgress;
   expectation: Expectation | undefined;
 }
 
-/** Outside of an expectation, it takes the harm, too. */
-export function miss(says: string, harm?: string): never {
-  throw Object.assign(new Missed(says), harm !== undefined && { harm });
+/** Outside of an expectation, it takes the symptom, too. */
+export function miss(says: string, symptom?: Symptom): never {
+  throw Object.assign(new Missed(says), symptom && { symptom });
 }
 
 /** Runs `check`, which calls `miss` if it waits in vain. It must use only the run that it is given. */
-export function expect<T>(run: Run, harm: string, check: (run: Run) => T): T {
+export function expect<T>(run: Run, symptom: Symptom, check: (run: Run) => T): T {
   const after = run.steps;
   try {
     return check(run);
   } catch (error) {
     if (error instanceof Missed && !error.expectation) {
-      Object.assign(error, { harm, expectation: { harm, after, check } });
+      Object.assign(error, { symptom, expectation: { symptom, after, check } });
     }
     throw error;
   }
@@ -149,11 +149,11 @@ export function tryOut(
   const run = startOf(trial, node, seed, properties);
   run.listen(() => {
     const flood = floodIn(run);
-    if (flood !== undefined) miss(flood, 'The network is flooded.');
+    if (flood !== undefined) miss(flood, symptoms.flood);
   });
   const missed = missedIn(() => trial.play(run, seed, abilities));
   if (run.violation) return { run, problem: describeViolation(run.violation) };
-  return { run, problem: missed?.message, ...(missed && { harm: missed.harm }) };
+  return { run, problem: missed?.message, ...(missed && { harm: missed.symptom.harm }) };
 }
 
 /** The first nodes of the alphabet. */

@@ -6,6 +6,8 @@ import { stormyTiming } from '../../../lib/trials/mixes.ts';
 import type { ShortRun, Trial } from '../../../lib/trials/trial.ts';
 import { expect, miss, nodesNamed } from '../../../lib/trials/trial.ts';
 
+const neverLearned = { harm: 'A node never learns which value is chosen.' };
+
 /** Nodes crash often, also in the middle of a step, and most of them restart. */
 const stormyFaults: Faults = {
   drop: 0.1,
@@ -34,7 +36,7 @@ export const paxosStorms: Trial = {
   play(run) {
     run.runFor(2500, { ...stormyFaults, ...load });
     run.heal();
-    expect(run, 'A node never learns which value is chosen.', (run) => {
+    expect(run, neverLearned, (run) => {
       const { cluster } = run;
       const ignorant = () =>
         cluster.nodes.find((id) => {

@@ -114,6 +114,6 @@ function failureIn(
   } as const;
   if (!(stopped instanceof Missed))
     return { ...failure, harm: 'The cluster cannot go on.', error: stopped };
-  const { expectation } = stopped;
-  return { ...failure, harm: stopped.harm, ...(expectation && { expectation }) };
+  const { symptom, expectation } = stopped;
+  return { ...failure, symptom, harm: symptom.harm, ...(expectation && { expectation }) };
 }

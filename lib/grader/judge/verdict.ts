@@ -3,6 +3,7 @@
 import type { Fact, Violation } from '../../checks/property.ts';
 import type { Check } from '../../checks/stakes.ts';
 import type { Schedule } from '../../search/shorten.ts';
+import type { Symptom } from '../../trials/symptoms.ts';
 import type { Expectation, ShortRun, Trial } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
 
@@ -71,6 +72,8 @@ export interface MissedGoal extends FailedRun {
   readonly check?: never;
   readonly violation?: never;
   readonly problem: string;
+  /** Identifies the failure across runs. Absent if an `error` ended the run. */
+  readonly symptom?: Symptom;
   readonly expectation?: Expectation;
   /** What ended the run, if it was not a deadline. */
   readonly error?: Error;

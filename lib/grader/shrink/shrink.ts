@@ -79,22 +79,18 @@ export function failsAgain(node: RaftNode, failure: Failure): boolean {
   if (!expectation) return false;
   const run = runStarterFor(failure)(node);
   for (const act of acts.slice(0, expectation.after)) run.attempt(act);
-  return (
-    missedIn(() => expect(run, expectation.harm, expectation.check))?.harm === failure.harm &&
-    !run.violation
-  );
+  const missed = missedIn(() => expect(run, expectation.symptom, expectation.check));
+  return missed?.symptom === expectation.symptom && !run.violation;
 }
 
 /** Whether another node fails in the run in which the failure was found. */
-export function failsInPlan(
-  { rubric }: Assignment,
-  node: RaftNode,
-  { plan, check, violation, harm }: Failure,
-): boolean {
+export function failsInPlan({ rubric }: Assignment, node: RaftNode, failure: Failure): boolean {
+  const { plan, check } = failure;
   const { broken, threw, stopped } = play(plan, node, rubric, {
     checks: check ? [check] : [],
     maxThrows: 1,
   });
-  if (violation) return check ? broken.size > 0 : threw !== undefined;
-  return !threw && stopped !== undefined && (!(stopped instanceof Missed) || stopped.harm === harm);
+  if (failure.kind !== 'miss') return check ? broken.size > 0 : threw !== undefined;
+  if (threw || !stopped) return false;
+  return !(stopped instanceof Missed) || stopped.symptom === failure.symptom;
 }
