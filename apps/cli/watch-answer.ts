@@ -69,7 +69,7 @@ export function withoutBlame(problem: Problem): Problem {
   return rules && !isError ? { ...rest, facts: [], code: [] } : problem;
 }
 
-/** A failure without a short form, such as a program that does not start, is told in full. */
+/** A failure without a short form, such as a program that does not start, is told in full, with a fact for each line so that a screen can show some. */
 export function problemOf({ problem, verdict, details, file, line }: TestResult): Problem {
   const says = verdict.replace(/^./, (first) => first.toUpperCase());
   const code = file === undefined || line === undefined ? [] : [{ file, line, lines: [] }];

@@ -3,7 +3,7 @@
 import { runSuite } from '../../lib/grader/suite.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
 import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
-import type { Source } from '../../lib/grader/describe/sentences.ts';
+import type { Source } from '../../lib/grader/describe/source.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { Job } from './job.ts';
 import { suiteFileAt } from './suite-file.ts';

@@ -12,7 +12,7 @@ import { LimitError } from '../../lib/grader/sandbox/errors.ts';
 import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
 import { hasThrown } from '../../lib/grader/diagnose/throw-stack.ts';
 import { recordFailureTrace } from '../../lib/grader/render/trace.ts';
-import type { Source } from '../../lib/grader/describe/sentences.ts';
+import type { Source } from '../../lib/grader/describe/source.ts';
 import type { Unscored } from '../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
@@ -118,15 +118,14 @@ export const judgeInFull = (
     }
     const place = node.brokenAt ?? (isRefused ? placeOfUse(node.refused, job) : undefined);
     const placed = (result: Unscored): Unscored => {
-      const { status, verdict: says, details, problem } = result;
+      const { status, verdict: says, problem } = result;
       if (!place || status === 'passed') return { ...result, ...place };
-      const facts = details.split('\n').filter(Boolean);
       const code = codeAt([place], source);
       // Only the main failure has a short form, but a broken contract fails all tests alike.
       return {
         ...result,
         ...place,
-        ...((problem || isRefused) && { problem: { says, facts, ...problem, code } }),
+        ...((problem || isRefused) && { problem: { says, facts: [], ...problem, code } }),
       };
     };
     const complete = (ours: readonly Unscored[]) =>

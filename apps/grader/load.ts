@@ -9,7 +9,7 @@ import { limitBehind } from '../../lib/grader/sandbox/process.ts';
 import { programOf } from '../../lib/grader/sandbox/program.ts';
 import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
-import type { Source } from '../../lib/grader/describe/sentences.ts';
+import type { Source } from '../../lib/grader/describe/source.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { doubtAbout } from './outdated.ts';

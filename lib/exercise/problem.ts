@@ -1,10 +1,10 @@
-// The short form of a verdict: one problem, in the student's own code. `watch` and the workshop render it, and no result format has it.
+// The short form of a diagnostic: one problem, in the student's own code. `watch` and the workshop render it, and no result format has it.
 
 import type { Excerpt } from './rule-source.ts';
 
 /** A condition, an action, a helper, or the lines around an error. */
 export interface ShownCode extends Excerpt {
-  /** What it is to the problem: `in grant-vote`. */
+  /** The excerpt's caption, such as `in grant-vote`. */
   readonly label?: string;
   /** The line of the file that is known to be at fault. */
   readonly markedLine?: number;
@@ -17,11 +17,11 @@ export interface Problem {
   readonly facts: readonly string[];
   /** The rule at fault, or two if it may be either. */
   readonly rules?: readonly string[];
-  /** The attack of the exercise's decision that this is about. */
+  /** The exercise's decision whose hints apply, identified by its `attack`. */
   readonly decision?: string;
   /** The paper's rule, and what ours does. Only this part gives the repair away, so a live screen leaves it to a hint. */
   readonly answer?: readonly string[];
-  /** The likeliest place first. */
+  /** The student's code that may be at fault, the likeliest place first. */
   readonly code: readonly ShownCode[];
   /** What is at stake. If there is no room, only one row of it stays. */
   readonly background?: readonly string[];

@@ -23,8 +23,8 @@ import { listenersTo } from '../../rules/step.ts';
 import type { Cause } from '../diagnose/evidence.ts';
 import type { ShownCode } from '../../exercise/problem.ts';
 import type { Place } from '../sandbox/errors.ts';
-import type { Source } from './sentences.ts';
-import { buildsOnEarlier } from './sentences.ts';
+import type { Source } from './source.ts';
+import { buildsOnEarlier } from './source.ts';
 
 const holds = ({ line, lines }: Excerpt, at = 0) => at >= line && at < line + lines.length;
 
@@ -37,7 +37,7 @@ const labeled = ({ file, line, lines }: Excerpt, label: string | undefined): Sho
   ...(label !== undefined && { label }),
 });
 
-/** Of pieces that begin on the same line, the first. */
+/** Drops each excerpt that begins on the same line as an earlier one. */
 export const withoutRepeats = (code: readonly ShownCode[]): ShownCode[] =>
   code.filter(
     (each, at) =>
@@ -54,7 +54,7 @@ export function isStoodInFor(rule: string, source: Source): boolean {
 export function blamedCode(cause: Cause, source: Source, chapter: Chapter): ShownCode[] {
   const { node, tasks } = chapter;
   const { event, alternative, line } = cause;
-  // If the first suspect breaks a line, its values need the room more than the code of the second.
+  // If the first suspect violates a requirement, its values need the room more than the code of the second.
   const blamed = [cause, (!line && alternative) || []]
     .flat()
     .map((each) =>
@@ -98,7 +98,7 @@ export function codeOfTask(name: string, source: Source, { node, tasks }: Chapte
   return { actions: shown(actions), rest: [...shown(conditions), ...helpers.map(asHelper)] };
 }
 
-/** If a task asks only for functions, its rule came finished, and must not take their room. An older exercise has no task. */
+/** If a task asks only for functions, such as `isUpToDate`, shows those in place of the rule, which came finished. An older exercise has no task. */
 function writtenFirst(code: ShownCode[], task: Task | undefined, source: Source): ShownCode[] {
   if (!task?.writes || task.when || !source.text.includes(task.purpose)) return code;
   const all = declarationsIn(alone(source));
@@ -131,7 +131,7 @@ function codeOfCause(cause: Cause, source: Source): ShownCode[] {
   return withHelpers([labeled(spanning(parts, source) ?? whole, `in ${cause.rule}`)], all);
 }
 
-/** The same if the student's earlier exercises have parts of the rule, or helpers that it calls. */
+/** Like `codeOfCause`, for when the student's earlier exercises have parts of the rule, or helpers that it calls. */
 function codeInAllChapters(cause: Cause, source: OwnSource): ShownCode[] {
   const modules = [source, ...source.earlier];
   const [own = [], all = []] = [findStudentRule, findRuleSource].map((find) => {
@@ -168,7 +168,7 @@ const withChapters = (code: readonly ShownCode[], { earlier }: OwnSource): Shown
     return { ...each, label: each.label === undefined ? from : `${each.label}, ${from}` };
   });
 
-/** None if the fault is in what surrounds them, such as the event that the rule listens to. */
+/** The conditions or actions to blame. None if the fault is elsewhere in the rule, such as the event that the rule listens to. */
 function partsAtFault(cause: Cause, rule: RuleSource): Excerpt[] {
   if (cause.foundBy === 'line') return partsOf(rule);
   const named = rule.conditions.get(cause.condition ?? '');
@@ -218,7 +218,7 @@ function handlerOf({ event }: Cause, source: Source): ShownCode[] {
 
 const asHelper = (helper: Declaration) => labeled(helper, `in ${helper.name}`);
 
-/** Those that the code uses itself come before those that they use. */
+/** Appends the helper functions that the code calls, breadth first. */
 function withHelpers(code: readonly ShownCode[], all: readonly Declaration[]): ShownCode[] {
   const shown = [...code];
   for (const user of shown) {
@@ -239,7 +239,7 @@ function withHelpers(code: readonly ShownCode[], all: readonly Declaration[]): S
   return shown;
 }
 
-/** The function around each frame of a stack, with its line marked, and then their helpers. Of another file, only the place. */
+/** The function around each frame of a stack, with its line marked, and then their helpers. A frame in another file gets no code. */
 export function codeAt(places: readonly Place[], source: Source | undefined): ShownCode[] {
   const earlier = buildsOnEarlier(source) ? source.earlier : [];
   const modules = source ? [source, ...earlier].map(alone) : [];

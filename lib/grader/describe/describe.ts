@@ -1,172 +1,231 @@
-// Makes the short form of a verdict, from the same sentences as the full form in say-verdict.ts. What would give the repair away is
-// kept apart, as the problem's answer.
+// Decides what to say about a failure. The cases are a throw, a violated requirement, a rule that differs from ours, and a stall.
 
 import type { Assignment } from '../../chapter/assignment.ts';
-import { ruleNamed } from '../../chapter/assignment.ts';
 import { factsOf } from '../../checks/property.ts';
-import type { ViolatedRequirement, Cause } from '../diagnose/evidence.ts';
-import { decisionOf } from '../diagnose/decision-of.ts';
+import { sameContent } from '../../node/canonical.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
-import { blamedCode, codeAt, isStoodInFor, withoutRepeats } from './code-excerpts.ts';
-import type { Problem } from '../../exercise/problem.ts';
-import { sayDeeds, sayFound } from './step-values.ts';
-import type { Place } from '../sandbox/errors.ts';
+import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';
-import type { Source } from './sentences.ts';
+import type { Place } from '../sandbox/errors.ts';
+import { describeCause, describeRule } from './cause.ts';
+import type { Diagnostic, Note, RunEnding } from './diagnostic.ts';
+import { note, spoiler } from './diagnostic.ts';
+import { describeDifferences, describeEvent } from './differences.ts';
+import { harmRunCommand } from './harm-runs.ts';
 import {
   asSentence,
-  brokenLineOf,
-  buildsOnEarlier,
-  eitherStep,
-  sayAlternative,
+  describeHarm,
+  describeSymptom,
+  describeThrowSite,
+  failedRequirement,
+  formatFact,
   formatFacts,
-  sayDifferences,
-  sayFact,
-  sayFacts,
-  sayHandled,
-  sayOutcome,
-  sayRule,
+  truncateFact,
 } from './sentences.ts';
+import type { Source } from './source.ts';
+import { summarizeCause } from './summary.ts';
 
-export function problemOf(
+type Diagnosed = Pick<Diagnosis, 'shortest' | 'cause' | 'showsHarm' | 'error'>;
+
+/** What to describe. Only a node's worst failure is diagnosed, and a breach of the contract has a cause but no run. */
+type Subject =
+  | Diagnosed
+  | { readonly undiagnosed: Failure }
+  | { readonly breach: string; readonly cause: Cause };
+
+type Wording = Pick<Diagnostic, 'headline' | 'liveHeadline' | 'notes'>;
+
+/** `stack` has the places in the submission at which the node throws, the innermost first. */
+export function describe(
   assignment: Assignment,
-  { shortest, cause: found, showsHarm }: Diagnosis,
-  source: Source | undefined,
-  thrownAt: readonly Place[],
-): Problem {
-  const { check, violation, acts, harm, plan } = shortest;
-  const cause = found && withOwnConditions(assignment, found);
-  // The stack says where a node throws. But a wrong condition may have let it get there.
-  const isStackEnough = thrownAt.length > 0 && cause?.condition === undefined;
-  const blamed = cause && source && !isStackEnough ? blamedCode(cause, source, assignment) : [];
-  const code = withoutRepeats([...codeAt(thrownAt, source), ...blamed]);
-  const facts = cause ? sayBlame(cause, source) : [];
-  const line = cause?.line ?? brokenLineOf(shortest);
-  const failed = [check?.property.name, (plan.goal ?? plan.script).name];
-  const where = {
-    code,
-    ...(cause && { rules: rulesOf(cause) }),
-    ...heldBack(assignment, cause, line, failed),
-  };
-  // If a node throws or can't start, the error says more than any line of the paper.
-  if (!check && (violation || acts.length === 0))
-    return { says: harm, facts: cause ? facts : sayFacts(shortest), ...where };
-  if (line && showsHarm) {
-    const [says, ...stake] = sayHarmDone(shortest);
-    const deed = line.name === violation?.property ? [] : [formatFacts(line.facts)];
-    return { says, facts: [...facts, ...deed], ...where, background: stake };
+  subject: Subject,
+  source?: Source,
+  stack: readonly Place[] = [],
+): Diagnostic {
+  if ('undiagnosed' in subject) {
+    const bare = { shortest: subject.undiagnosed };
+    const failed = failedRequirement(subject.undiagnosed);
+    return { ...(failed ? describeViolation(bare, failed) : describeThrow(bare, stack)), code: [] };
   }
-  if (line) {
-    const background = [sayOutcome(shortest, line)];
-    return { says: formatFacts(line.facts), facts, ...where, background };
-  }
-  const says = [harm, ...sayFacts(shortest)].join(' ');
-  const standstill = shortest.kind === 'miss' && shortest.standstill;
-  if (!standstill) return { says, facts, ...where };
-  if (cause) return { says, facts, ...where, background: [standstill.says] };
-  const stuck = [standstill.says, ...standstill.facts.map(sayFact), ...standstill.stuck.slice(1)];
-  return { says, facts: stuck, code };
-}
-
-/** What has happened by the end of the run, and which guarantee that breaks, or what the cluster does instead. */
-function sayHarmDone(failure: Failure): [string, ...string[]] {
-  const { harm } = failure;
-  if (failure.kind === 'miss') {
-    const { standstill } = failure;
-    return [[harm, ...sayFacts(failure)].join(' '), ...(standstill ? [standstill.says] : [])];
-  }
-  const { violation } = failure;
-  return [
-    `${harm} ${formatFacts(factsOf(violation))}`,
-    `That breaks a guarantee: ${violation.property} (${violation.paper}).`,
-  ];
-}
-
-/** A broken contract has a cause, but no run to show. */
-export const problemOfBreach = (
-  assignment: Assignment,
-  says: string,
-  cause: Cause,
-  source: Source | undefined,
-): Problem => ({
-  says: asSentence(says),
-  facts: sayBlame(cause, source),
-  rules: rulesOf(cause),
-  code: source ? withoutRepeats(blamedCode(cause, source, assignment)) : [],
-  ...heldBack(assignment, cause, undefined, []),
-});
-
-/** If a rule with a task lacks a guard, the conditions that came finished would only hide the student's. */
-function withOwnConditions(assignment: Assignment, cause: Cause): Cause {
-  const written = assignment.tasks?.[cause.rule]?.when;
-  if (!written || !cause.lacksCondition) return cause;
-  const ours = ruleNamed(assignment, cause.rule)?.conditions.map(({ name }) => name) ?? [];
-  const own = cause.conditions?.filter(({ name }) => name in written || !ours.includes(name));
-  return own?.length ? { ...cause, conditions: own } : cause;
-}
-
-const rulesOf = ({ rule, alternative }: Cause) => (alternative ? [rule, alternative.rule] : [rule]);
-
-function sayBlame(cause: Cause, source: Source | undefined): string[] {
-  const { rule, alternative, isInSubmission, line, says } = cause;
-  const sayEvent = (each: Cause) => sayFact({ step: each.step, says: sayHandled(each) });
-  // Unless one of two suspects breaks a line, nothing tells which does the harm.
-  if (alternative && !line) {
-    const both = [cause, alternative];
-    return [
-      `The cause is in ${rule} or in ${alternative.rule}.`,
-      ...both.map(
-        (each) =>
-          `${each.rule}, step ${each.step}: ${[each.says ?? [], sayDecisive(each, source).slice(-1)].flat().join(' ')}`,
-      ),
-      ...new Set(both.map(sayEvent)),
+  const summary = summarizeCause(assignment, subject, source, stack);
+  if ('breach' in subject) {
+    const notes = [
+      ...summary.notes,
+      ...spoiler('rule', 'required', describeRule(subject.cause, source)),
     ];
+    return {
+      ...summary,
+      headline: subject.breach,
+      liveHeadline: asSentence(subject.breach),
+      notes,
+    };
   }
-  const late =
-    cause.overtakenSince === undefined
-      ? []
-      : [`it was sent in step ${cause.overtakenSince}, and a later message has overtaken it`];
-  const values = [sayEvent(cause), ...late, ...sayDecisive(cause, source)];
-  const doubt = sayAlternative(cause, undefined);
-  if (isInSubmission)
-    return [`The cause is in ${rule}.${says ? ` ${says}` : ''}`, ...values, ...doubt];
-  const other = line?.otherStep ? [eitherStep, sayFact(line.otherStep)] : [];
-  return [...other, ...values, sayRule(cause, source), ...doubt];
+  const { shortest: failure, cause, error } = subject;
+  const wording = describeByCase(subject, source, stack);
+  const command = harmRunCommand(assignment, failure.check);
+  const notes = [
+    ...summary.notes,
+    ...describeMistake(failure, cause?.line),
+    ...wording.notes,
+    ...note(
+      'remark',
+      'required',
+      error && truncateFact(`The search for the cause failed: ${error}`),
+    ),
+    ...note('harm run', 'low', command && `See the harm in another faulty node:\n  ${command}`),
+  ];
+  return { ...summary, ...wording, notes, ending: describeEnding(failure, command) };
 }
 
-/** If a rule fires at the wrong time, every difference in what it does only follows from that. */
-function sayDecisive(cause: Cause, source: Source | undefined): string[] {
-  if (cause.foundBy === 'line') return [];
-  const isStandIn = source && isStoodInFor(cause.rule, source);
-  // Only conditions that the student's files name are shown. The name of one that a rule inherits from ours would give it away.
-  const texts = buildsOnEarlier(source) ? [source, ...source.earlier] : source && [source];
-  const conditions = (isStandIn ? [] : (cause.conditions ?? [])).filter(
-    ({ name }) => texts?.some(({ text }) => text.includes(name)) ?? true,
-  );
+function describeByCase(
+  diagnosis: Diagnosed,
+  source: Source | undefined,
+  stack: readonly Place[],
+): Wording {
+  const { shortest: failure, cause } = diagnosis;
+  const throwsOrCannotStart = !failure.check && (failure.violation || failure.acts.length === 0);
+  if (throwsOrCannotStart) return describeThrow(diagnosis, stack, source);
+  const violated = cause?.line ?? failedRequirement(failure);
+  if (violated) return describeViolation(diagnosis, violated, source);
+  return cause ? describeDifferingRule(failure, cause, source) : describeStall(failure);
+}
+
+/** The error comes first, because it says more than any requirement of the paper. */
+function describeThrow(
+  { shortest: failure, cause }: Diagnosed,
+  stack: readonly Place[],
+  source?: Source,
+): Wording {
+  const says = describeSymptom(failure);
+  const { violation } = failure;
+  const violated = cause?.line ? [formatFacts(cause.line.facts), formatViolated(cause.line)] : [];
+  const notes = [
+    ...note('symptom', 'required', violation ? { step: violation.later.step, says } : says),
+    ...note('remark', 'required', describeThrowSite(failure, stack)),
+    ...spoiler('requirement', 'required', ...violated),
+    ...(cause ? describeCause(cause, source) : note('summary', 'none', says)),
+  ];
+  return { headline: failure.harm, notes };
+}
+
+/** What the node did, the requirement that this violates, the rule, and then the harm. */
+function describeViolation(
+  { shortest: failure, cause, showsHarm }: Diagnosed,
+  violated: ViolatedRequirement,
+  source?: Source,
+): Wording {
+  const headline = formatFacts(violated.facts);
+  const harm = describeHarm(failure, violated);
+  const failed = failedRequirement(failure);
+  const notes = [
+    ...spoiler('requirement', 'required', formatViolated(violated)),
+    ...spoiler('requirement', 'medium', violated.says),
+    ...(cause ? describeCause(cause, source) : []),
+    ...note('harm', 'required', harm),
+    ...(failed ? describeLaterViolation(failed, violated) : describeWait(failure)),
+  ];
+  if (showsHarm) return leadWithHarm({ headline, notes }, failure, violated);
+  return { headline, notes: [...notes, ...note('stake', 'none', harm)] };
+}
+
+/** Opens a live screen with the end of the run, such as two leaders, and moves the mistake into the summary. */
+function leadWithHarm(
+  { headline, notes }: Wording,
+  failure: Failure,
+  violated: ViolatedRequirement,
+): Wording {
+  const { harm, violation } = failure;
+  const stake = violation && `That breaks a guarantee: ${violation.property} (${violation.paper}).`;
+  return {
+    headline,
+    liveHeadline: violation ? `${harm} ${formatFacts(factsOf(violation))}` : summarize(failure),
+    notes: [
+      ...notes,
+      ...(violated.name === violation?.property ? [] : note('summary', 'none', headline)),
+      ...note('stake', 'none', stake ?? stallOf(failure)?.says),
+    ],
+  };
+}
+
+/** A goal is missed, and the blamed step violates no requirement, but a rule acts differently from ours in it. */
+function describeDifferingRule(failure: Failure, cause: Cause, source?: Source): Wording {
+  const event = formatFacts([describeEvent(cause)]);
+  return {
+    headline: [event, ...describeDifferences(cause).slice(0, 1).map(asSentence)].join(' '),
+    liveHeadline: summarize(failure),
+    notes: [
+      ...describeCause(cause, source, { isInHeadline: true }),
+      ...note('harm', 'required', describeHarm(failure)),
+      ...describeWait(failure),
+      ...note('stake', 'none', stallOf(failure)?.says),
+    ],
+  };
+}
+
+/** A goal is missed for no known cause, so all there is to tell is what the cluster does instead. */
+function describeStall(failure: Failure): Wording {
+  const { says, facts = [], stuck = [] } = stallOf(failure) ?? {};
+  return {
+    headline: says ?? describeSymptom(failure),
+    liveHeadline: summarize(failure),
+    notes: [
+      ...note('evidence', 'high', ...facts, ...stuck.slice(1)),
+      ...note('harm', 'required', describeHarm(failure)),
+      ...describeWait(failure, says === undefined ? 'symptom' : 'stall'),
+      ...note('summary', 'none', says, ...facts.map(formatFact), ...stuck.slice(1)),
+    ],
+  };
+}
+
+const stallOf = (failure: Failure) => (failure.kind === 'miss' ? failure.standstill : undefined);
+
+const summarize = (failure: Failure) => `${failure.harm} ${describeSymptom(failure)}`;
+
+const formatViolated = ({ name, paper }: ViolatedRequirement) =>
+  `That breaks "${name}" (${paper}).`;
+
+/** What a test has waited for in vain. A run that is cut short says so, or its clock would contradict the deadline. */
+function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): Note[] {
+  const cut = `The run is shown up to step ${failure.acts.length}, because the rest only repeats.`;
   return [
-    ...(isStandIn ? [`ours stands in for ${cause.rule}, but it calls your helpers`] : []),
-    ...sayFound({ ...cause, conditions }),
-    ...(conditions.length > 0 ? [] : sayDeeds(cause).slice(0, 2)),
+    ...note('symptom', inHeadline === 'symptom' ? 'none' : 'required', describeSymptom(failure)),
+    ...(failure.kind === 'miss' && failure.isCut ? note('remark', 'required', cut) : []),
+    ...note('stall', inHeadline === 'stall' ? 'none' : 'lowest', stallOf(failure)?.says),
   ];
 }
 
-/** The decision at hand, the paper's rule, and what ours does. */
-function heldBack(
-  assignment: Assignment,
-  cause: Cause | undefined,
-  line: ViolatedRequirement | undefined,
-  failed: readonly (string | undefined)[],
-): Pick<Problem, 'decision' | 'answer'> {
-  const decision = decisionOf(assignment, cause, [line?.name, ...failed]);
-  const rule = ruleNamed(assignment, cause?.rule);
-  // The sentence of a rule covers all its decisions, and the hints of one say enough.
-  const must = line ?? (decision ? undefined : rule);
-  const differences = cause ? sayDifferences(cause).slice(0, cause.condition ? 1 : 2) : [];
-  const answer = [
-    ...(must ? [`What must hold (${must.paper}): ${must.says}`] : []),
-    ...(cause?.lacksCondition
-      ? [`Ours asks '${decision?.condition ?? cause.condition}'.`]
-      : differences.map(asSentence)),
+/** The violation that ends the run, unless the headline has the same facts. */
+function describeLaterViolation(
+  { name, paper, facts }: ViolatedRequirement,
+  first: ViolatedRequirement,
+): Note[] {
+  if (sameContent(facts, first.facts)) return [];
+  return [
+    ...spoiler('requirement', 'required', `This run also breaks "${name}" (${paper}).`),
+    ...note('remark', 'medium', facts.map((fact) => `  ${formatFact(fact)}`).join('\n')),
   ];
-  return { ...(decision && { decision: decision.attack }), ...(answer.length > 0 && { answer }) };
+}
+
+/** The violation in the blamed step, unless it is the one that ends the run. */
+function describeMistake({ violation }: Failure, violated?: ViolatedRequirement): Note[] {
+  if (!violated || violated.name === violation?.property) return [];
+  const { facts, paper, says } = violated;
+  if (violation && sameContent(facts, factsOf(violation))) return [];
+  return spoiler('mistake', 'none', formatFacts(facts), `What must hold (${paper}): ${says}`);
+}
+
+function describeEnding(failure: Failure, harmCommand: string | undefined): RunEnding {
+  const { check, violation, plan } = failure;
+  if (!check) {
+    const expected = violation ? 'A node never throws.' : plan.goal?.says;
+    const lesson = expected === undefined ? '' : `What must hold: ${expected}`;
+    const title = violation ? 'A node throws' : 'The test fails';
+    return { harm: failure.harm, summary: summarize(failure), lesson, title };
+  }
+  // The run of an `unsafe` check ends at the mistake, before any harm is done, so it must not claim more.
+  const harm = `${failure.harm}${check.stake === 'unsafe' ? ' A safeguard against that fails.' : ''}`;
+  const summary = `${harm} ${violation.property} (${violation.paper}): ${violation.later.says}.`;
+  const more = harmCommand ? ` To see how this does harm, run “${harmCommand}”.` : '';
+  const { says, isAboutDisks } = check.property;
+  return { harm, summary, lesson: `What must hold: ${says}${more}`, violation, isAboutDisks };
 }

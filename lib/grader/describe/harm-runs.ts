@@ -4,7 +4,7 @@ import type { Check } from '../../checks/stakes.ts';
 import { harmRunOf } from '../../checks/stakes.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 
-/** By a rule that stands for a feature: the runs that show it, although nodes without it have to pass their checks, too. */
+/** The stored runs that use a feature, keyed by one of its rules. A node without `start-pre-vote` is shown no run with pre-votes. */
 const runsWith: Readonly<Record<string, readonly string[]>> = {
   'step-down': [
     'a-committed-entry-is-stored',
@@ -36,5 +36,7 @@ export const hasHarmRun = ({ node }: Assignment, { stake, property }: Check): bo
       !runs.includes(harmRunOf(property)) || node.rules.some(({ name }) => name === rule),
   );
 
-export const sayHarmRun = ({ property }: Check): string =>
-  `See the harm in another faulty node:\n  npx raft-notebook run ${harmRunOf(property)}`;
+export const harmRunCommand = (assignment: Assignment, check: Check | undefined) =>
+  check && hasHarmRun(assignment, check)
+    ? `npx raft-notebook run ${harmRunOf(check.property)}`
+    : undefined;

@@ -6,12 +6,13 @@ import { Log } from '../../node/log.ts';
 import { sayEffect, sayValue } from '../../trace/words.ts';
 import type { CauseBySwapping } from '../diagnose/evidence.ts';
 import { contrastValues } from './value-contrast.ts';
-import { sayConditions, truncateFact } from './sentences.ts';
+import { describeConditions } from './differences.ts';
+import { truncateFact } from './sentences.ts';
 
 /** A longer log would push the other values off the screen. */
 const maxCharactersOfLog = 60;
 
-function sayShort(value: unknown): string {
+function abbreviateValue(value: unknown): string {
   const said = sayValue(value, true);
   return value instanceof Log && said.length > maxCharactersOfLog
     ? `[up to entry ${value.lastIndex}, of term ${value.termAt(value.lastIndex)}]`
@@ -19,23 +20,23 @@ function sayShort(value: unknown): string {
 }
 
 /** The state and the rule's conditions, with each value once. */
-export function sayFound(cause: CauseBySwapping): string[] {
+export function describeInputs(cause: CauseBySwapping): string[] {
   const { node, state = {}, conditions = [] } = cause;
   const read = conditions.flatMap(({ values }) => values.map(({ field }) => field));
   const fields = Object.entries(state);
-  if (fields.every(([name]) => read.includes(name))) return sayConditions(cause);
-  const values = fields.map(([name, value]) => `${name} ${sayShort(value)}`);
+  if (fields.every(([name]) => read.includes(name))) return describeConditions(cause);
+  const values = fields.map(([name, value]) => `${name} ${abbreviateValue(value)}`);
   const ofEvent = conditions.map((each) => ({
     ...each,
     values: each.values.filter(({ field }) => !(field in state)),
   }));
   return [
     truncateFact(`the rule finds ${node} with ${values.join(', ')}`),
-    ...sayConditions({ ...cause, conditions: ofEvent }),
+    ...describeConditions({ ...cause, conditions: ofEvent }),
   ];
 }
 
-const sayNone: Readonly<Record<Effect['type'], string>> = {
+const absentEffects: Readonly<Record<Effect['type'], string>> = {
   send: 'sends nothing',
   persist: 'writes nothing to disk',
   restartTimer: 'resets no timer',
@@ -44,20 +45,20 @@ const sayNone: Readonly<Record<Effect['type'], string>> = {
   answer: 'answers nobody',
 };
 
-/** The student's side of each difference, the most telling first. */
-export function sayDeeds(cause: CauseBySwapping): string[] {
+/** What the student's node does wherever it differs from ours, such as "afterward, votedFor is still null". */
+export function describeChanges(cause: CauseBySwapping): string[] {
   const { node, fields, missing, extra, effects = [] } = cause;
   const changes = fields.flatMap(({ name, theirs, ours, before }) => {
     const part = contrastValues(name, theirs, ours);
     const still = sameContent(theirs, before) ? 'still ' : '';
     return part ? truncateFact(`afterward, ${part.name} is ${still}${part.theirs}`) : [];
   });
-  const deeds = [...new Set([...extra, ...missing].map(({ type }) => type))].map((type) => {
+  const actions = [...new Set([...extra, ...missing].map(({ type }) => type))].map((type) => {
     const [wrong, all] = [extra, effects].map((some) => some.filter((each) => each.type === type));
     // A crash can come between two writes, so each of them matters.
     const shown = type === 'persist' ? all : (wrong?.length ? wrong : all)?.slice(0, 1);
     const said = shown?.map((each) => sayEffect(each, node)).join(', and then ');
-    return truncateFact(`in this step, ${node} ${said || sayNone[type]}`);
+    return truncateFact(`in this step, ${node} ${said || absentEffects[type]}`);
   });
-  return [...changes.slice(0, 1), ...deeds, ...changes.slice(1)];
+  return [...changes.slice(0, 1), ...actions, ...changes.slice(1)];
 }

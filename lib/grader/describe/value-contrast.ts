@@ -13,11 +13,11 @@ interface Contrast {
   readonly ours: string;
 }
 
-/** The two sides never read the same. Undefined if the values have the same content. */
+/** Formats two values so that they never print alike. Undefined if the values have the same content. */
 export function contrastValues(name: string, theirs: unknown, ours: unknown): Contrast | undefined {
   if (sameContent(theirs, ours)) return undefined;
   const said = { name, theirs: sayValue(theirs, true), ours: sayValue(ours, true) };
-  // Of a number for each follower, only the one that differs is of interest.
+  // In a table such as nextIndex, only the follower whose number differs is of interest.
   const isTable = leaderOnlyFields.includes(name) && isRecord(theirs) && isRecord(ours);
   return isTable || said.theirs === said.ours ? contrastNestedValues(name, theirs, ours) : said;
 }
@@ -45,7 +45,7 @@ export function describeLogDifference(...logs: readonly unknown[]): string | und
     : `your log ends at ${index - 1}; ours appends ${upToEnd(ours)}`;
 }
 
-/** The same as `contrastOf`, for values that are known to read the same: the first part in which they differ. */
+/** The first nested part that differs between two values that print alike, such as `snapshot.machine`. */
 export function contrastNestedValues(
   name: string,
   theirs: unknown,
@@ -58,7 +58,7 @@ export function contrastNestedValues(
       .map((part) => contrastValues(part, own.get(part), other.get(part)))
       .find((each) => each !== undefined);
   }
-  // Such as the number 1 and the text "1".
+  // JSON tells apart primitives that print alike, such as 1 and "1".
   const exact = {
     name,
     theirs: JSON.stringify(theirs) ?? 'missing',

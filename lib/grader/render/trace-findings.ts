@@ -1,81 +1,47 @@
-// What the trace of a failure keeps for its walkthrough: what is at stake, and what the grader has found at which step.
+// Lays out a diagnostic for the walkthrough of a trace: what is at stake, and what the grader has found at which step.
 
-import { factsOf } from '../../checks/property.ts';
-import { sameContent } from '../../node/canonical.ts';
-import type { Cause } from '../diagnose/evidence.ts';
-import { harmRunOf } from '../../checks/stakes.ts';
-import type { Assignment } from '../../chapter/assignment.ts';
 import type { TraceHeader } from '../../trace/trace.ts';
-import { hasHarmRun } from '../describe/harm-runs.ts';
-import type { Failure } from '../judge/verdict.ts';
-import {
-  asSentence,
-  eitherStep,
-  sayAlternative,
-  formatFacts,
-  sayFacts,
-  sayHarm,
-  sayRule,
-  sayStep,
-} from '../describe/sentences.ts';
+import type { Diagnostic, NoteKind } from '../describe/diagnostic.ts';
+import { selectNotes } from '../describe/diagnostic.ts';
+import { asSentence, formatFacts } from '../describe/sentences.ts';
 
-/** `end` is the last step of the trace. */
-export function findingsOf(
-  assignment: Assignment,
-  failure: Failure,
-  end: number,
-  cause?: Cause,
+export function renderFindings(
+  diagnostic: Diagnostic,
+  lastStep: number,
 ): Pick<TraceHeader, 'story' | 'shows' | 'violation' | 'findings'> {
-  const { violation, check, plan } = failure;
-  const stake = `${sayHarm(failure).replace(/\.?$/, '.')} The grader has found this run, in which every node runs the code that was graded.`;
-  const causes = cause
-    ? [{ step: cause.step, title: 'This step shows the cause', says: sayCause(cause, failure) }]
-    : [];
-  if (violation && check) {
-    const more = hasHarmRun(assignment, check)
-      ? ` To see how this does harm, run “npx raft-notebook run ${harmRunOf(check.property)}”.`
-      : '';
-    const teaches = `What must hold: ${check.property.says}${more}`;
-    return {
-      story: { stake, teaches },
-      ...(check.property.isAboutDisks && { shows: { disks: true } }),
-      violation,
-      findings: causes,
-    };
-  }
-  const standstill = failure.kind === 'miss' && failure.standstill;
-  const says = [...sayFacts(failure), ...(standstill ? [standstill.says] : [])].join(' ');
-  const step = violation?.later.step ?? end;
-  const expected = violation ? 'A node never throws.' : plan.goal?.says;
+  if (!diagnostic.ending) return {};
+  const { harm, lesson, title, violation, isAboutDisks } = diagnostic.ending;
+  const stake = `${harm.replace(/\.?$/, '.')} The grader has found this run, in which every node runs the code that was graded.`;
+  const symptoms = selectNotes(diagnostic, 'symptom', 'stall');
+  const says = symptoms.map(({ text }) => text).join(' ');
+  const atEnd = title === undefined ? [] : [{ step: symptoms[0]?.step ?? lastStep, title, says }];
   return {
-    story: { stake, teaches: expected === undefined ? '' : `What must hold: ${expected}` },
-    findings: [{ step, title: violation ? 'A node throws' : 'The test fails', says }, ...causes],
+    story: { stake, teaches: lesson },
+    ...(isAboutDisks && { shows: { disks: true } }),
+    ...(violation && { violation }),
+    findings: [...atEnd, ...renderCause(diagnostic)],
   };
 }
 
-/** A longer line of the verdict would bury the others in a paragraph. */
+/** A longer note would bury the others in a paragraph. */
 const maxCharactersOfDetail = 200;
 
-function sayCause(cause: Cause, { violation }: Failure): string {
-  const details = sayStep(cause, 'here,')
-    .filter((line) => line.length <= maxCharactersOfDetail)
+function renderCause(diagnostic: Diagnostic) {
+  const [event] = selectNotes(diagnostic, 'event');
+  if (event?.step === undefined) return [];
+  const pick = (...kinds: NoteKind[]) =>
+    selectNotes(diagnostic, ...kinds).map(({ step, text }) =>
+      step === undefined ? text : formatFacts([{ step, says: text }]),
+    );
+  const details = [`here, ${event.text}`, ...pick('value')]
+    .filter(({ length }) => length <= maxCharactersOfDetail)
     .slice(0, 4)
     .map(asSentence);
-  const { line } = cause;
-  // The walkthrough tells of the run's own violation anyway.
-  const broken =
-    line &&
-    line.name !== violation?.property &&
-    !(violation && sameContent(line.facts, factsOf(violation)))
-      ? [formatFacts(line.facts), `What must hold (${line.paper}): ${line.says}`]
-      : [];
-  const other =
-    line?.otherStep && !cause.isInSubmission ? [eitherStep, formatFacts([line.otherStep])] : [];
-  return [
-    ...broken,
-    ...other,
-    sayRule(cause, undefined),
-    ...details,
-    ...sayAlternative(cause, undefined),
-  ].join(' ');
+  const parts = [
+    pick('mistake', 'doubt', 'other step'),
+    pick('rule'),
+    details,
+    pick('alternative'),
+  ];
+  return [{ step: event.step, title: 'This step shows the cause', says: parts.flat().join(' ') }];
 }

@@ -9,22 +9,22 @@ import { recordRun } from '../../chapter/scenario.ts';
 import { startingFrom } from '../../chapter/start.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { ValidatingNode } from '../contract/contract.ts';
-import { findingsOf } from './trace-findings.ts';
+import { renderFindings } from './render.ts';
 import type { Failure } from '../judge/verdict.ts';
 import { paperTest, safetyTest } from '../score/score.ts';
-import { sayFacts, sayHarm } from '../describe/sentences.ts';
+import { describe } from '../describe/describe.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 
-/** Undefined if there is no run, because the node cannot even start, no longer answers, or returns what JSON cannot hold. */
-export function recordFailureTrace(...given: Parameters<typeof recorded>): Trace | undefined {
+/** Replays a failure into a trace. Undefined if there is no run, because the node cannot even start, no longer answers, or returns what JSON cannot hold. */
+export function recordFailureTrace(...given: Parameters<typeof recordOrThrow>): Trace | undefined {
   try {
-    return recorded(...given);
+    return recordOrThrow(...given);
   } catch {
     return undefined;
   }
 }
 
-function recorded(
+function recordOrThrow(
   assignment: Assignment,
   node: RaftNode,
   failure: Failure,
@@ -34,18 +34,15 @@ function recorded(
 ): Trace | undefined {
   const { nodes, start, acts, violation, check, plan } = failure;
   const miss = failure.kind === 'miss' ? failure : undefined;
-  const harm = sayHarm(failure);
-  if (acts.length === 0) return undefined;
+  const diagnostic = describe(assignment, { shortest: failure, ...(cause && { cause }) });
+  const { ending } = diagnostic;
+  if (!ending || acts.length === 0) return undefined;
   const chapter = chapterOf(assignment);
   const { name, title } = check
     ? isAboutSafety(check)
       ? safetyTest
       : paperTest
     : (plan.goal ?? paperTest);
-  const says =
-    violation && check
-      ? `${harm} ${violation.property} (${violation.paper}): ${violation.later.says}.`
-      : `${harm} ${sayFacts(failure).join(' ')}`;
   const { script, seed } = plan;
   const keeper = new ValidatingNode(node, assignment);
   const { trace } = recordRun(
@@ -53,15 +50,15 @@ function recorded(
       chapter: chapter.name,
       scenario: name,
       title: `Failed: ${title}`,
-      about: harm,
-      outcome: { says, nodes: {} },
+      about: ending.harm,
+      outcome: { says: ending.summary, nodes: {} },
     },
     startingFrom(start, explainedOnlyIfSame(keeper, chapter.node)),
     {
       nodes,
-      // Then the trace says that the nodes do not start fresh.
+      // An empty `start` makes the trace say that the nodes do not start fresh.
       ...(start && { start: {} }),
-      // A deadline is about time.
+      // A missed deadline only makes sense with the clock of the original run.
       ...(!violation && { seed, ...(script.timing && { timing: script.timing }) }),
     },
     (run) => {
@@ -79,7 +76,7 @@ function recorded(
   if (keeper.broken !== undefined || keeper.limit?.isFinal) return undefined;
   const { steps } = trace;
   return {
-    header: { ...trace.header, ...findingsOf(assignment, failure, steps.length, cause) },
+    header: { ...trace.header, ...renderFindings(diagnostic, steps.length) },
     steps,
   };
 }

@@ -10,11 +10,12 @@ import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 import type { Test } from '../score/score.ts';
 import { paperTest, safetyTest, score, testsOf } from '../score/score.ts';
-import { problemOf, problemOfBreach } from '../describe/describe.ts';
+import { describe } from '../describe/describe.ts';
 import { findThrowStack } from '../diagnose/throw-stack.ts';
-import { sayExplained, sayUnexplained } from '../render/full-text.ts';
-import type { Source } from '../describe/sentences.ts';
-import { placeOf, sayNote, sayRule } from '../describe/sentences.ts';
+import { renderFullText, renderProblem } from '../render/render.ts';
+import type { Source } from '../describe/source.ts';
+import { locateCause } from '../describe/source.ts';
+import { describeUncharged } from '../describe/sentences.ts';
 
 /** The result of a test in which nothing went wrong. */
 export const passingResult = (assignment: Assignment, { name, title }: Test): Unscored => ({
@@ -44,7 +45,7 @@ export interface Context {
   readonly diagnosis?: Diagnosis | undefined;
   /** The rule that makes the node break the contract. */
   readonly causeOfContract?: Cause | undefined;
-  /** What else the result of the explained failure has. */
+  /** The diagnosed failure's run, in the forms in which a student can open it. */
   readonly shown?: Pick<Unscored, 'picture' | 'command' | 'trace' | 'notes'> | undefined;
   readonly source?: Source | undefined;
   /** The node, with errors that say where they were thrown. */
@@ -65,31 +66,35 @@ export function resultsOf(
   if (contract !== undefined) {
     const { causeOfContract: cause, source } = context;
     const says = `it does not keep the contract: ${contract}`;
-    const blame = cause && {
-      details: sayRule(cause, source),
-      problem: problemOfBreach(assignment, says, cause, source),
-      ...placeOf(cause, source),
-    };
-    return failAll(assignment, says, blame);
+    if (!cause) return failAll(assignment, says);
+    const diagnostic = describe(assignment, { breach: says, cause }, source);
+    return failAll(assignment, says, {
+      ...renderFullText(diagnostic),
+      problem: renderProblem(diagnostic),
+      ...locateCause(cause, source),
+    });
   }
   const resultOf = (test: Test, failure: Failure | string | undefined, took = 0): Unscored => ({
     ...passingResult(assignment, test),
     code: codeOf(assignment, test),
     milliseconds: Math.round(took),
-    ...(failure !== undefined && { status: 'failed', ...said(assignment, failure, context) }),
+    ...(failure !== undefined && {
+      status: 'failed',
+      ...reportFailure(assignment, failure, context),
+    }),
   });
   const { goals } = assignment.rubric;
   const outcomes = score(assignment, verdict, context.waived);
   const paper = outcomes.get(paperTest);
   const safety = outcomes.get(safetyTest);
-  const uncharged = departures.filter((each) => each !== paper).map(sayNote);
+  const uncharged = departures.filter((each) => each !== paper).map(describeUncharged);
   // If `paper` passes only because a missed goal has cost points already, the departures are listed under that goal.
   const missed = paper === undefined && uncharged.length > 0 ? [...verdict.missed.keys()] : [];
   const charged = missed.find(({ name }) => !context.waived?.includes(name)) ?? missed[0];
   const notes = [
     ...(context.notes ?? []),
     ...(charged ? [] : uncharged),
-    ...differences.map(sayNote),
+    ...differences.map(describeUncharged),
   ];
   return [
     ...goals.map((goal) =>
@@ -100,17 +105,17 @@ export function resultsOf(
     ),
     {
       ...withNotes(resultOf(paperTest, paper), notes),
-      ...(charged && { details: sayLeftOut(charged) }),
+      ...(charged && { details: describeLeftOut(charged) }),
     },
     {
       ...resultOf(safetyTest, safety, milliseconds.get(undefined)),
-      ...(safety === undefined && { details: sayCovered(assignment, verdict) }),
+      ...(safety === undefined && { details: describeCoverage(assignment, verdict) }),
     },
   ];
 }
 
 /** What a pass of `safety` covers. */
-function sayCovered({ rubric: { smallCases } }: Assignment, { covered }: Verdict): string {
+function describeCoverage({ rubric: { smallCases } }: Assignment, { covered }: Verdict): string {
   const kinds = smallCases.map((kind) => {
     const count = covered.get(kind) ?? 0;
     return count === kind.runs
@@ -134,23 +139,25 @@ function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
 
 const notChargedTwice = `The node also departs from the paper, as follows. That costs no extra points in "${paperTest.title}", because the same mistake may be why it misses a goal.`;
 
-const sayLeftOut = ({ title }: Test) =>
+const describeLeftOut = ({ title }: Test) =>
   `This test doesn't count the departures listed under "${title}", so that no mistake costs twice. They still need a repair.`;
 
-function said(
+function reportFailure(
   assignment: Assignment,
   failure: Failure | string,
   { diagnosis, shown, source, traced }: Context,
 ): Partial<Unscored> {
   if (typeof failure === 'string') return { verdict: failure };
-  const told = diagnosis?.of === failure ? diagnosis.shortest : failure;
-  const thrownAt = traced ? findThrowStack(traced, told) : [];
-  if (diagnosis?.of !== failure) return { ...sayUnexplained(failure, thrownAt), ...thrownAt[0] };
+  const isMain = diagnosis?.of === failure;
+  const thrownAt = traced ? findThrowStack(traced, isMain ? diagnosis.shortest : failure) : [];
+  const subject = isMain ? diagnosis : { undiagnosed: failure };
+  const diagnostic = describe(assignment, subject, source, thrownAt);
+  if (!isMain) return { ...renderFullText(diagnostic), ...thrownAt[0] };
   const { cause } = diagnosis;
   return {
-    ...sayExplained(assignment, diagnosis, source, thrownAt),
+    ...renderFullText(diagnostic),
     isMain: true,
-    problem: problemOf(assignment, diagnosis, source, thrownAt),
+    problem: renderProblem(diagnostic),
     ...shown,
     ...(cause && {
       finding: {
@@ -159,7 +166,7 @@ function said(
         condition: cause.condition,
         step: cause.step,
       },
-      ...placeOf(cause, source),
+      ...locateCause(cause, source),
     }),
     ...thrownAt[0],
   };

@@ -7,8 +7,9 @@ import { diagnose } from '../diagnose/diagnose.ts';
 import type { Failure } from '../judge/verdict.ts';
 import { judge } from '../judge/judge.ts';
 import type { Plan } from '../judge/plans.ts';
-import type { Source } from '../describe/sentences.ts';
-import { sayExplained } from '../render/full-text.ts';
+import type { Source } from '../describe/source.ts';
+import { describe } from '../describe/describe.ts';
+import { renderFullText } from '../render/render.ts';
 
 export interface RunDiagnosis {
   readonly says: string;
@@ -39,6 +40,6 @@ export function diagnoseRun(
   });
   if (!diagnosis) return undefined;
   const { shortest } = diagnosis;
-  const said = sayExplained(assignment, diagnosis, source, []);
+  const said = renderFullText(describe(assignment, diagnosis, source));
   return { says: `${said.verdict}\n${said.details}`, shortest };
 }

@@ -18,7 +18,7 @@ import { Violated } from './test-run.ts';
 import { explainedOnlyIfSame } from '../render/trace.ts';
 import type { SuiteSubject, UnderTest } from './under-test.ts';
 import { closingComments, sayWhose, underTestOf, Unmet, whileGrading } from './under-test.ts';
-import type { Source } from '../describe/sentences.ts';
+import type { Source } from '../describe/source.ts';
 
 export type Start = UnderTest['start'];
 

@@ -15,7 +15,7 @@ import { diagnoseRun } from './diagnose-run.ts';
 import { planReplay } from '../judge/plans.ts';
 import { severalLines } from '../report/clean.ts';
 import { WaitingRun } from './waiting-run.ts';
-import type { Source } from '../describe/sentences.ts';
+import type { Source } from '../describe/source.ts';
 
 /** The node that a suite tests, and how its failures are reported. */
 export interface Subject {

@@ -7,11 +7,13 @@ import { harmPageOf } from '../../../../lib/checks/stakes.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import type { Diagnosis } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { smokeTestOptions, canBeJudged } from '../../../../lib/grader/judge/smoke-test.ts';
-import { hasHarmRun, sayHarmRun } from '../../../../lib/grader/describe/harm-runs.ts';
+import { describe } from '../../../../lib/grader/describe/describe.ts';
+import { renderFullText } from '../../../../lib/grader/render/render.ts';
+import { hasHarmRun } from '../../../../lib/grader/describe/harm-runs.ts';
 import { Printout, printsOf } from '../../../../lib/grader/diagnose/printed-output.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { hasThrown } from '../../../../lib/grader/diagnose/throw-stack.ts';
-import { sayFacts } from '../../../../lib/grader/describe/sentences.ts';
+import { describeSymptom } from '../../../../lib/grader/describe/sentences.ts';
 import type { SourceMap } from '../../../../lib/grader/sandbox/places.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Schedule } from '../../../../lib/search/shorten.ts';
@@ -68,11 +70,12 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const { chapter: name, program, map, text, earlier, seed, isFirstLook } = exercise;
   const chapter = assignmentNamed(name);
   if (!chapter) throw new Error(`there is no chapter ${name}`);
+  const source = earlier ? sourceOn(earlier, chapter, text) : { file: openFile, text };
   const sample = new Printout();
   const node = await Sandbox.load(program, sample.print);
   const { verdict, explained } = assess(chapter, node, seed, {
     ...(isFirstLook && smokeTestOptions(chapter)),
-    source: earlier ? sourceOn(earlier, chapter, text) : { file: openFile, text },
+    source,
   });
   if (isFirstLook && !canBeJudged(verdict)) return undefined;
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
@@ -81,6 +84,9 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const main = failures.find(({ isMain }) => isMain) ?? failures[0];
   const run = diagnosis && runOf(diagnosis);
   const check = main?.isMain ? diagnosis?.of.check : undefined;
+  // The page links to a check's harm run, so the text leaves out the command for it.
+  const full =
+    diagnosis && check ? renderFullText(describe(chapter, diagnosis, source), 'harm run') : main;
   return {
     failed: main && {
       problem: main.problem ?? {
@@ -88,10 +94,7 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
         facts: main.details ? [main.details] : [],
         code: [],
       },
-      // A link takes the place of that command.
-      inFull:
-        main.problem &&
-        `${main.verdict}\n${main.details.replace(check ? sayHarmRun(check) : '', '')}`.trimEnd(),
+      inFull: main.problem && full && `${full.verdict}\n${full.details}`.trimEnd(),
       harm:
         check && hasHarmRun(chapter, check)
           ? harmPageOf(check.property).replace(/md$/, 'html')
@@ -123,7 +126,7 @@ function runOf({ shortest, cause, showsHarm }: Diagnosis): FailingRun | undefine
       ? ''
       : shortest.isCut
         ? 'From here on, nothing new happens.'
-        : sayFacts(shortest).join(' '),
+        : describeSymptom(shortest),
     // The step in which a rule leaves something out looks healthy. Only the end shows what fails to happen, or the harm.
     step: violation && cause && !showsHarm ? cause.step : acts.length,
   };

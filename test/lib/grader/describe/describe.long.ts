@@ -6,7 +6,8 @@ import { judgeJob } from '../../../../apps/grader/judge-job.ts';
 import { assignmentNamed } from '../../../../chapters/assignments.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
-import { problemOf } from '../../../../lib/grader/describe/describe.ts';
+import { renderProblem } from '../../../../lib/grader/render/render.ts';
+import { describe } from '../../../../lib/grader/describe/describe.ts';
 import { layOutProblem } from '../../../../lib/grader/render/screen.ts';
 import { plainText } from '../../../../lib/terminal/text.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
@@ -95,6 +96,8 @@ test('a node without rules is shown where it handles the event', (t) => {
   );
   t.end();
 });
+
+const problemOf = (...given) => renderProblem(describe(...given));
 
 const miss = {
   kind: 'miss',

@@ -5,7 +5,7 @@ import test from 'tape';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { resultsOf } from '../../../../lib/grader/report/results.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
-import { sayHandled } from '../../../../lib/grader/describe/sentences.ts';
+import { describeEvent } from '../../../../lib/grader/describe/differences.ts';
 import { momentsOf } from '../../../../lib/story/moment/moment.ts';
 import { turningPointsOf } from '../../../../lib/story/narrator/turning-points.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
@@ -169,7 +169,7 @@ test('a message that is too long for a verdict keeps its numbers', (t) => {
   const data = ['x', 'y'].map((key) => ({ key, value: key.repeat(40) }));
   const event = { type: 'InstallSnapshot', from: 'A', to: 'C', lastIncludedIndex: 4, data };
   t.equal(
-    sayHandled({ node: 'C', event }),
+    describeEvent({ node: 'C', event }).says,
     'C receives InstallSnapshot (lastIncludedIndex 4, data [2 of them]) from A',
   );
   t.end();

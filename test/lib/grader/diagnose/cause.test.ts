@@ -5,7 +5,7 @@ import { leadersTellTheTruth } from '../../../../lib/checks/explaining/servers.t
 import { FirstIndexValidator } from '../../../../lib/grader/contract/first-index.ts';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
-import { sayAlternative } from '../../../../lib/grader/describe/sentences.ts';
+import { describeAlternative } from '../../../../lib/grader/describe/cause.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import type { RuleNode } from '../../../../lib/rules/node.ts';
@@ -41,11 +41,11 @@ longTest('of two blamed rules, one that we lack is said to be removed, not repla
   const { chapter, node } = bugs.find(({ name }) => name === 'command-stamped-with-new-term');
   const cause = causeIn(chapter, node);
   t.match(
-    sayAlternative(cause, undefined)[0],
+    describeAlternative(cause, undefined)[0],
     /passes without append-waiting, or with our version of append-command\.$/,
   );
   const replaced = { ...cause, isAdded: undefined };
-  t.match(sayAlternative(replaced, undefined)[0], /with our version of either rule/);
+  t.match(describeAlternative(replaced, undefined)[0], /with our version of either rule/);
   t.end();
 });
 

@@ -5,7 +5,8 @@ import { Run } from '../../../../lib/cluster/run.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { findStall } from '../../../../lib/grader/diagnose/stall.ts';
-import { sayExplained } from '../../../../lib/grader/render/full-text.ts';
+import { describe } from '../../../../lib/grader/describe/describe.ts';
+import { renderFullText } from '../../../../lib/grader/render/render.ts';
 import { chapterNamed } from '../../../support.ts';
 
 const chapter = chapterNamed('04-replication');
@@ -53,8 +54,9 @@ test('a stall shows the lost message, the exchange that repeats, and the values 
     harm: 'No answer.',
     kind: 'miss',
     problem: 'nothing is committed',
+    plan: {},
   };
-  const { verdict, details } = sayExplained(chapter, { shortest }, undefined, []);
+  const { verdict, details } = renderFullText(describe(chapter, { shortest }));
   t.equal(
     verdict,
     `From step ${repeated.step} on, B receives AppendEntries from A ${count} times, but A's matchIndex for B stays at 0, short of 1.`,

@@ -2,7 +2,8 @@
 
 import test from 'tape';
 import * as persistence from '../../../../lib/checks/persistence-properties.ts';
-import { findingsOf } from '../../../../lib/grader/render/trace-findings.ts';
+import { describe } from '../../../../lib/grader/describe/describe.ts';
+import { renderFindings } from '../../../../lib/grader/render/render.ts';
 import { chapterNamed } from '../../../support.ts';
 
 test('a check about disks gets disks in its picture, however it is worded', (t) => {
@@ -10,7 +11,8 @@ test('a check about disks gets disks in its picture, however it is worded', (t) 
     const fact = { step: 1, says: 'A replies' };
     const violation = { property: property.name, earlier: fact, later: fact };
     const check = { stake: 'unsafe', property: { ...property, says } };
-    return findingsOf(chapterNamed('08-persistence'), { violation, check, plan: {} }, 1).shows;
+    const shortest = { violation, check, plan: {} };
+    return renderFindings(describe(chapterNamed('08-persistence'), { shortest }), 1).shows;
   };
   const { restartsAsFollower, ...aboutDisks } = persistence;
   for (const property of Object.values(aboutDisks))
@@ -26,8 +28,9 @@ test('a cause does not repeat the facts of the violation under the name of anoth
   }));
   const said = (facts) => {
     const cause = { foundBy: 'line', step: 2, node: 'C', line: { name: 'Another', facts } };
-    const failure = { violation: { earlier, later }, check: { property: {} }, harm: '' };
-    return findingsOf(chapterNamed('03-voting'), failure, 2, cause).findings[0].says;
+    const shortest = { plan: {}, violation: { earlier, later }, check: { property: {} }, harm: '' };
+    return renderFindings(describe(chapterNamed('03-voting'), { shortest, cause }), 2).findings[0]
+      .says;
   };
   t.doesNotMatch(said([earlier, later]), /C votes for A/);
   t.match(said([earlier]), /C votes for A/);

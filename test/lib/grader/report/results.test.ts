@@ -102,8 +102,8 @@ test('if paper passes in spite of a departure, it says so, and where that is lis
 
 test('only the explained failure is the main one, and has the run, the rule, and its line', (t) => {
   const found = { unsafe, ...missing(second) };
-  const explanation = { of: unsafe, shortest: unsafe, cause };
-  const results = resultsFor(found, { explanation, source, shown: { trace: 'the run' } });
+  const diagnosis = { of: unsafe, shortest: unsafe, cause };
+  const results = resultsFor(found, { diagnosis, source, shown: { trace: 'the run' } });
   for (const field of ['isMain', 'trace', 'problem', 'finding', 'line'])
     t.deepEqual(
       namesWith(results, (each) => each[field]),
@@ -127,12 +127,12 @@ test('a node without a mistake gets no notes and no details', (t) => {
 });
 
 test('the notes on the explained run stay beside the others', (t) => {
-  const explanation = { of: departure, shortest: departure };
+  const diagnosis = { of: departure, shortest: departure };
   for (const [shown, notes] of [
     [{}, ['types']],
     [{ notes: ['run'] }, ['run', 'types']],
   ]) {
-    const context = { explanation, shown, notes: ['types'] };
+    const context = { diagnosis, shown, notes: ['types'] };
     t.deepEqual(resultsFor({ departures: [departure] }, context)[3].notes, notes);
   }
   t.end();
@@ -156,7 +156,7 @@ test('a throw points at the line that throws, in the shortest run if it is expla
   for (const [context, line] of [
     [{}, undefined],
     [{ traced }, 7],
-    [{ traced, source, explanation: { of: long, shortest: short, cause } }, 9],
+    [{ traced, source, diagnosis: { of: long, shortest: short, cause } }, 9],
   ])
     t.equal(resultsFor({ threw: long, departures: [long] }, context)[3].line, line);
   t.end();

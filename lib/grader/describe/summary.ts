@@ -1,0 +1,116 @@
+// Sums up a cause for `watch` and the workshop: the student's own code and values, apart from the spoilers that only a hint shows.
+
+import type { Assignment } from '../../chapter/assignment.ts';
+import { ruleNamed } from '../../chapter/assignment.ts';
+import type { Decision } from '../../chapter/decision.ts';
+import { decisionOf } from '../diagnose/decision-of.ts';
+import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
+import type { Failure } from '../judge/verdict.ts';
+import type { Place } from '../sandbox/errors.ts';
+import { describeAlternative, describeRule, eitherStep } from './cause.ts';
+import { blamedCode, codeAt, isStoodInFor, withoutRepeats } from './code-excerpts.ts';
+import type { Diagnostic } from './diagnostic.ts';
+import { note, spoiler } from './diagnostic.ts';
+import { describeDifferences, describeEvent } from './differences.ts';
+import { asSentence, failedRequirement, formatFact } from './sentences.ts';
+import type { Source } from './source.ts';
+import { buildsOnEarlier } from './source.ts';
+import { describeChanges, describeInputs } from './step-values.ts';
+
+export function summarizeCause(
+  assignment: Assignment,
+  { shortest: failure, cause: found }: { readonly shortest?: Failure; readonly cause?: Cause },
+  source: Source | undefined,
+  stack: readonly Place[],
+): Omit<Diagnostic, 'headline'> {
+  const cause = found && withOwnConditions(assignment, found);
+  // The stack says where a node throws. But a wrong condition may have let it get there.
+  const isStackEnough = stack.length > 0 && cause?.condition === undefined;
+  const blamed = cause && source && !isStackEnough ? blamedCode(cause, source, assignment) : [];
+  const violated = cause?.line ?? (failure && failedRequirement(failure));
+  const failed = [violated, failure?.check?.property, failure?.plan.goal ?? failure?.plan.script];
+  const decision = decisionOf(
+    assignment,
+    cause,
+    failed.map((each) => each?.name),
+  );
+  return {
+    code: withoutRepeats([...codeAt(stack, source), ...blamed]),
+    ...(cause && { rules: [cause.rule, cause.alternative?.rule ?? []].flat() }),
+    ...(decision && { decision: decision.attack }),
+    notes: [
+      ...note('summary', 'none', ...(cause ? describeBlame(cause, source) : [])),
+      ...spoiler('summary', 'none', ...describeRepair(assignment, cause, violated, decision)),
+    ],
+  };
+}
+
+/** If a rule lacks a guard, keeps only the conditions that the student wrote. Those that came with the exercise would bury them. */
+function withOwnConditions(assignment: Assignment, cause: Cause): Cause {
+  const written = assignment.tasks?.[cause.rule]?.when;
+  if (!written || !cause.lacksCondition) return cause;
+  const ours = ruleNamed(assignment, cause.rule)?.conditions.map(({ name }) => name) ?? [];
+  const own = cause.conditions?.filter(({ name }) => name in written || !ours.includes(name));
+  return own?.length ? { ...cause, conditions: own } : cause;
+}
+
+function describeBlame(cause: Cause, source: Source | undefined): string[] {
+  const { rule, alternative, isInSubmission, line, says } = cause;
+  const formatEvent = (each: Cause) => formatFact(describeEvent(each));
+  // Unless one of two suspects violates a requirement, nothing tells which does the harm.
+  if (alternative && !line) {
+    const both = [cause, alternative];
+    return [
+      `The cause is in ${rule} or in ${alternative.rule}.`,
+      ...both.map(
+        (each) =>
+          `${each.rule}, step ${each.step}: ${[each.says ?? [], describeDecidingValues(each, source).slice(-1)].flat().join(' ')}`,
+      ),
+      ...new Set(both.map(formatEvent)),
+    ];
+  }
+  const late =
+    cause.overtakenSince === undefined
+      ? []
+      : [`it was sent in step ${cause.overtakenSince}, and a later message has overtaken it`];
+  const values = [formatEvent(cause), ...late, ...describeDecidingValues(cause, source)];
+  const doubt = describeAlternative(cause, undefined);
+  if (isInSubmission)
+    return [`The cause is in ${rule}.${says ? ` ${says}` : ''}`, ...values, ...doubt];
+  const other = line?.otherStep ? [eitherStep, formatFact(line.otherStep)] : [];
+  return [...other, ...values, describeRule(cause, source), ...doubt];
+}
+
+/** The values that the blamed rule reads, and what it changes. If it fires at the wrong time, the changes only follow from that, and are left out. */
+function describeDecidingValues(cause: Cause, source: Source | undefined): string[] {
+  if (cause.foundBy === 'line') return [];
+  const isStandIn = source && isStoodInFor(cause.rule, source);
+  // Only conditions that the student's files name are shown. The name of one that a rule inherits from ours would give it away.
+  const texts = buildsOnEarlier(source) ? [source, ...source.earlier] : source && [source];
+  const conditions = (isStandIn ? [] : (cause.conditions ?? [])).filter(
+    ({ name }) => texts?.some(({ text }) => text.includes(name)) ?? true,
+  );
+  return [
+    ...(isStandIn ? [`ours stands in for ${cause.rule}, but it calls your helpers`] : []),
+    ...describeInputs({ ...cause, conditions }),
+    ...(conditions.length > 0 ? [] : describeChanges(cause).slice(0, 2)),
+  ];
+}
+
+/** What the paper demands, and what our rule does. */
+function describeRepair(
+  assignment: Assignment,
+  cause?: Cause,
+  violated?: ViolatedRequirement,
+  decision?: Decision,
+): string[] {
+  // A rule's sentence would give away all its decisions, so it is left out if the failure is about one of them.
+  const must = violated ?? (decision ? undefined : ruleNamed(assignment, cause?.rule));
+  const differences = cause ? describeDifferences(cause).slice(0, cause.condition ? 1 : 2) : [];
+  return [
+    ...(must ? [`What must hold (${must.paper}): ${must.says}`] : []),
+    ...(cause?.lacksCondition
+      ? [`Ours asks '${decision?.condition ?? cause.condition}'.`]
+      : differences.map(asSentence)),
+  ];
+}

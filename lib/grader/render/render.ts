@@ -1,0 +1,26 @@
+// Renders a diagnostic: as full text, as the problem of a live screen, or as a trace's findings. Renderers only pick notes and lay them out.
+
+import type { Problem } from '../../exercise/problem.ts';
+import type { Diagnostic, NoteKind } from '../describe/diagnostic.ts';
+import { selectNotes } from '../describe/diagnostic.ts';
+
+export { renderFullText } from './full-text.ts';
+export { renderFindings } from './trace-findings.ts';
+
+/** The short form for `watch` and the workshop. Its spoilers go into the answer, which only a hint shows. */
+export function renderProblem(diagnostic: Diagnostic): Problem {
+  const { headline, liveHeadline, code, rules, decision } = diagnostic;
+  const pick = (kind: NoteKind, { spoils = false } = {}) =>
+    selectNotes(diagnostic, kind).flatMap((note) => (note.spoils === spoils ? note.text : []));
+  const answer = pick('summary', { spoils: true });
+  const background = pick('stake');
+  return {
+    says: liveHeadline ?? headline,
+    facts: pick('summary'),
+    code,
+    ...(rules && { rules }),
+    ...(decision !== undefined && { decision }),
+    ...(answer.length > 0 && { answer }),
+    ...(background.length > 0 && { background }),
+  };
+}
