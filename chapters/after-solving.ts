@@ -2,7 +2,7 @@
 
 import { challengePage, chapterNumber } from '../lib/chapter/files.ts';
 import type { Chapter } from '../lib/chapter/scenario.ts';
-import { chaptersBelow } from '../lib/exercise/carry.ts';
+import { prerequisiteChapters } from '../lib/exercise/carry.ts';
 import { gapsOf } from '../lib/exercise/gaps.ts';
 import type { TriedStep } from '../lib/exercise/steps.ts';
 import { chapter as persistence } from './08-persistence/teaching/chapter.ts';
@@ -43,7 +43,7 @@ export function offersAfter(chapter: Chapter, isInProject: boolean): Offer[] {
     page: challengePage(name),
     command: ['run', `${chapterNumber(chapter.name)} --challenge`],
   }));
-  const hasDisk = [chapter, ...chaptersBelow(chapter, gradedChapters)].includes(persistence);
+  const hasDisk = [chapter, ...prerequisiteChapters(chapter, gradedChapters)].includes(persistence);
   if (!hasDisk) return challenges;
   return [
     ...challenges,

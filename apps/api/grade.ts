@@ -11,12 +11,12 @@ import type { Property } from '../../lib/checks/property.ts';
 import { assess } from '../../lib/grader/assess.ts';
 import type { Solution } from '../../lib/grader/tape/waiting-run.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
-import type { Unscored } from '../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import { assignPoints } from '../../lib/grader/report/manifest.ts';
 import type { Report, Score } from '../../lib/grader/report/report.ts';
 import { isPassed, redactHiddenTests, scoreOf } from '../../lib/grader/report/report.ts';
 import { writeText } from '../../lib/grader/report/text.ts';
-import { withPlaces } from '../../lib/grader/sandbox/own-frames.ts';
+import { withErrorLocations } from '../../lib/grader/sandbox/own-frames.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { chapterNumber } from '../../lib/chapter/files.ts';
 import { safetyOf } from '../../lib/chapter/rubric.ts';
@@ -72,9 +72,11 @@ const stagesOf = (against: Against) =>
 /** Grades a node that you trust, in this process. */
 export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grade {
   const stages = stagesOf(against);
-  const results: Unscored[] = [];
+  const results: UnscoredResult[] = [];
   for (const stage of stages) {
-    results.push(...assess(stage, node, seed).explained({ traced: withPlaces(node) }).results);
+    results.push(
+      ...assess(stage, node, seed).explained({ traced: withErrorLocations(node) }).results,
+    );
     if (!isReached(stage, results)) break;
   }
   const names = stages.map(({ name }) => name);

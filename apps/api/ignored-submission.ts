@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, resolve, sep } from 'node:path';
-import { sourceEnding } from '../../lib/exercise/imports.ts';
+import { sourceExtension } from '../../lib/exercise/imports.ts';
 import { importedPaths, looksLikeNode } from '../../lib/exercise/outline.ts';
 import { hasName } from '../../lib/exercise/tree.ts';
 
@@ -12,7 +12,9 @@ const takesPath = /^(-r|--require|-i|--ignore|--ignore-pattern)$/;
 const isFolder = (path: string) => existsSync(path) && statSync(path).isDirectory();
 
 const codeAt = (path: string) =>
-  sourceEnding.test(path) && existsSync(path) && !isFolder(path) ? readFileSync(path, 'utf8') : '';
+  sourceExtension.test(path) && existsSync(path) && !isFolder(path)
+    ? readFileSync(path, 'utf8')
+    : '';
 
 export const isSuite = (path: string): boolean =>
   hasName(codeAt(path), 'underTest') || importedPaths(codeAt(path)).includes('tape');
@@ -38,7 +40,7 @@ export function submissionsAmong([script = '', ...args]: readonly string[]): str
   return args.filter((arg, place) => {
     if (arg.startsWith('-') || takesPath.test(args[place - 1] ?? '') || isSuite(arg)) return false;
     if (isFolder(arg)) return !hasRunner || !isLoaded(arg);
-    if (!sourceEnding.test(arg)) return /\.(zip|tar|tgz|gz|py|go)$/i.test(arg);
+    if (!sourceExtension.test(arg)) return /\.(zip|tar|tgz|gz|py|go)$/i.test(arg);
     return !hasRunner || looksLikeNode(codeAt(arg));
   });
 }

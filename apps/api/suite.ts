@@ -2,17 +2,17 @@
 
 import { dirname, join, relative, resolve } from 'node:path';
 import type tape from 'tape';
-import type { Subject } from '../../lib/grader/tape/test-run.ts';
+import type { TestSubject } from '../../lib/grader/tape/test-run.ts';
 import { withStackLimit } from '../../lib/grader/tape/test-run.ts';
 import type { UnderTest } from '../../lib/grader/tape/under-test.ts';
 import {
-  closingComments,
+  formatClosingComments,
   gradedSubject,
-  sayWhose,
-  underTestOf,
-  Unmet,
+  describeTestedNode,
+  createSuiteHelpers,
+  UnmetExpectation,
 } from '../../lib/grader/tape/under-test.ts';
-import { causeInYaml, refusalAsTap } from '../../lib/grader/report/tap.ts';
+import { formatYamlCause, formatStartupFailure } from '../../lib/grader/report/tap.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
 import type { Against } from './grade.ts';
 import { assignmentOf } from './grade.ts';
@@ -22,10 +22,10 @@ import { ignoredSuitesAmong, isSuite, submissionsAmong } from './ignored-submiss
 export function underTest(against: Against): UnderTest {
   const assignment = assignmentOf(against);
   const graded = gradedSubject(assignment);
-  if (graded) return underTestOf(assignment, () => graded);
+  if (graded) return createSuiteHelpers(assignment, () => graded);
   const { path, seed } = settings();
-  const whose = sayWhose(assignment, path, seed);
-  let subject: Subject | undefined =
+  const whose = describeTestedNode(assignment, path, seed);
+  let subject: TestSubject | undefined =
     path === undefined ? { node: assignment.node, seed } : undefined;
   let skipped = 0;
   const test = require(tapePath()) as typeof tape;
@@ -38,8 +38,8 @@ export function underTest(against: Against): UnderTest {
       // tape copies the operator into the YAML as it is.
       const extra = {
         message: 'the submission loads',
-        operator: ['fail', ...causeInYaml(why)].join('\n    '),
-        error: new Unmet(why),
+        operator: ['fail', ...formatYamlCause(why)].join('\n    '),
+        error: new UnmetExpectation(why),
       };
       withStackLimit(0, () => t.fail(extra.message, extra));
       // With an exit code other than 0, tape would leave out its plan and its totals.
@@ -49,8 +49,8 @@ export function underTest(against: Against): UnderTest {
     subject = { ...loaded, seed, explains: true, onSkip: () => skipped++ };
   });
   // These come before tape's totals, because faucet paints `# fail 1` green if a comment follows it.
-  test.onFinish(() => process.stdout.write(closingComments(whose, skipped)));
-  return underTestOf(assignment, () => {
+  test.onFinish(() => process.stdout.write(formatClosingComments(whose, skipped)));
+  return createSuiteHelpers(assignment, () => {
     if (subject) return subject;
     throw new Error(`${path} is not loaded`);
   });
@@ -96,7 +96,7 @@ function commandForAll(suites: readonly string[], submission: string | undefined
 }
 
 function refuse(message: string): never {
-  if (!process.stdout.isTTY) console.log(refusalAsTap(message));
+  if (!process.stdout.isTTY) console.log(formatStartupFailure(message));
   console.error(message);
   process.exit(2);
 }

@@ -17,7 +17,7 @@ import {
   mainFailureOf,
   formatScore,
 } from '../../lib/grader/report/report.ts';
-import { barred, writeFailure, writeText } from '../../lib/grader/report/text.ts';
+import { quoteBehindBar, writeFailure, writeText } from '../../lib/grader/report/text.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { styled, wrap } from '../../lib/terminal/text.ts';
@@ -66,7 +66,7 @@ function sayStage(stage: Assignment, report: Report): string {
   if (isFlawless(stage, report.tests)) return `✓ ${stage.title}\n`;
   const tests = testsIn(stage, report);
   const head = `✓ ${stage.title}, but with ${formatScore(tests)}`;
-  return [head, ...barred(mainFailureOf(tests)?.verdict ?? ''), ''].join('\n');
+  return [head, ...quoteBehindBar(mainFailureOf(tests)?.verdict ?? ''), ''].join('\n');
 }
 
 /** The first failure in a stage that is reached, if the verdict is about a later one. */

@@ -2,7 +2,13 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { Argument } from 'commander';
-import { gapsOf, listsRules, purposeOf, rulesWrittenIn, todosIn } from '../../lib/exercise/gaps.ts';
+import {
+  gapsOf,
+  listsRules,
+  purposeOf,
+  rulesWrittenIn,
+  findTodoLines,
+} from '../../lib/exercise/gaps.ts';
 import { outlineOf } from '../../lib/exercise/outline.ts';
 import { maxSourceBytes, savedText, sourceLimit } from '../../lib/saved-text.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
@@ -37,7 +43,7 @@ function writtenIn(file: string): string {
 export function listOf(chapter: Chapter, file = ''): string {
   const written = writtenIn(file);
   const all = gapsOf(chapter, listsRules(written) ? written : undefined).map(({ rule }) => rule);
-  const todos = todosIn(written);
+  const todos = findTodoLines(written);
   const number = chapterNumber(chapter.name);
   if (listsRules(written) && todos.size === 0)
     return [
@@ -79,7 +85,7 @@ export function listOf(chapter: Chapter, file = ''): string {
 function ruleOfFunction(chapter: Chapter, name: string, written: string): string | undefined {
   if (!/^\w+$/.test(name)) return undefined;
   const declared = outlineOf(written).declared.find((each) => each.name === name);
-  const [inTodo] = todosIn(declared?.statement.text ?? '').keys();
+  const [inTodo] = findTodoLines(declared?.statement.text ?? '').keys();
   const call = RegExp(`(?<![.\\w])${name}\\(`);
   return inTodo ?? rulesWrittenIn(chapter).find(({ hint }) => call.test(hint.join(' ')))?.rule.name;
 }

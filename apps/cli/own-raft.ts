@@ -8,14 +8,14 @@ import { chapter as persistence } from '../../chapters/08-persistence/teaching/c
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { chaptersBelow } from '../../lib/exercise/carry.ts';
-import { todosIn } from '../../lib/exercise/gaps.ts';
-import { sayShare } from '../../lib/exercise/share.ts';
+import { prerequisiteChapters } from '../../lib/exercise/carry.ts';
+import { findTodoLines } from '../../lib/exercise/gaps.ts';
+import { describeStudentShare } from '../../lib/exercise/share.ts';
 import { isPassed, mainFailureOf } from '../../lib/grader/report/report.ts';
-import { borders } from '../../lib/grader/sandbox/program.ts';
+import { restrictImports } from '../../lib/grader/sandbox/program.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import { resolveImport } from '../../lib/grader/sandbox/submitted.ts';
-import { slashed } from '../../lib/grader/sandbox/type-scope.ts';
+import { toForwardSlashes } from '../../lib/grader/sandbox/type-scope.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
 import { hasSessions } from '../database/abilities.ts';
@@ -57,7 +57,7 @@ export async function ownRaftFor(data: string): Promise<() => string> {
 
 async function latestSolved(workers: Workers) {
   const later = gradedChapters.filter((each) =>
-    chaptersBelow(each, gradedChapters).includes(persistence),
+    prerequisiteChapters(each, gradedChapters).includes(persistence),
   );
   for (const chapter of later.toReversed()) {
     const found = await raftOf(chapter, workers);
@@ -79,7 +79,7 @@ async function raftOf(chapter: Chapter, workers: Workers): Promise<Found> {
   const path = ownWork(exerciseFile(chapter));
   if (!existsSync(path)) return { missing: `There is no file ${path}.` };
   const alone = await submissionAt(path, { chapters: [chapter] });
-  const todos = [...todosIn(textIn(alone, chapter), chapter).keys()];
+  const todos = [...findTodoLines(textIn(alone, chapter), chapter).keys()];
   if (todos.length > 0) return { missing: `Still to write in ${path}: ${todos.join(', ')}.` };
   const { submission, share } = await withEarlierWork(alone, chapter, path);
   const submitted = submission.exercises.get(chapter)?.submitted;
@@ -88,7 +88,7 @@ async function raftOf(chapter: Chapter, workers: Workers): Promise<Found> {
   console.log(`Checking chapter ${number}…`);
   const says = [
     `This is your Raft as of chapter ${number}, the latest that you have solved.`,
-    ...sayShare(share),
+    ...describeStudentShare(share),
   ];
   const failure = await failureOf(submission, workers);
   if (failure === undefined) return { submitted, says };
@@ -138,7 +138,7 @@ async function bundled(submitted: Submitted): Promise<string> {
       builder.onResolve({ filter: /.*/, namespace: 'submission' }, ({ path, importer }) => {
         const meant = resolveImport(submitted, path, importer);
         if ('own' in meant) return undefined;
-        const file = slashed(relative(submitted.root, meant.ours));
+        const file = toForwardSlashes(relative(submitted.root, meant.ours));
         return { path: `raft-notebook/${file}`, external: true };
       });
     },
@@ -152,7 +152,7 @@ async function bundled(submitted: Submitted): Promise<string> {
     minifyWhitespace: true,
     logLevel: 'silent',
     tsconfigRaw: {},
-    plugins: [fromPackage, borders(submitted)],
+    plugins: [fromPackage, restrictImports(submitted)],
   });
   return outputFiles.map(({ text }) => text).join('');
 }

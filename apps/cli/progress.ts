@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { gapsOf, todosIn } from '../../lib/exercise/gaps.ts';
+import { gapsOf, findTodoLines } from '../../lib/exercise/gaps.ts';
 import { isPassed } from '../../lib/grader/report/report.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
@@ -41,7 +41,7 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
   let unsolved: Chapter | undefined;
   for (const chapter of present) {
     const submission = await submissionAt(fileOf(chapter), { chapters: [chapter] });
-    const left = todosIn(textIn(submission, chapter)).size;
+    const left = findTodoLines(textIn(submission, chapter)).size;
     const rules = gapsOf(chapter, textIn(submission, chapter)).length;
     const options = {
       course,

@@ -3,8 +3,8 @@
 import { firstMismatch } from '../../lib/chapter/replay.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { nodeOf } from '../../lib/chapter/scenario.ts';
-import { oneLine } from '../../lib/grader/report/clean.ts';
-import { causeInYaml, yamlBlock } from '../../lib/grader/report/tap.ts';
+import { cleanLine } from '../../lib/grader/report/clean.ts';
+import { formatYamlCause, yamlBlock } from '../../lib/grader/report/tap.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { partName } from '../../lib/rules/node.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
@@ -68,11 +68,11 @@ export function testTrace({ file, trace, rules }: StoredRun, { node, title } = r
         ...(broken === undefined ? [] : [`The recording says that this run breaks "${broken}".`]),
       ];
   // In the name of a test, `# TODO` would turn a failure into a pass.
-  const name = oneLine(`${file} repeats with ${title}`).replace(/[\\#]/g, '\\$&');
+  const name = cleanLine(`${file} repeats with ${title}`).replace(/[\\#]/g, '\\$&');
   const lines = notes.map((note) => note.replace(/\p{Cc}/gu, ' '));
   // tap-spec crashes at a failure that has no comment as its heading.
   const result = mismatch
-    ? ['# Replay', `not ok 1 - ${name}`, ...yamlBlock(causeInYaml(lines.join('\n')))]
+    ? ['# Replay', `not ok 1 - ${name}`, ...yamlBlock(formatYamlCause(lines.join('\n')))]
     : [`ok 1 - ${name}`, ...lines.map((line) => `# ${line}`)];
   console.log(['TAP version 13', ...result, '1..1'].join('\n'));
   return !mismatch;

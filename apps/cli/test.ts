@@ -17,7 +17,7 @@ import { suiteFileAt } from '../grader/suite-file.ts';
 import { writeRun } from '../grader/write-run.ts';
 import { assignmentAskedBy, runSuite } from '../../lib/grader/suite.ts';
 import { isPassed } from '../../lib/grader/report/report.ts';
-import { refusalAsTap, withTotalsLast } from '../../lib/grader/report/tap.ts';
+import { formatStartupFailure, withTotalsLast } from '../../lib/grader/report/tap.ts';
 import { root } from '../../lib/root.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { seedFrom, subcommand, UsageError } from '../../lib/terminal/flags.ts';
@@ -166,7 +166,8 @@ export const command = subcommand(
         );
       await runTest(suite, path, flags);
     } catch (error) {
-      if (!process.stdout.isTTY && error instanceof Error) console.log(refusalAsTap(error.message));
+      if (!process.stdout.isTTY && error instanceof Error)
+        console.log(formatStartupFailure(error.message));
       throw error;
     }
   });

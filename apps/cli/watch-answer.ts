@@ -6,7 +6,7 @@ import { chooseHints } from '../../lib/exercise/hints.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
 import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import type { Report, TestResult } from '../../lib/grader/report/report.ts';
-import { commandsOf, writeFailure } from '../../lib/grader/report/text.ts';
+import { formatReplayCommands, writeFailure } from '../../lib/grader/report/text.ts';
 import type { Exercise } from '../../lib/stepper/exercise.ts';
 import { plainText, styled } from '../../lib/terminal/text.ts';
 
@@ -146,7 +146,7 @@ export function aboutFailure(
     problem,
     hints: chooseHints(problem).map(hintText),
     inFull: writeFailure(test, true),
-    commands: commandsOf(test, process.stdout.isTTY),
+    commands: formatReplayCommands(test, process.stdout.isTTY),
     ...(trace !== undefined && {
       async openRun() {
         const { openFailure } = await import('./watch-stepper.ts');

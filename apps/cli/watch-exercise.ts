@@ -7,7 +7,7 @@ import {
   lineOfRule,
   listsRules,
   purposeOf,
-  todosIn,
+  findTodoLines,
   explainExtraGaps,
 } from '../../lib/exercise/gaps.ts';
 import { chooseHints } from '../../lib/exercise/hints.ts';
@@ -40,7 +40,7 @@ interface Graded extends Checked {
 
 export function answerTo(graded: Graded): Answer {
   const { chapter, text, report, error, steps, isBugHunt } = graded;
-  const todos = todosIn(text);
+  const todos = findTodoLines(text);
   const gaps = listsRules(text) && !isBugHunt ? gapsOf(chapter, text) : [];
   const written = gaps.filter(({ rule }) => !todos.has(rule.name));
   const finding =
@@ -67,7 +67,7 @@ export function answerTo(graded: Graded): Answer {
 
 function failingTest(graded: Graded): Finding | undefined {
   const { chapter, report, text, steps, exercise, isBugHunt } = graded;
-  const hasTodos = todosIn(text).size > 0;
+  const hasTodos = findTodoLines(text).size > 0;
   const test = mainFailureOf(report.tests.filter((each) => !(hasTodos && each.waitsForTodo)));
   if (!test) return undefined;
   if (isBugHunt) return asBugHunt(aboutFailure(test, undefined, withoutBlame));
@@ -98,7 +98,7 @@ function brokenStep(graded: Graded): Finding | undefined {
 
 function nextRule(graded: Graded): Finding | undefined {
   const { chapter, text, steps } = graded;
-  const [todo] = todosIn(text, chapter);
+  const [todo] = findTodoLines(text, chapter);
   if (!todo) return undefined;
   const [name, line] = todo;
   const rule = chapter.node.rules.find((each) => each.name === name);

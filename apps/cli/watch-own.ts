@@ -3,7 +3,7 @@
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { chapterNumber } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { sayChapters, sayShare } from '../../lib/exercise/share.ts';
+import { formatChapterNumbers, describeStudentShare } from '../../lib/exercise/share.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
 import { mainFailureOf } from '../../lib/grader/report/report.ts';
 import type { OwnRaft } from '../grader/carried.ts';
@@ -65,14 +65,14 @@ export async function triedOnOwn(
   own: OwnRaft,
   regrade: Regrade,
 ): Promise<Finding | undefined> {
-  const share = sayShare(own.share);
+  const share = describeStudentShare(own.share);
   if (own.carried.length === 0) {
     const isBegun = own.share.standIns.some(({ why }) => why !== 'unwritten');
     return isBegun ? { kind: 'solved', problem: saying(share.join(' ')) } : undefined;
   }
   const report = await regrade(own.submission, { writesRun: true });
   if (!failureIn(report)) {
-    const yours = sayChapters(own.carried.map((each) => each.chapter));
+    const yours = formatChapterNumbers(own.carried.map((each) => each.chapter));
     return { kind: 'solved', problem: saying(`It also works on your ${yours}.`, ...share) };
   }
   const mistake = await earlierMistake(chapter, own, report, regrade);

@@ -1,7 +1,7 @@
 // Keeps the answer of `watch` up to date with each save, and obeys its keys.
 
 import type { Problem } from '../../lib/exercise/problem.ts';
-import { oneLine } from '../../lib/grader/report/clean.ts';
+import { cleanLine } from '../../lib/grader/report/clean.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { FullScreen, Size } from '../../lib/terminal/full-screen.ts';
 import { fullScreen, hasTerminal } from '../../lib/terminal/full-screen.ts';
@@ -35,7 +35,7 @@ type Show = (answer: Answer) => void;
 
 /** Says at once that it is checking, and then the first problem that is known so far. */
 export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 'signal'>> {
-  let progress = `Checking ${oneLine(name)}…`;
+  let progress = `Checking ${cleanLine(name)}…`;
   let hasTypeError = false;
   const tell = (kind: Answer['kind'], problem?: Problem) => {
     if (!hasTypeError) show({ progress, kind, ...(problem && { problem }) });
@@ -77,7 +77,7 @@ const answerEachSave = (
         if (!(error instanceof UsageError)) throw error;
         // The next save may put it right, so the watch goes on.
         showIfLatest({
-          progress: oneLine(watched.name),
+          progress: cleanLine(watched.name),
           kind: 'wrong',
           problem: saying(error.message),
         });

@@ -14,7 +14,7 @@ import { capstone, watchedCapstone } from './capstone.ts';
 import { aboutChapter, gradedChapterFrom, featuresFrom } from './choose-chapter.ts';
 import { grade } from '../grader/grade.ts';
 import { inProject, ownWork } from './project.ts';
-import { sayShare } from '../../lib/exercise/share.ts';
+import { describeStudentShare } from '../../lib/exercise/share.ts';
 import { earlierExercises, withEarlierWork } from '../grader/carried.ts';
 import type { Regrade } from './watch-own.ts';
 import { earlierMistake, triedOnOwn } from './watch-own.ts';
@@ -153,7 +153,7 @@ async function watchedExercise(
       triedOnOwn(chapter, await withEarlierWork(alone, chapter, file), regrade);
     return {
       ...answer,
-      ...(own && { note: sayShare(own.share).join(' ') }),
+      ...(own && { note: describeStudentShare(own.share).join(' ') }),
       ...(isExercise && !own && answer.kind === 'solved' && { afterward }),
       ...(answer.kind === 'solved' &&
         next &&

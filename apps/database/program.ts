@@ -4,7 +4,7 @@
 import { isRecord } from '../../lib/node/canonical.ts';
 import type { NodeId, NodeState, RaftNode, StepResult } from '../../lib/node/contract.ts';
 import { timeoutEvent } from '../../lib/node/contract.ts';
-import { AnswerTooLong, Process, shortened } from '../../lib/grader/sandbox/process.ts';
+import { AnswerTooLong, Process, truncateOutput } from '../../lib/grader/sandbox/process.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { pageCommand } from '../../lib/terminal/typed.ts';
 import { LogText } from './log-text.ts';
@@ -63,12 +63,14 @@ export class ProgramNode implements RaftNode {
 function checked(answer: unknown, line: string): StepResult<NodeState> {
   const { state, effects = [] } = isRecord(answer) ? answer : {};
   if (!isRecord(state) || !Array.isArray(effects))
-    throw new Error(`expected {"state": …, "effects": […]}, but it printed: ${shortened(line)}`);
+    throw new Error(
+      `expected {"state": …, "effects": […]}, but it printed: ${truncateOutput(line)}`,
+    );
   if (typeof state.id !== 'string' || typeof state.role !== 'string')
-    throw new Error(`expected a state with id and role, but it printed: ${shortened(line)}`);
+    throw new Error(`expected a state with id and role, but it printed: ${truncateOutput(line)}`);
   for (const effect of effects) {
     if (isEffect(effect)) continue;
-    const found = shortened(JSON.stringify(effect));
+    const found = truncateOutput(JSON.stringify(effect));
     throw new Error(
       `expected an effect of the protocol (${pageCommand('protocol')}), but it printed: ${found}`,
     );

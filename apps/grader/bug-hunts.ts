@@ -3,7 +3,7 @@
 import { posix } from 'node:path';
 import { plantedBugs } from '../../chapters/planted-bugs.ts';
 import { solutions } from '../../chapters/solutions.ts';
-import { join } from '../../lib/exercise/rule-code.ts';
+import { mergeSources } from '../../lib/exercise/rule-code.ts';
 import { chapterNumber, topicFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { rulesOf } from './exercises.ts';
@@ -17,7 +17,7 @@ export function unformattedBugHunt(chapter: Chapter): string {
   const others = files
     .flatMap(({ text }) => [...text.matchAll(/^export \w+ (\w+)/gm)].map(([, name = '']) => name))
     .filter((name) => !rules.includes(name));
-  const { text } = join(files, new Set(others));
+  const { text } = mergeSources(files, new Set(others));
   if (text.split(right).length !== 2)
     throw new Error(`the rules for the bug of ${chapter.name} must say once: ${right}`);
   const number = chapterNumber(chapter.name);

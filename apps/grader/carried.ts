@@ -4,15 +4,15 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { chaptersBelow, compatibleExercises, isBlank } from '../../lib/exercise/carry.ts';
-import { todosIn } from '../../lib/exercise/gaps.ts';
+import { prerequisiteChapters, compatibleExercises, isBlank } from '../../lib/exercise/carry.ts';
+import { findTodoLines } from '../../lib/exercise/gaps.ts';
 import { resolveImportPath } from '../../lib/exercise/imports.ts';
 import { importedPaths } from '../../lib/exercise/outline.ts';
-import type { Share } from '../../lib/exercise/share.ts';
-import { shareOf } from '../../lib/exercise/share.ts';
+import type { StudentShare } from '../../lib/exercise/share.ts';
+import { measureStudentShare } from '../../lib/exercise/share.ts';
 import { LimitError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
 import type { EarlierExercise, Submitted } from '../../lib/grader/sandbox/submitted.ts';
-import { sourceIn } from '../../lib/grader/sandbox/submitted.ts';
+import { linkSubmittedSource } from '../../lib/grader/sandbox/submitted.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { Refused } from './intake/items.ts';
 import { nodeOf } from './load.ts';
@@ -21,7 +21,7 @@ import { submissionAt } from './submissions.ts';
 
 export interface OwnRaft {
   readonly submission: Submission;
-  readonly share: Share;
+  readonly share: StudentShare;
   /** The earlier exercises that are part of it. */
   readonly carried: readonly EarlierExercise[];
   /** The submission on only the first few of them. */
@@ -38,7 +38,9 @@ export async function withEarlierWork(
   if (!alone || 'command' in alone)
     throw new UsageError(submission.problem ?? '--own needs an exercise in TypeScript.');
   // A node that is written from scratch builds on nobody's chapters.
-  const below = importsOtherChapter(alone, chapter) ? chaptersBelow(chapter, gradedChapters) : [];
+  const below = importsOtherChapter(alone, chapter)
+    ? prerequisiteChapters(chapter, gradedChapters)
+    : [];
   const candidates = (await Promise.all(below.map((each) => workOn(each, path)))).flat();
   const carried = await compatibleExercises(candidates, (some) =>
     loads({ ...alone, carried: some }),
@@ -49,7 +51,11 @@ export async function withEarlierWork(
   };
   return {
     submission: onFirst(carried.length),
-    share: shareOf(chapter, sourceIn({ ...alone, carried }), { below, candidates, carried }),
+    share: measureStudentShare(chapter, linkSubmittedSource({ ...alone, carried }), {
+      below,
+      candidates,
+      carried,
+    }),
     carried,
     onFirst,
   };
@@ -73,7 +79,7 @@ const exerciseNear = (later: string, { name }: Chapter) =>
 
 /** The files of the exercises that the one at this path can build on. */
 export const earlierExercises = (chapter: Chapter, path: string): string[] =>
-  chaptersBelow(chapter, gradedChapters).flatMap((each) => exerciseNear(path, each) ?? []);
+  prerequisiteChapters(chapter, gradedChapters).flatMap((each) => exerciseNear(path, each) ?? []);
 
 /** Empty if the exercise is missing or blank. */
 async function workOn(chapter: Chapter, later: string): Promise<EarlierExercise[]> {
@@ -88,7 +94,7 @@ async function workOn(chapter: Chapter, later: string): Promise<EarlierExercise[
   const written = files.get(place)?.text ?? '';
   if (isBlank(chapter, written)) return [];
   const text =
-    todosIn(written).size > 0
+    findTodoLines(written).size > 0
       ? (await import('./exercises.ts')).filledInExercise(chapter, written).text
       : written;
   // All exercises have the same base name, so this one keeps its folder wherever it is.

@@ -1,7 +1,7 @@
 // Runs a course's own tests on a submission. Only a course that has some loads this.
 
 import { runSuite } from '../../lib/grader/suite.ts';
-import type { Unscored } from '../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
 import type { Source } from '../../lib/grader/describe/source.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
@@ -15,7 +15,7 @@ export async function courseResults(
   node: JsonNode,
   { seed, runs, hidden }: Job,
   source: Source | undefined,
-): Promise<readonly Unscored[]> {
+): Promise<readonly UnscoredResult[]> {
   // A file that has changed since it was tried is no mistake of the student.
   const file = await suiteFileAt(suite).catch((cause: unknown) => {
     throw new Error(`${suite} can no longer be loaded`, { cause });

@@ -8,7 +8,7 @@ import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { testsOf } from '../../lib/grader/score/score.ts';
 import type { SuiteResult } from '../../lib/grader/suite.ts';
 import type { Manifest } from '../../lib/grader/report/manifest.ts';
-import { withNames } from '../../lib/grader/report/manifest.ts';
+import { withTestNames } from '../../lib/grader/report/manifest.ts';
 import type { Visibility } from '../../lib/grader/report/report.ts';
 import { visibilities } from '../../lib/grader/report/report.ts';
 import { root } from '../../lib/root.ts';
@@ -73,7 +73,7 @@ export async function courseAt(
     const hidden = settings.hidden.map(current);
     const solutionFails = settings.solutionFails.map(current);
     settings = { ...settings, hidden, solutionFails };
-    points = withNames(renamed(points, current), results);
+    points = withTestNames(renamed(points, current), results);
     checkPoints(assignment, results, points, pointsFile);
     warnings.push(...worthNothing(assignment, points));
     for (const field of ['hidden', 'solutionFails'] as const)

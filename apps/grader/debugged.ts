@@ -5,11 +5,11 @@ import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
-import { todosIn } from '../../lib/exercise/gaps.ts';
+import { findTodoLines } from '../../lib/exercise/gaps.ts';
 import { resolveImportPath } from '../../lib/exercise/imports.ts';
-import { onOwnLines } from '../../lib/grader/sandbox/own-lines.ts';
+import { restoreLineNumbers } from '../../lib/grader/sandbox/own-lines.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
-import { fileAt, resolveImport, withText } from '../../lib/grader/sandbox/submitted.ts';
+import { fileAt, resolveImport, withExerciseText } from '../../lib/grader/sandbox/submitted.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { nodeIn } from '../../lib/node/exports.ts';
 import { root, runningFile } from '../../lib/root.ts';
@@ -31,10 +31,11 @@ export async function debuggedAt(path: string, place: string | undefined) {
   const stops: Stops = { init: [], step: [] };
   const node = loaded(submitted, resolve(path), noting(stops));
   const { text: written } = fileAt(submitted, submitted.place);
-  if (!hasRules(node) || todosIn(written).size === 0) return { node, stops };
+  if (!hasRules(node) || findTodoLines(written).size === 0) return { node, stops };
   // Our rules stand in for the unwritten ones, as in the run. They come from a second copy, so that no stop shows a solution.
   const { text, unwritten } = filledInExercise(chapter, written);
-  const filledIn = unwritten.length > 0 ? loaded(withText(submitted, text), 'our rules', {}) : node;
+  const filledIn =
+    unwritten.length > 0 ? loaded(withExerciseText(submitted, text), 'our rules', {}) : node;
   const ours = hasRules(filledIn)
     ? filledIn.rules.filter(({ name }) => unwritten.includes(name))
     : [];
@@ -87,7 +88,7 @@ function loaded(submitted: Submitted, mainName: string, standIns: object): RaftN
       sourcefile: filename,
     });
     const run = compileFunction(
-      `'use strict';${onOwnLines(code)}`,
+      `'use strict';${restoreLineNumbers(code)}`,
       ['module', 'exports', 'require'],
       { filename },
     );

@@ -4,20 +4,26 @@ import { posix } from 'node:path';
 import ts from 'typescript';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { solutions } from '../../chapters/solutions.ts';
-import { withGaps } from '../../lib/exercise/blanks.ts';
-import { actionIn } from '../../lib/exercise/earlier-action.ts';
+import { replaceWithTodos } from '../../lib/exercise/blanks.ts';
+import { findActionBody } from '../../lib/exercise/earlier-action.ts';
 import {
   gapsOf,
   importsFinished,
   rulesWrittenIn,
   todoCount,
-  todosIn,
+  findTodoLines,
 } from '../../lib/exercise/gaps.ts';
 import type { ApiEntry } from '../../lib/exercise/api-reference.ts';
 import type { SourceText } from '../../lib/exercise/rule-code.ts';
-import { filledIn, inOrder, join } from '../../lib/exercise/rule-code.ts';
-import { helpersOf, isExported, namesOf, namesUsed, parse } from '../../lib/exercise/syntax.ts';
-import { allIn, stringIn, treeOf } from '../../lib/exercise/tree.ts';
+import { fillTodos, reorderDeclarations, mergeSources } from '../../lib/exercise/rule-code.ts';
+import {
+  helpersOf,
+  isExported,
+  namesDeclared,
+  namesUsed,
+  parse,
+} from '../../lib/exercise/syntax.ts';
+import { flattenTree, stringValueOf, parseTree } from '../../lib/exercise/tree.ts';
 import { textOf } from '../../lib/root.ts';
 import type { RuleInfo } from '../../lib/rules/rule.ts';
 import { exerciseFile, topicFile } from '../../lib/chapter/files.ts';
@@ -36,9 +42,9 @@ export function unformattedExercise(chapter: Chapter, needs?: readonly ApiEntry[
   // A function that several rules use belongs to the first of them.
   const order = parts
     .flatMap(({ declaration, helpers }) => [...helpers, declaration])
-    .flatMap(namesOf);
-  const blank = withGaps(
-    chapter.steps?.length ? { ...solution, text: inOrder(solution, order) } : solution,
+    .flatMap(namesDeclared);
+  const blank = replaceWithTodos(
+    chapter.steps?.length ? { ...solution, text: reorderDeclarations(solution, order) } : solution,
     rules,
     {
       comment: (rule, code) => aboutRule(chapter, rule, code, inherited?.[rule.name]),
@@ -51,12 +57,12 @@ export function unformattedExercise(chapter: Chapter, needs?: readonly ApiEntry[
   );
   const hidden = parts
     .flatMap((part) => part.hidden.filter((each) => !shown.includes(each)))
-    .flatMap(namesOf);
+    .flatMap(namesDeclared);
   const used = parts
     .flatMap(({ declaration, helpers }) => [declaration, ...helpers])
     .flatMap((each) => [...namesUsed(each)]);
   const kept = new Set(used.filter((name) => !hidden.includes(name)));
-  const { text } = join([blank], new Set([...leftOut, ...hidden]), kept);
+  const { text } = mergeSources([blank], new Set([...leftOut, ...hidden]), kept);
   return [
     `${aboutExercise(chapter, rulesOf(chapter), needs ?? [])}\n`,
     "import { todo } from '../../lib/exercise/todo.ts';",
@@ -75,14 +81,17 @@ function usingFinished(
   const { file, text } = fillingOf(chapter);
   if (given.length === 0) return text;
   const statements = [...parse({ file, text }).statements];
-  const isGiven = (each: ts.Statement) => given.includes(namesOf(each)[0] ?? '');
+  const isGiven = (each: ts.Statement) => given.includes(namesDeclared(each)[0] ?? '');
   const theirs = statements.filter(isGiven).flatMap((each) => helpersOf(each, statements));
   const names = new RegExp(`(?<![\\w.])(${given.join('|')})\\b`, 'g');
   const rest = statements
     .filter((each) => !isGiven(each))
     .map((each) => each.getFullText().replace(names, 'finished.$1'));
   const whole = `import * as finished from './finished.ts';\n${rest.join('')}`;
-  return join([{ file, text: whole }], new Set([...leftOut, ...theirs.flatMap(namesOf)])).text;
+  return mergeSources(
+    [{ file, text: whole }],
+    new Set([...leftOut, ...theirs.flatMap(namesDeclared)]),
+  ).text;
 }
 
 /** The code of one rule. */
@@ -102,21 +111,23 @@ export function partsOf(chapter: Chapter, statements: readonly ts.Statement[]): 
     !ts.isInterfaceDeclaration(each) &&
     !ts.isTypeAliasDeclaration(each) &&
     !each.getText().includes('rulesFor<');
-  const values = statements.filter((each) => isValue(each) && !rules.has(namesOf(each)[0] ?? ''));
+  const values = statements.filter(
+    (each) => isValue(each) && !rules.has(namesDeclared(each)[0] ?? ''),
+  );
   const asked = gapsOf(chapter);
   const order = new Set([...asked, ...rulesWrittenIn(chapter)].map(({ rule }) => rule));
   return [...order].flatMap((rule) => {
-    const declaration = statements.find((each) => rules.get(namesOf(each)[0] ?? '') === rule);
+    const declaration = statements.find((each) => rules.get(namesDeclared(each)[0] ?? '') === rule);
     if (!declaration) return [];
     const helpers = helpersOf(declaration, values);
     const task = chapter.tasks?.[rule.name];
     const named = [...(task?.writes ?? []), ...(task?.given ?? [])];
     // A task writes its conditions out in the rule.
     const isWhen = (each: ts.Statement) =>
-      task?.when && namesOf(each).includes(whenIn(declaration) ?? '');
+      task?.when && namesDeclared(each).includes(whenIn(declaration) ?? '');
     const isHidden = (each: ts.Statement) =>
       (isFunction(each) || isWhen(each)) &&
-      (task ? !namesOf(each).some((name) => named.includes(name)) : !isExported(each));
+      (task ? !namesDeclared(each).some((name) => named.includes(name)) : !isExported(each));
     return [{ rule, declaration, helpers, hidden: helpers.filter(isHidden) }];
   });
 }
@@ -142,9 +153,9 @@ function withHeadings({ steps = [] }: Chapter, text: string, parts: readonly Par
   for (const [place, { goal, about, rules }] of steps.entries()) {
     const names = parts
       .filter(({ rule }) => rules.includes(rule.name))
-      .flatMap(({ declaration, helpers }) => [declaration, ...helpers].flatMap(namesOf));
+      .flatMap(({ declaration, helpers }) => [declaration, ...helpers].flatMap(namesDeclared));
     const belongs = (each: ts.Statement, at: number) =>
-      at >= start && names.includes(namesOf(each)[0] ?? '');
+      at >= start && names.includes(namesDeclared(each)[0] ?? '');
     headings.set(
       statements.find(belongs),
       `\n\n// ===== Step ${place + 1} of ${steps.length}: ${goal} =====\n${comment(about)}`,
@@ -156,7 +167,7 @@ function withHeadings({ steps = [] }: Chapter, text: string, parts: readonly Par
 
 /** True if someone has worked on this exercise, or may have: it has fewer todos, or it is from an earlier release. */
 export function isBegun(chapter: Chapter, text: string): boolean {
-  const strings = allIn(treeOf(text)).map(stringIn);
+  const strings = flattenTree(parseTree(text)).map(stringValueOf);
   return (
     todoCount(text) < todoCount(unformattedExercise(chapter)) ||
     gapsOf(chapter, text).length > gapsOf(chapter).length ||
@@ -180,9 +191,9 @@ export function solutionOf({ name, node }: Chapter) {
 function statementsOf(rule: RuleInfo | undefined, action: string): readonly ts.Statement[] {
   const declaration = rule && declarationOf(rule);
   if (!declaration) return [];
-  const also = action === 'then' ? actionIn(declaration, 'also') : undefined;
+  const also = action === 'then' ? findActionBody(declaration, 'also') : undefined;
   return [
-    ...(actionIn(declaration, action) ?? statementsOf(rule.refines, action)),
+    ...(findActionBody(declaration, action) ?? statementsOf(rule.refines, action)),
     ...(also ?? []),
   ];
 }
@@ -194,7 +205,7 @@ function declarationOf(rule: RuleInfo): ts.Statement | undefined {
   const { rules } = solutionOf(chapter);
   return rulesOf(chapter)
     .flatMap((file) => [...parse(file).statements])
-    .find((each) => rules.get(namesOf(each)[0] ?? '') === rule);
+    .find((each) => rules.get(namesDeclared(each)[0] ?? '') === rule);
 }
 
 /** The files with a chapter's rules: the topic file, after those of which it says `export * from './transfer.ts'`. */
@@ -206,12 +217,12 @@ export function rulesOf({ name }: Chapter): SourceText[] {
 }
 
 /** All rules of a chapter in one text, even if they are in several files. */
-export const solutionText = (chapter: Chapter): string => join(rulesOf(chapter)).text;
+export const solutionText = (chapter: Chapter): string => mergeSources(rulesOf(chapter)).text;
 
 /** What fills the gaps of a chapter's exercise: its rules without the variants. */
 export function fillingOf(chapter: Chapter): SourceText {
   const { leftOut } = solutionOf(chapter);
-  return { file: exerciseFile(chapter), text: join(rulesOf(chapter), leftOut).text };
+  return { file: exerciseFile(chapter), text: mergeSources(rulesOf(chapter), leftOut).text };
 }
 
 /** Someone's exercise, with our solution wherever a todo is left or a declaration is missing, and the rules that this is about. */
@@ -223,11 +234,11 @@ export function filledInExercise(chapter: Chapter, text: string) {
   );
   // An earlier exercise may have a todo where today's has none.
   const todos = new Map([
-    ...todosIn(text),
-    ...todosIn(filledIn({ file, text }, { file, text: blank })),
+    ...findTodoLines(text),
+    ...findTodoLines(fillTodos({ file, text }, { file, text: blank })),
   ]);
   return {
-    text: filledIn({ file, text }, fillingOf(chapter)),
+    text: fillTodos({ file, text }, fillingOf(chapter)),
     unwritten: gapsOf(chapter, text)
       .map(({ rule }) => rule.name)
       .filter((name) => todos.has(name)),

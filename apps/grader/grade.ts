@@ -4,7 +4,7 @@ import type { Problem } from '../../lib/exercise/problem.ts';
 import { failAll } from '../../lib/grader/report/results.ts';
 import { paperTest } from '../../lib/grader/score/score.ts';
 import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
-import type { Unscored } from '../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import { assignPoints } from '../../lib/grader/report/manifest.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
 import { timeLimitNote } from '../../lib/grader/report/report.ts';
@@ -68,7 +68,7 @@ async function gradeChapter(
   assignment: Assignment,
   { submitted, notes: onFiles }: Exercise,
   grading: Grading,
-): Promise<readonly Unscored[]> {
+): Promise<readonly UnscoredResult[]> {
   const { course, workers, seed, runs, skipTypes, signal, onFirstLook, onTypeError } = grading;
   const { skipsSandbox = false, hasSpareThread = false } = grading;
   const { name: chapter } = assignment;

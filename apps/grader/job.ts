@@ -1,7 +1,7 @@
 // What a thread is asked to do with a submission, and what it answers.
 
 import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
-import type { Unscored } from '../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import type { Program } from '../../lib/grader/sandbox/process-node.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import type { TypeMistake } from '../../lib/grader/sandbox/type-check.ts';
@@ -37,11 +37,11 @@ export interface Job {
 export type Interim =
   | { readonly firstLook: SmokeTestResult }
   /** Once the points are known, and before it explains a failure. These results stand if the thread is stopped. */
-  | { readonly interim: readonly Unscored[] };
+  | { readonly interim: readonly UnscoredResult[] };
 
 export type JobResult =
   | { readonly mistakes: readonly TypeMistake[] }
-  | { readonly results: readonly Unscored[] }
+  | { readonly results: readonly UnscoredResult[] }
   /** The limit at which the submission was stopped, and whether it is one of time. */
   | { readonly stopped: string; readonly wasTooSlow?: true }
   /** What went wrong in the grader, and whether this computer's limit on memory is why. It must not become a grade. */

@@ -7,13 +7,17 @@ import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { asUnfinished, failAll } from '../../lib/grader/report/results.ts';
 import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
-import { oneLine } from '../../lib/grader/report/clean.ts';
-import type { Unscored } from '../../lib/grader/report/manifest.ts';
-import type { Place } from '../../lib/grader/sandbox/errors.ts';
+import { cleanLine } from '../../lib/grader/report/clean.ts';
+import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
+import type { SourceLocation } from '../../lib/grader/sandbox/errors.ts';
 import { LimitError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
 import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
-import { fileAt, sourceIn, withText } from '../../lib/grader/sandbox/submitted.ts';
+import {
+  fileAt,
+  linkSubmittedSource,
+  withExerciseText,
+} from '../../lib/grader/sandbox/submitted.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import type { Interim, Job, JobResult } from './job.ts';
@@ -62,12 +66,12 @@ async function loadAndJudge(assignment: Assignment, job: Job, tell: Tell): Promi
 
 function sayUnloaded({ submitted }: Job, why: string): string {
   const file = 'files' in submitted ? submitted.files.get(submitted.place)?.name : submitted.file;
-  return `${file ?? 'It'} cannot be loaded: ${oneLine(why, 200).replace(/(?<![.?!…])$/, '.')}`;
+  return `${file ?? 'It'} cannot be loaded: ${cleanLine(why, 200).replace(/(?<![.?!…])$/, '.')}`;
 }
 
 /** The same points, but the failures say so if the file belongs to another chapter. */
 function withOtherChapter(
-  results: readonly Unscored[],
+  results: readonly UnscoredResult[],
   assignment: Assignment,
   { submitted }: Job,
 ) {
@@ -82,7 +86,11 @@ function withOtherChapter(
   return results.map((result) => ({ ...result, verdict: says, doubt: says, details, problem }));
 }
 
-function loadingProblem({ message }: Error, place: Place | undefined, { submitted }: Job): Problem {
+function loadingProblem(
+  { message }: Error,
+  place: SourceLocation | undefined,
+  { submitted }: Job,
+): Problem {
   const says = `Your code cannot be loaded: ${message}`;
   const files = 'files' in submitted ? [...submitted.files.values()] : [];
   const text = files.find(({ name }) => name === place?.file)?.text;
@@ -91,7 +99,10 @@ function loadingProblem({ message }: Error, place: Place | undefined, { submitte
 }
 
 /** The student reads it in the details, and the instructor of a class under "Please check". */
-const withDoubt = (results: readonly Unscored[], doubt: string | undefined): readonly Unscored[] =>
+const withDoubt = (
+  results: readonly UnscoredResult[],
+  doubt: string | undefined,
+): readonly UnscoredResult[] =>
   results.map((result) =>
     doubt === undefined || result.status === 'passed'
       ? result
@@ -125,10 +136,10 @@ async function gradeScript(
   common: Omit<Judging, 'runner'>,
   submitted: Submitted,
   tell: Tell,
-): Promise<readonly Unscored[]> {
+): Promise<readonly UnscoredResult[]> {
   const { assignment, job } = common;
   const { name, text: written } = fileAt(submitted, submitted.place);
-  const source = submitted.carried ? sourceIn(submitted) : { file: name, text: written };
+  const source = submitted.carried ? linkSubmittedSource(submitted) : { file: name, text: written };
   const pulse = job.skipsSandbox ? common.pulse : undefined;
   const asWritten = { ...common, source, runner: await scriptRunner(submitted, { pulse }) };
   const { results, hasGap } = await inStages(asWritten, tell);
@@ -137,10 +148,10 @@ async function gradeScript(
   const { filledInExercise } = await import('./exercises.ts');
   const { text, unwritten } = filledInExercise(assignment, written);
   if (unwritten.length === 0 || unwritten.length === gaps) return results;
-  const runner = await scriptRunner(withText(submitted, text), { pulse, written });
+  const runner = await scriptRunner(withExerciseText(submitted, text), { pulse, written });
   // The screening was of another program.
   const filledIn = { ...asWritten, runner, job: { ...job, shared: undefined } };
-  const unfinished = (each: readonly Unscored[]) => asUnfinished(each, unwritten, gaps);
+  const unfinished = (each: readonly UnscoredResult[]) => asUnfinished(each, unwritten, gaps);
   const second = await inStages(filledIn, (told) =>
     tell('interim' in told ? { interim: unfinished(told.interim) } : told),
   );

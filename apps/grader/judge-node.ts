@@ -13,7 +13,7 @@ import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
 import { hasThrown } from '../../lib/grader/diagnose/throw-stack.ts';
 import { recordFailureTrace } from '../../lib/grader/render/trace.ts';
 import type { Source } from '../../lib/grader/describe/source.ts';
-import type { Unscored } from '../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { traceText } from '../../lib/trace/format.ts';
@@ -32,7 +32,7 @@ export interface Judging {
 }
 
 interface Outcome {
-  readonly results: readonly Unscored[];
+  readonly results: readonly UnscoredResult[];
   /** Whether the node got to a gap of its exercise. */
   readonly hasGap: boolean;
 }
@@ -82,7 +82,7 @@ export async function lookFirst(
 /** If there is a failure to diagnose, `onPoints` hears the results before that, and `onHarm` the same mistake in a run that ends in harm. */
 export const judgeInFull = (
   judging: Judging,
-  onPoints: (results: readonly Unscored[]) => void,
+  onPoints: (results: readonly UnscoredResult[]) => void,
   onHarm?: TellLook,
 ): Promise<Outcome> =>
   judging.runner.use(async (node): Promise<Outcome> => {
@@ -108,7 +108,7 @@ export const judgeInFull = (
     let { wasTooSlow } = node;
     const hasGap = verdict.gap !== undefined;
     const isRefused = verdict.contract !== undefined;
-    let ofCourse: readonly Unscored[] = [];
+    let ofCourse: readonly UnscoredResult[] = [];
     // Otherwise, all that the course's tests could say has been said.
     if (suite !== undefined && !hasGap && !isRefused) {
       const { courseResults } = await import('./course-results.ts');
@@ -117,7 +117,7 @@ export const judgeInFull = (
       wasTooSlow ||= fresh.wasTooSlow;
     }
     const place = node.brokenAt ?? (isRefused ? placeOfUse(node.refused, job) : undefined);
-    const placed = (result: Unscored): Unscored => {
+    const placed = (result: UnscoredResult): UnscoredResult => {
       const { status, verdict: says, problem } = result;
       if (!place || status === 'passed') return { ...result, ...place };
       const code = codeAt([place], source);
@@ -128,7 +128,7 @@ export const judgeInFull = (
         ...((problem || isRefused) && { problem: { says, facts: [], ...problem, code } }),
       };
     };
-    const complete = (ours: readonly Unscored[]) =>
+    const complete = (ours: readonly UnscoredResult[]) =>
       [...ours.map(placed), ...ofCourse].map((result) => ({
         ...result,
         ...(wasTooSlow && { wasTooSlow }),

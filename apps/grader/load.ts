@@ -1,12 +1,12 @@
 // Loads the node of a submission: into the sandbox, or as a process.
 
 import { runToEnd } from '../../lib/grader/sandbox/command.ts';
-import { LimitError, NoRoomError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
+import { LimitError, HostMemoryError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
 import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
 import type { Program } from '../../lib/grader/sandbox/process-node.ts';
 import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
-import { limitBehind } from '../../lib/grader/sandbox/process.ts';
-import { programOf } from '../../lib/grader/sandbox/program.ts';
+import { describeLimitHit } from '../../lib/grader/sandbox/process.ts';
+import { bundleSubmission } from '../../lib/grader/sandbox/program.ts';
 import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import type { Source } from '../../lib/grader/describe/source.ts';
@@ -28,7 +28,7 @@ export class BuildError extends ProgramError {
 export const nodeOf = async (submitted: Submitted | Program): Promise<JsonNode> =>
   'command' in submitted
     ? new ProcessNode(built(submitted))
-    : Sandbox.load(await programOf(submitted));
+    : Sandbox.load(await bundleSubmission(submitted));
 
 /** The same for somebody who has named it on a command line. Throws UsageError. */
 export async function namedNode(
@@ -39,7 +39,7 @@ export async function namedNode(
     if (submitted) return await nodeOf(submitted);
     throw new ProgramError('it has no exercise');
   } catch (error) {
-    if (error instanceof NoRoomError) throw new UsageError(error.message);
+    if (error instanceof HostMemoryError) throw new UsageError(error.message);
     if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
     const place = error instanceof ProgramError ? error.place : undefined;
     throw new UsageError(
@@ -80,7 +80,7 @@ function built(program: Program): Program {
   // The first line with a line number says what to fix.
   const says = lines.find((line) => /:\d+/.test(line)) ?? lines.at(-1) ?? '';
   throw new BuildError(
-    says + limitBehind(stderr, buildLimits),
+    says + describeLimitHit(stderr, buildLimits),
     doubtAbout(version, { during: 'build', says: stderr }),
   );
 }

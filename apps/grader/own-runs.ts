@@ -3,13 +3,13 @@
 import { readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { printerFor } from '../../lib/grader/diagnose/printed-output.ts';
-import { programOf } from '../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../lib/grader/sandbox/program.ts';
 import { explainedOnlyIfSame } from '../../lib/grader/render/trace.ts';
-import { todosIn } from '../../lib/exercise/gaps.ts';
+import { findTodoLines } from '../../lib/exercise/gaps.ts';
 import type { TriedStep } from '../../lib/exercise/steps.ts';
 import { triedSteps, writtenSteps } from '../../lib/exercise/steps.ts';
-import { sayShare } from '../../lib/exercise/share.ts';
-import { sourceIn, withText } from '../../lib/grader/sandbox/submitted.ts';
+import { describeStudentShare } from '../../lib/exercise/share.ts';
+import { linkSubmittedSource, withExerciseText } from '../../lib/grader/sandbox/submitted.ts';
 import type { Opening } from '../../lib/stepper/open.ts';
 import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';
 import { aboutOf, faultsOf, record, recordRun } from '../../lib/chapter/scenario.ts';
@@ -32,7 +32,7 @@ export async function openingFor(chapter: Chapter, file: string, { own = false }
   );
   if (!own) return openingOf(chapter, { ...submission, title: file });
   const built = await withEarlierWork(submission, chapter, file);
-  return openingOf(chapter, built.submission, sayShare(built.share));
+  return openingOf(chapter, built.submission, describeStudentShare(built.share));
 }
 
 /** The node gets the same timeouts, requests, and faults as ours. A message that it does not send is not delivered. */
@@ -69,9 +69,9 @@ export async function openingOf(
     return { ...trace, header };
   };
   const submitted = submission.exercises.get(chapter)?.submitted;
-  const module = submitted && 'files' in submitted ? sourceIn(submitted) : undefined;
+  const module = submitted && 'files' in submitted ? linkSubmittedSource(submitted) : undefined;
   const printer =
-    loaded && 'files' in loaded ? await printerFor(await programOf(loaded)) : undefined;
+    loaded && 'files' in loaded ? await printerFor(await bundleSubmission(loaded)) : undefined;
   const own = { node, byRule: sandbox.byRule(), printsIn: printer?.inStep };
   return { record: recordOwn, exercise: { module, hidden: unwritten, own } };
 }
@@ -105,10 +105,10 @@ export async function stepsIn(submission: Submission, chapter: Chapter): Promise
 async function sandboxOf(chapter: Chapter, submission: Submission, file: string) {
   const submitted = submission.exercises.get(chapter)?.submitted;
   const written = textIn(submission, chapter);
-  if (!submitted || 'command' in submitted || todosIn(written).size === 0)
+  if (!submitted || 'command' in submitted || findTodoLines(written).size === 0)
     return { sandbox: await namedNode(submitted, file), unwritten: [], loaded: submitted };
   const { filledInExercise } = await import('./exercises.ts');
   const { text, unwritten } = filledInExercise(chapter, written);
-  const loaded = withText(submitted, text);
+  const loaded = withExerciseText(submitted, text);
   return { sandbox: await namedNode(loaded, file), unwritten, loaded };
 }

@@ -5,7 +5,7 @@ import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { passingResult } from '../../lib/grader/report/results.ts';
 import { safetyTest, testsOf } from '../../lib/grader/score/score.ts';
 import type { Manifest } from '../../lib/grader/report/manifest.ts';
-import { parsePointsManifest, withNames } from '../../lib/grader/report/manifest.ts';
+import { parsePointsManifest, withTestNames } from '../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { readJson } from '../../lib/terminal/json-file.ts';
 import { root } from '../../lib/root.ts';
@@ -41,7 +41,7 @@ export function pointsFor(assignments: readonly Assignment[], written = manifest
   const ours = assignments.flatMap((each) =>
     testsOf(each).map((test) => passingResult(each, test)),
   );
-  return withNames({ ...written, chapters: points }, ours);
+  return withTestNames({ ...written, chapters: points }, ours);
 }
 
 /** The file with every test. What it says already stays. */

@@ -6,7 +6,7 @@ import { isAction } from '../../lib/exercise/blanks.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import type { ApiEntry } from '../../lib/exercise/api-reference.ts';
 import { mergeApiEntries, buildApiReference } from '../../lib/exercise/api-reference.ts';
-import { namesOf } from '../../lib/exercise/syntax.ts';
+import { namesDeclared } from '../../lib/exercise/syntax.ts';
 import { root } from '../../lib/root.ts';
 import { topicFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
@@ -35,13 +35,15 @@ export function needsIn(chapter: Chapter): ApiEntry[] {
   const parts = partsOf(chapter, statements).filter(({ rule }) => asked.includes(rule));
   const needs = parts.flatMap(({ rule, declaration, helpers, hidden }) => {
     const task = chapter.tasks?.[rule.name];
-    const isGiven = (name: string) => !hidden.flatMap(namesOf).includes(name);
+    const isGiven = (name: string) => !hidden.flatMap(namesDeclared).includes(name);
     const isWritten = (name: string) => !task || (task.writes?.includes(name) ?? false);
     const isFinished = (part: ts.Node) =>
       ts.isMethodDeclaration(part) &&
       isAction(part.name.getText()) &&
       !isWritten(part.name.getText());
-    const own = helpers.filter((each) => hidden.includes(each) || namesOf(each).some(isWritten));
+    const own = helpers.filter(
+      (each) => hidden.includes(each) || namesDeclared(each).some(isWritten),
+    );
     return buildApiReference(checker, [...own, declaration], isGiven, isFinished);
   });
   return mergeApiEntries(needs);

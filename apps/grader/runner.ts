@@ -6,7 +6,7 @@ import { Printout, printsOf } from '../../lib/grader/diagnose/printed-output.ts'
 import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
 import { LimitError } from '../../lib/grader/sandbox/errors.ts';
 import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
-import { mappedProgramOf, programOf } from '../../lib/grader/sandbox/program.ts';
+import { bundleWithSourceMap, bundleSubmission } from '../../lib/grader/sandbox/program.ts';
 import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import type { Pulse } from './pulse.ts';
@@ -42,9 +42,9 @@ export async function scriptRunner(
   submitted: Submitted,
   { pulse, written }: ScriptOptions,
 ): Promise<Runner> {
-  const program = await programOf(submitted);
+  const program = await bundleSubmission(submitted);
   const loadTraced = async () => {
-    const mapped = await mappedProgramOf(submitted, written);
+    const mapped = await bundleWithSourceMap(submitted, written);
     return Sandbox.loadTraced(mapped.program, mapped.map);
   };
   // If the program cannot be loaded, the second attempt also says where it fails.

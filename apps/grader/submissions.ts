@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { oneLine } from '../../lib/grader/report/clean.ts';
+import { cleanLine } from '../../lib/grader/report/clean.ts';
 import type { Program } from '../../lib/grader/sandbox/process-node.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
@@ -201,7 +201,7 @@ async function ownSubmission(
     }
     return { title, chapters: stages, exercises };
   }
-  const name = oneLine(shown(found.path));
+  const name = cleanLine(shown(found.path));
   if (!allowsUnsandboxed) {
     const advice = `${name} is ${languageOf(found.file.name)}, which has no sandbox, so it was not run. To run it with the rights of the user who grades, add --allow-unsandboxed.`;
     throw new NotRun([advice, ...doubts].join(' '));
@@ -214,12 +214,12 @@ async function ownSubmission(
 
 function noCapstone(title: string, { files, problems }: Contents): string {
   const blank = files.filter(isCalledRaft).filter(({ file }) => languageOf(file.name));
-  const names = (blank.length > 0 ? blank : files).map(({ path }) => oneLine(path.join('/'), 60));
+  const names = (blank.length > 0 ? blank : files).map(({ path }) => cleanLine(path.join('/'), 60));
   const found = [...names.slice(0, 3), ...(names.length > 3 ? ['…'] : [])].join(', ');
   const instead =
     blank.length > 0 ? `nothing is written in ${found}` : found ? `found ${found}` : 'it is empty';
-  const says = `${oneLine(title)} holds no capstone; expected a raft.ts, raft.py, or raft.go that is begun, but ${instead}.`;
-  return [...problems.slice(0, 3).map((each) => oneLine(each, 1000)), says].join(' ');
+  const says = `${cleanLine(title)} holds no capstone; expected a raft.ts, raft.py, or raft.go that is begun, but ${instead}.`;
+  return [...problems.slice(0, 3).map((each) => cleanLine(each, 1000)), says].join(' ');
 }
 
 /** What was expected, and the first few things that are there instead. */
@@ -230,10 +230,10 @@ function noExercise(
 ): string {
   // A student chose these names: nothing in them may reach a terminal as it is.
   const [problem] = problems;
-  if (problem !== undefined) return oneLine(problem, 1000);
+  if (problem !== undefined) return cleanLine(problem, 1000);
   const [{ name } = { name: 'NN-topic' }] = wanted;
   const alone = wanted.length === 1 ? 'exercise.ts, ' : '';
-  const first = files.slice(0, 3).map(({ path }) => oneLine(path.join('/'), 60));
+  const first = files.slice(0, 3).map(({ path }) => cleanLine(path.join('/'), 60));
   const found = [...first, ...(files.length > 3 ? ['…'] : [])].join(', ');
   const advice = files.some((each) => isCalledRaft(each) && languageOf(each.file.name))
     ? ' If it is the capstone, add --chapter capstone.'
@@ -241,7 +241,7 @@ function noExercise(
       ? ' If only one chapter counts, name it with --chapter.'
       : '';
   const instead = found === '' ? 'it is empty' : `found ${found}`;
-  return `${oneLine(title)} holds no exercise; expected ${alone}${name}/exercise.ts or ${name}.ts, ${instead}.${advice}`;
+  return `${cleanLine(title)} holds no exercise; expected ${alone}${name}/exercise.ts or ${name}.ts, ${instead}.${advice}`;
 }
 
 /** The same submission, but it may import the rules of its own chapter, as a bug.ts does. */

@@ -1,10 +1,10 @@
 // The gradebook of a class: a row for each submission, as a spreadsheet and as a table for the terminal.
 
-import { oneLine } from '../../lib/grader/report/clean.ts';
+import { cleanLine } from '../../lib/grader/report/clean.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
 import {
   isPassed,
-  filesOf,
+  listGradedFiles,
   mainFailureIn,
   timeLimitNotes,
   scoreOf,
@@ -34,7 +34,7 @@ export function rowOf(name: string, seed: number, report: Report, notes: readonl
   const { error, tests } = report;
   if (error !== undefined) return ungradedRow(name, seed, error);
   const failed = tests.filter((test) => !isPassed(test));
-  const problem = oneLine((mainFailureIn(report) ?? failed[0])?.verdict ?? '', 200);
+  const problem = cleanLine((mainFailureIn(report) ?? failed[0])?.verdict ?? '', 200);
   const doubts = failed.flatMap(({ doubt }) => doubt ?? []);
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));
   return {
@@ -46,7 +46,7 @@ export function rowOf(name: string, seed: number, report: Report, notes: readonl
     problem,
     notes: [...timeLimitNotes(tests), ...notes, ...new Set(doubts)],
     byTest,
-    files: filesOf(report),
+    files: listGradedFiles(report),
   };
 }
 
@@ -56,13 +56,13 @@ const maxCharactersInNote = 2000;
 /** A row without points. `advice` says why, and what to do; it is listed under "Please check". */
 export function ungradedRow(name: string, seed: number, advice: string): Row {
   const nothing = { points: null, maxPoints: null, passed: null, tests: null };
-  const said = oneLine(advice, maxCharactersInNote);
+  const said = cleanLine(advice, maxCharactersInNote);
   return { name, ...nothing, seed, problem: `NOT GRADED: ${said}`, notes: [said] };
 }
 
 export const failedRow = (name: string, seed: number, why: string): Row => ({
   ...ungradedRow(name, seed, `The grader failed: ${why}`),
-  problem: `NOT GRADED, because the grader failed: ${oneLine(why, 200)}`,
+  problem: `NOT GRADED, because the grader failed: ${cleanLine(why, 200)}`,
   hasGraderFailed: true,
 });
 
@@ -77,7 +77,7 @@ type Cell = string | number | bigint | null | undefined;
 /** An apostrophe keeps such a cell text. */
 function cell(value: Cell): string {
   if (typeof value !== 'string') return String(value ?? '');
-  const text = oneLine(value, 2000);
+  const text = cleanLine(value, 2000);
   return `"${notText.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
 }
 
@@ -123,7 +123,7 @@ export function tableOf(
   const line = (name: string, points: string, problem: string) =>
     `${name.padEnd(width)}  ${points.padStart(11)}  ${problem.slice(0, 120)}`;
   const section = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? [] : ['', title, ...lines.map((each) => `  ${oneLine(each, Infinity)}`)];
+    lines.length === 0 ? [] : ['', title, ...lines.map((each) => `  ${cleanLine(each, Infinity)}`)];
   return [
     line('submission', 'points', 'problem'),
     ...rows.map(({ name, points, maxPoints, problem }) =>

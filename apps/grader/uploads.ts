@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { oneLine } from '../../lib/grader/report/clean.ts';
+import { cleanLine } from '../../lib/grader/report/clean.ts';
 import { writeWhole } from '../../lib/trace/files.ts';
 import { safeName } from './intake/class.ts';
 import type { Student } from './intake/origin.ts';
@@ -124,7 +124,7 @@ export async function writeUploads(lines: readonly Line[], out: string): Promise
   }
   return said.length === 0
     ? ''
-    : `\n${said.map((each) => `${oneLine(each, Infinity)}\n`).join('')}`;
+    : `\n${said.map((each) => `${cleanLine(each, Infinity)}\n`).join('')}`;
 }
 
 async function feedbackOf(

@@ -1,7 +1,7 @@
 // What a thread does with a submission: checks its types, or judges it. It loads only what its job needs.
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { NoRoomError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
+import { HostMemoryError, ProgramError } from '../../lib/grader/sandbox/errors.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 import { Pulse } from './pulse.ts';
 
@@ -15,7 +15,7 @@ export async function work(job: Job, tell?: (interim: Interim) => void): Promise
   } catch (error) {
     // The sandbox refuses it for the same reason.
     if (error instanceof ProgramError && job.kind === 'types') return { mistakes: [] };
-    if (error instanceof NoRoomError) return { failed: error.message, hasNoRoom: true };
+    if (error instanceof HostMemoryError) return { failed: error.message, hasNoRoom: true };
     return { failed: error instanceof Error ? error.message : String(error) };
   }
 }

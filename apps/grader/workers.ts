@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
-import { msOf, threadUsage } from '../../lib/grader/sandbox/stopwatch.ts';
+import { totalCpuMs, threadUsage } from '../../lib/grader/sandbox/stopwatch.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 import { Pulse } from './pulse.ts';
 import { threadCount } from './thread-count.ts';
@@ -36,7 +36,8 @@ function stopwatchOf(pulse: Pulse): () => number {
   const start = { wallMs: performance.now(), usage: process.cpuUsage() };
   // This may count other jobs, but not in a job's second attempt, which runs alone.
   if (!threadUsage())
-    return () => Math.min(performance.now() - start.wallMs, msOf(process.cpuUsage(start.usage)));
+    return () =>
+      Math.min(performance.now() - start.wallMs, totalCpuMs(process.cpuUsage(start.usage)));
   let firstMs: number | undefined;
   return () => {
     const cpuMs = pulse.threadCpuMs();

@@ -2,7 +2,7 @@
 // first sentence of its doc comment. All of that comes from the source, through the compiler.
 
 import ts from 'typescript';
-import { eventIn } from './syntax.ts';
+import { findEventParameter } from './syntax.ts';
 
 export interface ApiEntry {
   /** The name as a rule would write it, with its type: `me.log.termAt(index: number): number | undefined`. */
@@ -23,7 +23,7 @@ export function buildApiReference(
   isFinished: (part: ts.Node) => boolean,
 ): ApiEntry[] {
   const found: ApiEntry[] = [];
-  const event = declarations.map(eventIn).at(-1);
+  const event = declarations.map(findEventParameter).at(-1);
   const add = (name: string, symbol: ts.Symbol | undefined, call?: ts.Node) => {
     if (!symbol) return;
     const target = symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;

@@ -3,12 +3,12 @@
 import ts from 'typescript';
 import type { Task } from '../chapter/decision.ts';
 import type { RuleInfo } from '../rules/rule.ts';
-import { startOf } from './earlier-action.ts';
+import { writeStarterLines } from './earlier-action.ts';
 import type { SourceText } from './syntax.ts';
-import { eventIn, namesOf, namesUsed, parse } from './syntax.ts';
+import { findEventParameter, namesDeclared, namesUsed, parse } from './syntax.ts';
 
 /** What an exercise has around the gaps of a rule. */
-export interface Surroundings {
+export interface GapContext {
   /** The comment to put above a rule. */
   readonly comment: (rule: RuleInfo, code: string) => string;
   /** The statements that an action of the rule, such as `then`, replaces. */
@@ -18,13 +18,13 @@ export interface Surroundings {
 }
 
 /** Turns a solution into an exercise, with todos for the student. `rules` is keyed by export name. */
-export function withGaps(
+export function replaceWithTodos(
   file: SourceText,
   rules: ReadonlyMap<string, RuleInfo>,
-  { comment, earlier, tasks }: Surroundings,
+  { comment, earlier, tasks }: GapContext,
 ): SourceText {
   const { statements } = parse(file);
-  const ruleIn = (statement: ts.Statement) => rules.get(namesOf(statement)[0] ?? '');
+  const ruleIn = (statement: ts.Statement) => rules.get(namesDeclared(statement)[0] ?? '');
   const gaps = new Map<string, string>();
   for (const statement of statements) {
     const rule = ruleIn(statement);
@@ -35,7 +35,7 @@ export function withGaps(
   }
   const texts = statements.map((statement) => {
     const rule = ruleIn(statement);
-    const gap = rule?.name ?? gaps.get(namesOf(statement)[0] ?? '');
+    const gap = rule?.name ?? gaps.get(namesDeclared(statement)[0] ?? '');
     if (gap === undefined) return statement.getFullText();
     const blank = blankFor(gap, (action) => (rule ? earlier(rule, action) : []));
     if (!rule) return statement.getFullText().replace(statement.getText(), blank(statement));
@@ -73,7 +73,7 @@ const blankFor =
         return undefined;
       if (ts.isArrowFunction(parent)) return `todo('${gap}')`;
       const start = ts.isMethodDeclaration(parent)
-        ? startOf(parent, earlier(parent.name.getText()))
+        ? writeStarterLines(parent, earlier(parent.name.getText()))
         : [];
       return `${['{', ...start, `todo('${gap}');`].join('\n    ')}\n  }`;
     });
@@ -92,14 +92,14 @@ function inlineConstant(value: ts.Expression): ts.Expression | undefined {
   return value
     .getSourceFile()
     .statements.filter(ts.isVariableStatement)
-    .find((each) => namesOf(each).includes(value.text))?.declarationList.declarations[0]
+    .find((each) => namesDeclared(each).includes(value.text))?.declarationList.declarations[0]
     ?.initializer;
 }
 
 /** A rule with its purpose, and with a todo only where the task asks for one. */
 function asTask(statement: ts.Statement, gap: string, task: Task, blank: Blank): string {
   const { purpose, when = {}, writes = [] } = task;
-  const parameters = ['me', eventIn(statement) ?? []].flat().join(', ');
+  const parameters = ['me', findEventParameter(statement) ?? []].flat().join(', ');
   const unused = new Set([...Object.values(when).flat(), ...writes.filter(isAction)]);
   const conditionOf = (condition: ts.ObjectLiteralElementLike) => {
     const key = keyOf(condition) ?? '';

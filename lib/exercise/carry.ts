@@ -3,17 +3,17 @@
 import { topicFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleInfo } from '../rules/rule.ts';
-import { gapsOf, rulesWrittenIn, todoCount, todosIn } from './gaps.ts';
+import { gapsOf, rulesWrittenIn, todoCount, findTodoLines } from './gaps.ts';
 import type { CarriedExercise, NamedText } from './imports.ts';
 import { findCarriedFile, resolveImportPath } from './imports.ts';
 import type { Excerpt, Module, RuleSource } from './rule-source.ts';
-import { alone, declarationsIn, hasTodo, ruleNamed, usesRules } from './rule-source.ts';
+import { isolatedModule, declarationsIn, hasTodo, ruleNamed, usesRules } from './rule-source.ts';
 
 const versionsOf = (rule: RuleInfo | undefined): RuleInfo[] =>
   rule ? [rule, ...versionsOf(rule.refines ?? rule.earlier)] : [];
 
 /** The earlier chapters from which a chapter has a rule. */
-export function chaptersBelow(chapter: Chapter, all: readonly Chapter[]): Chapter[] {
+export function prerequisiteChapters(chapter: Chapter, all: readonly Chapter[]): Chapter[] {
   const rules = chapter.node.rules.flatMap(versionsOf);
   return all.filter(
     (each) =>
@@ -23,7 +23,7 @@ export function chaptersBelow(chapter: Chapter, all: readonly Chapter[]): Chapte
 
 /** Whether every rule of an exercise still has a todo. */
 export function isBlank(chapter: Chapter, written: string): boolean {
-  const todos = todosIn(written);
+  const todos = findTodoLines(written);
   return gapsOf(chapter, written).every(({ rule }) => todos.has(rule.name));
 }
 
@@ -48,7 +48,7 @@ type FileAt = (place: string) => NamedText | undefined;
 /** The text of an exercise in which each line keeps its number, without the declarations that have a todo. */
 function eraseUnfinished({ name, written }: CarriedExercise): string {
   const lines = written.split('\n');
-  const all = declarationsIn(alone({ file: name, text: written }));
+  const all = declarationsIn(isolatedModule({ file: name, text: written }));
   for (const each of all.filter(hasTodo))
     lines.fill('', each.line - 1, each.line - 1 + each.lines.length);
   return lines.join('\n');
@@ -81,17 +81,17 @@ function moduleAt(
 }
 
 /** An exercise, with the student's earlier ones that it builds on. */
-export interface OwnSource extends Module {
+export interface StudentSource extends Module {
   /** The student's earlier exercises, the latest chapter first. */
   readonly earlier: readonly (Module & { readonly chapter: string })[];
 }
 
 /** Links the exercise at `place` with the earlier ones that it builds on. Undefined if there is no such file. */
-export function ownSource(
+export function linkStudentSource(
   place: string,
   carried: readonly CarriedExercise[],
   fileAt: FileAt,
-): OwnSource | undefined {
+): StudentSource | undefined {
   const known = new Map<string, Module>();
   const module = moduleAt(place, carried, fileAt, known);
   const earlier = carried.toReversed().flatMap(({ chapter }) => {
@@ -104,14 +104,14 @@ export function ownSource(
 /** Finds a rule's source in an exercise, or else in the earlier ones, because an exercise may list only the rules that it changes. */
 export function findRuleSource(
   name: string,
-  source: Module & Partial<OwnSource>,
+  source: Module & Partial<StudentSource>,
 ): RuleSource | undefined {
   const listing = [source, ...(source.earlier ?? [])].find((each) => ruleNamed(name, each));
   return listing && ruleNamed(name, listing);
 }
 
 /** A rule with only those of its conditions and actions that the student has written, in whichever chapter. */
-export function findStudentRule(name: string, source: OwnSource): RuleSource | undefined {
+export function findStudentRule(name: string, source: StudentSource): RuleSource | undefined {
   const modules = [source, ...source.earlier];
   const rule = findRuleSource(name, source);
   const isOwn = (part: Excerpt) => modules.some(({ file }) => file === part.file) && !hasTodo(part);

@@ -4,10 +4,10 @@ import ts from 'typescript';
 import { namesUsed } from './syntax.ts';
 
 /** The statements of an action, such as `then`, in the declaration of a rule. Undefined if it has no such action. */
-export function actionIn(rule: ts.Node, name: string): readonly ts.Statement[] | undefined {
+export function findActionBody(rule: ts.Node, name: string): readonly ts.Statement[] | undefined {
   if (ts.isMethodDeclaration(rule))
     return rule.name.getText() === name ? rule.body?.statements : undefined;
-  return ts.forEachChild(rule, (child) => actionIn(child, name));
+  return ts.forEachChild(rule, (child) => findActionBody(child, name));
 }
 
 const codeOf = (node: ts.Node) => node.getText().replace(/\s+/g, ' ');
@@ -16,7 +16,10 @@ const codeOf = (node: ts.Node) => node.getText().replace(/\s+/g, ' ');
  * The lines that stand above the todo of an action: the earlier statements, and what to do with them. A statement that would not
  * compile in this chapter, or would mislead, becomes a comment.
  */
-export function startOf(action: ts.MethodDeclaration, earlier: readonly ts.Statement[]): string[] {
+export function writeStarterLines(
+  action: ts.MethodDeclaration,
+  earlier: readonly ts.Statement[],
+): string[] {
   if (earlier.length === 0) return [];
   const ours = action.body?.statements.map(codeOf) ?? [];
   const stays = (statement: ts.Statement) => ours.includes(codeOf(statement));

@@ -7,7 +7,15 @@ import type { Hint } from '../chapter/decision.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { importedPaths, outlineOf } from './outline.ts';
 import type { Syntax } from './tree.ts';
-import { allIn, argumentsOf, keyOf, lineAt, stringIn, treeOf, valueOf } from './tree.ts';
+import {
+  flattenTree,
+  argumentsOf,
+  keyOf,
+  lineAt,
+  stringValueOf,
+  parseTree,
+  valueOf,
+} from './tree.ts';
 
 /** A rule that the exercise leaves to the student, and what helps with it. */
 export interface Gap {
@@ -34,7 +42,7 @@ export const listsRules = (text: string): boolean => ruleListIn(text) !== undefi
 
 /** The list in `rules: [...]`, which may be a constant of its own. */
 export function ruleListIn(text: string): Syntax | undefined {
-  return fieldsNamed('rules', treeOf(text))
+  return fieldsNamed('rules', parseTree(text))
     .map((field) => resolveConstant(valueOf(field), text))
     .find((value) => value?.kind === 'ArrayExpression');
 }
@@ -44,7 +52,7 @@ export const resolveConstant = (expression: Syntax | undefined, text: string): S
   outlineOf(text).declared.find(({ name }) => name === expression?.text)?.value ?? expression;
 
 const fieldsNamed = (name: string, code: Syntax) =>
-  allIn(code).filter((each) => each.kind === 'Property' && keyOf(each) === name);
+  flattenTree(code).filter((each) => each.kind === 'Property' && keyOf(each) === name);
 
 /**
  * The gaps of a chapter's exercise. Given what someone has written, those of that file: an exercise from an earlier release also
@@ -76,23 +84,23 @@ export function explainExtraGaps(chapter: Chapter, written: string): string | un
 
 /** Each call of `todo` in a piece of code, with the rule that it names. */
 export const todoCallsIn = (code: Syntax): { readonly rule: string; readonly start: number }[] =>
-  allIn(code).flatMap((each) => {
+  flattenTree(code).flatMap((each) => {
     const isTodo = each.kind === 'CallExpression' && each.children[0]?.text === 'todo';
-    const rule = isTodo ? stringIn(argumentsOf(each)[0]) : undefined;
+    const rule = isTodo ? stringValueOf(argumentsOf(each)[0]) : undefined;
     return rule === undefined ? [] : { rule, start: each.start };
   });
 
 export const todoCount = (text: string): number =>
-  text.includes('todo') ? todoCallsIn(treeOf(text)).length : 0;
+  text.includes('todo') ? todoCallsIn(parseTree(text)).length : 0;
 
 /**
  * The rules that still hold a todo in this text, in the order of the chapter's gaps, each with the line of its first todo, from 1. A todo in
  * the rule itself comes before those in functions that stand above it.
  */
-export function todosIn(text: string, chapter?: Chapter): ReadonlyMap<string, number> {
+export function findTodoLines(text: string, chapter?: Chapter): ReadonlyMap<string, number> {
   if (todoCount(text) === 0) return new Map();
   const found = new Map(chapter && rulesWrittenIn(chapter).map(({ rule }) => [rule.name, 0]));
-  for (const { rule, start } of todoCallsIn(treeOf(text))) {
+  for (const { rule, start } of todoCallsIn(parseTree(text))) {
     const line = found.get(rule);
     if (!line || line < lineOfRule(rule, text)) found.set(rule, lineAt(start, text));
   }
@@ -104,7 +112,7 @@ export const lineOfRule = (rule: string, text: string): number =>
   findDeclarationLine(rule, text) ?? 1;
 
 /** What the code calls a rule: `grant-vote` is `grantVote`. */
-export const identifierOf = (rule: string): string =>
+export const toRuleIdentifier = (rule: string): string =>
   rule.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 
 /** The line on which a text declares a rule, or one of its conditions. */
@@ -127,19 +135,19 @@ function initIn(text: string) {
     /^(Property|MethodDeclaration|FunctionDeclaration)$/.test(each.kind) &&
     keyOf(each) === 'init' &&
     each.children.length > 1;
-  const whole = allIn(treeOf(text)).find(isInit);
+  const whole = flattenTree(parseTree(text)).find(isInit);
   return whole && { whole, start: whole.start };
 }
 
 /** A rule is known by the name of its constant, or else by its field `name`. */
 function syntaxOfRule(rule: string, text: string) {
-  const constant = outlineOf(text).declared.find(({ name }) => name === identifierOf(rule));
+  const constant = outlineOf(text).declared.find(({ name }) => name === toRuleIdentifier(rule));
   if (constant?.value) return { whole: constant.value, start: constant.target.start };
-  for (const whole of allIn(treeOf(text))) {
+  for (const whole of flattenTree(parseTree(text))) {
     if (whole.kind !== 'ObjectExpression') continue;
     const field = whole.children.find(
       (each) =>
-        each.kind === 'Property' && keyOf(each) === 'name' && stringIn(valueOf(each)) === rule,
+        each.kind === 'Property' && keyOf(each) === 'name' && stringValueOf(valueOf(each)) === rule,
     );
     if (field) return { whole, start: field.start };
   }

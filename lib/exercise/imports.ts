@@ -22,7 +22,7 @@ export interface CarriedExercise extends NamedText {
 }
 
 /** Matches a source file's extension, even as editors and mail programs mangle it: `.ts.txt` or `.ts.ts`. */
-export const sourceEnding = /(\.[cm]?[jt]sx?)+(\.txt)?$/i;
+export const sourceExtension = /(\.[cm]?[jt]sx?)+(\.txt)?$/i;
 
 /** A bridge stands beside a file of our solution. It exports what the student's exercise does, and ours for the rest. */
 const bridgeEnding = '.own';
@@ -53,7 +53,7 @@ export function resolveImportPath(
   carried: readonly CarriedExercise[] = [],
 ): string | undefined {
   const target = path.startsWith('.') ? normalize(`${importer}/../${path}`) : pathInPackage(path);
-  const place = target?.replace(sourceEnding, '').toLowerCase();
+  const place = target?.replace(sourceExtension, '').toLowerCase();
   const [chapter, file = ''] = inChapter(place ?? '');
   const isReplaced =
     carried.some((each) => each.chapter === chapter) && !['exercise', 'state'].includes(file);

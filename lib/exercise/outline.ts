@@ -1,10 +1,18 @@
 // Finds what a module declares, imports, and exports.
 
 import type { Syntax } from './tree.ts';
-import { allIn, argumentsOf, bare, childOf, hasName, stringIn, treeOf } from './tree.ts';
+import {
+  flattenTree,
+  argumentsOf,
+  unwrap,
+  childOf,
+  hasName,
+  stringValueOf,
+  parseTree,
+} from './tree.ts';
 
 /** A variable, a function, a class, or an enum at the top level. */
-export interface Declared {
+export interface TopLevelName {
   readonly name: string;
   /** The declared identifier, or the destructuring pattern that contains it. */
   readonly target: Syntax;
@@ -24,7 +32,7 @@ export interface Binding {
 
 /** A module's top-level declarations, imports, and exports, without types. */
 export interface Outline {
-  readonly declared: readonly Declared[];
+  readonly declared: readonly TopLevelName[];
   /** The imports, keyed by local name. */
   readonly imports: ReadonlyMap<string, Binding>;
   /** The exports, keyed by exported name. */
@@ -36,7 +44,7 @@ export interface Outline {
 const outlines = new WeakMap<Syntax, Outline>();
 
 export function outlineOf(text: string): Outline {
-  const tree = treeOf(text);
+  const tree = parseTree(text);
   const outline = outlines.get(tree) ?? buildOutline(tree.children);
   outlines.set(tree, outline);
   return outline;
@@ -61,12 +69,12 @@ function buildOutline(statements: readonly Syntax[]): Outline {
   return { declared, imports, exports, exportsAllOf };
 }
 
-function declaredBy(statement: Syntax): Declared[] {
+function declaredBy(statement: Syntax): TopLevelName[] {
   const isDeclaration = ({ kind }: Syntax) =>
     /^(Variable|Function|Class|Enum)Declaration$/.test(kind);
   const parts = [statement, ...statement.children].find(isDeclaration)?.children ?? [];
   const isTopLevel = statement.kind === 'ExportDeclaration' || isDeclaration(statement);
-  return (isTopLevel ? parts : []).flatMap((part, at): Declared[] => {
+  return (isTopLevel ? parts : []).flatMap((part, at): TopLevelName[] => {
     if (part.kind.endsWith('Pattern'))
       return namesInPattern(part).map((name) => ({
         name,
@@ -76,7 +84,7 @@ function declaredBy(statement: Syntax): Declared[] {
       }));
     if (!part.kind.endsWith('Definition')) return [];
     const equals = at + (parts[at + 1]?.kind === 'TypeAnnotation' ? 2 : 1);
-    const value = parts[equals]?.kind === 'Equals' ? bare(parts[equals + 1]) : undefined;
+    const value = parts[equals]?.kind === 'Equals' ? unwrap(parts[equals + 1]) : undefined;
     return [{ name: part.text, target: part, statement, value }];
   });
 }
@@ -88,7 +96,7 @@ function namesInPattern(pattern: Syntax): string[] {
   return parts.filter(({ kind }) => kind === 'VariableDefinition').map(({ text }) => text);
 }
 
-const pathIn = (statement: Syntax) => stringIn(childOf(statement, 'String'));
+const pathIn = (statement: Syntax) => stringValueOf(childOf(statement, 'String'));
 
 /** The names that an import or an export lists, each by what follows its `as`. A name in quotes keeps them. */
 function bindingsIn(statement: Syntax): [string, Binding][] {
@@ -112,9 +120,9 @@ function bindingsIn(statement: Syntax): [string, Binding][] {
 
 /** The path of each module that a text imports in any way, also for its types or with `require`. */
 export function importedPaths(text: string): string[] {
-  return allIn(treeOf(text)).flatMap((each) => {
+  return flattenTree(parseTree(text)).flatMap((each) => {
     if (each.kind === 'CallExpression' && each.children[0]?.text === 'require')
-      return stringIn(argumentsOf(each)[0]) ?? [];
+      return stringValueOf(argumentsOf(each)[0]) ?? [];
     const isLink = /^(ImportDeclaration|DynamicImport|ImportType)$/.test(each.kind);
     return isLink || childOf(each, 'from') ? (pathIn(each) ?? []) : [];
   });

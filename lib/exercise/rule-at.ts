@@ -3,7 +3,7 @@
 import { findDeclarationLine, todoCallsIn } from './gaps.ts';
 import { outlineOf } from './outline.ts';
 import type { Syntax } from './tree.ts';
-import { lineAt, referencesIn, treeOf } from './tree.ts';
+import { lineAt, referencesIn, parseTree } from './tree.ts';
 
 /**
  * The rule that a line belongs to, if any. A helper belongs to the rule that its todo names, or named in the `blank` exercise. One
@@ -16,7 +16,7 @@ export function ruleAt(
   rules: readonly string[],
 ): string | undefined {
   const { declared } = outlineOf(text);
-  const statements = treeOf(text).children;
+  const statements = parseTree(text).children;
   const statementAt = (at = Infinity) => statements.find(({ end }) => at <= lineAt(end, text));
   const ofRules = new Map(
     rules.map((rule) => [statementAt(findDeclarationLine(rule, text)), rule]),

@@ -5,7 +5,7 @@ import { todoCount } from './gaps.ts';
 import type { Binding } from './outline.ts';
 import { outlineOf } from './outline.ts';
 import type { SourceText } from './syntax.ts';
-import { isExported, namesOf, namesUsed, parse } from './syntax.ts';
+import { isExported, namesDeclared, namesUsed, parse } from './syntax.ts';
 
 export type { SourceText };
 
@@ -13,12 +13,12 @@ export type { SourceText };
 const typedRules = /^const \{.*\}(?= = rulesFor<)/;
 
 /** The contents of source files, keyed by their paths in the project. */
-export type Texts = Readonly<Record<string, string>>;
+export type TextsByPath = Readonly<Record<string, string>>;
 
 /** What a browser needs to check and run an exercise. */
 export interface ExerciseTexts {
   /** The exercise, and every file that it imports. */
-  readonly files: Texts;
+  readonly files: TextsByPath;
   /** Our rules, for those that a student has not written yet. */
   readonly filling: SourceText;
 }
@@ -37,17 +37,19 @@ interface Import {
  * Puts the declarations of several files into one text, without `leftOut` and without anything private that is not
  * used. What `kept` names stays declared or imported, even if nothing uses it yet.
  */
-export function join(
+export function mergeSources(
   files: readonly SourceText[],
   leftOut: ReadonlySet<string> = new Set(),
   kept: ReadonlySet<string> = new Set(),
 ): { readonly text: string } {
   const statements = files.flatMap((file) => [...parse(file).statements]);
   const declarations = new Map(
-    statements.flatMap((each) => namesOf(each).map((name) => [name, each] as const)).reverse(),
+    statements
+      .flatMap((each) => namesDeclared(each).map((name) => [name, each] as const))
+      .reverse(),
   );
   const isWanted = (each: ts.Statement) =>
-    namesOf(each).some((name) => kept.has(name) || (isExported(each) && !leftOut.has(name)));
+    namesDeclared(each).some((name) => kept.has(name) || (isExported(each) && !leftOut.has(name)));
   const needed = new Set(statements.filter(isWanted));
   const used = new Set(kept);
   for (const each of needed) {
@@ -68,7 +70,9 @@ export function join(
   const foreign = imports.filter((each) => !isOwn(each) && !isValueToo(each));
   // Each file gets its `rule` and `refine` from one call; the joined text needs that call once.
   const calls = statements.filter((each) => needed.has(each) && typedRules.test(each.getText()));
-  const names = [...new Set(calls.flatMap(namesOf))].filter((name) => used.has(name)).join(', ');
+  const names = [...new Set(calls.flatMap(namesDeclared))]
+    .filter((name) => used.has(name))
+    .join(', ');
   const text = statements
     .filter((each) => needed.has(each) && !calls.slice(1).includes(each))
     .map((each) => each.getFullText().trim().replace(typedRules, `const { ${names} }`))
@@ -95,10 +99,10 @@ function importLines(imports: readonly Import[]): string {
 }
 
 /** The text with the declarations of these names in this order. All others stay where they are. */
-export function inOrder(source: SourceText, order: readonly string[]): string {
+export function reorderDeclarations(source: SourceText, order: readonly string[]): string {
   const statements = [...parse(source).statements];
   const moved = new Set(
-    order.flatMap((name) => statements.filter((each) => namesOf(each).includes(name))),
+    order.flatMap((name) => statements.filter((each) => namesDeclared(each).includes(name))),
   );
   const sorted = moved.values();
   return statements
@@ -107,26 +111,27 @@ export function inOrder(source: SourceText, order: readonly string[]): string {
 }
 
 /** An exercise, with the solution of its chapter wherever a todo is left. */
-export function filledIn(exercise: SourceText, solution: SourceText): string {
+export function fillTodos(exercise: SourceText, solution: SourceText): string {
   const textOf = (statements: readonly ts.Statement[]) =>
     statements.map((each) => each.getFullText()).join('');
   const written = parse(exercise).statements.filter((each) => todoCount(each.getText()) === 0);
   const imported = written.flatMap(importsIn).map(({ local }) => local);
-  const names = new Set([...written.flatMap(namesOf), ...imported]);
+  const names = new Set([...written.flatMap(namesDeclared), ...imported]);
   const missing = parse(solution).statements.filter(
-    (each) => typedRules.test(each.getText()) || !namesOf(each).some((name) => names.has(name)),
+    (each) =>
+      typedRules.test(each.getText()) || !namesDeclared(each).some((name) => names.has(name)),
   );
   // Merging keeps only declarations, so the exports in a list such as `export { a as b }` are added again below them.
-  const marked = new Set(written.filter(isExported).flatMap(namesOf));
+  const marked = new Set(written.filter(isExported).flatMap(namesDeclared));
   const listed = [...outlineOf(textOf(written)).exports].filter(([name]) => !marked.has(name));
   const isListed = (statement: ts.Statement) =>
-    listed.some(([name]) => namesOf(statement).includes(name));
+    listed.some(([name]) => namesDeclared(statement).includes(name));
   const ours = missing.map((each) =>
     isListed(each) ? each.getFullText().replace(/^export /m, '') : each.getFullText(),
   );
   const { file } = exercise;
   const kept = listed.flatMap(([, { name, from }]) => (from === undefined ? name : []));
-  const { text } = join(
+  const { text } = mergeSources(
     [
       { file, text: ours.join('') },
       { file, text: textOf(written) },

@@ -1,22 +1,22 @@
 // Finds the source lines of a rule's conditions and actions, including those that it inherits.
 
 import { resolveCondition } from '../../compat/reworded-conditions.ts';
-import { identifierOf, ruleListIn, todoCount, resolveConstant } from './gaps.ts';
-import type { Binding, Declared } from './outline.ts';
+import { toRuleIdentifier, ruleListIn, todoCount, resolveConstant } from './gaps.ts';
+import type { Binding, TopLevelName } from './outline.ts';
 import { outlineOf } from './outline.ts';
 import type { Syntax } from './tree.ts';
 import {
-  allIn,
+  flattenTree,
   argumentsOf,
-  bare,
+  unwrap,
   calleeOf,
   childOf,
   itemsOf,
   keyOf,
-  referenceIn,
+  splitDottedName,
   referencesIn,
-  stringIn,
-  treeOf,
+  stringValueOf,
+  parseTree,
   valueOf,
 } from './tree.ts';
 
@@ -33,7 +33,7 @@ export interface Module {
 }
 
 /** Wraps one file as a module whose imports are never resolved. */
-export const alone = ({ file, text }: Pick<Module, 'file' | 'text'>): Module => ({
+export const isolatedModule = ({ file, text }: Pick<Module, 'file' | 'text'>): Module => ({
   file,
   text,
   imported: () => undefined,
@@ -63,7 +63,7 @@ export interface RuleSource {
 export const actionsOf = ({ actions, otherwise }: RuleSource): Excerpt[] =>
   [...actions, otherwise ?? []].flat();
 
-export const partsOf = (rule: RuleSource): Excerpt[] => [
+export const conditionsAndActionsOf = (rule: RuleSource): Excerpt[] => [
   ...rule.conditions.values(),
   ...actionsOf(rule),
 ];
@@ -78,10 +78,10 @@ export function ruleNamed(name: string, module: Module): RuleSource | undefined 
 }
 
 /** Finds a rule by name, even if it refines one whose source is unavailable. The result then has only what this module adds. */
-export function ownPartOf(name: string, module: Module): RuleSource | undefined {
+export function findPartialRule(name: string, module: Module): RuleSource | undefined {
   const { declared } = outlineOf(module.text);
-  const constant = declared.find((each) => each.name === identifierOf(name));
-  return ruleNamed(name, module) ?? ruleFrom(constant?.value, module, 0, name);
+  const constant = declared.find((each) => each.name === toRuleIdentifier(name));
+  return ruleNamed(name, module) ?? resolveRule(constant?.value, module, 0, name);
 }
 
 /** A function or a variable at the top level of a module. */
@@ -95,7 +95,7 @@ const isRuleCall = (syntax: Syntax) => ['rule', 'refine'].includes(calleeOf(synt
 
 /** Whether a text makes rules, also if it has other names for `rule` and `refine`. */
 export const usesRules = (text: string): boolean =>
-  allIn(treeOf(text)).some((each) => isRuleCall(each) || calleeOf(each) === 'rulesFor');
+  flattenTree(parseTree(text)).some((each) => isRuleCall(each) || calleeOf(each) === 'rulesFor');
 
 /** A module's top-level declarations, each with its whole statement. Destructured names, as in `{ rule, refine }`, are left out. */
 export function declarationsIn(module: Module): Declaration[] {
@@ -106,25 +106,25 @@ export function declarationsIn(module: Module): Declaration[] {
     .map(({ name, statement, value = statement }) => ({
       ...excerptOf(statement, module),
       name,
-      isRule: allIn(value).some(isRuleCall),
+      isRule: flattenTree(value).some(isRuleCall),
       isExported: exported.some((each) => each.name === name),
     }));
 }
 
-const syntaxOf = ({ lines }: Excerpt) => treeOf(lines.join('\n'));
+const syntaxOf = ({ lines }: Excerpt) => parseTree(lines.join('\n'));
 
 /** The identifiers that a piece of code uses, without those of properties. */
-export const namesIn = (code: Excerpt): string[] =>
+export const identifiersUsedIn = (code: Excerpt): string[] =>
   referencesIn(syntaxOf(code)).flatMap(([name]) => name ?? []);
 
 /** The functions and methods that a piece of code calls. */
 export const callsIn = (code: Excerpt): string[] =>
-  allIn(syntaxOf(code)).flatMap((each) => calleeOf(each) ?? []);
+  flattenTree(syntaxOf(code)).flatMap((each) => calleeOf(each) ?? []);
 
 function rulesIn(module: Module): RuleSource[] {
   const listed = itemsOf(ruleListIn(module.text));
-  const made = allIn(treeOf(module.text)).filter(isRuleCall);
-  return [...listed, ...made.reverse()].flatMap((each) => ruleFrom(each, module, 0) ?? []);
+  const made = flattenTree(parseTree(module.text)).filter(isRuleCall);
+  return [...listed, ...made.reverse()].flatMap((each) => resolveRule(each, module, 0) ?? []);
 }
 
 /** Limits how many references lead to a rule, because a half-typed file can have a cycle. */
@@ -136,7 +136,7 @@ const maxLookups = 500;
 /** The declaration that a name leads to. */
 export interface Definition {
   readonly module: Module;
-  readonly declared: Declared;
+  readonly declared: TopLevelName;
 }
 
 /** What a module exports under a name. `member` is for an export that is a whole module. */
@@ -183,33 +183,35 @@ export function definitionOf(
 }
 
 /** The rule that a module exports under a name such as `grantVote`. */
-export function ruleExported(name: string, module: Module): RuleSource | undefined {
+export function findExportedRule(name: string, module: Module): RuleSource | undefined {
   const found = exportOf([name], module, new Set());
-  return found && ruleFrom(found.declared.value, found.module, 0);
+  return found && resolveRule(found.declared.value, found.module, 0);
 }
 
 /** The rule of an expression: a call of `rule` or `refine`, or a reference. */
-export function ruleFrom(
+export function resolveRule(
   expression: Syntax | undefined,
   module: Module,
   depth = 0,
   knownName?: string,
 ): RuleSource | undefined {
-  const call = bare(expression);
+  const call = unwrap(expression);
   if (!call || depth > maxDepth) return undefined;
   if (!isRuleCall(call)) {
-    const found = definitionOf(referenceIn(call), module);
-    return found && ruleFrom(found.declared.value, found.module, depth + 1);
+    const found = definitionOf(splitDottedName(call), module);
+    return found && resolveRule(found.declared.value, found.module, depth + 1);
   }
   const given = argumentsOf(call);
-  const base = calleeOf(call) === 'refine' ? ruleFrom(given[0], module, depth + 1) : undefined;
+  const base = calleeOf(call) === 'refine' ? resolveRule(given[0], module, depth + 1) : undefined;
   const fields = fieldsOf(given.at(-1), module);
   const action = (name: string) => {
     const field = fields?.get(name);
     return field && excerptOf(field, module);
   };
   const name =
-    stringIn(resolveConstant(valueOf(fields?.get('name')), module.text)) ?? base?.name ?? knownName;
+    stringValueOf(resolveConstant(valueOf(fields?.get('name')), module.text)) ??
+    base?.name ??
+    knownName;
   if (!fields || name === undefined) return undefined;
   const when = fields.has('when')
     ? fieldsOf(valueOf(fields.get('when')), module)
@@ -233,7 +235,7 @@ function fieldsOf(
   expression: Syntax | undefined,
   { text }: Module,
 ): Map<string, Syntax> | undefined {
-  const object = resolveConstant(bare(expression), text);
+  const object = resolveConstant(unwrap(expression), text);
   if (object?.kind !== 'ObjectExpression') return undefined;
   const fields = itemsOf(object);
   if (fields.some((field) => childOf(field, 'Spread'))) return undefined;

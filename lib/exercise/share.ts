@@ -3,17 +3,23 @@
 import { chapterNumber, stateFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { list } from '../trace/words.ts';
-import type { OwnSource } from './carry.ts';
+import type { StudentSource } from './carry.ts';
 import { findStudentRule } from './carry.ts';
-import { todosIn } from './gaps.ts';
+import { findTodoLines } from './gaps.ts';
 import type { CarriedExercise } from './imports.ts';
 import { outlineOf } from './outline.ts';
 import type { Definition, Module } from './rule-source.ts';
-import { alone, definitionOf, ownPartOf, partsOf, ruleFrom } from './rule-source.ts';
+import {
+  isolatedModule,
+  definitionOf,
+  findPartialRule,
+  conditionsAndActionsOf,
+  resolveRule,
+} from './rule-source.ts';
 import type { Syntax } from './tree.ts';
-import { referencesIn, treeOf } from './tree.ts';
+import { referencesIn, parseTree } from './tree.ts';
 
-export interface Share {
+export interface StudentShare {
   /** How many rules have a condition or an action from the student's files. */
   readonly ownRules: number;
   readonly allRules: number;
@@ -42,10 +48,14 @@ interface CarryChoice {
   readonly carried: readonly CarriedExercise[];
 }
 
-export function shareOf({ node }: Chapter, source: OwnSource, choice: CarryChoice): Share {
+export function measureStudentShare(
+  { node }: Chapter,
+  source: StudentSource,
+  choice: CarryChoice,
+): StudentShare {
   const own = node.rules.filter(({ name }) => {
     const rule = findStudentRule(name, source);
-    return rule && partsOf(rule).length > 0;
+    return rule && conditionsAndActionsOf(rule).length > 0;
   });
   const ours = choice.carried.length > 0 ? oursUsedBy(source) : [];
   const standIns = choice.below.flatMap((earlier): StandIn[] => {
@@ -61,7 +71,7 @@ export function shareOf({ node }: Chapter, source: OwnSource, choice: CarryChoic
 /** The declarations of our solutions that an exercise uses, directly or not, across the border of a chapter. */
 function oursUsedBy(source: Module): Definition[] {
   const used = new Map<Syntax, Definition>();
-  const users = new Map([[treeOf(source.text), source]]);
+  const users = new Map([[parseTree(source.text), source]]);
   for (const [code, user] of users) {
     for (const reference of referencesIn(code)) {
       const found = definitionOf(reference, user);
@@ -81,14 +91,14 @@ function borrowedFrom(
   { name: file, written }: CarriedExercise,
   ours: readonly Definition[],
 ): Borrowed[] {
-  const exercise = alone({ file, text: written });
+  const exercise = isolatedModule({ file, text: written });
   const isGiven = (rule: string) =>
-    finished.some(({ name }) => name === rule) && !ownPartOf(rule, exercise);
+    finished.some(({ name }) => name === rule) && !findPartialRule(rule, exercise);
   return ours
     .filter(({ module }) => module.ourChapter === chapter && module.file !== stateFile(chapter))
     .map(({ module, declared: { name: exported, value } }) => ({
       exported,
-      name: ruleFrom(value, module)?.name ?? exported,
+      name: resolveRule(value, module)?.name ?? exported,
     }))
     .filter(({ name }) => !isGiven(name));
 }
@@ -97,7 +107,7 @@ function standInsFor(
   { chapter, written }: CarriedExercise,
   borrowed: readonly Borrowed[],
 ): StandIn[] {
-  const todos = [...todosIn(written).keys()];
+  const todos = [...findTodoLines(written).keys()];
   const others = borrowed.filter(({ name }) => !todos.includes(name));
   // If our code replaces a name that the student exports, that helper has a todo, or shares a statement with one.
   const isUnfinished = ({ exported }: Borrowed) =>
@@ -113,14 +123,14 @@ function standInsFor(
 }
 
 /** Names chapters by their numbers: `chapter 8`, or `chapters 1 and 2`. */
-export const sayChapters = (names: readonly string[]): string =>
+export const formatChapterNumbers = (names: readonly string[]): string =>
   `chapter${names.length > 1 ? 's' : ''} ${list(names.map((name) => String(chapterNumber(name))))}`;
 
 /** Says how many rules have the student's code, and then gives each reason why our code stands in. */
-export function sayShare({ ownRules, allRules, standIns }: Share): string[] {
+export function describeStudentShare({ ownRules, allRules, standIns }: StudentShare): string[] {
   const whole = (reason: StandIn['why'], sentence: (chapters: string) => string) => {
     const chapters = standIns.filter(({ why }) => why === reason).map(({ chapter }) => chapter);
-    return chapters.length > 0 ? [sentence(sayChapters(chapters))] : [];
+    return chapters.length > 0 ? [sentence(formatChapterNumbers(chapters))] : [];
   };
   return [
     `Your code is in ${ownRules} of this node's ${allRules} rules.`,

@@ -6,7 +6,7 @@ import type { Act } from '../cluster/step.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Chapter, ExerciseStep } from '../chapter/scenario.ts';
 import { miss, Missed } from '../trials/trial.ts';
-import { listsRules, todosIn } from './gaps.ts';
+import { listsRules, findTodoLines } from './gaps.ts';
 
 export interface TriedStep {
   readonly step: ExerciseStep;
@@ -48,7 +48,7 @@ const stepsOf = ({ steps = [] }: Chapter, text: string): readonly ExerciseStep[]
 
 /** The steps without a todo. A student may write them in any order. */
 export function writtenSteps(chapter: Chapter, text: string): readonly ExerciseStep[] {
-  const todos = todosIn(text);
+  const todos = findTodoLines(text);
   return stepsOf(chapter, text).filter(({ rules }) => !rules.some((rule) => todos.has(rule)));
 }
 
@@ -78,7 +78,7 @@ export const sayRun = ({ step, wrong }: TriedStep): string[] => [
 
 /** The step to speak of: the first whose run fails, or else the last that works, until a rule of the next one is written. */
 export function newsIn(steps: readonly TriedStep[], text: string): TriedStep | undefined {
-  const todos = todosIn(text);
+  const todos = findTodoLines(text);
   const last = steps.findLast(({ works }) => works);
   const isFresh = steps[last?.number ?? 0]?.step.rules.every((rule) => todos.has(rule)) ?? true;
   return brokenIn(steps) ?? (isFresh ? last : undefined);

@@ -19,7 +19,7 @@ export function parse({ file, text }: SourceText): ts.SourceFile {
 }
 
 /** The names that a statement declares. */
-export function namesOf(statement: ts.Statement): string[] {
+export function namesDeclared(statement: ts.Statement): string[] {
   if (ts.isVariableStatement(statement)) {
     return statement.declarationList.declarations.flatMap(({ name }) => namesBoundBy(name));
   }
@@ -59,7 +59,7 @@ export function helpersOf(statement: ts.Statement, among: readonly ts.Statement[
   const seen = new Set([statement]);
   const below = (user: ts.Statement): ts.Statement[] =>
     [...namesUsed(user)].flatMap((name) => {
-      const helper = among.find((each) => namesOf(each).includes(name));
+      const helper = among.find((each) => namesDeclared(each).includes(name));
       if (!helper || seen.has(helper)) return [];
       seen.add(helper);
       return [...below(helper), helper];
@@ -68,8 +68,8 @@ export function helpersOf(statement: ts.Statement, among: readonly ts.Statement[
 }
 
 /** The name of a rule's event parameter, such as `request`. Undefined if it is always destructured or omitted. */
-export function eventIn(node: ts.Node): string | undefined {
-  if (!ts.isFunctionLike(node)) return ts.forEachChild(node, eventIn);
+export function findEventParameter(node: ts.Node): string | undefined {
+  if (!ts.isFunctionLike(node)) return ts.forEachChild(node, findEventParameter);
   const name = node.parameters[1]?.name;
   return name && ts.isIdentifier(name) ? name.text : undefined;
 }

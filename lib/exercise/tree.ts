@@ -19,7 +19,7 @@ const typeScript = parser.configure({ dialect: 'ts' });
 const trees = new Map<string, Syntax>();
 const maxTrees = 200;
 
-export function treeOf(text: string): Syntax {
+export function parseTree(text: string): Syntax {
   const tree = trees.get(text) ?? buildTree(text);
   if (trees.size >= maxTrees) trees.clear();
   trees.set(text, tree);
@@ -71,7 +71,7 @@ function buildTree(text: string): Syntax {
 const flattened = new WeakMap<Syntax, readonly Syntax[]>();
 
 /** A syntax node and all of its descendants, in source order. */
-export function allIn(root: Syntax): readonly Syntax[] {
+export function flattenTree(root: Syntax): readonly Syntax[] {
   const known = flattened.get(root);
   if (known) return known;
   const all: Syntax[] = [];
@@ -92,7 +92,7 @@ export const itemsOf = (list: Syntax | undefined): Syntax[] =>
   list?.children.filter(({ kind }) => /^[A-Z]/.test(kind)) ?? [];
 
 /** An expression without parentheses, and without what only concerns its type: `as`, `satisfies`, `!`, or `<T>`. */
-export function bare(expression: Syntax | undefined): Syntax | undefined {
+export function unwrap(expression: Syntax | undefined): Syntax | undefined {
   const isWrapper = ({ kind, children: [, operator] }: Syntax) =>
     ['ParenthesizedExpression', 'InstantiationExpression'].includes(kind) ||
     (kind === 'BinaryExpression' && ['as', 'satisfies'].includes(operator?.text ?? '')) ||
@@ -103,7 +103,7 @@ export function bare(expression: Syntax | undefined): Syntax | undefined {
 }
 
 /** The content of a string in any quotes. Undefined for anything else. */
-export function stringIn(syntax: Syntax | undefined): string | undefined {
+export function stringValueOf(syntax: Syntax | undefined): string | undefined {
   const isString = syntax?.kind === 'String' || syntax?.kind === 'TemplateString';
   if (!isString || childOf(syntax, 'Interpolation')) return undefined;
   return syntax.text.slice(1, -1).replace(/\\(.)/g, '$1');
@@ -113,34 +113,34 @@ export function stringIn(syntax: Syntax | undefined): string | undefined {
 export function keyOf(field: Syntax): string | undefined {
   const parts = itemsOf(field);
   const key = field.kind === 'MemberExpression' ? parts.at(-1) : parts[0];
-  return key && /^Property|Definition$/.test(key.kind) ? key.text : stringIn(key);
+  return key && /^Property|Definition$/.test(key.kind) ? key.text : stringValueOf(key);
 }
 
 /** What follows the colon of an object's field. For the short form `{ rules }`, the name. */
 export const valueOf = (field: Syntax | undefined): Syntax | undefined =>
-  bare(itemsOf(field).at(-1));
+  unwrap(itemsOf(field).at(-1));
 
 /** The names in `grantVote` or `chapter3.grantVote`. None for any other expression. */
-export function referenceIn(expression: Syntax | undefined): string[] {
-  const inner = bare(expression);
+export function splitDottedName(expression: Syntax | undefined): string[] {
+  const inner = unwrap(expression);
   if (inner?.kind === 'VariableName' || inner?.kind === 'PropertyDefinition') return [inner.text];
   if (inner?.kind !== 'MemberExpression') return [];
-  const [owner, member] = [bare(inner.children[0]), keyOf(inner)];
+  const [owner, member] = [unwrap(inner.children[0]), keyOf(inner)];
   return owner?.kind === 'VariableName' && member !== undefined ? [owner.text, member] : [];
 }
 
 /** Each variable that a piece of code uses, split at its dot. `a.b` gives both ['a', 'b'] and ['a']. */
 export const referencesIn = (code: Syntax): string[][] =>
-  allIn(code).flatMap((each) => {
+  flattenTree(code).flatMap((each) => {
     if (each.kind === 'Property' && each.children.length === 1) return [[each.text]];
     const isUse = each.kind === 'VariableName' || each.kind === 'MemberExpression';
-    return isUse && referenceIn(each).length > 0 ? [referenceIn(each)] : [];
+    return isUse && splitDottedName(each).length > 0 ? [splitDottedName(each)] : [];
   });
 
 /** The name of the function or the method in a call. Undefined if it is no call. */
 export function calleeOf(call: Syntax | undefined): string | undefined {
-  const callee = call?.kind === 'CallExpression' ? bare(call.children[0]) : undefined;
-  return callee?.kind === 'MemberExpression' ? keyOf(callee) : referenceIn(callee)[0];
+  const callee = call?.kind === 'CallExpression' ? unwrap(call.children[0]) : undefined;
+  return callee?.kind === 'MemberExpression' ? keyOf(callee) : splitDottedName(callee)[0];
 }
 
 export const argumentsOf = (call: Syntax | undefined): Syntax[] =>
@@ -149,7 +149,7 @@ export const argumentsOf = (call: Syntax | undefined): Syntax[] =>
 /** Whether the code has this name, for a variable or a field. A comment or a sentence in a string doesn't count. */
 export const hasName = (text: string, name: string): boolean =>
   text.includes(name) &&
-  allIn(treeOf(text)).some((each) =>
+  flattenTree(parseTree(text)).some((each) =>
     each.kind === 'Property' ? keyOf(each) === name : each.text === name,
   );
 

@@ -10,7 +10,7 @@ import { withHarm } from './diagnose/harm.ts';
 import type { JudgeOptions } from './judge/judge.ts';
 import { judge } from './judge/judge.ts';
 import { worstFailure } from './judge/verdict.ts';
-import type { Unscored } from './report/manifest.ts';
+import type { UnscoredResult } from './report/manifest.ts';
 import type { Context } from './report/results.ts';
 import { resultsOf } from './report/results.ts';
 import { JsonNode } from './sandbox/json-node.ts';
@@ -24,7 +24,7 @@ interface ExplainOptions extends Pick<Context, 'traced'> {
 
 export interface DiagnosedResults {
   readonly diagnosis: Diagnosis | undefined;
-  readonly results: readonly Unscored[];
+  readonly results: readonly UnscoredResult[];
 }
 
 const mutationNote =

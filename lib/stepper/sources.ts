@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, posix, relative } from 'node:path';
 import type { Module, RuleSource } from '../exercise/rule-source.ts';
-import { ruleExported } from '../exercise/rule-source.ts';
+import { findExportedRule } from '../exercise/rule-source.ts';
 import { isRecord } from '../node/canonical.ts';
 import { root, textOf } from '../root.ts';
 import type { RuleInfo } from '../rules/rule.ts';
@@ -48,7 +48,7 @@ function exportedSource(isWanted: (value: unknown) => boolean): RuleSource | und
     if (name === undefined) continue;
     const file = relative(root, path).replaceAll('\\', '/');
     const module = ourModule(file.replace(/^dist\/(.*)\.js$/, '$1.ts'));
-    const found = module && ruleExported(name, module);
+    const found = module && findExportedRule(name, module);
     if (found) return found;
   }
   return undefined;

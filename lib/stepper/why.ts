@@ -2,7 +2,7 @@
 
 import { gapsOf, listsRules } from '../exercise/gaps.ts';
 import type { Excerpt, RuleSource } from '../exercise/rule-source.ts';
-import { partsOf } from '../exercise/rule-source.ts';
+import { conditionsAndActionsOf } from '../exercise/rule-source.ts';
 import { findRuleSource } from '../exercise/carry.ts';
 import { beside, styled, widthOf, wrap } from '../terminal/text.ts';
 import type { RuleDescription, RuleOutcome } from '../trace/describe.ts';
@@ -112,7 +112,7 @@ function idleLines(scene: Scene, described: RuleDescription, width: number): str
 
 function errorLines(scene: Scene, { rule, message }: RuleError, width: number): string[] {
   const source = sourceOf(scene, rule);
-  const parts = source ? partsOf(source) : [];
+  const parts = source ? conditionsAndActionsOf(source) : [];
   const list = listing(width);
   return [
     ...beside(styled('bad', '✗ '), `${rule} stopped with an error: ${message}`, width),

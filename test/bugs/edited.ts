@@ -4,7 +4,7 @@ import { submittedText } from '../../apps/grader/intake/imports.ts';
 import { solutionText } from '../../apps/grader/exercises.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
-import { programOf } from '../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../lib/grader/sandbox/program.ts';
 import { chapterNamed } from '../support.ts';
 
 export type Edit = readonly [correct: string, instead: string];
@@ -18,7 +18,7 @@ export function withEdits(text: string, edits: readonly Edit[]): string {
 
 /** The node of an exercise with this text, outside the sandbox. */
 export const loadExercise = async (chapter: Chapter, text: string) =>
-  DirectNode.load(await programOf(submittedText(chapter, text)), (call) => call());
+  DirectNode.load(await bundleSubmission(submittedText(chapter, text)), (call) => call());
 
 function exerciseWith(name: string, ...edits: Edit[]) {
   const chapter = chapterNamed(name);

@@ -8,7 +8,7 @@ import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { exercisePlans } from '../../chapters/exercise-plans.ts';
 import { unchecked } from '../../chapters/unchecked.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
-import { gapsOf, identifierOf, todoCount } from '../../lib/exercise/gaps.ts';
+import { gapsOf, toRuleIdentifier, todoCount } from '../../lib/exercise/gaps.ts';
 import { StepActions } from '../../lib/rules/step.ts';
 import type { Protocol, Rule } from '../../lib/rules/rule.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
@@ -161,7 +161,7 @@ test('an exercise does not give away its own chapter', (t) => {
 const ruleIn = (chapter: Chapter, rule: string) =>
   textOf(chapter)
     .split(/^\}\);$/m)
-    .find((part) => part.includes(`const ${identifierOf(rule)} = `)) ?? '';
+    .find((part) => part.includes(`const ${toRuleIdentifier(rule)} = `)) ?? '';
 
 test('an action that a chapter replaces is already in the exercise, as a comment where it no longer fits', (t) => {
   const persistence = chapterNamed('08-persistence');

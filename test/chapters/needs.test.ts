@@ -2,7 +2,7 @@
 
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { needsIn } from '../../apps/grader/rule-needs.ts';
-import { namesOf, parse } from '../../lib/exercise/syntax.ts';
+import { namesDeclared, parse } from '../../lib/exercise/syntax.ts';
 import { textOf } from '../../lib/root.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import { chapterNamed } from '../support.ts';
@@ -19,7 +19,7 @@ longTest(
         .join(' ')
         .split(/\W+/);
       const prose = text.replace(/\n +\* /g, ' ');
-      const inScope = [...imported, ...statements.flatMap(namesOf)];
+      const inScope = [...imported, ...statements.flatMap(namesDeclared)];
       const faults = needs.filter(({ signature, says }) => {
         const types =
           signature.replace(/'[^']*'/g, '').match(/\b[A-Z]\w*|\bany\b|__|\.\.\./g) ?? [];

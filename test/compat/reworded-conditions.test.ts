@@ -11,7 +11,7 @@ import { unchecked } from '../../chapters/unchecked.ts';
 import { additions, latestRevision, partsAddedTo } from '../../compat/revisions.ts';
 import { conditionAliases, resolveCondition } from '../../compat/reworded-conditions.ts';
 import { findDeclarationLine } from '../../lib/exercise/gaps.ts';
-import { alone, ruleNamed } from '../../lib/exercise/rule-source.ts';
+import { isolatedModule, ruleNamed } from '../../lib/exercise/rule-source.ts';
 import { textOf } from '../../lib/root.ts';
 import { hasPart, partName, partsOf } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
@@ -100,7 +100,10 @@ test("a condition's line is found in an exercise with its former sentence", (t) 
   addAlias(t);
   const text = `export const grantVote = rule({\n name: '${rule}',\n when: { '${former}': () => true },\n});`;
   t.equal(findDeclarationLine(rule, text, current), 3);
-  t.equal(ruleNamed(rule, alone({ file: 'exercise.ts', text })).conditions.get(current)?.line, 3);
+  t.equal(
+    ruleNamed(rule, isolatedModule({ file: 'exercise.ts', text })).conditions.get(current)?.line,
+    3,
+  );
   t.end();
 });
 

@@ -1,7 +1,7 @@
 // Chooses the file with the exercise of a chapter, among all that a student has handed in.
 
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
-import { oneLine } from '../../../lib/grader/report/clean.ts';
+import { cleanLine } from '../../../lib/grader/report/clean.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { todoCount } from '../../../lib/exercise/gaps.ts';
 import { looksLikeNode } from '../../../lib/exercise/outline.ts';
@@ -86,7 +86,7 @@ export async function choose(
 
 /** `a.ts, b.ts, and 3 more`. */
 export function sayFiles(files: readonly Found[], most = 3): string {
-  const names = files.slice(0, most).map(({ path }) => oneLine(path.join('/'), 80));
+  const names = files.slice(0, most).map(({ path }) => cleanLine(path.join('/'), 80));
   return list(files.length > most ? [...names, `${files.length - most} more`] : names);
 }
 

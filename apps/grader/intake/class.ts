@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { parse, relative, resolve } from 'node:path';
-import { sourceEnding } from '../../../lib/exercise/imports.ts';
+import { sourceExtension } from '../../../lib/exercise/imports.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { namedBy } from './choose.ts';
 import type { Folder, Item } from './items.ts';
@@ -105,7 +105,7 @@ function whyLeftOut(item: Item, out: string): string | undefined {
 function handedInOf(group: readonly [Item, Origin][], taken: Set<string>): HandedIn {
   const items = group.map(([item, { ownName = item.name }]) => ({ ...item, name: ownName }));
   const [[first, { key, student }] = [folderOf('', []), { key: '' }]] = group;
-  const stem = withoutArchiveEnding(first.name.replace(sourceEnding, ''));
+  const stem = withoutArchiveEnding(first.name.replace(sourceExtension, ''));
   // A long name from a platform would be cut before the part that tells students apart.
   const names =
     student && (group.length > 1 || stem.length > maxNameLength) ? [key] : [stem, first.name];

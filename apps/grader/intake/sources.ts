@@ -8,17 +8,17 @@ import {
   unfenced,
 } from '../../../lib/saved-text.ts';
 import type { OwnFile } from '../../../lib/grader/sandbox/submitted.ts';
-import { sourceEnding } from '../../../lib/exercise/imports.ts';
+import { sourceExtension } from '../../../lib/exercise/imports.ts';
 import type { File } from './items.ts';
 import { Refused } from './items.ts';
 
 export const isSource = (name: string): boolean =>
-  (sourceEnding.test(name) && !/\.d\.ts$/i.test(name)) || /^exercise[^.]*(\.txt)?$/i.test(name);
+  (sourceExtension.test(name) && !/\.d\.ts$/i.test(name)) || /^exercise[^.]*(\.txt)?$/i.test(name);
 
 /** `exercise` for `Exercise.TS`. */
 export const stemOf = (name: string): string =>
   name
-    .replace(sourceEnding, '')
+    .replace(sourceExtension, '')
     .replace(/\.txt$/i, '')
     .toLowerCase();
 

@@ -8,7 +8,7 @@ import { fillingOf } from '../../grader/exercises.ts';
 import { inheritedIn } from '../../grader/inherited.ts';
 import { needsIn } from '../../grader/rule-needs.ts';
 import { rulesWrittenIn } from '../../../lib/exercise/gaps.ts';
-import type { SourceText, Texts } from '../../../lib/exercise/rule-code.ts';
+import type { SourceText, TextsByPath } from '../../../lib/exercise/rule-code.ts';
 import { textOf } from '../../../lib/root.ts';
 import { capstoneStarter, lessonFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -73,7 +73,7 @@ function wordsFor(rule: string, lesson: string): Pick<Lesson, 'anchor' | 'html'>
 }
 
 /** An exercise, what it or our rules for its gaps import, and what steps it in the sandbox. */
-function importedBy({ file, text }: SourceText): Texts {
+function importedBy({ file, text }: SourceText): TextsByPath {
   const found = new Set([file, host]);
   for (const each of found) {
     for (const { fileName } of ts.preProcessFile(textOf(each) + (each === file ? text : ''))
@@ -85,7 +85,7 @@ function importedBy({ file, text }: SourceText): Texts {
 }
 
 /** The declarations of the language itself and of what the sandbox adds, without those of a browser or of Node. */
-export function languageFiles(): Texts {
+export function languageFiles(): TextsByPath {
   const found = new Set(['lib.es2023.d.ts']);
   const texts: Record<string, string> = {
     'globals.d.ts': textOf('lib/grader/sandbox/submission-globals.d.ts'),

@@ -1,12 +1,12 @@
 // How far a capstone gets: which failure holds back the later milestones, and which one to look at first.
 
 import { safetyTest, testsOf } from '../../../lib/grader/score/score.ts';
-import type { Unscored } from '../../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../../lib/grader/report/manifest.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 
-type Results = readonly Unscored[];
+type Results = readonly UnscoredResult[];
 
 const passes = (stage: Assignment, name: string, results: Results) =>
   results.some((test) => test.id === `${stage.name}/${name}` && isPassed(test));

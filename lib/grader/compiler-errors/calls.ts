@@ -5,9 +5,9 @@ import { pathInPackage } from '../../exercise/imports.ts';
 import { importedPaths } from '../../exercise/outline.ts';
 import { stateFile } from '../../chapter/files.ts';
 import { errorCode } from './error-codes.ts';
-import type { Code, Fixer, Show } from './fix.ts';
-import { isOurs, methodCall, parametersAround, partsOf } from './fix.ts';
-import { fieldIn, fieldMeant, isUnknown } from './names.ts';
+import type { CheckedFile, Fixer, PrintFixed } from './fix.ts';
+import { isOurs, matchMethodCall, parametersAround, unionMembers } from './fix.ts';
+import { fieldIn, guessIntendedField, isUndeclaredName } from './names.ts';
 
 interface Export {
   readonly symbol: ts.Symbol;
@@ -21,7 +21,7 @@ const pathOf = ({ fileName }: ts.SourceFile) =>
 const chapterOf = (file: ts.SourceFile) => pathOf(file)?.split('/')[1] ?? '';
 
 /** What a student can import, the latest chapter first, because its version of a function replaces the earlier ones. */
-export function exportsFor(code: Code): Export[] {
+export function listImportable(code: CheckedFile): Export[] {
   const { program, checker } = code;
   const own = chapterOf(code.file);
   const found = program.getSourceFiles().flatMap((file) => {
@@ -42,7 +42,7 @@ export function exportsFor(code: Code): Export[] {
 }
 
 /** The import statement for a symbol, in the style of the file's other imports. */
-export function importOf({ symbol, path }: Export, { file }: Code): string {
+export function formatImport({ symbol, path }: Export, { file }: CheckedFile): string {
   const own = chapterOf(file);
   const from = importedPaths(file.text).some((each) => pathInPackage(each) !== undefined)
     ? `raft-notebook/${path}`
@@ -54,15 +54,15 @@ export function importOf({ symbol, path }: Export, { file }: Code): string {
   return `${keyword} { ${symbol.name} } from '${from}';`;
 }
 
-const notImported = (node: ts.Node, code: Code): Export | undefined =>
-  isUnknown(node, code) && !fieldMeant(node, code)
-    ? exportsFor(code).find(({ symbol }) => symbol.name === node.text)
+const notImported = (node: ts.Node, code: CheckedFile): Export | undefined =>
+  isUndeclaredName(node, code) && !guessIntendedField(node, code)
+    ? listImportable(code).find(({ symbol }) => symbol.name === node.text)
     : undefined;
 
-export const signatureOf = (symbol: ts.Symbol, { checker }: Code) =>
+export const signatureOf = (symbol: ts.Symbol, { checker }: CheckedFile) =>
   checker.getTypeOfSymbol(symbol).getCallSignatures()[0];
 
-const parametersOf = (signature: ts.Signature, { checker }: Code) =>
+const parametersOf = (signature: ts.Signature, { checker }: CheckedFile) =>
   signature.parameters.map((symbol) => {
     const declaration = symbol.valueDeclaration;
     const type = checker.getTypeOfSymbol(symbol);
@@ -74,11 +74,11 @@ const parametersOf = (signature: ts.Signature, { checker }: Code) =>
   });
 
 /** For each parameter, an argument that was given, or else what the rule has at hand. `…` is left to the student. */
-export function argumentsFor(
+export function suggestArguments(
   signature: ts.Signature,
   given: readonly ts.Expression[],
   at: ts.Node,
-  code: Code,
+  code: CheckedFile,
 ) {
   const { checker, typeOf } = code;
   const left = new Set(given);
@@ -91,7 +91,7 @@ export function argumentsFor(
     (hasSessions && type.getNonNullableType().getProperty('client') !== undefined);
   return parametersOf(signature, code).flatMap(
     ({ name, type, isOptional }): (ts.Node | string)[] => {
-      const isObject = partsOf(type).every(
+      const isObject = unionMembers(type).every(
         (each) =>
           !checker.isArrayType(each) &&
           each.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection),
@@ -105,7 +105,7 @@ export function argumentsFor(
       if (found) return [found];
       if (isOptional) return isMeant(type) ? ['…'] : [];
       // The message that has arrived would fit, but is not the one to send.
-      const parameter = isObject && !methodCall(at) ? around.find(fits) : undefined;
+      const parameter = isObject && !matchMethodCall(at) ? around.find(fits) : undefined;
       if (parameter || name === undefined) return [parameter?.getText() ?? '…'];
       if (inScope.some((each) => each.name === name)) return [name];
       const field = fieldIn(around, [name], code);
@@ -114,7 +114,7 @@ export function argumentsFor(
   );
 }
 
-export const shown = (all: readonly (ts.Node | string)[], show: Show) =>
+export const formatArguments = (all: readonly (ts.Node | string)[], show: PrintFixed) =>
   all.map((each) => (typeof each === 'string' ? each : show(each))).join(', ');
 
 const calls: Fixer = (node, code) => {
@@ -141,7 +141,7 @@ const calls: Fixer = (node, code) => {
     missing !== undefined ||
     given.some((each) => errorAt(each)?.code === errorCode.argumentNotAssignable);
   if ((!isMiscounted && !isRefused) || given.some(ts.isSpreadElement)) return undefined;
-  const all = argumentsFor(signature, given, node, code);
+  const all = suggestArguments(signature, given, node, code);
   // An argument that is wrong in itself fits anywhere, so it has to be fixed first.
   if (all.includes('…') && given.some((each) => typeOf(each).flags & ts.TypeFlags.Any))
     return undefined;
@@ -159,14 +159,14 @@ const calls: Fixer = (node, code) => {
   });
   return {
     why: `\`${callee.getText()}\` takes ${names.length > 0 ? `\`(${names.join(', ')})\`` : 'no arguments'}.`,
-    write: (show) => `${call ? show(callee) : callee.getText()}(${shown(all, show)})`,
-    ...(missing && { needs: importOf(missing, code) }),
+    write: (show) => `${call ? show(callee) : callee.getText()}(${formatArguments(all, show)})`,
+    ...(missing && { needs: formatImport(missing, code) }),
   };
 };
 
 const imports: Fixer = (node, code) => {
   const missing = notImported(node, code);
-  return missing && { why: '', write: () => node.getText(), needs: importOf(missing, code) };
+  return missing && { why: '', write: () => node.getText(), needs: formatImport(missing, code) };
 };
 
 export const callFixers: readonly Fixer[] = [calls, imports];

@@ -1,23 +1,23 @@
 // Fixes code that treats a list or a record of the state as a Set, a Map, or a counter, or changes one that is read-only.
 
 import ts from 'typescript';
-import type { Code, Fix, Fixer, Show } from './fix.ts';
-import { assignment, change, isNumber, isStatement } from './fix.ts';
-import { methodCall, parametersAround } from './fix.ts';
+import type { CheckedFile, Fix, Fixer, PrintFixed } from './fix.ts';
+import { matchAssignment, matchMutation, isNumber, isStatement } from './fix.ts';
+import { matchMethodCall, parametersAround } from './fix.ts';
 
-export const isList = (node: ts.Node, code: Code): boolean =>
+export const isList = (node: ts.Node, code: CheckedFile): boolean =>
   ts.isPropertyAccessExpression(node) && code.checker.isArrayType(code.typeOf(node));
 
-export const isRecord = (node: ts.Node, code: Code): boolean =>
+export const isRecord = (node: ts.Node, code: CheckedFile): boolean =>
   ts.isPropertyAccessExpression(node) && code.typeOf(node).getStringIndexType() !== undefined;
 
-const isReadOnlyField = (node: ts.Node, { checker }: Code): boolean =>
+const isReadOnlyField = (node: ts.Node, { checker }: CheckedFile): boolean =>
   (checker.getSymbolAtLocation(node)?.declarations ?? []).some(
     (each) => ts.getCombinedModifierFlags(each) & ts.ModifierFlags.Readonly,
   );
 
 /** Whether it is a field that nothing can be assigned to: one of a message, of the state in a condition, or `me.peers`. */
-function isFixed(node: ts.Node, code: Code): boolean {
+function isFixed(node: ts.Node, code: CheckedFile): boolean {
   if (!ts.isPropertyAccessExpression(node) || !ts.isIdentifier(node.expression)) return false;
   const owner = code.typeOf(node.expression);
   const isMessage = owner.getProperty('from') && owner.getProperty('type');
@@ -26,7 +26,7 @@ function isFixed(node: ts.Node, code: Code): boolean {
   );
 }
 
-function isReadOnly(node: ts.Node, code: Code): boolean {
+function isReadOnly(node: ts.Node, code: CheckedFile): boolean {
   const { checker, typeOf } = code;
   if (ts.isElementAccessExpression(node))
     return checker.getIndexInfosOfType(typeOf(node.expression)).some((each) => each.isReadonly);
@@ -36,7 +36,7 @@ function isReadOnly(node: ts.Node, code: Code): boolean {
 }
 
 /** An assignment that copies whatever is read-only around its target. */
-function assigned(target: ts.Node, value: string, show: Show, code: Code): string {
+function assigned(target: ts.Node, value: string, show: PrintFixed, code: CheckedFile): string {
   if (ts.isNonNullExpression(target)) return assigned(target.expression, value, show, code);
   const isPart = ts.isElementAccessExpression(target) || ts.isPropertyAccessExpression(target);
   if (!isPart || !isReadOnly(target, code)) return `${show(target)} = ${value}`;
@@ -48,17 +48,17 @@ function assigned(target: ts.Node, value: string, show: Show, code: Code): strin
 const readOnly = (node: ts.Node) =>
   `\`${(ts.isNonNullExpression(node) ? node.expression : node).getText()}\` is read-only, so replace it with a copy.`;
 
-const replaced = (target: ts.Node, why: string, code: Code, value: Fix['write']): Fix => ({
+const replaced = (target: ts.Node, why: string, code: CheckedFile, value: Fix['write']): Fix => ({
   why,
   write: (show) => assigned(target, value(show), show, code),
 });
 
 const listMethods: Fixer = (node, code) => {
-  const call = methodCall(node);
+  const call = matchMethodCall(node);
   if (!call || !isList(call.owner, code)) return undefined;
   const { owner: list, name, given } = call;
   if (code.typeOf(list).getProperty(name)) return undefined;
-  const items = (show: Show) => given.map(show).join(', ');
+  const items = (show: PrintFixed) => given.map(show).join(', ');
   const noSet = 'This is a list, because the state can hold no `Set`.';
   if (name === 'has' || name === 'contains')
     return { why: noSet, write: (show) => `${show(list)}.includes(${items(show)})` };
@@ -93,14 +93,18 @@ const listValues: Fixer = (node, code) => {
     if (name)
       return { why: noCount, write: (show) => `${show(node.expression)}.${show(name)}.length` };
   }
-  const { target: list } = change(node) ?? {};
-  if (list && ts.isElementAccessExpression(list) && assignment(node)?.right.getText() === 'true') {
+  const { target: list } = matchMutation(node) ?? {};
+  if (
+    list &&
+    ts.isElementAccessExpression(list) &&
+    matchAssignment(node)?.right.getText() === 'true'
+  ) {
     const { expression: names, argumentExpression: name } = list;
-    const value = (show: Show) => `[...new Set([...${show(names)}, ${show(name)}])]`;
+    const value = (show: PrintFixed) => `[...new Set([...${show(names)}, ${show(name)}])]`;
     if (isList(names, code)) return replaced(names, 'This is a list of names.', code, value);
   }
   if (!list || !ts.isPropertyAccessExpression(list) || !isList(list, code)) return undefined;
-  const { right } = assignment(node) ?? {};
+  const { right } = matchAssignment(node) ?? {};
   if (!right) {
     const message = parametersAround(node).find((each) => code.typeOf(each).getProperty('from'));
     const name = `${(message ? message.name : list.expression).getText()}.${message ? 'from' : 'id'}`;
@@ -126,7 +130,7 @@ export const byName = (record: ts.Node): string =>
 function filled(
   record: ts.Node,
   value: ts.Node,
-  code: Code,
+  code: CheckedFile,
   [peer = 'peer', ...more]: readonly string[] = [],
   names?: ts.Node,
 ): Fix | undefined {
@@ -141,7 +145,7 @@ function filled(
   );
 }
 
-function without(record: ts.Node, key: ts.Node, why: string, code: Code): Fix {
+function without(record: ts.Node, key: ts.Node, why: string, code: CheckedFile): Fix {
   const name = key.getText() === 'key' ? 'each' : 'key';
   return replaced(
     record,
@@ -153,7 +157,7 @@ function without(record: ts.Node, key: ts.Node, why: string, code: Code): Fix {
 }
 
 const recordMethods: Fixer = (node, code) => {
-  const call = methodCall(node);
+  const call = matchMethodCall(node);
   if (!call || !isRecord(call.owner, code) || call.name in Object.prototype) return undefined;
   const { owner: record, name, given } = call;
   const [key, value] = given;
@@ -178,7 +182,7 @@ const recordMethods: Fixer = (node, code) => {
       : { why, write: (show) => `${show(record)}[${show(key)}] = ${show(value)}` };
   }
   if (!/^(filter|map|some|every|reduce|sort|toSorted)$/.test(name)) return undefined;
-  const rest = (show: Show) =>
+  const rest = (show: PrintFixed) =>
     /sort/i.test(name) && !key ? '(a, b) => a - b' : given.map(show).join(', ');
   return { why, write: (show) => `Object.values(${show(record)}).${name}(${rest(show)})` };
 };
@@ -189,12 +193,12 @@ const recordValues: Fixer = (node, code) => {
       why: byName(node.expression),
       write: (show) => `...Object.values(${show(node.expression)})`,
     };
-  const { left: record, right } = assignment(node) ?? {};
+  const { left: record, right } = matchAssignment(node) ?? {};
   if (!record || !right || !isRecord(record, code)) return undefined;
   if (/^(\[\]|new Map(<.*>)?\(\))$/.test(right.getText()))
     return replaced(record, byName(record), code, () => '{}');
   if (isNumber(right, code)) return filled(record, right, code);
-  const { owner, name, given: [first] = [] } = methodCall(right) ?? {};
+  const { owner, name, given: [first] = [] } = matchMethodCall(right) ?? {};
   if (first && name === 'fill') return filled(record, first, code);
   if (!first || name !== 'map' || !ts.isArrowFunction(first) || ts.isBlock(first.body))
     return undefined;
@@ -208,7 +212,7 @@ const inPlace: Fixer = (node, code) => {
     const { expression: record, argumentExpression: key } = node.expression;
     if (isReadOnly(node.expression, code)) return without(record, key, readOnly(record), code);
   }
-  const { target, value } = change(node) ?? {};
+  const { target, value } = matchMutation(node) ?? {};
   if (!target || !value || !isStatement(node) || !isReadOnly(target, code)) return undefined;
   const owner = target.getChildAt(0);
   // The numbers of a log follow from its entries, and a list has no copy with keys.

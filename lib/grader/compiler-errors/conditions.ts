@@ -2,14 +2,14 @@
 
 import ts from 'typescript';
 import type { Fixer } from './fix.ts';
-import { assignment } from './fix.ts';
+import { matchAssignment } from './fix.ts';
 
 const isTested = (node: ts.Node): boolean =>
   ts.isIfStatement(node.parent) ||
   (ts.isParenthesizedExpression(node.parent) && isTested(node.parent));
 
-export const assignedInTest: Fixer = (node, { errorAt }) => {
-  const { left, right } = assignment(node) ?? {};
+export const fixAssignmentInCondition: Fixer = (node, { errorAt }) => {
+  const { left, right } = matchAssignment(node) ?? {};
   if (!left || !right || !ts.isPropertyAccessExpression(left)) return undefined;
   // A condition gets a read-only state, so the compiler objects to the field.
   const isRefused = !ts.isExpressionStatement(node.parent) && errorAt(left.name) !== undefined;
@@ -38,4 +38,4 @@ const withoutReturn: Fixer = (node, { typeOf }) => {
   };
 };
 
-export const conditionFixers: readonly Fixer[] = [assignedInTest, withoutReturn];
+export const conditionFixers: readonly Fixer[] = [fixAssignmentInCondition, withoutReturn];

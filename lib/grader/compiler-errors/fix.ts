@@ -3,21 +3,21 @@
 import ts from 'typescript';
 
 /** Gives the text of a node, with the fixes inside it. */
-export type Show = (node: ts.Node) => string;
+export type PrintFixed = (node: ts.Node) => string;
 
 /** What to write in place of one node. */
 export interface Fix {
   /** Whole sentences, with code between backticks. */
   readonly why: string;
-  readonly write: (show: Show) => string;
+  readonly write: (show: PrintFixed) => string;
   /** An import that the new code needs. */
   readonly needs?: string;
 }
 
-export type Fixer = (node: ts.Node, code: Code) => Fix | undefined;
+export type Fixer = (node: ts.Node, code: CheckedFile) => Fix | undefined;
 
 /** A student's file, as the compiler sees it. */
-export interface Code {
+export interface CheckedFile {
   readonly file: ts.SourceFile;
   readonly program: ts.Program;
   readonly checker: ts.TypeChecker;
@@ -28,36 +28,36 @@ export interface Code {
 }
 
 /** `me.log.push(entry)` in its parts. */
-export function methodCall(node: ts.Node) {
+export function matchMethodCall(node: ts.Node) {
   if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return;
   const { expression: owner, name } = node.expression;
   return { owner, name: name.text, given: node.arguments };
 }
 
 /** `a = b` in its parts. */
-export const assignment = (node: ts.Node) =>
+export const matchAssignment = (node: ts.Node) =>
   ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.EqualsToken
     ? node
     : undefined;
 
 /** What `a = b`, `a += b`, or `a++` changes, and its new value. */
-export function change(node: ts.Node) {
+export function matchMutation(node: ts.Node) {
   if (ts.isPostfixUnaryExpression(node) || ts.isPrefixUnaryExpression(node)) {
     const [, sign] = /^([+-])\1$/.exec(ts.tokenToString(node.operator) ?? '') ?? [];
     const target: ts.Expression = node.operand;
-    return sign ? { target, value: (show: Show) => `${show(target)} ${sign} 1` } : undefined;
+    return sign ? { target, value: (show: PrintFixed) => `${show(target)} ${sign} 1` } : undefined;
   }
   if (!ts.isBinaryExpression(node)) return undefined;
   const { left: target, operatorToken, right } = node;
   const [, operator] = /^(|[+-]|\?\?|\|\|)=$/.exec(operatorToken.getText()) ?? [];
   if (operator === undefined) return undefined;
-  const value = (show: Show) =>
-    operator ? `${show(target)} ${operator} ${operand(right, show)}` : show(right);
+  const value = (show: PrintFixed) =>
+    operator ? `${show(target)} ${operator} ${asOperand(right, show)}` : show(right);
   return { target, value };
 }
 
 /** The text of a node that can stand beside an operator. */
-export const operand = (node: ts.Node, show: Show): string =>
+export const asOperand = (node: ts.Node, show: PrintFixed): string =>
   ts.isBinaryExpression(node) || ts.isConditionalExpression(node) ? `(${show(node)})` : show(node);
 
 /** Whether nothing uses the value of an expression. */
@@ -67,20 +67,23 @@ export const isEquality = (node: ts.Node): node is ts.BinaryExpression =>
   ts.isBinaryExpression(node) && /^[=!]==?$/.test(node.operatorToken.getText());
 
 /** The files that a student imports and has not written. */
-export const isOurs = ({ fileName, isDeclarationFile }: ts.SourceFile, { file }: Code): boolean =>
+export const isOurs = (
+  { fileName, isDeclarationFile }: ts.SourceFile,
+  { file }: CheckedFile,
+): boolean =>
   !isDeclarationFile && fileName !== file.fileName && !fileName.endsWith('/exercise.ts');
 
-export const isNumber = (node: ts.Node, { typeOf }: Code): boolean =>
+export const isNumber = (node: ts.Node, { typeOf }: CheckedFile): boolean =>
   (typeOf(node).flags & ts.TypeFlags.NumberLike) !== 0;
 
-export const partsOf = (type: ts.Type): readonly ts.Type[] =>
+export const unionMembers = (type: ts.Type): readonly ts.Type[] =>
   type.isUnion() ? type.types : [type];
 
 export const isOptional = ({ flags }: ts.Symbol): boolean =>
   (flags & ts.SymbolFlags.Optional) !== 0;
 
 /** Lists field names in backticks, with a question mark after each optional one. */
-export const sayFields = (fields: readonly ts.Symbol[]): string =>
+export const formatFieldNames = (fields: readonly ts.Symbol[]): string =>
   fields.map((each) => `\`${each.name}${isOptional(each) ? '?' : ''}\``).join(', ');
 
 /** The parameters of the functions around a node, the innermost first. */

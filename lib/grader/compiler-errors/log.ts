@@ -2,15 +2,15 @@
 // would compile, and be off by one. For the same reason, each fix says which indexes it means.
 
 import ts from 'typescript';
-import type { Code, Fix, Fixer, Show } from './fix.ts';
-import { assignment, isStatement, methodCall, operand } from './fix.ts';
+import type { CheckedFile, Fix, Fixer, PrintFixed } from './fix.ts';
+import { matchAssignment, isStatement, matchMethodCall, asOperand } from './fix.ts';
 
 const fromOne = 'The log counts from 1, as in the paper, and its last index is `lastIndex`.';
 const immutable = 'A log never changes in place, so assign the new one.';
 const upTo = '`upTo(i)` keeps the entries up to and including index i, counting from 1.';
 
-export function isLog(node: ts.Node, code: Code): boolean {
-  const call = methodCall(node);
+export function isLog(node: ts.Node, code: CheckedFile): boolean {
+  const call = matchMethodCall(node);
   if (call && (call.name === 'concat' || (call.name === 'slice' && isZero(call.given[0]))))
     return isLog(call.owner, code);
   const { symbol } = code.typeOf(node);
@@ -33,22 +33,22 @@ const endsPrefix = (node: ts.Node) =>
   );
 
 /** The last index before the place at which an array would be cut. */
-function before(cut: ts.Expression, show: Show): string {
+function before(cut: ts.Expression, show: PrintFixed): string {
   const [base, by] = shifted(cut);
   if (isZero(cut)) return '0';
   if (endsPrefix(base) && by >= 0) return show(base);
-  return by === 1 ? show(base) : by === -1 ? show(cut) : `${operand(cut, show)} - 1`;
+  return by === 1 ? show(base) : by === -1 ? show(cut) : `${asOperand(cut, show)} - 1`;
 }
 
 /** The first index after that place. */
-function after(cut: ts.Expression, show: Show): string {
+function after(cut: ts.Expression, show: PrintFixed): string {
   const [base, by] = shifted(cut);
   if (isZero(cut)) return '1';
   if (by === 0 && endsPrefix(base)) return `${show(base)} + 1`;
   return show(by === -1 ? base : cut);
 }
 
-function listOf(items: readonly ts.Expression[], show: Show): string {
+function listOf(items: readonly ts.Expression[], show: PrintFixed): string {
   const [only] = items;
   if (only && items.length === 1 && ts.isSpreadElement(only)) return show(only.expression);
   return `[${items.map(show).join(', ')}]`;
@@ -60,7 +60,7 @@ const compacted = (log: ts.Node, cut: ts.Expression, from = log): Fix => ({
     `${show(log)} = ${show(from)}.compactedTo(${before(cut, show)}, ${show(log)}.termAt(${before(cut, show)}) ?? 0)`,
 });
 
-const isLength = (node: ts.Node, code: Code): node is ts.PropertyAccessExpression =>
+const isLength = (node: ts.Node, code: CheckedFile): node is ts.PropertyAccessExpression =>
   ts.isPropertyAccessExpression(node) &&
   /^(length|size)$/.test(node.name.text) &&
   isLog(node.expression, code);
@@ -79,7 +79,8 @@ const length: Fixer = (node, code) => {
   const [base, by] = ts.isExpression(node) ? shifted(node) : [node, 0];
   if (!isLength(base, code) || by > 0) return undefined;
   // Where an array begins with a dummy entry, its length is the index after the last one.
-  const isNext = by === 0 && /\bnextIndex\[/.test(assignment(node.parent)?.left.getText() ?? '');
+  const isNext =
+    by === 0 && /\bnextIndex\[/.test(matchAssignment(node.parent)?.left.getText() ?? '');
   return {
     why: fromOne,
     write: (show) => `${show(base.expression)}.lastIndex${isNext ? ' + 1' : ''}`,
@@ -87,8 +88,8 @@ const length: Fixer = (node, code) => {
 };
 
 /** The log and the index of `log[index]` or `log.at(index)`. Without an index, it is the last entry. */
-function entryIn(node: ts.Node, code: Code) {
-  const call = methodCall(node);
+function entryIn(node: ts.Node, code: CheckedFile) {
+  const call = matchMethodCall(node);
   const [log, index] = ts.isElementAccessExpression(node)
     ? [node.expression, node.argumentExpression]
     : call && /^(at|get)$/.test(call.name)
@@ -125,7 +126,7 @@ function isTested({ parent }: ts.Node): boolean {
 /** `?? 0` after a term, unless the code is ready for a missing one. */
 export function orZero(term: string, node: ts.Node): string {
   if (isTested(node)) return term;
-  return ts.isBinaryExpression(node.parent) && !assignment(node.parent)
+  return ts.isBinaryExpression(node.parent) && !matchAssignment(node.parent)
     ? `(${term} ?? 0)`
     : `${term} ?? 0`;
 }
@@ -136,14 +137,15 @@ export const entryAt = (log: string, index: string, node: ts.Node): string =>
 /** `log[index]` and `log[index].term`. */
 const reading: Fixer = (node, code) => {
   const isTerm = ts.isPropertyAccessExpression(node) && node.name.text === 'term';
-  const call = isTerm && code.errorAt(node.expression) ? methodCall(node.expression) : undefined;
+  const call =
+    isTerm && code.errorAt(node.expression) ? matchMethodCall(node.expression) : undefined;
   const found =
     call?.name === 'entryAt' && isLog(call.owner, code)
       ? { log: call.owner, index: call.given[0], why: 'The log may have no entry at that index.' }
       : entryIn(isTerm ? node.expression : node, code);
-  if (!found || assignment(node.parent)?.left === node) return undefined;
+  if (!found || matchAssignment(node.parent)?.left === node) return undefined;
   const { log, index, why } = found;
-  const write = (show: Show) => {
+  const write = (show: PrintFixed) => {
     const at = index && (isZero(index) ? '1' : show(index));
     if (!isTerm) return entryAt(show(log), at ?? `${show(log)}.lastIndex`, node);
     return at ? orZero(`${show(log)}.termAt(${at})`, node) : `${show(log)}.lastTerm`;
@@ -153,9 +155,9 @@ const reading: Fixer = (node, code) => {
 
 /** Assignments to a log, to its length, and to one of its entries. */
 const assigning: Fixer = (node, code) => {
-  const { left, right } = assignment(node) ?? {};
+  const { left, right } = matchAssignment(node) ?? {};
   if (!left || !right) return undefined;
-  const becomes = (log: ts.Node, why: string, calls: (show: Show) => string): Fix => ({
+  const becomes = (log: ts.Node, why: string, calls: (show: PrintFixed) => string): Fix => ({
     why,
     write: (show) => `${show(log)} = ${show(log)}.${calls(show)}`,
   });
@@ -167,11 +169,11 @@ const assigning: Fixer = (node, code) => {
     return becomes(
       log,
       'To replace an entry, cut the log before it, and append. That also deletes all later entries, so do it only if the terms conflict or the index is new.',
-      (show) => `upTo(${operand(index, show)} - 1).append([${show(right)}])`,
+      (show) => `upTo(${asOperand(index, show)} - 1).append([${show(right)}])`,
     );
   }
   if (!isLog(left, code)) return undefined;
-  const call = methodCall(right);
+  const call = matchMethodCall(right);
   const [cut, end] = call?.name === 'slice' && isLog(call.owner, code) ? call.given : [];
   if (cut && !end) return compacted(left, cut, call?.owner);
   if (call?.name === 'filter') return becomes(left, upTo, () => 'upTo(…)');
@@ -191,11 +193,11 @@ const assigning: Fixer = (node, code) => {
 
 /** The methods of arrays that add or remove entries. */
 const methods: Fixer = (node, code) => {
-  const call = methodCall(node);
+  const call = matchMethodCall(node);
   if (!call || !isLog(call.owner, code)) return undefined;
   const { owner: log, name, given } = call;
   const [first, second, ...items] = given;
-  const gives = (why: string, calls: (show: Show) => string): Fix => ({
+  const gives = (why: string, calls: (show: PrintFixed) => string): Fix => ({
     why: isStatement(node) && why !== immutable ? `${immutable} ${why}` : why,
     write: (show) => `${isStatement(node) ? `${show(log)} = ` : ''}${show(log)}.${calls(show)}`,
   });
@@ -206,7 +208,7 @@ const methods: Fixer = (node, code) => {
   if (name === 'concat' || (name === 'append' && (isOneEntry || ts.isSpreadElement(first)))) {
     const isList = (each: ts.Node) =>
       !ts.isSpreadElement(each) && !code.typeOf(each).getProperty('term');
-    const joined = (show: Show) =>
+    const joined = (show: PrintFixed) =>
       given.map((each) => `${isList(each) ? '...' : ''}${show(each)}`).join(', ');
     return gives('`append` takes a list of entries.', (show) =>
       second
@@ -217,7 +219,7 @@ const methods: Fixer = (node, code) => {
   if (name === 'splice' && isZero(first) && second && items.length === 0)
     return compacted(log, second);
   if (name === 'splice' || name === 'truncate') {
-    const more = (show: Show) => (items.length > 0 ? `.append(${listOf(items, show)})` : '');
+    const more = (show: PrintFixed) => (items.length > 0 ? `.append(${listOf(items, show)})` : '');
     const why = second
       ? `${upTo} It takes no count, because all later entries have to go, too.`
       : upTo;
@@ -225,7 +227,8 @@ const methods: Fixer = (node, code) => {
   }
   if (name !== 'slice') return undefined;
   if (isZero(first) && second) return gives(upTo, (show) => `upTo(${before(second, show)})`);
-  const limit = (show: Show) => (second ? `, ${show(second)} - ${operand(first, show)}` : '');
+  const limit = (show: PrintFixed) =>
+    second ? `, ${show(second)} - ${asOperand(first, show)}` : '';
   return {
     why: '`entriesFrom(i, limit)` lists the entries from index i on, counting from 1.',
     write: (show) => `${show(log)}.entriesFrom(${after(first, show)}${limit(show)})`,

@@ -1,12 +1,24 @@
 // Fixes a message that is written out with the wrong fields.
 
 import ts from 'typescript';
-import { argumentsFor, exportsFor, importOf, shown, signatureOf } from './calls.ts';
-import type { Code, Fix, Fixer, Show } from './fix.ts';
-import { isOptional, methodCall, parametersAround, partsOf, sayFields } from './fix.ts';
+import {
+  suggestArguments,
+  listImportable,
+  formatImport,
+  formatArguments,
+  signatureOf,
+} from './calls.ts';
+import type { CheckedFile, Fix, Fixer, PrintFixed } from './fix.ts';
+import {
+  isOptional,
+  matchMethodCall,
+  parametersAround,
+  unionMembers,
+  formatFieldNames,
+} from './fix.ts';
 import { synonymsOf } from './names.ts';
 
-function typeNameOf(message: ts.Type, { checker }: Code): string | undefined {
+function typeNameOf(message: ts.Type, { checker }: CheckedFile): string | undefined {
   const field = message.getProperty('type');
   const type = field && checker.getTypeOfSymbol(field);
   return type?.isStringLiteral() ? type.value : undefined;
@@ -17,9 +29,9 @@ function madeBy(
   message: ts.Type,
   node: ts.ObjectLiteralExpression,
   kept: ReadonlyMap<string, Fix['write']>,
-  code: Code,
+  code: CheckedFile,
 ): Fix | undefined {
-  const makers = exportsFor(code).filter(({ symbol }) => {
+  const makers = listImportable(code).filter(({ symbol }) => {
     const made = symbol.flags & ts.SymbolFlags.Value && signatureOf(symbol, code)?.getReturnType();
     return made && typeNameOf(made, code) && code.checker.isTypeAssignableTo(made, message);
   });
@@ -34,7 +46,7 @@ function madeBy(
       signature.parameters.some((parameter) => parameter.name === each.name.getText()),
     )
     .map(({ initializer }) => initializer);
-  const all = argumentsFor(signature, values, node, code);
+  const all = suggestArguments(signature, values, node, code);
   if (all.includes('…')) return undefined;
   const isFilledIn = (field: string) =>
     ['type', 'term'].includes(field) || signature.parameters.some((each) => each.name === field);
@@ -43,23 +55,23 @@ function madeBy(
   return {
     why: `This message has more fields here than in Figure 2, and \`${name}\` fills them in.`,
     write(show) {
-      const call = `${name}(${shown(all, show)})`;
+      const call = `${name}(${formatArguments(all, show)})`;
       return others.length === 0
         ? call
         : `{ ...${call}, ${others.map((each) => each(show)).join(', ')} }`;
     },
-    ...(!isImported && { needs: importOf(maker, code) }),
+    ...(!isImported && { needs: formatImport(maker, code) }),
   };
 }
 
 export const messageFixer: Fixer = (node, code) => {
-  const call = methodCall(node.parent);
+  const call = matchMethodCall(node.parent);
   if (!call || !ts.isObjectLiteralExpression(node) || node.properties.some(ts.isSpreadAssignment))
     return undefined;
   const { checker, typeOf } = code;
   const given = new Map(node.properties.map((each) => [each.name?.getText() ?? '', each]));
   const body = typeOf(node.parent.getChildAt(0)).getCallSignatures()[0]?.parameters.at(-1);
-  const kinds = (body ? partsOf(checker.getTypeOfSymbol(body)) : []).filter((each) =>
+  const kinds = (body ? unionMembers(checker.getTypeOfSymbol(body)) : []).filter((each) =>
     typeNameOf(each, code),
   );
   const event = parametersAround(node)
@@ -108,10 +120,12 @@ export const messageFixer: Fixer = (node, code) => {
   const sender = extra.some(isSender)
     ? ' The receiver finds the sender in `from`, which is filled in for you.'
     : '';
-  const write = (show: Show) => {
+  const write = (show: PrintFixed) => {
     const written = [...kept.values()].map((each) => each(show));
     const start = given.has('type') ? [] : [`type: '${type}'`];
     return `{ ${[...start, ...written, ...open.map((name) => `${name}: …`)].join(', ')} }`;
   };
-  return made ?? { why: `The fields of \`${type}\` are ${sayFields(fields)}.${sender}`, write };
+  return (
+    made ?? { why: `The fields of \`${type}\` are ${formatFieldNames(fields)}.${sender}`, write }
+  );
 };

@@ -2,18 +2,18 @@
 
 import ts from 'typescript';
 import { byName, isList, isRecord } from './collections.ts';
-import { assignedInTest } from './conditions.ts';
+import { fixAssignmentInCondition } from './conditions.ts';
 import type { Fixer } from './fix.ts';
-import { isEquality, isNumber, isStatement, methodCall, partsOf } from './fix.ts';
+import { isEquality, isNumber, isStatement, matchMethodCall, unionMembers } from './fix.ts';
 import { entryAt, isLog } from './log.ts';
-import type { suspects } from './suspects.ts';
+import type { suspiciousLinePatterns } from './suspects.ts';
 
 /** The fixers for code that compiles but misleads. Each sees only the lines that match its pattern in suspects.ts. */
-export const misleading: Readonly<Record<keyof typeof suspects, Fixer>> = {
+export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePatterns, Fixer>> = {
   unused(node, code) {
     if (!ts.isCallExpression(node) || !isStatement(node)) return undefined;
     let target = node.expression.getText() === 'applyCommand' ? node.arguments[0] : undefined;
-    for (let call = methodCall(node); call; call = methodCall(call.owner)) {
+    for (let call = matchMethodCall(node); call; call = matchMethodCall(call.owner)) {
       if (!/^(append|upTo|compactedTo|concat)$/.test(call.name)) return undefined;
       target = isLog(call.owner, code) || isList(call.owner, code) ? call.owner : undefined;
     }
@@ -25,7 +25,7 @@ export const misleading: Readonly<Record<keyof typeof suspects, Fixer>> = {
     };
   },
 
-  assignedInTest,
+  assignedInTest: fixAssignmentInCondition,
 
   notCalled(node, { typeOf }) {
     if (!ts.isPropertyAccessExpression(node) || !isStatement(node)) return undefined;
@@ -71,7 +71,7 @@ export const misleading: Readonly<Record<keyof typeof suspects, Fixer>> = {
   listedEntry(node, code) {
     if (!ts.isElementAccessExpression(node)) return undefined;
     const { argumentExpression: index } = node;
-    const call = methodCall(node.expression);
+    const call = matchMethodCall(node.expression);
     const isWhole = /\.(entriesFrom\(1\)|toJSON\(\))$/.test(node.expression.getText());
     // Whoever subtracts or starts at 0 knows how the list counts.
     if (!call || !isWhole || !isLog(call.owner, code) || /-|^0$/.test(index.getText()))
@@ -86,7 +86,7 @@ export const misleading: Readonly<Record<keyof typeof suspects, Fixer>> = {
     const { parent } = node;
     if (!isEquality(parent) || parent.right !== node || parent.operatorToken.getWidth() < 3)
       return undefined;
-    const nothings = partsOf(typeOf(parent.left)).flatMap(({ flags }) =>
+    const nothings = unionMembers(typeOf(parent.left)).flatMap(({ flags }) =>
       flags & ts.TypeFlags.Null ? 'null' : flags & ts.TypeFlags.Undefined ? 'undefined' : [],
     );
     const written = node.getText();
@@ -100,7 +100,7 @@ export const misleading: Readonly<Record<keyof typeof suspects, Fixer>> = {
   },
 
   sortedAsText(node, { typeOf }) {
-    const call = methodCall(node);
+    const call = matchMethodCall(node);
     if (!call || !/^(sort|toSorted)$/.test(call.name) || call.given.length > 0) return undefined;
     const item = typeOf(call.owner).getNumberIndexType();
     if (!item || !(item.flags & ts.TypeFlags.NumberLike)) return undefined;

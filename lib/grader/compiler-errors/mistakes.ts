@@ -5,14 +5,14 @@ import ts from 'typescript';
 import { callFixers } from './calls.ts';
 import { collectionFixers } from './collections.ts';
 import { conditionFixers } from './conditions.ts';
-import type { Code, Fix, Fixer } from './fix.ts';
+import type { CheckedFile, Fix, Fixer } from './fix.ts';
 import { logFixers } from './log.ts';
 import { messageFixer } from './messages.ts';
-import { misleading } from './misleading.ts';
-import { fieldMeant, nameFixers } from './names.ts';
-import { openBraceIn } from './open-brace.ts';
+import { misleadingCodeFixers } from './misleading.ts';
+import { guessIntendedField, nameFixers } from './names.ts';
+import { findUnclosedBrace } from './open-brace.ts';
 import { inPlainWords } from './plain-words.ts';
-import { suspects } from './suspects.ts';
+import { suspiciousLinePatterns } from './suspects.ts';
 
 export interface Mistake {
   /** The characters to underline. */
@@ -38,7 +38,7 @@ const fixers = [
 
 export function mistakesIn(program: ts.Program, file: ts.SourceFile): Mistake[] {
   const [unreadable] = program.getSyntacticDiagnostics(file);
-  const brace = unreadable && openBraceIn(file.text, lineAt(unreadable.start, file));
+  const brace = unreadable && findUnclosedBrace(file.text, lineAt(unreadable.start, file));
   if (brace)
     return [{ from: brace.at, to: brace.at + 1, line: brace.line, message: brace.message }];
   // After the first syntax error, the compiler only guesses what was meant.
@@ -67,27 +67,31 @@ export function mistakesIn(program: ts.Program, file: ts.SourceFile): Mistake[] 
 
 const lineAt = (at: number, file: ts.SourceFile) => file.getLineAndCharacterOfPosition(at).line + 1;
 
-function codeOf(program: ts.Program, file: ts.SourceFile, errors: readonly ts.Diagnostic[]): Code {
+function codeOf(
+  program: ts.Program,
+  file: ts.SourceFile,
+  errors: readonly ts.Diagnostic[],
+): CheckedFile {
   const checker = program.getTypeChecker();
   const byPlace = new Map(errors.map((each) => [`${each.start} ${each.length}`, each]));
-  const code: Code = {
+  const code: CheckedFile = {
     file,
     program,
     checker,
-    typeOf: (node) => fieldMeant(node, code)?.type ?? checker.getTypeAtLocation(node),
+    typeOf: (node) => guessIntendedField(node, code)?.type ?? checker.getTypeAtLocation(node),
     errorAt: (node) => byPlace.get(`${node.getStart()} ${node.getWidth()}`),
   };
   return code;
 }
 
 /** In the order of the text, and a node before those inside it. */
-function fixesIn(code: Code, errors: readonly ts.Diagnostic[]): Map<ts.Node, Fix> {
+function fixesIn(code: CheckedFile, errors: readonly ts.Diagnostic[]): Map<ts.Node, Fix> {
   const { file } = code;
   const wrong = new Set(errors.map(({ start = 0 }) => lineAt(start, file)));
-  const lookouts = new Map<string, Fixer>(Object.entries(misleading));
+  const lookouts = new Map<string, Fixer>(Object.entries(misleadingCodeFixers));
   const forLines = file.getLineStarts().map((start, place, starts) => {
     const text = file.text.slice(start, starts[place + 1]);
-    const suspected = Object.entries(suspects).flatMap(([name, looks]) =>
+    const suspected = Object.entries(suspiciousLinePatterns).flatMap(([name, looks]) =>
       looks.test(text) ? (lookouts.get(name) ?? []) : [],
     );
     return [...(wrong.has(place + 1) ? fixers : []), ...suspected];

@@ -2,8 +2,14 @@
 
 import ts from 'typescript';
 import { errorCode } from './error-codes.ts';
-import type { Code, Fixer } from './fix.ts';
-import { assignment, isEquality, methodCall, parametersAround, partsOf } from './fix.ts';
+import type { CheckedFile, Fixer } from './fix.ts';
+import {
+  matchAssignment,
+  isEquality,
+  matchMethodCall,
+  parametersAround,
+  unionMembers,
+} from './fix.ts';
 import { orZero } from './log.ts';
 
 /** What a name may mean, the most likely first. It counts only where that field exists. */
@@ -47,11 +53,15 @@ const wrongType = [
   errorCode.objectPossiblyUndefined,
 ];
 
-export const isUnknown = (node: ts.Node, { errorAt }: Code): node is ts.Identifier =>
+export const isUndeclaredName = (node: ts.Node, { errorAt }: CheckedFile): node is ts.Identifier =>
   ts.isIdentifier(node) && unknownName.includes(errorAt(node)?.code ?? 0);
 
 /** The first of these nodes that has a field at one of these paths. */
-export function fieldIn(owners: readonly ts.Node[], paths: readonly string[], { checker }: Code) {
+export function fieldIn(
+  owners: readonly ts.Node[],
+  paths: readonly string[],
+  { checker }: CheckedFile,
+) {
   for (const path of paths) {
     for (const owner of owners) {
       const type = path.split('.').reduce<ts.Type | undefined>((outer, name) => {
@@ -65,9 +75,10 @@ export function fieldIn(owners: readonly ts.Node[], paths: readonly string[], { 
 }
 
 /** The field that is meant by an unknown name or field. */
-export function fieldMeant(node: ts.Node, code: Code) {
+export function guessIntendedField(node: ts.Node, code: CheckedFile) {
   const around = () => parametersAround(node).map(({ name }) => name);
-  if (isUnknown(node, code)) return fieldIn(around(), [node.text, ...synonymsOf(node.text)], code);
+  if (isUndeclaredName(node, code))
+    return fieldIn(around(), [node.text, ...synonymsOf(node.text)], code);
   if (!ts.isPropertyAccessExpression(node)) return undefined;
   const { expression: owner, name } = node;
   const error = code.errorAt(name);
@@ -91,7 +102,7 @@ const fields: Fixer = (node, code) => {
   const { parent } = node;
   // The new name of a field is a fix of its own, so that other fixes can build on it.
   const whole = ts.isPropertyAccessExpression(parent) && parent.name === node ? parent : node;
-  const meant = fieldMeant(whole, code);
+  const meant = guessIntendedField(whole, code);
   if (!meant) return undefined;
   const name = `${meant.owner.getText()}.${meant.path}`;
   const why = `Here, \`${whole.getText()}\` is \`${name}\`.`;
@@ -102,21 +113,21 @@ const fields: Fixer = (node, code) => {
 };
 
 /** The type that the place of a value asks for. */
-function wantedAt(node: ts.Expression, { checker, typeOf }: Code): ts.Type | undefined {
+function wantedAt(node: ts.Expression, { checker, typeOf }: CheckedFile): ts.Type | undefined {
   const { parent } = node;
-  const both = isEquality(parent) ? parent : assignment(parent);
+  const both = isEquality(parent) ? parent : matchAssignment(parent);
   if (both) return both.right === node ? typeOf(both.left) : undefined;
   return checker.getContextualType(node);
 }
 
 /** `'Leader'`, `LEADER`, and `Role.Leader`. */
 const constants: Fixer = (node, code) => {
-  const isOfEnum = ts.isPropertyAccessExpression(node) && isUnknown(node.expression, code);
-  if (!ts.isStringLiteral(node) && !isOfEnum && !isUnknown(node, code)) return undefined;
+  const isOfEnum = ts.isPropertyAccessExpression(node) && isUndeclaredName(node.expression, code);
+  if (!ts.isStringLiteral(node) && !isOfEnum && !isUndeclaredName(node, code)) return undefined;
   const written = 'name' in node ? node.name.text : node.text;
   const letters = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
   const wanted = wantedAt(node, code);
-  const meant = (wanted ? partsOf(wanted) : [])
+  const meant = (wanted ? unionMembers(wanted) : [])
     .filter((each) => each.isStringLiteral())
     .find(({ value }) => letters(value) === letters(written));
   if (!meant || (ts.isStringLiteral(node) && meant.value === written)) return undefined;
@@ -135,7 +146,7 @@ const values: Fixer = (node, code) => {
   if (!isValue) return undefined;
   // The compiler complains about a value at the name that gets it.
   const isGiven =
-    assignment(parent)?.right === node ||
+    matchAssignment(parent)?.right === node ||
     ((ts.isPropertyAssignment(parent) || ts.isVariableDeclaration(parent)) &&
       parent.initializer === node);
   const error = errorAt(isGiven ? parent.getChildAt(0) : node);
@@ -156,7 +167,7 @@ const values: Fixer = (node, code) => {
   if (fits(fieldIn([node], ['id'], code)?.type))
     return { why: 'A node is known by its name.', write: () => `${text}.id` };
   // What a log appends has a fix of its own.
-  if (methodCall(parent)?.name === 'append') return undefined;
+  if (matchMethodCall(parent)?.name === 'append') return undefined;
   const item = checker.isArrayType(wanted) ? wanted.getNumberIndexType() : undefined;
   if (!item || !checker.isTypeAssignableTo(type, item)) return undefined;
   const why = `This must be a list${checker.isArrayType(item) ? ' of lists' : ''}.`;

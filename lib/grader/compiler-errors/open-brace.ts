@@ -10,7 +10,7 @@ interface Bracket {
 const commentOrString = /\/\*[^]*?(?:\*\/|$)|\/\/.*|(['"])(?:\\.|(?!\1)[^\\\n])*\1?|`[^`]*`?/g;
 
 /** Finds the unclosed `{` behind a syntax error in `errorLine`. Undefined unless a missing `}` explains the error. */
-export function openBraceIn(text: string, errorLine: number) {
+export function findUnclosedBrace(text: string, errorLine: number) {
   const code = text.replace(commentOrString, (each) =>
     each.replace(/./g, each.startsWith('/') ? ' ' : '_'),
   );

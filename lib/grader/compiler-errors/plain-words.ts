@@ -2,10 +2,10 @@
 
 import ts from 'typescript';
 import { errorCode } from './error-codes.ts';
-import type { Code } from './fix.ts';
-import { isOurs, sayFields } from './fix.ts';
+import type { CheckedFile } from './fix.ts';
+import { isOurs, formatFieldNames } from './fix.ts';
 
-export function inPlainWords(diagnostic: ts.Diagnostic, code: Code): string {
+export function inPlainWords(diagnostic: ts.Diagnostic, code: CheckedFile): string {
   const { start = 0, length = 0, messageText } = diagnostic;
   const { file } = code;
   const raw = ts.flattenDiagnosticMessageText(messageText, '\n');
@@ -123,7 +123,7 @@ const kinds = new Map([
 ]);
 
 /** Words for a type that is ours, or too long to read. Undefined for any other text. */
-function described(type: string, code: Code): string | undefined {
+function described(type: string, code: CheckedFile): string | undefined {
   const [, some, nothing] = /^(.+) \| (null|undefined)$/.exec(type) ?? [];
   if (some) return `${kinds.get(some) ?? described(some, code) ?? quoted(some)} or \`${nothing}\``;
   const ours = code.program
@@ -157,16 +157,18 @@ const shapes: readonly (readonly [RegExp, string])[] = [
 
 function itHas(type: ts.Type | undefined): string {
   const fields = type?.getProperties() ?? [];
-  return fields.length === 0 || fields.length > 8 ? '' : ` It has ${sayFields(fields)}.`;
+  return fields.length === 0 || fields.length > 8 ? '' : ` It has ${formatFieldNames(fields)}.`;
 }
 
 /** The fields of the object that an argument has to be. The argument begins with this node, and has this end. */
-function itsFields(node: ts.Node, end: number, { checker }: Code): string {
+function itsFields(node: ts.Node, end: number, { checker }: CheckedFile): string {
   const argument = ts.findAncestor(node, (each) => each.end >= end);
   if (!argument || !ts.isExpression(argument) || !ts.isCallExpression(argument.parent)) return '';
   const wanted = checker.getContextualType(argument)?.getNonNullableType();
   const fields = wanted && wanted.flags & ts.TypeFlags.Object ? wanted.getProperties() : [];
-  return fields.length === 0 || fields.length > 8 ? '' : ` That object has ${sayFields(fields)}.`;
+  return fields.length === 0 || fields.length > 8
+    ? ''
+    : ` That object has ${formatFieldNames(fields)}.`;
 }
 
 /** How to get a name that a rule has, but not in this place. */

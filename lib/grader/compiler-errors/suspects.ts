@@ -1,6 +1,6 @@
 // Patterns for lines that may compile and still not do what they say.
 
-export const suspects = {
+export const suspiciousLinePatterns = {
   unused:
     /(?:^|[;{)]|\belse)[ \t]*(?:\w+\.\w+\.(?:append|upTo|compactedTo|concat)|applyCommand)\(/m,
   assignedInTest: /\bif ?\(+\w+\.\w+ ?=[^=]/,

@@ -10,7 +10,7 @@ import { ContractError, LimitError } from '../sandbox/errors.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
 import { FirstIndexValidator } from './first-index.ts';
 import { MissingFieldDetector } from './missing-fields.ts';
-import { isTexts, say, Shapes } from './shapes.ts';
+import { isStringArray, previewValue, ShapeValidator } from './shapes.ts';
 
 /** The state fields without which a node can't be judged, if the chapter's own node has them. */
 const requiredFields: readonly string[] = [
@@ -62,7 +62,7 @@ export class ValidatingNode implements RaftNode {
   private readonly node: RaftNode;
   private readonly chapter: Chapter;
   private readonly expected: object;
-  private readonly shapes: Shapes;
+  private readonly shapes: ShapeValidator;
   private readonly missingFields: MissingFieldDetector;
   private readonly firstIndex = new FirstIndexValidator();
   private readonly nodeIds = new Set<NodeId>();
@@ -73,7 +73,7 @@ export class ValidatingNode implements RaftNode {
     this.node = node;
     this.chapter = chapter;
     this.expected = chapter.node.init('A', ['B', 'C']);
-    this.shapes = new Shapes(this.expected);
+    this.shapes = new ShapeValidator(this.expected);
     this.missingFields = new MissingFieldDetector(chapter.rubric.abilities);
   }
 
@@ -119,7 +119,7 @@ export class ValidatingNode implements RaftNode {
     );
     const missing = Object.keys(rubric.messages).filter((type) => !this.sent.has(type));
     if (own === undefined || missing.length === 0) return;
-    this.broken ??= `there is no message ${say(own)}; the nearest name is ${closest(own, missing)}`;
+    this.broken ??= `there is no message ${previewValue(own)}; the nearest name is ${closest(own, missing)}`;
   }
 
   /** Whether a field seems to be lacking, by the runs so far. */
@@ -157,7 +157,7 @@ export class ValidatingNode implements RaftNode {
   }
 
   private checkState(state: NodeState, id: NodeId): void {
-    if (!isRecord(state)) this.fail(`a state must be an object, not ${say(state)}`);
+    if (!isRecord(state)) this.fail(`a state must be an object, not ${previewValue(state)}`);
     for (const field of contractFields) {
       if (field in state || !(field in this.expected) || leaderOnlyFields.includes(field)) continue;
       const others = Object.keys(publicPart(state)).filter((name) => !(name in this.expected));
@@ -167,35 +167,38 @@ export class ValidatingNode implements RaftNode {
     }
     const { role, peers } = state;
     if (state.id !== id)
-      this.fail(`the state of ${id} must keep its id, not change it to ${say(state.id)}`);
+      this.fail(`the state of ${id} must keep its id, not change it to ${previewValue(state.id)}`);
     if (!roles.includes(role))
-      this.fail(`role must be one of ${roles.join(', ')}, not ${say(role)}`);
-    if (!isTexts(peers)) this.fail(`peers must be a list of names, not ${say(peers)}`);
+      this.fail(`role must be one of ${roles.join(', ')}, not ${previewValue(role)}`);
+    if (!isStringArray(peers))
+      this.fail(`peers must be a list of names, not ${previewValue(peers)}`);
     for (const field of ['currentTerm', 'commitIndex', 'lastApplied'] as const) {
       if (state[field] !== undefined && !Number.isSafeInteger(state[field])) {
-        this.fail(`${field} must be a whole number, not ${say(state[field])}`);
+        this.fail(`${field} must be a whole number, not ${previewValue(state[field])}`);
       }
     }
   }
 
   private checkEffect(effect: Effect, id: NodeId): void {
-    if (!isRecord(effect as unknown)) this.fail(`an effect must be an object, not ${say(effect)}`);
+    if (!isRecord(effect as unknown))
+      this.fail(`an effect must be an object, not ${previewValue(effect)}`);
     switch (effect.type) {
       case 'send':
         return this.checkMessage(effect.message, id);
       case 'restartTimer':
       case 'stopTimer':
-        if (!timers.includes(effect.timer)) this.fail(`there is no timer ${say(effect.timer)}`);
+        if (!timers.includes(effect.timer))
+          this.fail(`there is no timer ${previewValue(effect.timer)}`);
         return;
       case 'persist':
         if (!isRecord(effect.fields)) this.fail('persist needs the fields to write');
         return this.failIfAdvised(this.shapes.ofWrite(effect.fields));
       case 'apply':
         if (!Number.isSafeInteger(effect.index))
-          this.fail(`the index of apply must be a whole number, not ${say(effect.index)}`);
+          this.fail(`the index of apply must be a whole number, not ${previewValue(effect.index)}`);
         if (typeof effect.command !== 'string')
           this.fail(
-            `the command of apply must be a string, such as "no-op", not ${say(effect.command)}`,
+            `the command of apply must be a string, such as "no-op", not ${previewValue(effect.command)}`,
           );
         return;
       case 'answer':
@@ -204,17 +207,18 @@ export class ValidatingNode implements RaftNode {
         }
         return;
       default:
-        this.fail(`there is no effect ${say(fieldOf(effect, 'type'))}`);
+        this.fail(`there is no effect ${previewValue(fieldOf(effect, 'type'))}`);
     }
   }
 
   private checkMessage(message: Message, id: NodeId): void {
     if (!isRecord(message)) this.fail('send needs a message');
     const { type, from, to } = message;
-    if (typeof type !== 'string') this.fail(`a message needs a type, not ${say(type)}`);
+    if (typeof type !== 'string') this.fail(`a message needs a type, not ${previewValue(type)}`);
     this.sent.add(type);
-    if (from !== id) this.fail(`a message from ${id} must say so, not ${say(from)}`);
-    if (!this.nodeIds.has(to)) this.fail(`there is no node ${say(to)} to send a message to`);
+    if (from !== id) this.fail(`a message from ${id} must say so, not ${previewValue(from)}`);
+    if (!this.nodeIds.has(to))
+      this.fail(`there is no node ${previewValue(to)} to send a message to`);
     // PreVote may also be a flag of RequestVote.
     const { messages } = this.chapter.rubric;
     const fields = Object.hasOwn(messages, type) ? messages[type] : undefined;
@@ -223,7 +227,7 @@ export class ValidatingNode implements RaftNode {
       if (!fields.includes(field)) continue;
       const value = fieldOf(message, field);
       if (value !== undefined && typeof value !== kind) {
-        this.fail(`${field} of ${type} must be a ${kind}, not ${say(value)}`);
+        this.fail(`${field} of ${type} must be a ${kind}, not ${previewValue(value)}`);
       }
       if (value !== undefined) continue;
       const others = Object.keys(message).filter(

@@ -3,7 +3,7 @@
 import { isRecord } from '../../node/canonical.ts';
 import type { Effect, NodeState } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { entriesIn } from './shapes.ts';
+import { readLogEntries } from './shapes.ts';
 
 const dummy =
   'leave the dummy entry out of log: a new log is empty, and the entry with index 1 is log[0]';
@@ -19,7 +19,7 @@ export class FirstIndexValidator {
 
   /** Advice if a fresh node has a dummy entry or counts from 0. The state may still be malformed. */
   adviceOnStart({ log, commitIndex, lastApplied }: NodeState): string | undefined {
-    const entries = entriesIn(log) ?? [];
+    const entries = readLogEntries(log) ?? [];
     const [first] = entries;
     this.startsWithEntry = entries.length === 1;
     const isEntry = isRecord(first) && typeof first.term === 'number' && first.term >= 0;

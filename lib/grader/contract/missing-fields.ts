@@ -10,7 +10,7 @@ import { publicPart } from '../../node/contract.ts';
 import { isRead } from '../../node/key-value.ts';
 import { logOf } from '../../node/log.ts';
 import type { Abilities } from '../../trials/trial.ts';
-import { isTexts, say } from './shapes.ts';
+import { isStringArray, previewValue } from './shapes.ts';
 
 type Step = StepResult<NodeState>;
 
@@ -74,7 +74,7 @@ export class MissingFieldDetector {
       typeof value === 'bigint' ? String(value) : value,
     );
     const needs = (name: string) =>
-      `the entry for a request needs the field ${name}, as the request has it, but it is ${say(entry)}`;
+      `the entry for a request needs the field ${name}, as the request has it, but it is ${previewValue(entry)}`;
     if (entry.command === undefined || text.includes(command))
       this.note('entry.command', entry.command === command, needs('command'));
     if (!this.abilities.clients || client === undefined || isRead(command)) return;
@@ -142,7 +142,7 @@ export class MissingFieldDetector {
     this.note('answer.sequence', typeof sequence === 'number', needs('sequence'));
     this.note('answer.result', result !== undefined, needs('result'));
     if (client !== undefined && typeof (result ?? '') !== 'string') {
-      const advice = `the result of an answer must be a string or null, not ${say(result)}`;
+      const advice = `the result of an answer must be a string or null, not ${previewValue(result)}`;
       this.note('answer.result as text', false, advice);
     }
   }
@@ -182,10 +182,10 @@ export class MissingFieldDetector {
 }
 
 const isKeyValues = (value: unknown): boolean =>
-  isRecord(value) && Object.keys(value).length > 0 && isTexts(Object.values(value));
+  isRecord(value) && Object.keys(value).length > 0 && isStringArray(Object.values(value));
 
 /** Whether a value lists nodes, in groups or not. */
 const isVoters = (value: unknown, { id, peers }: NodeState): boolean => {
   const names: readonly unknown[] = Array.isArray(value) ? value.flat() : [];
-  return isTexts(names) && [id, ...peers].some((name) => names.includes(name));
+  return isStringArray(names) && [id, ...peers].some((name) => names.includes(name));
 };

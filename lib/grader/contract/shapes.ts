@@ -10,7 +10,7 @@ type Unchecked = { readonly [Field in keyof NodeState]?: unknown };
 /** How to fix an invalid value, in one sentence. Undefined if the value is valid. */
 type Advice = string | undefined;
 
-export function say(value: unknown): string {
+export function previewValue(value: unknown): string {
   if (typeof value === 'number' || typeof value === 'bigint') return String(value);
   try {
     return (JSON.stringify(value) ?? 'undefined').slice(0, 60);
@@ -21,7 +21,7 @@ export function say(value: unknown): string {
 
 const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 
-export const isTexts = (value: unknown): boolean =>
+export const isStringArray = (value: unknown): boolean =>
   isList(value) && value.every((each) => typeof each === 'string');
 
 const isAbsent = (value: unknown): boolean => value === undefined || value === null;
@@ -35,10 +35,10 @@ const isIndex = (value: unknown): boolean =>
   Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= maxIndex;
 
 const must = (holds: boolean, what: string, be: string, found: unknown): Advice =>
-  holds ? undefined : `${what} must be ${be}, not ${say(found)}`;
+  holds ? undefined : `${what} must be ${be}, not ${previewValue(found)}`;
 
 /** The entries of a log in any of its forms. Undefined if it is no log. */
-export function entriesIn(log: unknown): readonly unknown[] | undefined {
+export function readLogEntries(log: unknown): readonly unknown[] | undefined {
   const plain = toPlainLog(log);
   if (isList(plain)) return plain;
   return isRecord(plain) && isList(plain.entries) ? plain.entries : undefined;
@@ -47,7 +47,7 @@ export function entriesIn(log: unknown): readonly unknown[] | undefined {
 const toPlainLog = (log: unknown): unknown =>
   isRecord(log) && typeof log.toJSON === 'function' ? Reflect.apply(log.toJSON, log, []) : log;
 
-export class Shapes {
+export class ShapeValidator {
   /** The initial state of the chapter's own node. Fields that it lacks are validated more loosely. */
   private readonly expected: object;
 
@@ -149,7 +149,7 @@ export class Shapes {
     if (isAbsent(configuration)) return undefined;
     const isReadable =
       isList(configuration) &&
-      (!('configuration' in this.expected) || configuration.every(isTexts));
+      (!('configuration' in this.expected) || configuration.every(isStringArray));
     const be = 'a list of groups of voters, such as [["A","B","C"]]';
     return must(isReadable, 'configuration', be, configuration);
   }

@@ -3,26 +3,26 @@
 import type { Task } from '../../chapter/decision.ts';
 import { chapterNumber } from '../../chapter/files.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
-import type { OwnSource } from '../../exercise/carry.ts';
+import type { StudentSource } from '../../exercise/carry.ts';
 import { findStudentRule, findRuleSource } from '../../exercise/carry.ts';
 import { findDeclarationLine } from '../../exercise/gaps.ts';
 import type { Declaration, Excerpt, RuleSource } from '../../exercise/rule-source.ts';
 import {
   actionsOf,
-  alone,
+  isolatedModule,
   callsIn,
   declarationsIn,
   hasTodo,
-  namesIn,
-  ownPartOf,
-  partsOf,
+  identifiersUsedIn,
+  findPartialRule,
+  conditionsAndActionsOf,
 } from '../../exercise/rule-source.ts';
 import type { Syntax } from '../../exercise/tree.ts';
-import { allIn, lineAt, stringIn, treeOf } from '../../exercise/tree.ts';
+import { flattenTree, lineAt, stringValueOf, parseTree } from '../../exercise/tree.ts';
 import { listenersTo } from '../../rules/step.ts';
 import type { Cause } from '../diagnose/evidence.ts';
 import type { ShownCode } from '../../exercise/problem.ts';
-import type { Place } from '../sandbox/errors.ts';
+import type { SourceLocation } from '../sandbox/errors.ts';
 import type { Source } from './source.ts';
 import { buildsOnEarlier } from './source.ts';
 
@@ -47,7 +47,7 @@ export const withoutRepeats = (code: readonly ShownCode[]): ShownCode[] =>
 /** Whether the rule still has a todo, so that ours has run in its place. */
 export function isStoodInFor(rule: string, source: Source): boolean {
   const line = findDeclarationLine(rule, source.text);
-  return declarationsIn(alone(source)).some((each) => holds(each, line) && hasTodo(each));
+  return declarationsIn(isolatedModule(source)).some((each) => holds(each, line) && hasTodo(each));
 }
 
 /** The code of each rule that is blamed. If the student wrote none of that, those of the student's rules that see the event. */
@@ -69,10 +69,10 @@ export function blamedCode(cause: Cause, source: Source, chapter: Chapter): Show
     ...(fires ? codeOfTask(cause.rule, source, chapter).actions : []),
   ]);
   if (code.length > 0 || !event) return writtenFirst(code, tasks?.[cause.rule], source);
-  const module = alone(source);
+  const module = isolatedModule(source);
   const listeners = listenersTo(event, node.rules).flatMap(({ name }) => {
-    const rule = ownPartOf(name, module);
-    const own = rule && spanning(partsOf(rule), source);
+    const rule = findPartialRule(name, module);
+    const own = rule && spanning(conditionsAndActionsOf(rule), source);
     return own && isWritten(own) ? labeled(own, `in ${name}, which listens to that`) : [];
   });
   return withHelpers(listeners, declarationsIn(module));
@@ -81,8 +81,9 @@ export function blamedCode(cause: Cause, source: Source, chapter: Chapter): Show
 /** What the student has written for a rule's task: its actions, and then its conditions and functions. An older exercise has no task. */
 export function codeOfTask(name: string, source: Source, { node, tasks }: Chapter) {
   const task = tasks?.[name];
-  const module = alone(source);
-  const rule = task && source.text.includes(task.purpose) ? ownPartOf(name, module) : undefined;
+  const module = isolatedModule(source);
+  const rule =
+    task && source.text.includes(task.purpose) ? findPartialRule(name, module) : undefined;
   if (!task || !rule || isStoodInFor(name, source)) return { actions: [], rest: [] };
   const { when = {}, writes = [] } = task;
   const ours = node.rules.find((each) => each.name === name)?.conditions ?? [];
@@ -101,7 +102,7 @@ export function codeOfTask(name: string, source: Source, { node, tasks }: Chapte
 /** If a task asks only for functions, such as `isUpToDate`, shows those in place of the rule, which came finished. An older exercise has no task. */
 function writtenFirst(code: ShownCode[], task: Task | undefined, source: Source): ShownCode[] {
   if (!task?.writes || task.when || !source.text.includes(task.purpose)) return code;
-  const all = declarationsIn(alone(source));
+  const all = declarationsIn(isolatedModule(source));
   const asked = all.filter(({ name }) => task.writes?.includes(name));
   if (asked.length < task.writes.length) return code;
   const isAsked = ({ file, line }: ShownCode) =>
@@ -111,9 +112,9 @@ function writtenFirst(code: ShownCode[], task: Task | undefined, source: Source)
 
 /** The condition or the action at fault, and then its helpers. */
 function codeOfCause(cause: Cause, source: Source): ShownCode[] {
-  const module = alone(source);
+  const module = isolatedModule(source);
   const all = declarationsIn(module);
-  const rule = ownPartOf(cause.rule, module);
+  const rule = findPartialRule(cause.rule, module);
   const line = rule?.line ?? findDeclarationLine(cause.rule, source.text);
   const whole = all.find((each) => holds(each, line));
   if (!all.some(({ isRule }) => isRule)) {
@@ -132,7 +133,7 @@ function codeOfCause(cause: Cause, source: Source): ShownCode[] {
 }
 
 /** Like `codeOfCause`, for when the student's earlier exercises have parts of the rule, or helpers that it calls. */
-function codeInAllChapters(cause: Cause, source: OwnSource): ShownCode[] {
+function codeInAllChapters(cause: Cause, source: StudentSource): ShownCode[] {
   const modules = [source, ...source.earlier];
   const [own = [], all = []] = [findStudentRule, findRuleSource].map((find) => {
     const rule = find(cause.rule, source);
@@ -160,7 +161,7 @@ function codeInAllChapters(cause: Cause, source: OwnSource): ShownCode[] {
   );
 }
 
-const withChapters = (code: readonly ShownCode[], { earlier }: OwnSource): ShownCode[] =>
+const withChapters = (code: readonly ShownCode[], { earlier }: StudentSource): ShownCode[] =>
   code.map((each) => {
     const chapter = earlier.find(({ file }) => file === each.file)?.chapter;
     if (chapter === undefined) return each;
@@ -170,7 +171,7 @@ const withChapters = (code: readonly ShownCode[], { earlier }: OwnSource): Shown
 
 /** The conditions or actions to blame. None if the fault is elsewhere in the rule, such as the event that the rule listens to. */
 function partsAtFault(cause: Cause, rule: RuleSource): Excerpt[] {
-  if (cause.foundBy === 'line') return partsOf(rule);
+  if (cause.foundBy === 'line') return conditionsAndActionsOf(rule);
   const named = rule.conditions.get(cause.condition ?? '');
   if (named) return [named];
   const asked = (cause.conditions ?? []).flatMap(({ name }) => rule.conditions.get(name) ?? []);
@@ -197,9 +198,9 @@ function linesOf({ file, text }: Source, first: number, last: number): Excerpt {
 
 /** In a node without rules: the `case` for the event, if there is exactly one. */
 function handlerOf({ event }: Cause, source: Source): ShownCode[] {
-  const [found, other] = allIn(treeOf(source.text)).flatMap(({ children }) =>
+  const [found, other] = flattenTree(parseTree(source.text)).flatMap(({ children }) =>
     children.flatMap((label, at) => {
-      if (label.kind !== 'CaseLabel' || !event || stringIn(label.children[1]) !== event.type)
+      if (label.kind !== 'CaseLabel' || !event || stringValueOf(label.children[1]) !== event.type)
         return [];
       // Several labels may share their statements.
       const isLabel = ({ kind }: Syntax) => ['CaseLabel', 'DefaultLabel', '}'].includes(kind);
@@ -226,7 +227,9 @@ function withHelpers(code: readonly ShownCode[], all: readonly Declaration[]): S
       all.find(
         (each) => each.name === name && !each.isRule && isWritten(each) && isVisible(each),
       ) ?? [];
-    const local = namesIn(user).flatMap((name) => find(name, ({ file }) => file === user.file));
+    const local = identifiersUsedIn(user).flatMap((name) =>
+      find(name, ({ file }) => file === user.file),
+    );
     // A function from another chapter may be called as `chapter4.isUpToDate(…)`.
     const imported = callsIn(user)
       .filter((name) => !all.some((each) => each.name === name && each.file === user.file))
@@ -240,17 +243,17 @@ function withHelpers(code: readonly ShownCode[], all: readonly Declaration[]): S
 }
 
 /** The function around each frame of a stack, with its line marked, and then their helpers. A frame in another file gets no code. */
-export function codeAt(places: readonly Place[], source: Source | undefined): ShownCode[] {
+export function codeAt(places: readonly SourceLocation[], source: Source | undefined): ShownCode[] {
   const earlier = buildsOnEarlier(source) ? source.earlier : [];
-  const modules = source ? [source, ...earlier].map(alone) : [];
+  const modules = source ? [source, ...earlier].map(isolatedModule) : [];
   const all = modules.flatMap(declarationsIn);
   const frames = places.map(({ file, line }): ShownCode => {
     const module = modules.find((each) => each.file === file);
     if (!module) return { file, line, lines: [] };
     const whole = all.find((each) => each.file === file && holds(each, line));
     const name = whole?.isRule ? whole.name.replace(/[A-Z]/g, '-$&').toLowerCase() : whole?.name;
-    const rule = whole?.isRule && name ? ownPartOf(name, module) : undefined;
-    const parts = rule ? partsOf(rule).filter((each) => holds(each, line)) : [];
+    const rule = whole?.isRule && name ? findPartialRule(name, module) : undefined;
+    const parts = rule ? conditionsAndActionsOf(rule).filter((each) => holds(each, line)) : [];
     const around = spanning(parts, module) ?? whole ?? linesOf(module, line, line);
     return { ...labeled(around, name && `in ${rule?.name ?? name}`), markedLine: line };
   });

@@ -6,7 +6,7 @@ import { sameContent } from '../../node/canonical.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';
-import type { Place } from '../sandbox/errors.ts';
+import type { SourceLocation } from '../sandbox/errors.ts';
 import { describeCause, describeRule } from './cause.ts';
 import type { Diagnostic, Note, RunEnding } from './diagnostic.ts';
 import { note, spoiler } from './diagnostic.ts';
@@ -40,7 +40,7 @@ export function describe(
   assignment: Assignment,
   subject: Subject,
   source?: Source,
-  stack: readonly Place[] = [],
+  stack: readonly SourceLocation[] = [],
 ): Diagnostic {
   if ('undiagnosed' in subject) {
     const bare = { shortest: subject.undiagnosed };
@@ -80,7 +80,7 @@ export function describe(
 function describeByCase(
   diagnosis: Diagnosed,
   source: Source | undefined,
-  stack: readonly Place[],
+  stack: readonly SourceLocation[],
 ): Wording {
   const { shortest: failure, cause } = diagnosis;
   const throwsOrCannotStart = !failure.check && (failure.violation || failure.acts.length === 0);
@@ -93,7 +93,7 @@ function describeByCase(
 /** The error comes first, because it says more than any requirement of the paper. */
 function describeThrow(
   { shortest: failure, cause }: Diagnosed,
-  stack: readonly Place[],
+  stack: readonly SourceLocation[],
   source?: Source,
 ): Wording {
   const says = describeSymptom(failure);

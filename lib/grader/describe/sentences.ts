@@ -5,7 +5,7 @@ import { factsOf } from '../../checks/property.ts';
 import type { ViolatedRequirement } from '../diagnose/evidence.ts';
 import { hasSameFacts } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';
-import type { Place } from '../sandbox/errors.ts';
+import type { SourceLocation } from '../sandbox/errors.ts';
 
 /** Only a long log makes a fact longer than this. Its whole text is in the trace. */
 const maxCharactersOfFact = 360;
@@ -64,7 +64,7 @@ export function describeUncharged(failure: Failure): string {
 }
 
 /** Where a node throws or is stopped, and from where that is called. */
-export function describeThrowSite({ kind }: Failure, [place, ...outer]: readonly Place[]) {
+export function describeThrowSite({ kind }: Failure, [place, ...outer]: readonly SourceLocation[]) {
   if (!place) return undefined;
   const caller = outer.find(({ file, line }) => file !== place.file || line !== place.line);
   const file = caller?.file === place.file ? 'line ' : `${caller?.file}:`;

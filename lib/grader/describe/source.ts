@@ -1,10 +1,10 @@
 // The source of a submission, and the line in it that a cause points to.
 
-import type { OwnSource } from '../../exercise/carry.ts';
+import type { StudentSource } from '../../exercise/carry.ts';
 import { findStudentRule } from '../../exercise/carry.ts';
 import { findDeclarationLine } from '../../exercise/gaps.ts';
 import type { Cause } from '../diagnose/evidence.ts';
-import type { Place } from '../sandbox/errors.ts';
+import type { SourceLocation } from '../sandbox/errors.ts';
 
 /** The file that was handed in. */
 export interface Source {
@@ -13,8 +13,8 @@ export interface Source {
 }
 
 export const buildsOnEarlier = (
-  source: (Source & Partial<OwnSource>) | undefined,
-): source is OwnSource => (source?.earlier?.length ?? 0) > 0;
+  source: (Source & Partial<StudentSource>) | undefined,
+): source is StudentSource => (source?.earlier?.length ?? 0) > 0;
 
 export function locateCause(
   { rule, isInSubmission, condition }: Cause,
@@ -28,7 +28,11 @@ export function locateCause(
 }
 
 /** Where the student wrote a condition, or else its rule. Undefined if the rule is spread over several chapters' files. */
-function locateAcrossChapters(source: OwnSource, name: string, condition = ''): Place | undefined {
+function locateAcrossChapters(
+  source: StudentSource,
+  name: string,
+  condition = '',
+): SourceLocation | undefined {
   const rule = findStudentRule(name, source);
   if (!rule) return undefined;
   const named = rule.conditions.get(condition);

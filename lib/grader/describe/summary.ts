@@ -6,7 +6,7 @@ import type { Decision } from '../../chapter/decision.ts';
 import { decisionOf } from '../diagnose/decision-of.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';
-import type { Place } from '../sandbox/errors.ts';
+import type { SourceLocation } from '../sandbox/errors.ts';
 import { describeAlternative, describeRule, eitherStep } from './cause.ts';
 import { blamedCode, codeAt, isStoodInFor, withoutRepeats } from './code-excerpts.ts';
 import type { Diagnostic } from './diagnostic.ts';
@@ -21,7 +21,7 @@ export function summarizeCause(
   assignment: Assignment,
   { shortest: failure, cause: found }: { readonly shortest?: Failure; readonly cause?: Cause },
   source: Source | undefined,
-  stack: readonly Place[],
+  stack: readonly SourceLocation[],
 ): Omit<Diagnostic, 'headline'> {
   const cause = found && withOwnConditions(assignment, found);
   // The stack says where a node throws. But a wrong condition may have let it get there.

@@ -2,7 +2,7 @@
 
 import { Run } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
-import type { Place } from '../sandbox/errors.ts';
+import type { SourceLocation } from '../sandbox/errors.ts';
 import { LimitError, ThrownError } from '../sandbox/errors.ts';
 import { startingFrom } from '../../chapter/start.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
@@ -15,9 +15,9 @@ export const hasThrown = ({ missed, departures }: Verdict): boolean =>
   [...missed.values(), ...departures].some(mayBeThrown);
 
 /** The frames in the submission's own files, the innermost first. `traced` is its node, which throws ThrownError. */
-export function findThrowStack(traced: RaftNode, failure: Failure): readonly Place[] {
+export function findThrowStack(traced: RaftNode, failure: Failure): readonly SourceLocation[] {
   if (!mayBeThrown(failure)) return [];
-  let places: readonly Place[] = [];
+  let places: readonly SourceLocation[] = [];
   const noting = <T>(call: () => T): T => {
     try {
       return call();

@@ -2,7 +2,7 @@
 
 import type { Report, TestResult } from './report.ts';
 import { isPassed, scoreOf } from './report.ts';
-import { explanation, oneLine } from './clean.ts';
+import { explainTest, cleanLine } from './clean.ts';
 
 /** An environment variable holds the result in base64, and Linux allows it 128 KiB. */
 const maxCharacters = 90_000;
@@ -43,13 +43,13 @@ const statuses = { passed: 'pass', failed: 'fail', missing: 'error' } as const;
 
 const testOf = (test: TestResult, limit: number) => ({
   // The name is the only text that the reporter prints for every test.
-  name: oneLine(test.name) + (test.wasTooSlow ? ' (the clock decided)' : ''),
+  name: cleanLine(test.name) + (test.wasTooSlow ? ' (the clock decided)' : ''),
   status: statuses[test.status],
   score: test.points,
-  message: oneLine(test.verdict, limit > 0 ? 300 : 60),
+  message: cleanLine(test.verdict, limit > 0 ? 300 : 60),
   // test_code is the only explanation that the reporter prints for a failed test.
-  test_code: test.status === 'passed' || limit === 0 ? '' : explanation(test, limit),
-  filename: oneLine(test.file ?? ''),
+  test_code: test.status === 'passed' || limit === 0 ? '' : explainTest(test, limit),
+  filename: cleanLine(test.file ?? ''),
   line_no: test.line ?? 0,
   duration: test.milliseconds,
 });

@@ -2,7 +2,7 @@
 
 import type { Report, TestResult } from './report.ts';
 import { isPassed, scoreOf } from './report.ts';
-import { explanation, oneLine, severalLines } from './clean.ts';
+import { explainTest, cleanLine, cleanLines } from './clean.ts';
 
 /** The gradebook keeps the text of every test of every submission in one file. */
 const maxCharactersInDetails = 1000;
@@ -41,12 +41,12 @@ const nothingRan = (error = 'No test ran.') => ({
   'test-name': 'The submission can be graded',
   passed: false,
   ...wholePoints([]),
-  output: severalLines(error, maxCharactersInDetails),
+  output: cleanLines(error, maxCharactersInDetails),
 });
 
 const testOf = (test: TestResult) => ({
-  'test-name': oneLine(test.name) || 'A test without a name',
+  'test-name': cleanLine(test.name) || 'A test without a name',
   passed: isPassed(test),
   ...wholePoints([test]),
-  output: explanation(test, maxCharactersInDetails),
+  output: explainTest(test, maxCharactersInDetails),
 });

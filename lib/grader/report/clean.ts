@@ -4,14 +4,14 @@ import { stripVTControlCharacters } from 'node:util';
 import type { TestResult } from './report.ts';
 
 /** The text in one line, at most about `limit` characters. */
-export const oneLine = (text: string, limit = 300): string =>
-  severalLines(text, limit).replace(/\s+/gu, ' ');
+export const cleanLine = (text: string, limit = 300): string =>
+  cleanLines(text, limit).replace(/\s+/gu, ' ');
 
 /**
  * The text in lines that end with `\n`, at most about `limit` characters, and a note of what was left out. Without
  * terminal sequences, and with `\ufffd` for every character that a format could not hold or a reader would not see.
  */
-export function severalLines(text: string, limit = 16_000): string {
+export function cleanLines(text: string, limit = 16_000): string {
   const left = text.length - limit;
   const kept = stripVTControlCharacters(left > 0 ? text.slice(0, limit) : text)
     .replace(/\r\n?|[\v\f\u0085\u2028\u2029]/gu, '\n')
@@ -28,24 +28,24 @@ const escapeWorkflowCommands = (text: string): string =>
   text.replace(/^([^\S\n]*):(?=:)/gmu, '$1: ').replaceAll('##[', '# #[');
 
 /** A test's verdict, location, details, and notes as one text. The details are cut at about `limit` characters. */
-export function explanation(test: TestResult, limit?: number): string {
+export function explainTest(test: TestResult, limit?: number): string {
   const { verdict, finding, details } = test;
   // The details of a blamed rule or an exception already give the location.
   const hasLocation = finding !== undefined || details.includes(`${test.file}:${test.line}`);
-  const head = [oneLine(verdict), ...(hasLocation ? [] : placeLines(test))].join('\n');
-  return [head, severalLines(details, limit), ...notesOf(test)]
+  const head = [cleanLine(verdict), ...(hasLocation ? [] : placeLines(test))].join('\n');
+  return [head, cleanLines(details, limit), ...formatNotes(test)]
     .filter((part) => part !== '')
     .join('\n\n');
 }
 
 /** A test's label in a list: `Voting: one vote a term (2 of 2)`. */
 export const nameWithPoints = ({ name, points, maxPoints }: TestResult): string =>
-  `${oneLine(name)} (${points} of ${maxPoints})`;
+  `${cleanLine(name)} (${points} of ${maxPoints})`;
 
-export const notesOf = ({ notes = [] }: TestResult): string[] =>
-  notes.map((note) => `Note: ${oneLine(note, 1000)}`);
+export const formatNotes = ({ notes = [] }: TestResult): string[] =>
+  notes.map((note) => `Note: ${cleanLine(note, 1000)}`);
 
 function placeLines({ file, line }: TestResult): string[] {
   if (file === undefined) return [];
-  return [`Place: ${oneLine(file)}${line === undefined ? '' : `:${line}`}`];
+  return [`Place: ${cleanLine(file)}${line === undefined ? '' : `:${line}`}`];
 }

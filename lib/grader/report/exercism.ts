@@ -2,7 +2,7 @@
 
 import type { Report, TestResult } from './report.ts';
 import { timeLimitNote, isPassed, timeLimitNotes } from './report.ts';
-import { explanation, oneLine, severalLines } from './clean.ts';
+import { explainTest, cleanLine, cleanLines } from './clean.ts';
 
 /**
  * The report for Exercism. `output` is the only text that a passed test can have, so it says if the clock decided.
@@ -22,11 +22,11 @@ export function writeExercism(report: Report): string {
 
 /** Why no test could run, or undefined. A syntax error, for example, shows as no passes and identical failures. */
 function whyNothingRan({ error, tests }: Report): string | undefined {
-  if (error !== undefined) return severalLines(error);
+  if (error !== undefined) return cleanLines(error);
   if (tests.some(isPassed)) return undefined;
   const failures = tests.filter(({ status }) => status === 'failed');
   const [reason = 'No test ran.', ...others] = new Set(
-    failures.map((test) => explanation({ ...test, notes: [] })),
+    failures.map((test) => explainTest({ ...test, notes: [] })),
   );
   return others.length === 0 ? reason : undefined;
 }
@@ -34,9 +34,9 @@ function whyNothingRan({ error, tests }: Report): string | undefined {
 const statuses = { passed: 'pass', failed: 'fail', missing: 'error' } as const;
 
 const testOf = (test: TestResult) => ({
-  name: oneLine(test.name),
+  name: cleanLine(test.name),
   status: statuses[test.status],
-  ...(test.status === 'passed' ? {} : { message: explanation(test) }),
+  ...(test.status === 'passed' ? {} : { message: explainTest(test) }),
   ...(test.wasTooSlow && { output: timeLimitNote }),
   test_code: test.code ?? `// ${test.id}`,
 });

@@ -2,19 +2,22 @@
 
 import type { Report, TestResult } from './report.ts';
 import {
-  byChapter,
+  groupTestsByChapter,
   chapterNumber,
   isPassed,
-  filesOf,
+  listGradedFiles,
   redactHiddenTests,
   scoreOf,
 } from './report.ts';
-import { explanation, oneLine, severalLines } from './clean.ts';
+import { explainTest, cleanLine, cleanLines } from './clean.ts';
 
 /** The report for Gradescope. All text is `text`: Gradescope renders no Markdown and no HTML in it. */
 export function writeGradescope(report: Report): string {
   const { error, seed, tests } = report;
-  const graded = ['Graded', ...(filesOf(report).length > 0 ? [filesOf(report).join(', ')] : [])];
+  const graded = [
+    'Graded',
+    ...(listGradedFiles(report).length > 0 ? [listGradedFiles(report).join(', ')] : []),
+  ];
   const summary =
     error ?? (seed === undefined ? undefined : `${graded.join(' ')} with seed ${seed}.`);
   const redacted = redactHiddenTests(report).tests;
@@ -26,13 +29,15 @@ export function writeGradescope(report: Report): string {
     // Gradescope requires a total score if there are no tests.
     score: scoreOf(tests).points,
     execution_time: Math.round(milliseconds) / 1000,
-    ...(summary === undefined ? {} : { output: severalLines(summary) }),
+    ...(summary === undefined ? {} : { output: cleanLines(summary) }),
     output_format: 'text',
     visibility: 'visible',
     // Only instructors see what a submission prints.
     stdout_visibility: 'hidden',
     tests: [
-      ...[...byChapter({ ...report, tests: shown }).values()].flatMap((those) => those.map(testOf)),
+      ...[...groupTestsByChapter({ ...report, tests: shown }).values()].flatMap((those) =>
+        those.map(testOf),
+      ),
       ...tests.filter(hasHiddenPoints).map(forInstructor),
     ],
   };
@@ -57,10 +62,10 @@ function testOf(test: TestResult, index: number) {
     score: test.points,
     max_score: test.maxPoints,
     status: isPassed(test) ? 'passed' : 'failed',
-    name: oneLine(test.name),
+    name: cleanLine(test.name),
     name_format: 'text',
     ...(chapter === undefined ? {} : { number: `${chapter}.${index + 1}` }),
-    output: explanation(test),
+    output: explainTest(test),
     output_format: 'text',
     visibility: test.visibility ?? 'visible',
   };

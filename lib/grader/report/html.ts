@@ -2,10 +2,17 @@
 
 import { markOf } from '../../trace/mark.ts';
 import type { Report, TestResult } from './report.ts';
-import { byChapter, isPassed, filesOf, mainFailureOf, formatScore, whatRan } from './report.ts';
-import { explanation, nameWithPoints, notesOf, oneLine, severalLines } from './clean.ts';
-import { escaped } from './junit.ts';
-import { topicOf } from './manifest.ts';
+import {
+  groupTestsByChapter,
+  isPassed,
+  listGradedFiles,
+  mainFailureOf,
+  formatScore,
+  splitChaptersByRan,
+} from './report.ts';
+import { explainTest, nameWithPoints, formatNotes, cleanLine, cleanLines } from './clean.ts';
+import { escapeXml } from './junit.ts';
+import { formatChapterName } from './manifest.ts';
 
 const style = `body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
 pre { white-space: pre-wrap; background: #f6f6f6; padding: 1rem }
@@ -15,32 +22,32 @@ svg { max-width: 100%; height: auto }`;
 
 export function writeHtml(report: Report): string {
   const { submission, student = submission, seed, error, isUngraded, mainChapter, tests } = report;
-  const { ran, neverRan } = whatRan(report);
+  const { ran, neverRan } = splitChaptersByRan(report);
   const urgency = (chapter: string, those: readonly TestResult[]) =>
     Number(chapter === mainChapter) + Number(hasFailure(those));
-  const chapters = [...byChapter(report)];
+  const chapters = [...groupTestsByChapter(report)];
   const [[only] = []] = chapters.length === 1 ? chapters : [];
-  const topic = only === undefined ? 'Raft' : escaped(oneLine(topicOf(only)));
+  const topic = only === undefined ? 'Raft' : escapeXml(cleanLine(formatChapterName(only)));
   const title = `${topic}: ${isUngraded ? 'not graded' : formatScore(tests)}`;
-  const files = filesOf(report).map((file) => `<code>${escaped(oneLine(file))}</code>`);
+  const files = listGradedFiles(report).map((file) => `<code>${escapeXml(cleanLine(file))}</code>`);
   const lines = [
     '<!doctype html>',
     '<html lang="en">',
     '<meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    `<title>${title} (${escaped(oneLine(student))})</title>`,
+    `<title>${title} (${escapeXml(cleanLine(student))})</title>`,
     `<style>${style}</style>`,
     `<h1>${title}</h1>`,
-    `<p>Submission: ${escaped(oneLine(student))}</p>`,
+    `<p>Submission: ${escapeXml(cleanLine(student))}</p>`,
     ...(files.length > 0 ? [`<p>Graded: ${files.join(', ')}</p>`] : []),
-    ...(error === undefined ? [] : [`<pre>${escaped(severalLines(error))}</pre>`]),
+    ...(error === undefined ? [] : [`<pre>${escapeXml(cleanLines(error))}</pre>`]),
     ...(isUngraded ? [] : ran)
       .toSorted((one, other) => urgency(...other) - urgency(...one))
       .flatMap(([chapter, those]) => [
-        `<h2>${only === undefined ? `${escaped(oneLine(chapter))}: ${formatScore(those)}` : 'Tests'}</h2>`,
+        `<h2>${only === undefined ? `${escapeXml(cleanLine(chapter))}: ${formatScore(those)}` : 'Tests'}</h2>`,
         ...chapterLines(those),
       ]),
-    ...(isUngraded ? [] : neverRan).map((line) => `<p>${escaped(oneLine(line, 1000))}</p>`),
+    ...(isUngraded ? [] : neverRan).map((line) => `<p>${escapeXml(cleanLine(line, 1000))}</p>`),
     ...(seed === undefined || isUngraded
       ? []
       : [`<p>Graded with <code>--seed ${seed}</code>.</p>`]),
@@ -80,22 +87,22 @@ function chapterLines(tests: readonly TestResult[]): string[] {
       .filter(isPassed)
       .flatMap((test) => [
         `<p>${headOf(test)}</p>`,
-        ...(test.details ? [`<p>${escaped(oneLine(test.details, 1000))}</p>`] : []),
+        ...(test.details ? [`<p>${escapeXml(cleanLine(test.details, 1000))}</p>`] : []),
         ...noteLines(test),
       ]),
   ];
 }
 
 const headOf = (test: TestResult): string =>
-  `${isPassed(test) ? '✓' : '✗'} ${escaped(nameWithPoints(test))}`;
+  `${isPassed(test) ? '✓' : '✗'} ${escapeXml(nameWithPoints(test))}`;
 
 const noteLines = (test: TestResult): string[] =>
-  notesOf(test).map((note) => `<p>${escaped(note)}</p>`);
+  formatNotes(test).map((note) => `<p>${escapeXml(note)}</p>`);
 
 function failureLines([test, ...others]: readonly [TestResult, ...TestResult[]]): string[] {
   return [
     ...[test, ...others].map((each) => `<h3>${headOf(each)}</h3>`),
-    `<pre>${escaped(explanation(test))}</pre>`,
+    `<pre>${escapeXml(explainTest(test))}</pre>`,
     ...others.flatMap(noteLines),
     ...(test.trace === undefined ? [] : [downloadLink(test.id, test.trace)]),
     test.picture === undefined ? '' : `<figure tabindex="0">${test.picture}</figure>`,

@@ -1,17 +1,19 @@
 // JUnit's XML, in the order and with the attributes of Jenkins' schema (xunit-plugin, junit-10.xsd).
 
 import type { Report, TestResult } from './report.ts';
-import { byChapter, scoreOf } from './report.ts';
-import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
+import { groupTestsByChapter, scoreOf } from './report.ts';
+import { explainTest, formatNotes, cleanLine, cleanLines } from './clean.ts';
 
 /** The report as JUnit XML: a failed test is a failure, and one that never ran is an error. */
 export function writeJUnit(report: Report): string {
-  const suites = [...byChapter(report)].map(([chapter, tests]) => suite(chapter, tests, report));
+  const suites = [...groupTestsByChapter(report)].map(([chapter, tests]) =>
+    suite(chapter, tests, report),
+  );
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     ...element(
       'testsuites',
-      { name: oneLine(report.submission), ...tally(report.tests) },
+      { name: cleanLine(report.submission), ...tally(report.tests) },
       suites.flat(),
     ),
     '',
@@ -24,15 +26,15 @@ function suite(chapter: string, tests: readonly TestResult[], { error, files }: 
     element('property', { name, value: String(value) }),
   );
   const attributes = {
-    name: oneLine(chapter),
+    name: cleanLine(chapter),
     // GitHub shows the failures beside this file.
-    ...(file !== undefined && { file: oneLine(file) }),
+    ...(file !== undefined && { file: cleanLine(file) }),
     ...tally(tests),
   };
   return element('testsuite', attributes, [
     ...element('properties', {}, properties),
     ...tests.flatMap(testCase),
-    ...(error === undefined ? [] : [textElement('system-err', {}, severalLines(error))]),
+    ...(error === undefined ? [] : [textElement('system-err', {}, cleanLines(error))]),
   ]);
 }
 
@@ -47,23 +49,23 @@ const seconds = (milliseconds: number): string => (milliseconds / 1000).toFixed(
 
 function testCase(test: TestResult): string[] {
   const attributes = {
-    name: oneLine(test.name),
+    name: cleanLine(test.name),
     time: seconds(test.milliseconds),
-    classname: oneLine(test.chapter),
+    classname: cleanLine(test.chapter),
   };
   return element('testcase', attributes, outcome(test));
 }
 
 function outcome(test: TestResult): string[] {
-  const about = { type: test.finding ? oneLine(test.finding.rule) : test.status };
-  const message = oneLine(test.verdict);
+  const about = { type: test.finding ? cleanLine(test.finding.rule) : test.status };
+  const message = cleanLine(test.verdict);
   switch (test.status) {
     case 'passed':
-      return test.notes ? [textElement('system-out', {}, notesOf(test).join('\n'))] : [];
+      return test.notes ? [textElement('system-out', {}, formatNotes(test).join('\n'))] : [];
     case 'failed':
-      return [textElement('failure', { ...about, message }, explanation(test))];
+      return [textElement('failure', { ...about, message }, explainTest(test))];
     case 'missing':
-      return [textElement('error', { ...about, message }, explanation(test))];
+      return [textElement('error', { ...about, message }, explainTest(test))];
   }
 }
 
@@ -76,11 +78,11 @@ function element(name: string, attributes: Attributes, children: readonly string
 }
 
 const textElement = (name: string, attributes: Attributes, text: string): string =>
-  `<${name}${formatAttributes(attributes)}>${escaped(text)}</${name}>`;
+  `<${name}${formatAttributes(attributes)}>${escapeXml(text)}</${name}>`;
 
 const formatAttributes = (attributes: Attributes): string =>
   Object.entries(attributes)
-    .map(([key, value]) => ` ${key}="${escaped(value)}"`)
+    .map(([key, value]) => ` ${key}="${escapeXml(value)}"`)
     .join('');
 
 const entities: Readonly<Record<string, string>> = {
@@ -91,5 +93,5 @@ const entities: Readonly<Record<string, string>> = {
 };
 
 /** Escapes text for XML or HTML. */
-export const escaped = (text: string): string =>
+export const escapeXml = (text: string): string =>
   text.replace(/[&<>"]/g, (character) => entities[character] ?? character);

@@ -14,7 +14,7 @@ export interface Manifest {
   readonly names?: ReadonlyMap<string, string>;
 }
 
-export const withNames = (
+export const withTestNames = (
   manifest: Manifest,
   tests: readonly Pick<TestResult, 'id' | 'name'>[],
 ): Manifest => ({
@@ -23,7 +23,7 @@ export const withNames = (
 });
 
 /** The result of a test that ran. What it is worth is for the manifest to say. */
-export type Unscored = Omit<TestResult, 'points' | 'maxPoints'>;
+export type UnscoredResult = Omit<TestResult, 'points' | 'maxPoints'>;
 
 /** Reads `{ "03-voting": { "one-vote-a-term": 2 } }`: chapter, test, points. Throws UsageError if it is anything else. */
 export function parsePointsManifest(value: unknown, file: string): Manifest {
@@ -56,7 +56,7 @@ export function parsePointsManifest(value: unknown, file: string): Manifest {
 export function assignPoints(
   manifest: Manifest,
   chapters: readonly string[],
-  results: readonly Unscored[],
+  results: readonly UnscoredResult[],
 ): TestResult[] {
   const found = new Map(results.map((result) => [result.id, result]));
   if (found.size < results.length) throw new Error('expected one result for each test');
@@ -78,7 +78,7 @@ export function assignPoints(
   return settled;
 }
 
-function unlistedIn(settled: readonly TestResult[], results: readonly Unscored[]): string[] {
+function unlistedIn(settled: readonly TestResult[], results: readonly UnscoredResult[]): string[] {
   const listed = new Set(settled.map(({ id }) => id));
   return results.map(({ id }) => id).filter((id) => !listed.has(id));
 }
@@ -86,16 +86,16 @@ function unlistedIn(settled: readonly TestResult[], results: readonly Unscored[]
 /** In floating point, 1 - 4/5 is a little less than 0.2, which must not cost a hundredth. */
 const roundingError = 1e-6;
 
-const earned = (worth: number, { share }: Unscored) =>
+const earned = (worth: number, { share }: UnscoredResult) =>
   share === undefined ? worth : Math.floor(100 * share * worth + roundingError) / 100;
 
-const scored = (result: Unscored, worth: number): TestResult => ({
+const scored = (result: UnscoredResult, worth: number): TestResult => ({
   ...result,
   points: isPassed(result) ? earned(worth, result) : 0,
   maxPoints: worth,
 });
 
-const neverRan = (id: string, chapter: string, name = nameOf(id)): Unscored => ({
+const neverRan = (id: string, chapter: string, name = formatTestName(id)): UnscoredResult => ({
   id,
   name,
   chapter,
@@ -106,13 +106,13 @@ const neverRan = (id: string, chapter: string, name = nameOf(id)): Unscored => (
 });
 
 /** A test's display name: `03-voting/one-vote-a-term` is `Voting: one vote a term`. */
-export function nameOf(id: string): string {
+export function formatTestName(id: string): string {
   const [chapter = '', test = ''] = id.split('/');
-  return `${topicOf(chapter)}: ${test.replaceAll('-', ' ')}`;
+  return `${formatChapterName(chapter)}: ${test.replaceAll('-', ' ')}`;
 }
 
 /** A chapter's display name: `05-conflict-backoff` is `Conflict backoff`. */
-export function topicOf(chapter: string): string {
+export function formatChapterName(chapter: string): string {
   const topic = chapter.replaceAll('-', ' ').replace(/^\d+ /, '');
   return `${topic.charAt(0).toUpperCase()}${topic.slice(1)}`;
 }

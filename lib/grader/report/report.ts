@@ -121,7 +121,7 @@ const sum = (numbers: readonly number[]): number =>
   Math.round(numbers.reduce((total, each) => total + each, 0) * 1000) / 1000;
 
 /** The tests of each chapter, chapters and tests in the order of the report. */
-export function byChapter({ tests }: Report): ReadonlyMap<string, readonly TestResult[]> {
+export function groupTestsByChapter({ tests }: Report): ReadonlyMap<string, readonly TestResult[]> {
   const chapters = new Map<string, TestResult[]>();
   for (const test of tests) {
     const those = chapters.get(test.chapter);
@@ -132,7 +132,7 @@ export function byChapter({ tests }: Report): ReadonlyMap<string, readonly TestR
 }
 
 /** The files that were graded, each once. */
-export const filesOf = ({ files }: Report): string[] => [...new Set(files?.values())];
+export const listGradedFiles = ({ files }: Report): string[] => [...new Set(files?.values())];
 
 /** The number a chapter starts with: 3 for `03-voting`; undefined when there is none. */
 export function chapterNumber(chapter: string): number | undefined {
@@ -151,11 +151,11 @@ export const mainFailureIn = ({ tests, mainChapter }: Report): TestResult | unde
   mainFailureOf(tests.filter(({ chapter }) => chapter === mainChapter)) ?? mainFailureOf(tests);
 
 /** Splits the chapters into those that ran and those that didn't. The latter get one line of text per reason. */
-export function whatRan(report: Report): {
+export function splitChaptersByRan(report: Report): {
   readonly ran: readonly (readonly [chapter: string, tests: readonly TestResult[]])[];
   readonly neverRan: readonly string[];
 } {
-  const chapters = [...byChapter(report)];
+  const chapters = [...groupTestsByChapter(report)];
   const reasons = chapters.map(([, tests]) =>
     tests.every(({ status, details }) => status === 'missing' && details === '')
       ? tests[0]?.verdict

@@ -1,7 +1,7 @@
 // Turns a verdict into one result for each test: the goals, `paper`, and `safety`. score.ts decides which of them fail.
 
 import type { RaftNode } from '../../node/contract.ts';
-import type { Unscored } from './manifest.ts';
+import type { UnscoredResult } from './manifest.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 import type { Cause } from '../diagnose/evidence.ts';
@@ -18,7 +18,7 @@ import { locateCause } from '../describe/source.ts';
 import { describeUncharged } from '../describe/sentences.ts';
 
 /** The result of a test in which nothing went wrong. */
-export const passingResult = (assignment: Assignment, { name, title }: Test): Unscored => ({
+export const passingResult = (assignment: Assignment, { name, title }: Test): UnscoredResult => ({
   id: `${assignment.name}/${name}`,
   name: `${assignment.title}: ${title}`,
   chapter: assignment.name,
@@ -32,8 +32,8 @@ export const passingResult = (assignment: Assignment, { name, title }: Test): Un
 export const failAll = (
   assignment: Assignment,
   verdict: string,
-  more: Partial<Unscored> = {},
-): Unscored[] =>
+  more: Partial<UnscoredResult> = {},
+): UnscoredResult[] =>
   testsOf(assignment).map((test) => ({
     ...passingResult(assignment, test),
     status: 'failed',
@@ -46,7 +46,7 @@ export interface Context {
   /** The rule that makes the node break the contract. */
   readonly causeOfContract?: Cause | undefined;
   /** The diagnosed failure's run, in the forms in which a student can open it. */
-  readonly shown?: Pick<Unscored, 'picture' | 'command' | 'trace' | 'notes'> | undefined;
+  readonly shown?: Pick<UnscoredResult, 'picture' | 'command' | 'trace' | 'notes'> | undefined;
   readonly source?: Source | undefined;
   /** The node, with errors that say where they were thrown. */
   readonly traced?: RaftNode | undefined;
@@ -59,7 +59,7 @@ export function resultsOf(
   assignment: Assignment,
   verdict: Verdict,
   context: Context = {},
-): Unscored[] {
+): UnscoredResult[] {
   const { contract, gap, departures, differences, milliseconds } = verdict;
   if (gap !== undefined)
     return failAll(assignment, `The rule ${gap} is still to be written.`, { waitsForTodo: true });
@@ -74,7 +74,11 @@ export function resultsOf(
       ...locateCause(cause, source),
     });
   }
-  const resultOf = (test: Test, failure: Failure | string | undefined, took = 0): Unscored => ({
+  const resultOf = (
+    test: Test,
+    failure: Failure | string | undefined,
+    took = 0,
+  ): UnscoredResult => ({
     ...passingResult(assignment, test),
     code: codeOf(assignment, test),
     milliseconds: Math.round(took),
@@ -125,7 +129,7 @@ function describeCoverage({ rubric: { smallCases } }: Assignment, { covered }: V
   return kinds.length > 0 ? `The runs include ${kinds.join(', and ')}. That is no proof.` : '';
 }
 
-const withNotes = (result: Unscored, notes: readonly string[]): Unscored =>
+const withNotes = (result: UnscoredResult, notes: readonly string[]): UnscoredResult =>
   notes.length > 0 ? { ...result, notes: [...(result.notes ?? []), ...notes] } : result;
 
 function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
@@ -146,7 +150,7 @@ function reportFailure(
   assignment: Assignment,
   failure: Failure | string,
   { diagnosis, shown, source, traced }: Context,
-): Partial<Unscored> {
+): Partial<UnscoredResult> {
   if (typeof failure === 'string') return { verdict: failure };
   const isMain = diagnosis?.of === failure;
   const thrownAt = traced ? findThrowStack(traced, isMain ? diagnosis.shortest : failure) : [];
@@ -174,10 +178,10 @@ function reportFailure(
 
 /** The results of an exercise in which our rules stood in for some. Goals earn the share of the rules that are written. */
 export function asUnfinished(
-  results: readonly Unscored[],
+  results: readonly UnscoredResult[],
   unwritten: readonly string[],
   gaps: number,
-): Unscored[] {
+): UnscoredResult[] {
   const share = 1 - unwritten.length / gaps;
   const verdict = `Still to be written: ${unwritten.join(', ')}. Until then, our rules stand in.`;
   const whyShare = `With ${gaps - unwritten.length} of ${gaps} rules written, a test that passes earns that share of its points.`;

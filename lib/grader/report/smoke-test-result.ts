@@ -1,6 +1,6 @@
 // What a smoke test reports to a live screen: at most one failure, and no points.
 
-import type { Unscored } from './manifest.ts';
+import type { UnscoredResult } from './manifest.ts';
 import type { BlamedRule } from './report.ts';
 import type { Problem } from '../../exercise/problem.ts';
 
@@ -12,6 +12,6 @@ export interface SmokeTestResult {
 }
 
 /** Only the explained failure is kept: the other results would take runs that were not played for passed. */
-export const toSmokeTestResult = (results: readonly Unscored[]): SmokeTestResult => ({
+export const toSmokeTestResult = (results: readonly UnscoredResult[]): SmokeTestResult => ({
   failure: results.find(({ isMain }) => isMain)?.problem,
 });

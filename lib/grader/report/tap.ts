@@ -1,18 +1,18 @@
 // TAP: a subtest for each chapter, a test point for each test. https://testanything.org/tap-version-14-specification.html
 
 import type { Report, TestResult } from './report.ts';
-import { byChapter, isPassed, filesOf, mainFailureOf } from './report.ts';
-import { explanation, notesOf, oneLine, severalLines } from './clean.ts';
+import { groupTestsByChapter, isPassed, listGradedFiles, mainFailureOf } from './report.ts';
+import { explainTest, formatNotes, cleanLine, cleanLines } from './clean.ts';
 
 /** The report as TAP. A report without tests fails: `1..0` would count as a pass. */
 export function writeTap(report: Report): string {
-  const problem = report.error === undefined ? [] : severalLines(report.error).split('\n');
-  const chapters = [...byChapter(report)];
+  const problem = report.error === undefined ? [] : cleanLines(report.error).split('\n');
+  const chapters = [...groupTestsByChapter(report)];
   const lines = [
     // Debian's prove refuses a higher number. It skips the subtests, and tap-parser reads them all the same.
     'TAP version 13',
     ...(report.seed === undefined ? [] : [`# seed ${report.seed}`]),
-    ...filesOf(report).map((file) => `# graded ${oneLine(file)}`),
+    ...listGradedFiles(report).map((file) => `# graded ${cleanLine(file)}`),
     // The `|` keeps a line of the error from being parsed as `# Subtest`.
     ...problem.map((each) => `# | ${each}`),
     ...(chapters.length === 0
@@ -34,7 +34,7 @@ export function writeTap(report: Report): string {
 const onlyFailure = (claim: string, why: string): string[] => [
   '# Nothing was tested',
   `not ok 1 - ${claim}`,
-  ...yamlBlock(['operator: fail', ...causeInYaml(why)]),
+  ...yamlBlock(['operator: fail', ...formatYamlCause(why)]),
   '1..1',
   '# tests 1',
   '# pass  0',
@@ -42,7 +42,7 @@ const onlyFailure = (claim: string, why: string): string[] => [
 ];
 
 /** Failing TAP for tests that can't start. A piped reporter sees neither stderr nor the exit code, and may treat silence as a pass. */
-export const refusalAsTap = (why: string): string =>
+export const formatStartupFailure = (why: string): string =>
   ['TAP version 13', ...onlyFailure('the tests can start', why)].join('\n');
 
 /** Holds back tape's totals until `end`, because faucet paints `# fail 1` green if a comment follows it. */
@@ -58,7 +58,7 @@ export function withTotalsLast(print: (text: string) => void) {
   };
 }
 
-const subtestName = (chapter: string): string => oneLine(chapter).replace(/[^\w .-]/g, '_');
+const subtestName = (chapter: string): string => cleanLine(chapter).replace(/[^\w .-]/g, '_');
 
 /** Why a chapter fails. tap-junit and tap-spec don't read subtests, and tap-spec exits with 0 unless a failure has YAML. */
 function summary(tests: readonly TestResult[], error: string | undefined): string[] {
@@ -69,19 +69,19 @@ function summary(tests: readonly TestResult[], error: string | undefined): strin
   const why =
     error ??
     [
-      `${oneLine(main.name)}: ${explanation(main)}`,
-      ...others.map(({ name, verdict }) => `\n${oneLine(name)}: ${oneLine(verdict)}`),
+      `${cleanLine(main.name)}: ${explainTest(main)}`,
+      ...others.map(({ name, verdict }) => `\n${cleanLine(name)}: ${cleanLine(verdict)}`),
     ].join('\n');
-  return yamlBlock(causeInYaml(why));
+  return yamlBlock(formatYamlCause(why));
 }
 
 /**
  * Why a test fails, as lines of YAML. The key is `stack`, as for an error in tape, because tap-spec crashes at several lines
  * of text under any other. `prove` knows `|`, but not `|-`.
  */
-export const causeInYaml = (why: string): string[] => [
+export const formatYamlCause = (why: string): string[] => [
   'stack: |',
-  ...severalLines(why)
+  ...cleanLines(why)
     .trimStart()
     .split('\n')
     .map((each) => `  ${each}`),
@@ -92,10 +92,10 @@ export const yamlBlock = (lines: readonly string[]): string[] =>
 
 /** One test as TAP. The score follows the name, because a trailing `{` opens a subtest in some parsers. */
 function testLines(test: TestResult, index: number): string[] {
-  const name = oneLine(test.name).replace(/[\\#]/g, '\\$&');
+  const name = cleanLine(test.name).replace(/[\\#]/g, '\\$&');
   const points = `(${test.points} of ${test.maxPoints} points)`;
   const point = `${isPassed(test) ? 'ok' : 'not ok'} ${index + 1} - ${name} ${points}`;
-  const notes = notesOf(test).map((note) => `# ${note}`);
+  const notes = formatNotes(test).map((note) => `# ${note}`);
   return [point, ...(test.status === 'passed' ? [] : diagnostics(test)), ...notes];
 }
 
@@ -113,9 +113,9 @@ function diagnostics({ status, verdict, finding, file, line, details }: TestResu
   };
   const written = Object.entries(fields).flatMap(([key, value]) => {
     if (value === undefined) return [];
-    return `${key}: ${JSON.stringify(typeof value === 'string' ? oneLine(value) : value)}`;
+    return `${key}: ${JSON.stringify(typeof value === 'string' ? cleanLine(value) : value)}`;
   });
-  const block = severalLines(details).trimStart();
+  const block = cleanLines(details).trimStart();
   if (block !== '') written.push('details: |', ...block.split('\n').map((each) => `  ${each}`));
   return yamlBlock(written);
 }

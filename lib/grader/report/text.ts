@@ -3,8 +3,14 @@
 import type { Style } from '../../terminal/text.ts';
 import { plainText, styled, wrap } from '../../terminal/text.ts';
 import type { Report, Status, TestResult } from './report.ts';
-import { isPassed, filesOf, mainFailureIn, formatScore, whatRan } from './report.ts';
-import { explanation, nameWithPoints, notesOf, oneLine, severalLines } from './clean.ts';
+import {
+  isPassed,
+  listGradedFiles,
+  mainFailureIn,
+  formatScore,
+  splitChaptersByRan,
+} from './report.ts';
+import { explainTest, nameWithPoints, formatNotes, cleanLine, cleanLines } from './clean.ts';
 
 const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
   passed: { mark: '✓', style: 'good' },
@@ -24,9 +30,15 @@ interface Options {
 export function writeText(report: Report, { color = false, only, isList }: Options = {}): string {
   const { error, submission } = report;
   if (report.isUngraded)
-    return [oneLine(submission), '', 'It was not graded:', ...barred(error ?? ''), ''].join('\n');
+    return [
+      cleanLine(submission),
+      '',
+      'It was not graded:',
+      ...quoteBehindBar(error ?? ''),
+      '',
+    ].join('\n');
   const main = error === undefined ? mainFailureIn(report) : undefined;
-  const { ran, neverRan } = whatRan(report);
+  const { ran, neverRan } = splitChaptersByRan(report);
   const shown = ran.filter(([chapter]) => only === undefined || chapter === only);
   // Other failures with a run are explained too, because the main failure doesn't cover a course's own tests.
   const withRuns = shown
@@ -35,16 +47,16 @@ export function writeText(report: Report, { color = false, only, isList }: Optio
   const printed = new Set(main && [main.verdict]);
   const sections: string[][] = [
     [
-      styled('strong', oneLine(submission)),
-      ...filesOf(report)
+      styled('strong', cleanLine(submission)),
+      ...listGradedFiles(report)
         .filter((file) => file !== submission)
-        .map((file) => `Graded file: ${oneLine(file)}`),
+        .map((file) => `Graded file: ${cleanLine(file)}`),
     ],
     ...shown.map(([chapter, tests]) => [
-      styled('strong', `${oneLine(chapter)}: ${formatScore(tests)}`),
+      styled('strong', `${cleanLine(chapter)}: ${formatScore(tests)}`),
       ...tests.flatMap((test) => [
         ...testLines(test, printed),
-        ...notesOf(test).flatMap((note) => wrapInMargin(note, '    │ ')),
+        ...formatNotes(test).flatMap((note) => wrapInMargin(note, '    │ ')),
       ]),
     ]),
   ];
@@ -58,7 +70,9 @@ export function writeText(report: Report, { color = false, only, isList }: Optio
       )
       .map((test) => failureLines(test, color)),
     ...(main ? [failureLines(main, color)] : []),
-    ...(error === undefined ? [] : [[styled('bad', 'It could not run:'), ...barred(error)]]),
+    ...(error === undefined
+      ? []
+      : [[styled('bad', 'It could not run:'), ...quoteBehindBar(error)]]),
   ];
   return [
     ...sections,
@@ -85,7 +99,7 @@ const isSameMistake = (one: TestResult, other: TestResult, { files }: Report) =>
   files?.get(one.chapter) === files?.get(other.chapter);
 
 const neverRanLines = (line: string): string[] =>
-  wrap(oneLine(line, 1000), columns - 2).map(
+  wrap(cleanLine(line, 1000), columns - 2).map(
     (row, place) => `${place === 0 ? styled(marks.missing.style, marks.missing.mark) : ' '} ${row}`,
   );
 
@@ -94,24 +108,27 @@ function testLines(test: TestResult, printed: Set<string>): string[] {
   const { status, verdict, details } = test;
   const { mark, style } = marks[status];
   const line = `  ${styled(style, mark)} ${nameWithPoints(test)}`;
-  if (status === 'missing') return [`${line}: ${oneLine(verdict)}`];
+  if (status === 'missing') return [`${line}: ${cleanLine(verdict)}`];
   const says = status === 'passed' ? details : verdict;
   if ((status === 'passed' && !details) || printed.has(says)) return [line];
   printed.add(says);
-  return [line, ...wrapInMargin(oneLine(says, status === 'passed' ? 1000 : undefined), '    │ ')];
+  return [line, ...wrapInMargin(cleanLine(says, status === 'passed' ? 1000 : undefined), '    │ ')];
 }
 
 function failureLines(test: TestResult, isTerminal: boolean): string[] {
   const { mark, style } = marks[test.status];
   return [
-    styled(style, `${mark} ${oneLine(test.name)}`),
-    ...barred(explanation({ ...test, notes: [] })),
-    ...commandsOf(test, isTerminal),
+    styled(style, `${mark} ${cleanLine(test.name)}`),
+    ...quoteBehindBar(explainTest({ ...test, notes: [] })),
+    ...formatReplayCommands(test, isTerminal),
   ];
 }
 
 /** What to type to see the run of a failure, and to debug its step. */
-export function commandsOf({ command, debug }: TestResult, isTerminal: boolean): string[] {
+export function formatReplayCommands(
+  { command, debug }: TestResult,
+  isTerminal: boolean,
+): string[] {
   return [
     ...(command === undefined ? [] : commandLines('See this run:', command, isTerminal)),
     ...(debug ? commandLines(`Debug step ${debug.step}:`, debug.command, isTerminal) : []),
@@ -121,7 +138,7 @@ export function commandsOf({ command, debug }: TestResult, isTerminal: boolean):
 /** A terminal would wrap a long command inside a word. So it is broken between words, as a shell reads it. */
 function commandLines(label: string, typed: string, isTerminal: boolean): string[] {
   // Every space in a path has to stay as it is.
-  const command = severalLines(typed).replaceAll('\n', ' ');
+  const command = cleanLines(typed).replaceAll('\n', ' ');
   const whole = `${label} ${command}`;
   if (!isTerminal || whole.length <= columns) return [whole];
   if (command.length <= columns) return [label, command];
@@ -137,8 +154,8 @@ function commandLines(label: string, typed: string, isTerminal: boolean): string
 }
 
 /** Sanitizes and wraps text that a submission can influence, and starts each row with `│`. */
-export const barred = (text: string): string[] =>
-  severalLines(text, Infinity)
+export const quoteBehindBar = (text: string): string[] =>
+  cleanLines(text, Infinity)
     .split('\n')
     .flatMap((line) => wrapInMargin(line.replaceAll('\t', '    '), '  │ '));
 

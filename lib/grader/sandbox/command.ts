@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 
 /** The program and its arguments. Empty if the command needs a shell. */
-export function wordsOf(command: string): string[] {
+export function splitCommand(command: string): string[] {
   const words = command.match(/(?:"[^"]*"|[^\s])+/g) ?? [];
   if (!words.every((word) => /^("[^"]+"|[^"'&|<>^%()$;]+)$/.test(word))) return [];
   const bare = words.map((word) => word.replaceAll('"', ''));
@@ -17,7 +17,7 @@ export function runToEnd(
   command: string,
   options: SpawnSyncOptionsWithStringEncoding,
 ): SpawnSyncReturns<string> {
-  const [file, ...args] = process.platform === 'win32' ? wordsOf(command) : [];
+  const [file, ...args] = process.platform === 'win32' ? splitCommand(command) : [];
   const result = file === undefined ? undefined : spawnSync(file, args, options);
   return result?.pid ? result : spawnSync(command, { ...options, shell: true });
 }

@@ -6,11 +6,11 @@ import { GapError } from '../../exercise/todo.ts';
 import type { NodeEvent, NodeId, NodeState, StepResult } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { LimitError } from './errors.ts';
-import type { Ask } from './inside.ts';
-import type { NodeOutput, Question } from './json-node.ts';
+import type { JsonStepFunction } from './inside.ts';
+import type { NodeOutput, NodeRequest } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
 import type { Print } from './sandbox.ts';
-import { printing, scriptOf } from './script.ts';
+import { consoleShim, buildSandboxScript } from './script.ts';
 
 /** Makes each call of the program. Nothing here can end an endless loop, so another thread has to notice one. */
 type During = <T>(call: () => T) => T;
@@ -27,7 +27,7 @@ const globals = newGlobals();
 export class DirectNode extends JsonNode {
   private readonly script: string;
   private readonly during: During;
-  private readonly program: Ask;
+  private readonly program: JsonStepFunction;
   /** The states as the program knows them. */
   private readonly own = new WeakMap<NodeState, NodeState>();
   private readonly answers = new Map<string, string>();
@@ -39,7 +39,7 @@ export class DirectNode extends JsonNode {
   /** Loads a program (program.ts). Undefined if that fails. `print` gets only the first lines that it prints. */
   static load(program: string, during: During, print?: Print): DirectNode | undefined {
     try {
-      return new DirectNode(scriptOf(printing + program), during, print);
+      return new DirectNode(buildSandboxScript(consoleShim + program), during, print);
     } catch {
       return undefined;
     }
@@ -94,7 +94,7 @@ export class DirectNode extends JsonNode {
     }
   }
 
-  protected ask(question: Question): NodeOutput {
+  protected ask(question: NodeRequest): NodeOutput {
     this.asking = question.id;
     const asked = this.linesFor(question);
     const text = this.during(() => this.program(asked));
@@ -107,10 +107,10 @@ export class DirectNode extends JsonNode {
     return known ? JSON.stringify(known) : super.textOf(state);
   }
 
-  private load(context: Context, print?: Print): Ask {
+  private load(context: Context, print?: Print): JsonStepFunction {
     context.print = (line: string) => print?.(line, this.asking);
     const program: unknown = this.during((): unknown => runInContext(this.script, context));
-    if (typeof program === 'function') return program as Ask;
+    if (typeof program === 'function') return program as JsonStepFunction;
     throw new Error(String(program));
   }
 }

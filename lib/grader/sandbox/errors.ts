@@ -1,7 +1,7 @@
 // The errors that loading or stepping a submission can throw.
 
 /** A line in one of the submission's files, from 1. */
-export interface Place {
+export interface SourceLocation {
   readonly file: string;
   readonly line: number;
 }
@@ -9,9 +9,9 @@ export interface Place {
 /** The submission's code has thrown or crashed. */
 export class ThrownError extends Error {
   /** The frames in its own files, the innermost first. */
-  readonly places: readonly Place[];
+  readonly places: readonly SourceLocation[];
 
-  constructor(message: string, places: readonly Place[]) {
+  constructor(message: string, places: readonly SourceLocation[]) {
     super(message);
     this.places = places;
   }
@@ -19,11 +19,11 @@ export class ThrownError extends Error {
 
 /** The submission cannot be loaded. The message is for its author. */
 export class ProgramError extends Error {
-  readonly place: Place | undefined;
+  readonly place: SourceLocation | undefined;
   /** What it uses and must not, such as `Date`, if that is the reason. */
   readonly refused: string | undefined;
 
-  constructor(message: string, place?: Place, refused?: string) {
+  constructor(message: string, place?: SourceLocation, refused?: string) {
     super(message);
     this.place = place;
     this.refused = refused;
@@ -34,10 +34,10 @@ export class ProgramError extends Error {
 export class ContractError extends Error {}
 
 /** This computer gives the sandbox no memory. That says nothing about the submission, so it must not become a grade. */
-export class NoRoomError extends Error {}
+export class HostMemoryError extends Error {}
 
 /** How a message names a limit: `more than 300,000 characters`. */
-export const moreThan = (limit: number, unit: string): string =>
+export const formatOverLimit = (limit: number, unit: string): string =>
   `more than ${limit.toLocaleString('en')} ${unit}`;
 
 /** Filling the memory takes long, so a node that has done it this often is not asked again. */
@@ -50,7 +50,7 @@ export class LimitError extends Error {
   /** Whether the clock stopped it, and not a count, so that another machine might not have. */
   readonly wasTooSlow: boolean;
   /** Where it was stopped, if that is known: the frames in its own files, the innermost first. */
-  places: readonly Place[] = [];
+  places: readonly SourceLocation[] = [];
 
   constructor(message: string, { isFinal = false, wasTooSlow = false } = {}) {
     super(message);

@@ -7,14 +7,14 @@ import { Log } from '../../node/log.ts';
 import { byRule } from '../../rules/by-rule.ts';
 
 /** What the host wants, if not an ordinary step. A careful step also checks that the node keeps its contract. */
-export type Want =
+export type StepMode =
   | { readonly careful: true; readonly stack?: true }
   | { readonly rules: true }
   | { readonly stepBy: string }
   | { readonly conditionsOf: string };
 
 /** What the host calls with lines of JSON: a state and an event, or how a node starts and nothing; and maybe a Want. */
-export interface Ask {
+export interface JsonStepFunction {
   (question: string): string;
   /** The same without JSON, for a host that trusts the program. */
   readonly node: RaftNode;
@@ -27,7 +27,7 @@ interface Start {
   readonly saved?: Saved;
 }
 
-export function inside(submission: unknown): Ask {
+export function inside(submission: unknown): JsonStepFunction {
   const node = nodeIn(submission);
   const keepsLog = keepsItsLog(() => node.init('A', ['B', 'C']));
   const init = (text: string) => {
@@ -41,7 +41,7 @@ export function inside(submission: unknown): Ask {
     const plain = JSON.parse(text) as NodeState;
     return keepsLog && plain.log ? { ...plain, log: Log.of(plain.log) } : plain;
   };
-  const step = (stateText: string, eventText: string, want: Want | undefined) => {
+  const step = (stateText: string, eventText: string, want: StepMode | undefined) => {
     if (want && 'rules' in want) return { rules: byRule(node)?.rules };
     const before = stateIn(stateText);
     const event = JSON.parse(eventText) as NodeEvent;
@@ -57,7 +57,7 @@ export function inside(submission: unknown): Ask {
   };
   const ask = (question: string) => {
     const [first = '', event = '', wanted] = question.split('\n');
-    const want = wanted ? (JSON.parse(wanted) as Want) : undefined;
+    const want = wanted ? (JSON.parse(wanted) as StepMode) : undefined;
     try {
       if (event === '') return JSON.stringify(init(first));
       return JSON.stringify(step(first, event, want));

@@ -14,9 +14,9 @@ import { publicPart } from '../../node/contract.ts';
 import type { PlainLog } from '../../node/log.ts';
 import { Log } from '../../node/log.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
-import type { Place } from './errors.ts';
-import { ContractError, LimitError, moreThan, ThrownError } from './errors.ts';
-import type { Want } from './inside.ts';
+import type { SourceLocation } from './errors.ts';
+import { ContractError, LimitError, formatOverLimit, ThrownError } from './errors.ts';
+import type { StepMode } from './inside.ts';
 
 const limits = {
   answerCharacters: 300_000,
@@ -31,7 +31,7 @@ const limits = {
 const carefulSteps = 200;
 
 /** What a node is asked, as JSON. */
-export interface Question {
+export interface NodeRequest {
   readonly id: NodeId;
   /** Its state, or the arguments of `init`. */
   readonly state: string;
@@ -39,11 +39,11 @@ export interface Question {
   readonly event: string;
   /** Its state before the event, from which an answer may tell only what has changed. */
   readonly before?: NodeState;
-  readonly want?: Want;
+  readonly want?: StepMode;
 }
 
 /** A question as a line of the protocol. */
-export const requestOf = ({ state, event }: Question): string =>
+export const encodeRequest = ({ state, event }: NodeRequest): string =>
   event === '' ? `{"init":${state}}` : `{"step":{"state":${state},"event":${event}}}`;
 
 export type NodeOutput = StepResult<NodeState>;
@@ -64,7 +64,7 @@ export abstract class JsonNode implements RaftNode {
   /** Whether a step has changed the state or the event that it was given. Here, these are copies. */
   mutates = false;
   /** Where its program crashes when it starts, if it does. */
-  brokenAt: Place | undefined;
+  brokenAt: SourceLocation | undefined;
   /** The first thing that it has used and must not, such as `Date`. */
   refused: string | undefined;
   /** Whether the clock has stopped one of its steps. */
@@ -113,7 +113,7 @@ export abstract class JsonNode implements RaftNode {
 
   /** The line that a program gets for this step (docs/protocol.md). */
   requestFor(state: NodeState, event: NodeEvent): string {
-    return requestOf(this.questionOf(state, event));
+    return encodeRequest(this.questionOf(state, event));
   }
 
   /** Forgets its answers, so that the program really takes the next step. */
@@ -134,18 +134,18 @@ export abstract class JsonNode implements RaftNode {
   stop(): void {}
 
   /** Asks what was not asked before. Throws if there is no answer. */
-  protected abstract ask(question: Question): NodeOutput;
+  protected abstract ask(question: NodeRequest): NodeOutput;
 
   /** The value of a text that the node wrote. */
   protected parse(text: string): unknown {
     this.characters += text.length;
     if (text.length > limits.answerCharacters)
       throw new LimitError(
-        `its state and effects are too large: ${moreThan(limits.answerCharacters, 'characters')} of JSON in one answer`,
+        `its state and effects are too large: ${formatOverLimit(limits.answerCharacters, 'characters')} of JSON in one answer`,
       );
     if (this.characters > limits.answerCharactersInAll)
       throw new LimitError(
-        `its states are too large: ${moreThan(limits.answerCharactersInAll, 'characters')} of JSON in all answers together`,
+        `its states are too large: ${formatOverLimit(limits.answerCharactersInAll, 'characters')} of JSON in all answers together`,
         { isFinal: true },
       );
     // A program may write a letter as a number.
@@ -158,7 +158,7 @@ export abstract class JsonNode implements RaftNode {
     // A short answer cannot be nested so deeply that it does harm.
     if (text.length > 4000 && isDeeperThan(limits.answerLevels, value))
       throw new LimitError(
-        `its state and effects are nested too deeply: ${moreThan(limits.answerLevels, 'levels')}`,
+        `its state and effects are nested too deeply: ${formatOverLimit(limits.answerLevels, 'levels')}`,
       );
     this.countPrivate(value, text.length);
     return value;
@@ -172,19 +172,22 @@ export abstract class JsonNode implements RaftNode {
     this.privateCharacters += own;
     if (this.privateCharacters > limits.privateCharactersInAll)
       throw new LimitError(
-        `its $private is too large: ${moreThan(limits.privateCharactersInAll, 'characters')} of JSON in all answers together`,
+        `its $private is too large: ${formatOverLimit(limits.privateCharactersInAll, 'characters')} of JSON in all answers together`,
         { isFinal: true },
       );
   }
 
   /** What inside.ts is asked. */
-  protected linesFor({ state, event, want }: Question): string {
+  protected linesFor({ state, event, want }: NodeRequest): string {
     const wanted = want ?? (this.asks++ < carefulSteps && { careful: true });
     return `${state}\n${event}${wanted ? `\n${JSON.stringify(wanted)}` : ''}`;
   }
 
   /** What inside.ts answered. Throws what the node threw. */
-  protected answerIn(text: string, placesIn?: (stack: string) => readonly Place[]): NodeOutput {
+  protected answerIn(
+    text: string,
+    placesIn?: (stack: string) => readonly SourceLocation[],
+  ): NodeOutput {
     const {
       threw,
       stack = '',
@@ -202,11 +205,11 @@ export abstract class JsonNode implements RaftNode {
     return answer;
   }
 
-  private questionOf(before: NodeState, event: NodeEvent): Question {
+  private questionOf(before: NodeState, event: NodeEvent): NodeRequest {
     return { id: before.id, state: this.textOf(before), event: JSON.stringify(event), before };
   }
 
-  private resultOf(question: Question): StepResult<NodeState> {
+  private resultOf(question: NodeRequest): StepResult<NodeState> {
     const { state, event, want } = question;
     const key = `${state}\n${event}${want ? JSON.stringify(want) : ''}`;
     const known = this.results.get(key);
@@ -216,7 +219,7 @@ export abstract class JsonNode implements RaftNode {
     return result;
   }
 
-  private asked(question: Question): StepResult<NodeState> | Error {
+  private asked(question: NodeRequest): StepResult<NodeState> | Error {
     try {
       const { state, ...result } = this.ask(question);
       return { ...result, state: this.withSame(state, question) };
@@ -233,7 +236,7 @@ export abstract class JsonNode implements RaftNode {
   }
 
   /** The state, in which what has not changed is the same object as before. */
-  private withSame(state: NodeState, { before }: Question): NodeState {
+  private withSame(state: NodeState, { before }: NodeRequest): NodeState {
     if (!isObject(state)) return state;
     // Go writes an empty list as null, and a single node has no peers.
     const after = { ...state, ...(Object.is(state.peers, null) && { peers: [] }) };

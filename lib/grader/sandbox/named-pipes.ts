@@ -14,7 +14,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Launch, Pipes } from './pipes.ts';
+import type { LaunchOptions, Pipes } from './pipes.ts';
 import { maxBytes } from './pipes.ts';
 
 /**
@@ -32,7 +32,7 @@ export class NamedPipes implements Pipes {
   private readonly output: number;
   private readonly errorFile: number;
 
-  constructor({ command, folder, env }: Launch) {
+  constructor({ command, folder, env }: LaunchOptions) {
     const home = mkdtempSync(join(tmpdir(), 'raft-node-'));
     const alive = join(home, 'alive');
     const input = join(home, 'in');

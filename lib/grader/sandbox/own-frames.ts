@@ -4,14 +4,14 @@ import { existsSync, realpathSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import type { RaftNode } from '../../node/contract.ts';
 import { root } from '../../root.ts';
-import type { Place } from './errors.ts';
+import type { SourceLocation } from './errors.ts';
 import { ThrownError } from './errors.ts';
 import { framesOfJavaScript } from './places.ts';
 
 const library = /(^|[\\/])(node_modules|site-packages|vendor)[\\/]/;
 
 /** The frames in the files of a folder, with paths from there. */
-export function framesWithin(folder: string, frames: readonly Place[]): Place[] {
+export function framesWithin(folder: string, frames: readonly SourceLocation[]): SourceLocation[] {
   return frames.flatMap(({ file, line }) => {
     const path = resolve(folder, file);
     if (!existsSync(path)) return [];
@@ -25,7 +25,7 @@ export function framesWithin(folder: string, frames: readonly Place[]): Place[] 
 const notebook = /^(dist|lib|api|chapters(?!.*exercise\.ts$))[\\/]/;
 
 /** A node of this process, whose errors say where they were thrown. */
-export function withPlaces(node: RaftNode): RaftNode {
+export function withErrorLocations(node: RaftNode): RaftNode {
   const traced = <T>(call: () => T): T => {
     try {
       return call();

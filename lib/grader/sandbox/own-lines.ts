@@ -3,7 +3,7 @@
 import { decode } from '@jridgewell/sourcemap-codec';
 
 /** Takes what esbuild has made, with its source map. Code from several files, or with a string of several lines, stays as it is. */
-export function onOwnLines(compiled: string): string {
+export function restoreLineNumbers(compiled: string): string {
   const [code = '', map = ''] = compiled.split(/^\/\/# sourceMappingURL=.*base64,/m);
   const { sources, mappings } = JSON.parse(Buffer.from(map, 'base64').toString()) as {
     sources: string[];

@@ -1,7 +1,7 @@
 // What the judge needs of a running program. It never returns to its event loop, so it can't use Node's streams.
 
 /** A command for the system's shell, and where it runs. */
-export interface Launch {
+export interface LaunchOptions {
   readonly command: string;
   readonly folder: string;
   /** Without it, the program gets our variables. */

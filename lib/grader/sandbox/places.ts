@@ -1,7 +1,7 @@
 // Finds the lines of a submission in a stack trace: that of a bundled script, or what a program prints when it crashes.
 
 import { decode } from '@jridgewell/sourcemap-codec';
-import type { Place } from './errors.ts';
+import type { SourceLocation } from './errors.ts';
 
 /** Where each part of a bundled program comes from. */
 export interface SourceMap {
@@ -17,10 +17,10 @@ export interface MappedFile {
 }
 
 /** The places in the submission's own files, for positions in its bundle. Lines and columns count from 1. */
-export function placesInBundle(
+export function mapBundlePositions(
   { mappings, files }: SourceMap,
   positions: readonly { readonly line: number; readonly column: number }[],
-): Place[] {
+): SourceLocation[] {
   const lines = decode(mappings);
   return positions.flatMap(({ line, column }) => {
     const [, source, from = 0] = lines[line - 1]?.findLast(([start]) => start < column) ?? [];
@@ -53,15 +53,18 @@ function lineAsWritten(
   return best > 2 ? scores.indexOf(best) : undefined;
 }
 
-const framesIn = (text: string, frame: RegExp): Place[] =>
+const framesIn = (text: string, frame: RegExp): SourceLocation[] =>
   [...text.matchAll(frame)].map(([, file = '', line]) => ({ file, line: Number(line) }));
 
 /** The frames in a stack trace of Node.js, the innermost first. */
-export const framesOfJavaScript = (stack: string): Place[] =>
+export const framesOfJavaScript = (stack: string): SourceLocation[] =>
   framesIn(stack, /^\s+at (?:.*? \()?(?:file:\/\/)?(.+?):(\d+):\d+\)?$/gm);
 
 /** Why a program has crashed, from its standard error, and the frames of its stack, the innermost first. */
-export function crashIn(errors: string): { readonly says: string; readonly frames: Place[] } {
+export function parseCrash(errors: string): {
+  readonly says: string;
+  readonly frames: SourceLocation[];
+} {
   const last = errors.trimEnd().split('\n').at(-1) ?? '';
   const python = errors.lastIndexOf('Traceback (most recent call last):');
   const go = [...errors.matchAll(/^(?:panic|fatal error): .*/gm)].at(-1);

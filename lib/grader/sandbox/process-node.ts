@@ -9,21 +9,21 @@ import { compareEffects } from '../../chapter/effects.ts';
 import type { NodeAnswer } from '../../trace/trace.gen.ts';
 import { sayEffect, sayValue } from '../../trace/words.ts';
 import { ContractError, LimitError, maxStepsOutOfMemory } from './errors.ts';
-import type { NodeOutput, Question } from './json-node.ts';
-import { isObject, JsonNode, requestOf } from './json-node.ts';
-import type { Launch, SystemLimits } from './pipes.ts';
+import type { NodeOutput, NodeRequest } from './json-node.ts';
+import { isObject, JsonNode, encodeRequest } from './json-node.ts';
+import type { LaunchOptions, SystemLimits } from './pipes.ts';
 import {
-  pipesTo,
+  spawnWithPipes,
   isOutOfMemory,
   Process,
   ProgramEnded,
-  shortened,
+  truncateOutput,
   StrayOutput,
   TooSlow,
-  WrongAnswer,
+  ProtocolViolation,
 } from './process.ts';
 
-export interface Program extends Launch {
+export interface Program extends LaunchOptions {
   /** What compiles it, if it has to be compiled. */
   readonly build?: string;
   /** Without it, compiling may take any time. */
@@ -46,7 +46,7 @@ export class ProcessNode extends JsonNode {
   crash: { readonly during: 'start' | 'step'; readonly says: string } | undefined;
   private readonly program: Program;
   private readonly limits: typeof usualLimits;
-  private readonly connect: typeof pipesTo;
+  private readonly connect: typeof spawnWithPipes;
   /** The process of each node, and the one that answers again. */
   private readonly processes = new Map<string, Process>();
   /** A process takes as long to start as a hundred steps, so the next ones are started early. */
@@ -56,7 +56,7 @@ export class ProcessNode extends JsonNode {
   private stepsOutOfMemory = 0;
   private broken: ContractError | undefined;
 
-  constructor(program: Program, limits = usualLimits, connect = pipesTo) {
+  constructor(program: Program, limits = usualLimits, connect = spawnWithPipes) {
     super();
     this.connect = connect;
     this.program = program;
@@ -71,7 +71,7 @@ export class ProcessNode extends JsonNode {
   }
 
   /** Throws ContractError if the program does not speak the protocol, and ProgramEnded if it fails in a step. */
-  protected ask(question: Question): NodeOutput {
+  protected ask(question: NodeRequest): NodeOutput {
     if (this.broken) throw this.broken;
     if (this.stepsOutOfMemory >= maxStepsOutOfMemory)
       throw new LimitError(`it has run out of memory in ${maxStepsOutOfMemory} steps`, {
@@ -79,7 +79,7 @@ export class ProcessNode extends JsonNode {
       });
     const { id, event } = question;
     const isInit = event === '';
-    const request = requestOf(question);
+    const request = encodeRequest(question);
     try {
       if (isInit) this.end(id);
       const answer = this.answerOf(id, request);
@@ -119,14 +119,14 @@ export class ProcessNode extends JsonNode {
 
   private read(line: string): NodeAnswer {
     const problem = () =>
-      `expected {"state": …, "effects": […]}, but it printed: ${shortened(line)}`;
+      `expected {"state": …, "effects": […]}, but it printed: ${truncateOutput(line)}`;
     try {
       const answer = this.parse(line);
       if (isAnswer(answer)) return answer;
     } catch (error) {
       throw error instanceof SyntaxError ? new StrayOutput(problem()) : error;
     }
-    throw new WrongAnswer(problem());
+    throw new ProtocolViolation(problem());
   }
 
   /** Throws unless the process that answers again gives the same answer. */
@@ -139,7 +139,7 @@ export class ProcessNode extends JsonNode {
       difference = `the second one failed with ${error.message}`;
     }
     if (difference === undefined) return;
-    throw new WrongAnswer(
+    throw new ProtocolViolation(
       'an answer may depend only on the request, not on earlier ones, the time, or chance; ' +
         `but when two processes got the same request, ${difference}`,
     );

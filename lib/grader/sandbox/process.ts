@@ -3,13 +3,13 @@
 import { ThrownError } from './errors.ts';
 import { NamedPipes } from './named-pipes.ts';
 import { framesWithin } from './own-frames.ts';
-import type { Launch, Pipes, SystemLimits } from './pipes.ts';
+import type { LaunchOptions, Pipes, SystemLimits } from './pipes.ts';
 import { maxBytes } from './pipes.ts';
-import { crashIn } from './places.ts';
+import { parseCrash } from './places.ts';
 import { RelayedPipes } from './relayed-pipes.ts';
 
 /** Starts a program in the fastest way that this system has. */
-export const pipesTo = (launch: Launch): Pipes =>
+export const spawnWithPipes = (launch: LaunchOptions): Pipes =>
   process.platform === 'win32' ? new RelayedPipes(launch) : new NamedPipes(launch);
 
 /** Of what a program printed, a message shows this many characters. */
@@ -20,29 +20,29 @@ const carriageReturn = 13;
 const bytes = Buffer.allocUnsafe(maxBytes);
 
 /** The program did something other than answer with one line. */
-export class WrongAnswer extends Error {}
+export class ProtocolViolation extends Error {}
 
 /** The program printed something other than an answer, usually debug output. */
-export class StrayOutput extends WrongAnswer {
+export class StrayOutput extends ProtocolViolation {
   constructor(message: string) {
     super(`standard output is only for answers, so debug on standard error; ${message}`);
   }
 }
 
 /** The program printed more than an answer may have. */
-export class AnswerTooLong extends WrongAnswer {}
+export class AnswerTooLong extends ProtocolViolation {}
 
 /** The program took too long by the clock, which also depends on the machine. */
-export class TooSlow extends WrongAnswer {}
+export class TooSlow extends ProtocolViolation {}
 
 /** The program ended, or closed its output, before it answered. */
 export class ProgramEnded extends ThrownError {}
 
 export class Process {
   private readonly pipes: Pipes;
-  private readonly launch: Launch;
+  private readonly launch: LaunchOptions;
 
-  constructor(launch: Launch, start = pipesTo) {
+  constructor(launch: LaunchOptions, start = spawnWithPipes) {
     this.launch = launch;
     this.pipes = start(launch);
   }
@@ -91,12 +91,12 @@ export class Process {
 
   /** Why the program has ended, according to its standard error. */
   private ended(): ProgramEnded {
-    const { says, frames } = crashIn(this.pipes.errors().replaceAll('\r\n', '\n'));
+    const { says, frames } = parseCrash(this.pipes.errors().replaceAll('\r\n', '\n'));
     const { folder, limits } = this.launch;
     return new ProgramEnded(
       says === ''
         ? 'it ended, or closed its output'
-        : says.slice(0, shownCharacters) + limitBehind(says, limits),
+        : says.slice(0, shownCharacters) + describeLimitHit(says, limits),
       framesWithin(folder, frames),
     );
   }
@@ -107,7 +107,7 @@ export const isOutOfMemory = (errors: string): boolean =>
   /MemoryError|out of memory|cannot allocate memory/i.test(errors);
 
 /** The end of a message, if the errors of a program show that the system has stopped it at one of these limits. */
-export function limitBehind(errors: string, limits: SystemLimits | undefined): string {
+export function describeLimitHit(errors: string, limits: SystemLimits | undefined): string {
   if (!limits) return '';
   if (isOutOfMemory(errors)) return ` (a process may use ${limits.memoryMegabytes} MB)`;
   return /file too large/i.test(errors) ? ` (a file may have ${limits.fileMegabytes} MB)` : '';
@@ -139,8 +139,8 @@ class Patience {
 /** What a program printed besides its answer, short enough for a message. */
 function shown(length: number): string {
   const text = bytes.toString('utf8', 0, length);
-  return shortened(text.replace(/^\{".*\r?\n/gm, '') || text);
+  return truncateOutput(text.replace(/^\{".*\r?\n/gm, '') || text);
 }
 
-export const shortened = (text: string): string =>
+export const truncateOutput = (text: string): string =>
   text.trim().replace(/\r?\n/g, ' ↵ ').slice(0, shownCharacters) || 'an empty line';

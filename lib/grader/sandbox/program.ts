@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type { BuildFailure, Plugin } from 'esbuild';
 import { build, stop } from 'esbuild';
-import { openBraceIn } from '../compiler-errors/open-brace.ts';
+import { findUnclosedBrace } from '../compiler-errors/open-brace.ts';
 import { LimitError, ProgramError } from './errors.ts';
 import type { MappedFile } from './places.ts';
 import type { Submitted } from './submitted.ts';
@@ -13,11 +13,11 @@ import { fileAt, isJavaScript, ownFileAt, resolveImport } from './submitted.ts';
 const maxBundlingMs = 20_000;
 
 /** Bundles a submission into a script that returns the function that steps the node (inside.ts). Throws ProgramError or LimitError. */
-export const programOf = async (submitted: Submitted): Promise<string> =>
+export const bundleSubmission = async (submitted: Submitted): Promise<string> =>
   (await bundled(submitted, false)).program;
 
 /** Bundles a submission with a source map. `written` is the exercise as its author wrote it, if our rules were filled in. */
-export async function mappedProgramOf(submitted: Submitted, written?: string) {
+export async function bundleWithSourceMap(submitted: Submitted, written?: string) {
   const { program, map } = await bundled(submitted, true);
   const { mappings, sources } = JSON.parse(map) as { mappings: string; sources: string[] };
   const files = sources.map((source): MappedFile | undefined => {
@@ -62,7 +62,7 @@ async function bundled(submitted: Submitted, withMap: boolean) {
       ...(withMap && { sourcemap: 'external', sourcesContent: false, outfile: 'program.js' }),
       logLevel: 'silent',
       tsconfigRaw: {},
-      plugins: [borders(submitted)],
+      plugins: [restrictImports(submitted)],
     });
     const { outputFiles } = await Promise.race([building, isSlow]);
     const textOf = (isMap: boolean) =>
@@ -82,11 +82,11 @@ function atOpenBrace(error: unknown, submitted: Submitted): ProgramError | undef
   const { location, pluginName } = (error as Partial<BuildFailure>).errors?.[0] ?? {};
   if (!location || pluginName) return undefined;
   const file = fileMeant(submitted, location.file);
-  const brace = file && openBraceIn(file.text, location.line);
+  const brace = file && findUnclosedBrace(file.text, location.line);
   return brace && new ProgramError(brace.message, { file: file.name, line: brace.line });
 }
 
-export function borders(submitted: Submitted): Plugin {
+export function restrictImports(submitted: Submitted): Plugin {
   const namespace = 'submission';
   return {
     name: 'borders',

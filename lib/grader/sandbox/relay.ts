@@ -5,10 +5,10 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { parentPort } from 'node:worker_threads';
-import { killTree, wordsOf } from './command.ts';
-import type { Launch } from './pipes.ts';
+import { killTree, splitCommand } from './command.ts';
+import type { LaunchOptions } from './pipes.ts';
 import { maxBytes } from './pipes.ts';
-import type { Relayed, Start } from './relayed-pipes.ts';
+import type { RelayedOutput, SpawnRequest } from './relayed-pipes.ts';
 
 /** A program that hasn't answered after this time may hang. */
 const lateMs = 500;
@@ -30,10 +30,10 @@ function watchOver(pid: number | undefined): void {
   watchdog.write(`${pid ?? 0}\n`);
 }
 
-function started({ command, folder, env }: Launch): ChildProcessWithoutNullStreams {
+function started({ command, folder, env }: LaunchOptions): ChildProcessWithoutNullStreams {
   // On Windows, a child that isn't detached ends with this process. Elsewhere, killTree needs a group.
   const options = { cwd: folder, env, detached: process.platform !== 'win32' };
-  const [file, ...args] = wordsOf(command);
+  const [file, ...args] = splitCommand(command);
   const child = file === undefined ? undefined : spawn(file, args, options);
   if (child?.pid !== undefined) return child;
   child?.on('error', () => undefined);
@@ -41,8 +41,8 @@ function started({ command, folder, env }: Launch): ChildProcessWithoutNullStrea
   return spawn(command, { ...options, shell: true });
 }
 
-function relay({ launch, port, sent }: Start): void {
-  const send = (message: Relayed) => {
+function relay({ launch, port, sent }: SpawnRequest): void {
+  const send = (message: RelayedOutput) => {
     port.postMessage(message);
     Atomics.add(sent, 0, 1);
     Atomics.notify(sent, 0);

@@ -5,18 +5,18 @@ import { join } from 'node:path';
 import type { MessagePort } from 'node:worker_threads';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { root } from '../../root.ts';
-import type { Launch, Pipes } from './pipes.ts';
+import type { LaunchOptions, Pipes } from './pipes.ts';
 
 /** Asks the relay to start a program. Its input is then sent through the port as text, and null ends it. */
-export interface Start {
-  readonly launch: Launch;
+export interface SpawnRequest {
+  readonly launch: LaunchOptions;
   readonly port: MessagePort;
   /** The relay counts its messages here, because a thread can't sleep on a port. */
   readonly sent: Int32Array;
 }
 
 /** A part of the output, or after the last one, the end of standard error. */
-export type Relayed = Uint8Array | string;
+export type RelayedOutput = Uint8Array | string;
 
 /** One for all programs of this thread. */
 let relay: Worker | undefined;
@@ -25,16 +25,16 @@ export class RelayedPipes implements Pipes {
   private readonly port: MessagePort;
   private readonly sent = new Int32Array(new SharedArrayBuffer(4));
   private received = 0;
-  private unread: Relayed = new Uint8Array();
+  private unread: RelayedOutput = new Uint8Array();
 
-  constructor({ command, folder, env }: Launch) {
+  constructor({ command, folder, env }: LaunchOptions) {
     relay ??= new Worker(join(root, 'dist/lib/grader/sandbox/relay.js'), { execArgv: [] });
     relay.unref();
     const { port1, port2 } = new MessageChannel();
     this.port = port1;
     // Otherwise, Python on Windows reads and writes pipes in a code page such as 1252.
     const launch = { command, folder, env: { PYTHONUTF8: '1', ...(env ?? process.env) } };
-    relay.postMessage({ launch, port: port2, sent: this.sent } satisfies Start, [port2]);
+    relay.postMessage({ launch, port: port2, sent: this.sent } satisfies SpawnRequest, [port2]);
   }
 
   write(bytes: Buffer, start: number): number {
@@ -47,7 +47,7 @@ export class RelayedPipes implements Pipes {
       const next = receiveMessageOnPort(this.port);
       if (!next) return undefined;
       this.received++;
-      this.unread = next.message as Relayed;
+      this.unread = next.message as RelayedOutput;
     }
     if (typeof this.unread === 'string') return 0;
     const part = this.unread.subarray(0, bytes.length - start);

@@ -9,21 +9,21 @@ import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-e
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
 import type { NodeId } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
-import type { Place } from './errors.ts';
+import type { SourceLocation } from './errors.ts';
 import {
   LimitError,
   maxStepsOutOfMemory,
-  moreThan,
-  NoRoomError,
+  formatOverLimit,
+  HostMemoryError,
   ProgramError,
   ThrownError,
 } from './errors.ts';
-import type { NodeOutput, Question } from './json-node.ts';
+import type { NodeOutput, NodeRequest } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
 import { Memory } from './memory.ts';
 import type { SourceMap } from './places.ts';
-import { placesInBundle } from './places.ts';
-import { positionsIn, printing, scriptOf } from './script.ts';
+import { mapBundlePositions } from './places.ts';
+import { parseStackPositions, consoleShim, buildSandboxScript } from './script.ts';
 import { stopwatch } from './stopwatch.ts';
 
 /** An interrupt comes after 10,000 jumps and calls. So these limits count work, and a busy machine changes nothing. */
@@ -47,11 +47,11 @@ const maxStopped = { work: 100, memory: maxStepsOutOfMemory, clock: 2 };
 
 type Limit = keyof typeof maxStopped;
 
-const space = (bytes: number) => moreThan(bytes / 1_000_000, 'MB');
+const space = (bytes: number) => formatOverLimit(bytes / 1_000_000, 'MB');
 
-const time = (ms: number) => moreThan(ms / 1000, 's of CPU time');
+const time = (ms: number) => formatOverLimit(ms / 1000, 's of CPU time');
 
-const work = (interrupts: number) => moreThan(10_000 * interrupts, 'jumps and calls');
+const work = (interrupts: number) => formatOverLimit(10_000 * interrupts, 'jumps and calls');
 
 /** The engine tells a program of these two limits with an error, in words that have no number. */
 function withNumber(thrown: string, bytes: number): string {
@@ -84,7 +84,7 @@ function newMemory(): WebAssembly.Memory {
   try {
     return new WebAssembly.Memory({ initial: 256, maximum: limits.memoryPages });
   } catch (cause) {
-    throw new NoRoomError(
+    throw new HostMemoryError(
       'The sandbox cannot reserve its memory. WebAssembly needs many GB of addresses, though it uses few of them. If virtual memory is limited (ulimit -v), lift that limit, or set NODE_OPTIONS=--disable-wasm-trap-handler.',
       { cause },
     );
@@ -160,7 +160,7 @@ export class Sandbox extends JsonNode {
       };
       context.setProp(context.global, 'print', context.newFunction('print', hear));
     }
-    const script = scriptOf(print ? printing + program : program);
+    const script = buildSandboxScript(print ? consoleShim + program : program);
     this.program = this.attempt(loading, () =>
       this.context.evalCode(script, 'submission.js', { type: 'global', strip: !map }),
     );
@@ -185,7 +185,7 @@ export class Sandbox extends JsonNode {
     return Math.max(super.shareUsed(), this.interrupts / limits.interruptsInAll);
   }
 
-  protected ask(question: Question): NodeOutput {
+  protected ask(question: NodeRequest): NodeOutput {
     if (this.fatal) throw this.fatal;
     this.memory.reset();
     this.asking = question.id;
@@ -210,12 +210,12 @@ export class Sandbox extends JsonNode {
     }
   }
 
-  private placesIn(stack: string): Place[] {
-    return this.map ? placesInBundle(this.map, positionsIn(stack)) : [];
+  private placesIn(stack: string): SourceLocation[] {
+    return this.map ? mapBundlePositions(this.map, parseStackPositions(stack)) : [];
   }
 
   /** A program can't catch an interrupt, so the stack has to be read from outside. */
-  private placesOfInterrupt(error: QuickJSHandle): Place[] {
+  private placesOfInterrupt(error: QuickJSHandle): SourceLocation[] {
     const { context, map, exceeded } = this;
     if (!map || !exceeded) return [];
     return this.placesIn(context.getString(context.getProp(error, 'stack')));
@@ -248,7 +248,7 @@ export class Sandbox extends JsonNode {
   }
 
   /** Counts a call that was interrupted or ran out of memory, and says why it has no result. */
-  private limitReached(places: readonly Place[]): LimitError {
+  private limitReached(places: readonly SourceLocation[]): LimitError {
     const { stopped, exceeded = 'memory' } = this;
     const { allowed } = this.call;
     const wasTooSlow = exceeded === 'clock';

@@ -4,7 +4,7 @@ const noClock = 'a node has no clock. Remove it; to wait for something, restart 
 const noTimers = 'return the effect restartTimer, and handle the timeout as an event';
 
 /** What a node must not use, and what it is told if it does. */
-export const unavailable: ReadonlyMap<string, string> = new Map(
+export const forbiddenGlobals: ReadonlyMap<string, string> = new Map(
   Object.entries({
     Date: noClock,
     performance: noClock,
@@ -50,7 +50,7 @@ const prelude = `'use strict';
     const refuse = function () { throw Object.assign(new Error(message), { breaksContract: true, refused }) };
     return Object.assign(refuse, { now: refuse });
   };
-  ${[...unavailable].map(([name, says]) => `globalThis.${name} = refusing('${name}', ${JSON.stringify(says)});`).join('\n')}
+  ${[...forbiddenGlobals].map(([name, says]) => `globalThis.${name} = refusing('${name}', ${JSON.stringify(says)});`).join('\n')}
   const nothing = () => {};
   globalThis.console = new Proxy({}, { get: () => nothing });
   globalThis.process = { env: {}, argv: [], stdout: { write: nothing }, stderr: { write: nothing } };
@@ -74,7 +74,7 @@ globalThis.structuredClone = (value) =>
  * Goes before a program, and hands what it writes to the console to the global function `print`. In the sandbox, the count starts again
  * in each step, like all memory, so that a loop cannot keep the host busy.
  */
-export const printing = `{
+export const consoleShim = `{
   const { print } = globalThis;
   delete globalThis.print;
   let left = 50;
@@ -93,12 +93,12 @@ const saying = `typeof error === 'object' && error ? String(error.message) : Str
 const opening = `${prelude} (() => { try {\n`;
 
 /** The positions in the program that a stack trace of its script names, the innermost first. */
-export const positionsIn = (stack: string) =>
+export const parseStackPositions = (stack: string) =>
   [...stack.matchAll(/\.js:(\d+):(\d+)/g)].map(([, line, column]) => ({
     line: Number(line) - (opening.split('\n').length - 1),
     column: Number(column),
   }));
 
 /** The value of this script is the function, or a text that says why the program cannot be loaded. Then `stack` says where, and `refused` what it must not use. */
-export const scriptOf = (program: string): string =>
+export const buildSandboxScript = (program: string): string =>
   `${opening}${program} return program.ask } catch (error) { globalThis.stack = String(error?.stack); globalThis.refused = String(error?.refused ?? ''); return ${saying} } })()`;

@@ -20,15 +20,15 @@ export function cpuMsInStat(stat: string): number {
   return (Number(fields[11]) + Number(fields[12])) * tickMs;
 }
 
-export const msOf = ({ user, system }: NodeJS.CpuUsage): number => (user + system) / 1000;
+export const totalCpuMs = ({ user, system }: NodeJS.CpuUsage): number => (user + system) / 1000;
 
 function ownCpuMs(): number {
   // A browser has only the wall clock.
   if (typeof process === 'undefined') return performance.now();
   // Node.js 20 lacks this function.
   const { threadCpuUsage } = process as { threadCpuUsage?: () => NodeJS.CpuUsage };
-  if (threadCpuUsage) return msOf(threadCpuUsage());
-  return threadUsage()?.cpuMs ?? msOf(process.cpuUsage());
+  if (threadCpuUsage) return totalCpuMs(threadCpuUsage());
+  return threadUsage()?.cpuMs ?? totalCpuMs(process.cpuUsage());
 }
 
 let reading = { tick: -1, cpuMs: 0 };

@@ -3,8 +3,8 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { OwnSource } from '../../exercise/carry.ts';
-import { ownSource } from '../../exercise/carry.ts';
+import type { StudentSource } from '../../exercise/carry.ts';
+import { linkStudentSource } from '../../exercise/carry.ts';
 import type { CarriedExercise, NamedText } from '../../exercise/imports.ts';
 import { findCarriedFile, resolveImportPath } from '../../exercise/imports.ts';
 import { sourceMeant, textOf } from '../../root.ts';
@@ -58,10 +58,10 @@ export function fileAt(submitted: Submitted, place: string): OwnFile {
 }
 
 /** The source of the exercise, and of what it imports. */
-export function sourceIn(submitted: Submitted): OwnSource {
+export function linkSubmittedSource(submitted: Submitted): StudentSource {
   const { place, carried = [] } = submitted;
   const find = (at: string) => anyFileAt(submitted, at) ?? ownFileAt(submitted, `${at}/index`);
-  const source = ownSource(place, carried, find);
+  const source = linkStudentSource(place, carried, find);
   if (!source) throw new ProgramError('it is missing');
   return source;
 }
@@ -103,7 +103,7 @@ export function resolveImport(
 }
 
 /** The same submission, with another text in its exercise. */
-export const withText = (submitted: Submitted, text: string): Submitted => ({
+export const withExerciseText = (submitted: Submitted, text: string): Submitted => ({
   ...submitted,
   files: new Map(submitted.files).set(submitted.place, {
     ...fileAt(submitted, submitted.place),

@@ -8,7 +8,13 @@ import { mistakesIn } from '../compiler-errors/mistakes.ts';
 import type { Problem } from '../../exercise/problem.ts';
 import type { Submitted } from './submitted.ts';
 import { isJavaScript } from './submitted.ts';
-import { compilerOptions, fileImported, globalsFile, mayRead, slashed } from './type-scope.ts';
+import {
+  compilerOptions,
+  resolveAllowedImport,
+  globalsFile,
+  mayRead,
+  toForwardSlashes,
+} from './type-scope.ts';
 
 export interface TypeMistake {
   /** The submission's own file. */
@@ -27,14 +33,14 @@ const parsed = new Map<string, ts.SourceFile | undefined>();
 
 export function typeMistakes(submitted: Submitted): TypeMistake[] {
   const { files, place, root } = submitted;
-  const seenAs = (each: string) => slashed(join(root, `${each}.ts`));
+  const seenAs = (each: string) => toForwardSlashes(join(root, `${each}.ts`));
   const places = new Map([...files.keys()].map((each) => [seenAs(each), each]));
   const usual = ts.createCompilerHost(options);
   const library = dirname(ts.getDefaultLibFilePath(options));
   const fileMeant = (path: string, importer: string): string | undefined => {
     const from = places.get(importer);
     if (from === undefined) return posix.join(importer, '..', path);
-    return fileImported(submitted, path, from, seenAs);
+    return resolveAllowedImport(submitted, path, from, seenAs);
   };
   const host: ts.CompilerHost = {
     ...usual,

@@ -20,20 +20,20 @@ export const compilerOptions = {
 };
 
 /** The compiler writes every path with forward slashes, also on Windows. */
-export const slashed = (path: string): string => path.replaceAll('\\', '/');
+export const toForwardSlashes = (path: string): string => path.replaceAll('\\', '/');
 
 export const globalsFile = (root: string): string =>
-  slashed(join(root, 'lib/grader/sandbox/submission-globals.d.ts'));
+  toForwardSlashes(join(root, 'lib/grader/sandbox/submission-globals.d.ts'));
 
 /** A mistake may quote what a file says, so a submission must not make us read any but ours and the compiler's own library. */
 export const mayRead = (path: string, root: string, library: string): boolean =>
   /(?<!\/course)\.ts$/.test(path) &&
   [...['apps/api', 'lib', 'chapters', 'compat'].map((folder) => join(root, folder)), library].some(
-    (folder) => path.startsWith(`${slashed(folder)}/`),
+    (folder) => path.startsWith(`${toForwardSlashes(folder)}/`),
   );
 
 /** The file that a submission means by an import, if it may import it. `seenAs` gives the path of one of its own places. */
-export function fileImported(
+export function resolveAllowedImport(
   submitted: Submitted,
   path: string,
   importer: string,
@@ -42,7 +42,7 @@ export function fileImported(
   try {
     // An earlier exercise has its types checked in its own chapter.
     const meant = resolveImport({ ...submitted, carried: [] }, path, importer);
-    return 'own' in meant ? seenAs(meant.own) : slashed(meant.ours);
+    return 'own' in meant ? seenAs(meant.own) : toForwardSlashes(meant.ours);
   } catch (error) {
     if (error instanceof ProgramError) return undefined;
     throw error;

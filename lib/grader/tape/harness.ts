@@ -5,7 +5,7 @@ import type { Test, TestCase, TestOptions } from 'tape';
 import { createHarness } from 'tape';
 
 /** An assertion that failed, as tape reports it. */
-export interface Failed {
+export interface FailedAssertion {
   readonly name?: string;
   readonly operator?: string;
   readonly expected?: unknown;
@@ -13,14 +13,14 @@ export interface Failed {
   readonly error?: unknown;
 }
 
-export interface Ran {
+export interface ExecutedTest {
   readonly name: string;
   readonly code: string;
   /** The first failed assertion, in the test or in a subtest. */
-  failed?: Failed;
+  failed?: FailedAssertion;
 }
 
-type TapeEvent = Failed & {
+type TapeEvent = FailedAssertion & {
   readonly type: string;
   readonly ok?: boolean;
   readonly skip?: unknown;
@@ -30,12 +30,12 @@ type TapeEvent = Failed & {
 type Args = readonly (string | TestOptions | TestCase)[];
 
 /** Defines a test, with the same arguments as tape's `test`. */
-export type Define = (...args: Args) => void;
+export type DefineTest = (...args: Args) => void;
 
-export interface Listeners {
+export interface HarnessListeners {
   /** Called when a test starts, and when its first assertion fails. */
-  readonly onStart: (test: Ran) => void;
-  readonly onFailure: (test: Ran) => void;
+  readonly onStart: (test: ExecutedTest) => void;
+  readonly onFailure: (test: ExecutedTest) => void;
   /** Gets the output of tape. */
   readonly onTap?: ((text: string) => void) | undefined;
 }
@@ -44,7 +44,7 @@ export interface Listeners {
 const idleLimit = { ticks: 50, tickMs: 100 };
 
 /** Makes `test` a stand-in for the module `tape`, by adding `skip`, `only`, and the hooks. */
-export function asTape(test: Define): Define {
+export function mimicTapeModule(test: DefineTest): DefineTest {
   const only = () => {
     throw new Error('test.only would leave out the other tests');
   };
@@ -54,18 +54,18 @@ export function asTape(test: Define): Define {
 
 /** Runs the tests that `define` registers with a stand-in for tape. Throws what `define` throws. */
 export async function runTests(
-  define: (tape: Define) => void,
-  listeners: Listeners,
-): Promise<Ran[]> {
+  define: (tape: DefineTest) => void,
+  listeners: HarnessListeners,
+): Promise<ExecutedTest[]> {
   const harness = createHarness();
-  const all: Ran[] = [];
+  const all: ExecutedTest[] = [];
   const open = new Set<Test>();
-  let current: Ran | undefined;
+  let current: ExecutedTest | undefined;
   let idleTicks = 0;
   let hasTests = false;
 
   const guarded =
-    (add: Define, isTop: boolean): Define =>
+    (add: DefineTest, isTop: boolean): DefineTest =>
     (...args) => {
       const play = args.find((arg) => typeof arg === 'function');
       if (!play) return;
@@ -79,7 +79,7 @@ export async function runTests(
         }
         open.add(t);
         if (t instanceof EventEmitter) t.once('end', () => open.delete(t));
-        t.test = guarded(t.test as Define, false) as Test['test'];
+        t.test = guarded(t.test as DefineTest, false) as Test['test'];
         try {
           return play(t) as unknown;
         } catch (error) {
@@ -100,7 +100,7 @@ export async function runTests(
     listeners.onFailure(current);
   });
   const ended = new Promise((resolve) => rows.on('end', resolve));
-  define(asTape(guarded(harness as Define, true)));
+  define(mimicTapeModule(guarded(harness as DefineTest, true)));
   // A suite that throws while it loads, or has no tests, must not print `# ok`.
   tap?.on('data', (text: string) => hasTests && listeners.onTap?.(text));
 

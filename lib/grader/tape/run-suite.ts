@@ -4,20 +4,26 @@ import { inspect } from 'node:util';
 import type { Test } from 'tape';
 import { formerIdWords } from '../../../compat/former-names.ts';
 import type { RaftNode } from '../../node/contract.ts';
-import type { Unscored } from '../report/manifest.ts';
+import type { UnscoredResult } from '../report/manifest.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { chapterOf } from '../../chapter/assignment.ts';
 import { recordRun } from '../../chapter/scenario.ts';
 import { startingFrom } from '../../chapter/start.ts';
 import type { Trace } from '../../trace/trace.ts';
-import type { Define, Failed, Ran } from './harness.ts';
-import { asTape, runTests } from './harness.ts';
+import type { DefineTest, FailedAssertion, ExecutedTest } from './harness.ts';
+import { mimicTapeModule, runTests } from './harness.ts';
 import { passingResult } from '../report/results.ts';
 import { endsExplicitly } from './test-ending.ts';
-import { Violated } from './test-run.ts';
+import { ViolationError } from './test-run.ts';
 import { explainedOnlyIfSame } from '../render/trace.ts';
 import type { SuiteSubject, UnderTest } from './under-test.ts';
-import { closingComments, sayWhose, underTestOf, Unmet, whileGrading } from './under-test.ts';
+import {
+  formatClosingComments,
+  describeTestedNode,
+  createSuiteHelpers,
+  UnmetExpectation,
+  withGradedSubject,
+} from './under-test.ts';
 import type { Source } from '../describe/source.ts';
 
 export type Start = UnderTest['start'];
@@ -33,12 +39,12 @@ export interface SuiteFile {
   readonly path: string;
   readonly shown: string;
   /** Runs the file with a stand-in for the module `tape`, and returns its exports. */
-  readonly load: (tape: Define) => unknown;
+  readonly load: (tape: DefineTest) => unknown;
 }
 
 interface Options {
   /** Stores the run of a failure. */
-  readonly write?: ((trace: Trace) => Partial<Unscored>) | undefined;
+  readonly write?: ((trace: Trace) => Partial<UnscoredResult>) | undefined;
   /** The tests whose runs are not stored: `03-voting/after-a-crash`. */
   readonly hidden?: readonly string[] | undefined;
   /** Receives the TAP output of an unscored suite. Without `onTap`, the tests are worth points. */
@@ -48,7 +54,7 @@ interface Options {
   readonly source?: Source | undefined;
 }
 
-export interface SuiteResult extends Unscored {
+export interface SuiteResult extends UnscoredResult {
   /** Whether the test itself has made a mistake, such as calling a function that does not exist. */
   readonly isBroken?: true;
   /** The test's ID in files that earlier releases wrote. */
@@ -63,12 +69,12 @@ const maxStepsInTrace = 20_000;
 /** The assignment that a suite passes to `underTest` while it loads. None of its tests run. */
 export function assignmentAskedBy(file: SuiteFile): Assignment | undefined {
   let asked: Assignment | undefined;
-  whileGrading(
+  withGradedSubject(
     (assignment) => {
       asked ??= assignment;
       return { node: assignment.node, seed: 1 };
     },
-    () => file.load(asTape(() => {})),
+    () => file.load(mimicTapeModule(() => {})),
   );
   return asked;
 }
@@ -83,7 +89,7 @@ export async function runSuite(
 ): Promise<SuiteResult[]> {
   const file = typeof suite === 'function' ? undefined : suite;
   let latest: ShownRun | undefined;
-  const runs = new Map<Ran, ShownRun>();
+  const runs = new Map<ExecutedTest, ShownRun>();
   let skipped = 0;
   const isScored = onTap === undefined;
   const subject: SuiteSubject = {
@@ -95,10 +101,14 @@ export async function runSuite(
     show: (run) => void (latest = run),
     onSkip: () => skipped++,
   };
-  const whose = sayWhose(assignment, node === assignment.node ? undefined : submission, seed);
+  const whose = describeTestedNode(
+    assignment,
+    node === assignment.node ? undefined : submission,
+    seed,
+  );
   const adaptTap = (text: string) =>
     text.startsWith('TAP version') ? `${text}# Testing ${whose}\n` : forProve(text);
-  const all = await whileGrading(
+  const all = await withGradedSubject(
     () => subject,
     () =>
       runTests(
@@ -107,7 +117,7 @@ export async function runSuite(
           const { default: exported } = loaded as { readonly default?: Suite };
           exported?.(
             (name, play) => tape(name, withAutoEnd(play)),
-            underTestOf(assignment, () => subject).start,
+            createSuiteHelpers(assignment, () => subject).start,
           );
         },
         {
@@ -124,7 +134,7 @@ export async function runSuite(
     const result = { ...passingResult(assignment, { name, title }), code, formerId };
     if (!failed) return result;
     // All tests have run, so the search for a cause can no longer change a result.
-    const diagnosis = failed.error instanceof Violated ? failed.error.diagnosis() : undefined;
+    const diagnosis = failed.error instanceof ViolationError ? failed.error.diagnosis() : undefined;
     const why = describeFailure(failed, file, diagnosis?.says);
     const shortest = diagnosis?.shortest && { ...diagnosis.shortest, seed };
     const run = hidden.includes(result.id) ? undefined : (shortest ?? runs.get(test));
@@ -144,7 +154,7 @@ export async function runSuite(
   });
   for (const { command } of results)
     if (command !== undefined) onTap?.(`# See this run: ${command}\n`);
-  if (results.length > 0) onTap?.(closingComments(whose, skipped));
+  if (results.length > 0) onTap?.(formatClosingComments(whose, skipped));
   return results;
 }
 
@@ -170,7 +180,7 @@ function withAutoEnd(play: (t: Test) => void | Promise<void>) {
   return Object.assign(test, { toString: () => String(play) });
 }
 
-function describeFailure(failed: Failed, file?: SuiteFile, diagnosis?: string) {
+function describeFailure(failed: FailedAssertion, file?: SuiteFile, diagnosis?: string) {
   const { name = '', operator, expected, actual, error } = failed;
   const thrown = operator === 'error' && error instanceof Error ? error : undefined;
   const value = (each: unknown) =>
@@ -182,7 +192,7 @@ function describeFailure(failed: Failed, file?: SuiteFile, diagnosis?: string) {
   const stack = error instanceof Error ? (error.stack ?? '') : '';
   const [, line] = (file && /^:(\d+)/.exec(stack.split(file.path)[1] ?? '')) ?? [];
   const [verdict = '', ...more] = (
-    error instanceof Unmet ? error.message : (diagnosis ?? thrown?.message ?? name)
+    error instanceof UnmetExpectation ? error.message : (diagnosis ?? thrown?.message ?? name)
   ).split('\n');
   return {
     verdict,

@@ -1,7 +1,14 @@
 // Tells from the source of a test whether it ends by `t.end` or `t.plan`. A run can't tell: the call may come from a timer.
 
 import type { Syntax } from '../../exercise/tree.ts';
-import { allIn, calleeOf, itemsOf, keyOf, referenceIn, treeOf } from '../../exercise/tree.ts';
+import {
+  flattenTree,
+  calleeOf,
+  itemsOf,
+  keyOf,
+  splitDottedName,
+  parseTree,
+} from '../../exercise/tree.ts';
 
 const isEnding = (name: string | undefined) => name === 'end' || name === 'plan';
 
@@ -9,12 +16,12 @@ const takesEnding = (pattern: Syntax | undefined) =>
   pattern?.kind === 'ObjectPattern' && itemsOf(pattern).some((field) => isEnding(keyOf(field)));
 
 export function endsExplicitly(source: string): boolean {
-  const all = allIn(treeOf(`(${source})`));
+  const all = flattenTree(parseTree(`(${source})`));
   const [parameter] = itemsOf(all.find(({ kind }) => kind === 'ParamList'));
   const callsEnding = all.some((each) => isEnding(calleeOf(each)));
   if (parameter?.kind === 'Spread') return callsEnding;
   if (parameter?.kind !== 'VariableDefinition') return takesEnding(parameter);
-  const isTest = (each: Syntax | undefined) => referenceIn(each).join('.') === parameter.text;
+  const isTest = (each: Syntax | undefined) => splitDottedName(each).join('.') === parameter.text;
   const members = all.filter(
     (each) => each.kind === 'MemberExpression' && isTest(each.children[0]),
   );

@@ -13,12 +13,12 @@ import { endless } from '../../trials/trial.ts';
 import type { RunDiagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
 import { planReplay } from '../judge/plans.ts';
-import { severalLines } from '../report/clean.ts';
+import { cleanLines } from '../report/clean.ts';
 import { WaitingRun } from './waiting-run.ts';
 import type { Source } from '../describe/source.ts';
 
 /** The node that a suite tests, and how its failures are reported. */
-export interface Subject {
+export interface TestSubject {
   readonly node: RaftNode;
   readonly seed: number;
   readonly source?: Source | undefined;
@@ -35,7 +35,7 @@ const maxSteps = 200_000;
 
 /** A run that throws as soon as a node throws or violates safety, so that no test can forget to check. */
 export class TestRun extends WaitingRun {
-  constructor(assignment: Assignment, subject: Subject, nodes: readonly NodeId[]) {
+  constructor(assignment: Assignment, subject: TestSubject, nodes: readonly NodeId[]) {
     const { node, seed, explains = false } = subject;
     super(node, { nodes, seed, properties: safetyOf(assignment.rubric) });
     const errorAt = (violation: Violation) => {
@@ -43,7 +43,7 @@ export class TestRun extends WaitingRun {
         (each) => isAboutSafety(each) && each.property.name === violation.property,
       );
       const plan = { ...planReplay('course-test', { nodes, acts: [...this.acts] }), seed };
-      return new Violated(
+      return new ViolationError(
         violation,
         explains,
         () => check && diagnoseRun(assignment, subject, plan, check),
@@ -57,7 +57,7 @@ export class TestRun extends WaitingRun {
 }
 
 /** Ends a test at a violation. tape prints an error's stack, so the diagnosis replaces the simulator's frames there. */
-export class Violated extends Error {
+export class ViolationError extends Error {
   readonly #diagnose: () => RunDiagnosis | undefined;
   #diagnosis: RunDiagnosis | undefined;
 
@@ -72,7 +72,7 @@ export class Violated extends Error {
     const says = diagnosis
       ? `The steps below are those of a shortened run.\n${diagnosis.says}`
       : this.message;
-    this.stack = [severalLines(says), ...framesOfTest()].join('\n');
+    this.stack = [cleanLines(says), ...framesOfTest()].join('\n');
   }
 
   diagnosis(): RunDiagnosis | undefined {

@@ -16,9 +16,9 @@ import { planRuns } from '../judge/plans.ts';
 import type { Plan } from '../judge/plans.ts';
 import type { RunOutcome } from '../judge/play.ts';
 import { checksFor, play } from '../judge/play.ts';
-import { oneLine } from '../report/clean.ts';
-import { causeInYaml } from '../report/tap.ts';
-import type { Subject } from './test-run.ts';
+import { cleanLine } from '../report/clean.ts';
+import { formatYamlCause } from '../report/tap.ts';
+import type { TestSubject } from './test-run.ts';
 import { TestRun, withStackLimit } from './test-run.ts';
 
 export interface UnderTest {
@@ -34,28 +34,28 @@ export interface UnderTest {
   readonly keeps: (t: Test, check: string) => void;
 }
 
-export interface SuiteSubject extends Subject {
+export interface SuiteSubject extends TestSubject {
   /** Whether the tests are worth points. Then an undecided check fails, or a node would gain by breaking another check sooner. */
   readonly isScored?: boolean;
 }
 
 /** Names the tested node, its assignment, and the seed, for the TAP comments `# Testing` and `# Tested`. */
-export const sayWhose = (
+export const describeTestedNode = (
   { name }: Assignment,
   submission: string | undefined,
   seed: number,
 ): string =>
   submission === undefined
     ? `our own solution, not a submission (${name}, seed ${seed})`
-    : `${oneLine(submission)} (${name}, seed ${seed})`;
+    : `${cleanLine(submission)} (${name}, seed ${seed})`;
 
 /** The TAP comments just above tape's totals: how many checks were skipped, and whose node was tested. */
-export const closingComments = (whose: string, skipped: number): string =>
+export const formatClosingComments = (whose: string, skipped: number): string =>
   (skipped > 0 ? `# Skipped checks, which tape counts as passes: ${skipped}\n` : '') +
   `# Tested ${whose}\n`;
 
 /** Why `reaches` or `keeps` fails. It is no Error, because tape would print the stack, and `prove` stops at that. */
-export class Unmet {
+export class UnmetExpectation {
   readonly message: string;
 
   constructor(message: string) {
@@ -79,7 +79,7 @@ interface CheckResults {
 }
 
 /** Builds the helpers that `underTest` returns. `subject` is called only once a test runs, because a submission is slow to load. */
-export function underTestOf(assignment: Assignment, subject: () => SuiteSubject): UnderTest {
+export function createSuiteHelpers(assignment: Assignment, subject: () => SuiteSubject): UnderTest {
   const { rubric } = assignment;
   const properties = rubric.checks.map(({ property }) => property);
   const misses = new Map<Trial, FailingRun | undefined>();
@@ -157,7 +157,7 @@ export function underTestOf(assignment: Assignment, subject: () => SuiteSubject)
 
 function findMissedRun(
   assignment: Assignment,
-  { node, seed }: Subject,
+  { node, seed }: TestSubject,
   goal: Trial,
 ): FailingRun | undefined {
   for (const plan of planRuns(assignment, seed).filter((each) => each.goal === goal)) {
@@ -167,7 +167,7 @@ function findMissedRun(
   return undefined;
 }
 
-function runChecks(assignment: Assignment, { node, seed }: Subject): CheckResults {
+function runChecks(assignment: Assignment, { node, seed }: TestSubject): CheckResults {
   const watching = { checks: checksFor(node, assignment.rubric), maxThrows: 1 };
   const breaches: CheckResults = { found: [] };
   for (const plan of planRuns(assignment, seed)) {
@@ -189,13 +189,13 @@ function whyCutShort({ broken, unread, stopped }: RunOutcome): string | undefine
   if (unread) return `our check "${unread.property.name}" cannot read the node's state`;
   // A run that misses its goal has been checked up to the deadline.
   if (!stopped || stopped instanceof Missed) return undefined;
-  return `a run was cut short: ${oneLine(stopped.message)}`;
+  return `a run was cut short: ${cleanLine(stopped.message)}`;
 }
 
 function fail(t: Test, claim: string, why: string): void {
   // tape would begin an error's stack with `|-`, at which `prove` stops. But it copies the operator into the YAML as it is.
-  const operator = ['fail', ...causeInYaml(why)].join('\n    ');
-  const extra = { message: claim, operator, error: new Unmet(why) };
+  const operator = ['fail', ...formatYamlCause(why)].join('\n    ');
+  const extra = { message: claim, operator, error: new UnmetExpectation(why) };
   // With a stack, tape would name this line as the place of the failure.
   withStackLimit(0, () => t.fail(claim, extra));
 }
@@ -209,5 +209,5 @@ const graded = new AsyncLocalStorage<SubjectFor>();
 export const gradedSubject = (assignment: Assignment): SuiteSubject | undefined =>
   graded.getStore()?.(assignment);
 
-export const whileGrading = <T>(subjectFor: SubjectFor, run: () => T): T =>
+export const withGradedSubject = <T>(subjectFor: SubjectFor, run: () => T): T =>
   graded.run(subjectFor, run);

@@ -4,7 +4,7 @@ import test from 'tape';
 import { hintOf, listOf } from '../../../apps/cli/hint.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
-import { gapsOf, todosIn } from '../../../lib/exercise/gaps.ts';
+import { gapsOf, findTodoLines } from '../../../lib/exercise/gaps.ts';
 import { textOf } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
@@ -51,7 +51,7 @@ test('a refined rule says what it says in this chapter, but not before the secon
 test('the list has every gap of an exercise from an earlier release', (t) => {
   const file = 'test/released/6ed37a5d/blank-10.ts.txt';
   const list = listOf(chapterNamed('10-snapshots'), file);
-  for (const rule of todosIn(textOf(file)).keys()) t.ok(list.includes(`\n  ${rule} `), rule);
+  for (const rule of findTodoLines(textOf(file)).keys()) t.ok(list.includes(`\n  ${rule} `), rule);
   t.end();
 });
 
@@ -86,7 +86,7 @@ test('the name of a function in an exercise leads to the rule that has its hints
       /^(?:export )?(?:const|function) /m,
     )) {
       const [name = ''] = declaration.split(/\W/);
-      const [rule] = todosIn(declaration).keys();
+      const [rule] = findTodoLines(declaration).keys();
       if (rule && rule !== name)
         t.throws(
           () => hintOf(chapter, name, '1', exerciseFile(chapter)),

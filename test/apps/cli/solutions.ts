@@ -1,7 +1,7 @@
 // Submissions for the tests of the grader: the solution of each chapter, as a student might hand it in.
 
 import '../../../bin/refresh.js';
-import { namesOf, parse } from '../../../lib/exercise/syntax.ts';
+import { namesDeclared, parse } from '../../../lib/exercise/syntax.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { run } from '../../../lib/terminal/flags.ts';
 import { solutionText as joined } from '../../../apps/grader/exercises.ts';
@@ -38,7 +38,8 @@ export function withRules(blank: string, rules: readonly string[], solved: strin
   return parse({ file: 'blank.ts', text: blank })
     .statements.map((each) => {
       const isAsked = rules.some((rule) => each.getText().includes(`todo('${rule}')`));
-      const ours = isAsked && written.find((other) => namesOf(other)[0] === namesOf(each)[0]);
+      const ours =
+        isAsked && written.find((other) => namesDeclared(other)[0] === namesDeclared(each)[0]);
       return (ours || each).getFullText();
     })
     .join('');

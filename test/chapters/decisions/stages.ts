@@ -11,9 +11,9 @@ import { isAction } from '../../../lib/exercise/blanks.ts';
 import { findDeclarationLine, gapsOf, todoCallsIn, todoCount } from '../../../lib/exercise/gaps.ts';
 import { chooseHints } from '../../../lib/exercise/hints.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
-import { alone, declarationsIn } from '../../../lib/exercise/rule-source.ts';
+import { isolatedModule, declarationsIn } from '../../../lib/exercise/rule-source.ts';
 import { brokenIn, triedSteps } from '../../../lib/exercise/steps.ts';
-import { allIn, childOf, treeOf } from '../../../lib/exercise/tree.ts';
+import { flattenTree, childOf, parseTree } from '../../../lib/exercise/tree.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { replaySteps } from '../../../lib/grader/diagnose/evidence.ts';
 import type { Diagnosis } from '../../../lib/grader/diagnose/diagnose.ts';
@@ -115,7 +115,7 @@ export async function screenFor(chapter: Chapter, code: ReturnType<Student>) {
 const inOneLine = (text: string) => text.replace(/\s+/g, ' ').replaceAll("\\'", "'");
 
 function filled(exercise: string, code: ReturnType<Student>, tasks: object): string {
-  const tree = treeOf(exercise);
+  const tree = parseTree(exercise);
   const todos = todoCallsIn(tree).filter(({ rule }) => rule in code || rule in tasks);
   for (const rule of new Set([...todos.map((todo) => todo.rule), ...Object.keys(code)])) {
     const count = todos.filter((todo) => todo.rule === rule).length;
@@ -124,7 +124,7 @@ function filled(exercise: string, code: ReturnType<Student>, tasks: object): str
   }
   return todos.reduceRight((text, { rule, start }, at) => {
     const written = code[rule]?.[todos.slice(0, at).filter((todo) => todo.rule === rule).length];
-    const around = allIn(tree).filter((each) => each.start <= start && start < each.end);
+    const around = flattenTree(tree).filter((each) => each.start <= start && start < each.end);
     const call = around.findLast(({ kind }) => kind === 'CallExpression');
     const body = around.findLast((each) => childOf(each, 'ParamList'))?.children.at(-1);
     const [place, instead] =
@@ -176,7 +176,7 @@ function checkStage(
 ): void {
   const { attack, rule, condition } = decision;
   const [shown] = problem.code;
-  const declared = declarationsIn(alone(source));
+  const declared = declarationsIn(isolatedModule(source));
   const declarationAt = (at = 0) =>
     declared.find(({ line, lines }) => at >= line && at < line + lines.length)?.name;
   const { when, writes = [] } = tasks?.[rule] ?? {};

@@ -1,7 +1,7 @@
 // A task leaves out of a rule exactly what the student decides.
 
 import test from 'tape';
-import { withGaps } from '../../../lib/exercise/blanks.ts';
+import { replaceWithTodos } from '../../../lib/exercise/blanks.ts';
 
 const text = `
 const half = (me) => me.peers.length / 2;
@@ -20,7 +20,7 @@ export const countVote = rule({
 });`;
 
 const blank = (task?: object) =>
-  withGaps({ file: 'rules.ts', text }, new Map([['countVote', { name: 'count-vote' }]]), {
+  replaceWithTodos({ file: 'rules.ts', text }, new Map([['countVote', { name: 'count-vote' }]]), {
     comment: () => '',
     earlier: () => [],
     tasks: task ? { 'count-vote': { purpose: 'Collect votes.', ...task } } : {},

@@ -2,15 +2,15 @@
 
 import test from 'tape';
 import {
-  chaptersBelow,
+  prerequisiteChapters,
   compatibleExercises,
   isBlank,
   findStudentRule,
-  ownSource,
+  linkStudentSource,
   findRuleSource,
 } from '../../../lib/exercise/carry.ts';
-import { partsOf } from '../../../lib/exercise/rule-source.ts';
-import { sayShare, shareOf } from '../../../lib/exercise/share.ts';
+import { conditionsAndActionsOf } from '../../../lib/exercise/rule-source.ts';
+import { describeStudentShare, measureStudentShare } from '../../../lib/exercise/share.ts';
 
 /** A chapter that writes these rules, and also has the inherited ones. */
 const chapterOf = (name: string, written, inherited = []) => ({
@@ -31,7 +31,7 @@ test('a chapter builds on the earlier ones from which it has some version of a r
     chapterOf('05-e', [{ name: 'vote' }]),
   ];
   t.deepEqual(
-    all.map((chapter) => chaptersBelow(chapter, all).map(({ name }) => name)),
+    all.map((chapter) => prerequisiteChapters(chapter, all).map(({ name }) => name)),
     [[], ['01-a'], ['01-a'], ['01-a', '02-b', '03-c'], []],
   );
   t.end();
@@ -98,11 +98,14 @@ function built(action: string, written?: string) {
     'chapters/02-b/exercise': { name: 'two.ts', text: second(action) },
   };
   const carried = written ? [{ chapter: '01-a', name: 'one.ts', text: ours.text, written }] : [];
-  return { carried, source: ownSource('chapters/02-b/exercise', carried, (place) => files[place]) };
+  return {
+    carried,
+    source: linkStudentSource('chapters/02-b/exercise', carried, (place) => files[place]),
+  };
 }
 
 const placesOf = (rule) =>
-  partsOf(rule)
+  conditionsAndActionsOf(rule)
     .map(({ file, line }) => `${file}:${line}`)
     .sort();
 
@@ -120,7 +123,7 @@ test("the parts of a rule are the student's in each chapter in which it has no t
     t.deepEqual(placesOf(findStudentRule('vote', source)), places, about);
     const choice = { below: [], candidates: carried, carried };
     t.deepEqual(
-      shareOf(chapterOf('02-b', [vote], [count, beat]), source, choice),
+      measureStudentShare(chapterOf('02-b', [vote], [count, beat]), source, choice),
       { ownRules, allRules: 3, standIns: [] },
       about,
     );
@@ -148,12 +151,12 @@ test('a rule that the exercise does not list is that of the latest chapter that 
     { chapter: '02-b', name: 'two.ts', text: second(done), written: second(done) },
   ];
   const fileAt = (place) => (place === 'three' ? { name: 'three.ts', text: '' } : undefined);
-  const source = ownSource('three', carried, fileAt);
+  const source = linkStudentSource('three', carried, fileAt);
   t.deepEqual(
     ['vote', 'count', 'beat'].map((name) => findStudentRule(name, source)?.file),
     ['two.ts', 'one.ts', undefined],
   );
-  t.equal(ownSource('four', carried, fileAt), undefined);
+  t.equal(linkStudentSource('four', carried, fileAt), undefined);
   t.end();
 });
 
@@ -166,7 +169,8 @@ test('ours stand in for an exercise that is missing, has a todo, or does not fit
   ];
   const choice = { below, candidates, carried: candidates.slice(0, 2) };
   t.deepEqual(
-    shareOf(chapterOf('05-e', []), built(done, first(done, done)).source, choice).standIns,
+    measureStudentShare(chapterOf('05-e', []), built(done, first(done, done)).source, choice)
+      .standIns,
     [
       { chapter: '02-b', why: 'unfinished', names: ['vote'] },
       { chapter: '03-c', why: 'unfit' },
@@ -198,9 +202,11 @@ export const node = { rules: [count, beat, two.lead] };`;
   const withoutBeat = rules.replace(/const beat.*/, '');
   const saidOf = (written: string) => {
     const carried = [{ chapter: '01-a', name: 'one.ts', text: written, written }];
-    const source = ownSource('chapters/03-c/exercise', carried, fileAt);
+    const source = linkStudentSource('chapters/03-c/exercise', carried, fileAt);
     const choice = { below, candidates: carried, carried };
-    return sayShare(shareOf(chapterOf('03-c', []), source, choice)).slice(1);
+    return describeStudentShare(measureStudentShare(chapterOf('03-c', []), source, choice)).slice(
+      1,
+    );
   };
   const lacking = (names, exports) =>
     `Our code stands in for ${names}, because your chapter 1 doesn't export ${exports}.`;
@@ -243,7 +249,9 @@ test('a student is told the number of own rules, and the chapters for each reaso
       names: ['vote'],
     }));
     t.deepEqual(
-      sayShare({ ownRules: 7, allRules: 9, standIns }).map((each) => each.match(/\d/g).join()),
+      describeStudentShare({ ownRules: 7, allRules: 9, standIns }).map((each) =>
+        each.match(/\d/g).join(),
+      ),
       ['7,9', ...numbers],
     );
   }

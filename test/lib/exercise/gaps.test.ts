@@ -5,7 +5,7 @@ import {
   findDeclarationLine,
   importsFinished,
   listsRules,
-  todosIn,
+  findTodoLines,
 } from '../../../lib/exercise/gaps.ts';
 
 test('only a call of todo is a gap', (t) => {
@@ -15,7 +15,7 @@ test('only a call of todo is a gap', (t) => {
     ["const url = 'http://raft'; todo('a');", { a: 1 }],
     ["rule({ then(me) { if (me.\n todo2( } });\nrule({ then() { todo('a'); } });", { a: 3 }],
   ])
-    t.deepEqual(Object.fromEntries(todosIn(text)), gaps, text);
+    t.deepEqual(Object.fromEntries(findTodoLines(text)), gaps, text);
   t.end();
 });
 

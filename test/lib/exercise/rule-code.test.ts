@@ -3,13 +3,13 @@
 import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import test from 'tape';
-import { filledIn, join } from '../../../lib/exercise/rule-code.ts';
+import { fillTodos, mergeSources } from '../../../lib/exercise/rule-code.ts';
 
 test('an import stays if it is used, also as the short form of a property', (t) => {
   const text = "import { one, two } from './numbers.ts';\n\nexport const numbers = { one };\n";
-  const joined = join([{ file: 'chapter.ts', text }]);
+  const joined = mergeSources([{ file: 'chapter.ts', text }]);
   t.equal(joined.text, text.replace(', two', ''));
-  const kept = join([{ file: 'chapter.ts', text }], new Set(), new Set(['two']));
+  const kept = mergeSources([{ file: 'chapter.ts', text }], new Set(), new Set(['two']));
   t.equal(kept.text, text, 'or if it is asked for');
   t.end();
 });
@@ -18,7 +18,7 @@ test('a todo that is commented out does not make our rule stand in', (t) => {
   const text = "export const one = () => {\n  // todo('one');\n  return 'mine';\n};\n";
   const ours = "export const one = () => 'ours';\n";
   const file = 'exercise.ts';
-  t.equal(filledIn({ file, text }, { file, text: ours }).trim(), text.trim());
+  t.equal(fillTodos({ file, text }, { file, text: ours }).trim(), text.trim());
   t.end();
 });
 
@@ -27,7 +27,7 @@ test('an exercise is filled in only where something is missing', (t) => {
   const solution = "export const one = 'ours';\n\nexport const two = () => 'ours';\n";
   const file = 'exercise.ts';
   t.equal(
-    filledIn({ file, text: exercise }, { file, text: solution }).trim(),
+    fillTodos({ file, text: exercise }, { file, text: solution }).trim(),
     "export const two = () => 'ours';\n\nexport const one = 'mine';",
   );
   t.end();
@@ -45,7 +45,7 @@ test('an exercise that is filled in keeps its imports and exports, in whatever f
     "class Mine { static is = 'mine'; } export const [one] = [Mine.is];",
   ]) {
     const text = `${own}\nexport const two = () => todo('two');\n`;
-    const filled = filledIn({ file, text }, { file, text: solution });
+    const filled = fillTodos({ file, text }, { file, text: solution });
     const { code } = transformSync(filled, { loader: 'ts', format: 'cjs' });
     const module = { exports: {} };
     compileFunction(code, ['module', 'require'])(module, () => outside);

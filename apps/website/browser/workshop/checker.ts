@@ -2,13 +2,13 @@
 
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import type { Share } from '../../../../lib/exercise/share.ts';
+import type { StudentShare } from '../../../../lib/exercise/share.ts';
 import { compatibleExercises, isBlank } from '../../../../lib/exercise/carry.ts';
-import { shareOf } from '../../../../lib/exercise/share.ts';
+import { measureStudentShare } from '../../../../lib/exercise/share.ts';
 import type { CarriedExercise } from '../../../../lib/exercise/imports.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
-import { gapsOf, todosIn } from '../../../../lib/exercise/gaps.ts';
-import type { Texts } from '../../../../lib/exercise/rule-code.ts';
+import { gapsOf, findTodoLines } from '../../../../lib/exercise/gaps.ts';
+import type { TextsByPath } from '../../../../lib/exercise/rule-code.ts';
 import type { TriedStep } from '../../../../lib/exercise/steps.ts';
 import { brokenIn, triedSteps } from '../../../../lib/exercise/steps.ts';
 import type { Mistake } from '../../../../lib/grader/compiler-errors/mistakes.ts';
@@ -46,7 +46,7 @@ export type OwnRaft =
   | { readonly kind: 'error'; readonly message: string }
   | {
       readonly kind: 'judged';
-      readonly share: Share;
+      readonly share: StudentShare;
       /** Whether any earlier exercise is part of it. */
       readonly isCarried: boolean;
       readonly problem: Problem | undefined;
@@ -103,7 +103,7 @@ export class Checker {
     this.startRuns = () => new Asked(start('grading-worker'));
     this.runs = this.startRuns();
     this.data = dataOf(file);
-    this.ready = Promise.all([this.data, load<Texts>('workshop/language.json')]).then(
+    this.ready = Promise.all([this.data, load<TextsByPath>('workshop/language.json')]).then(
       ([open, language]) => this.types.ask({ open, language }),
     );
   }
@@ -133,7 +133,7 @@ export class Checker {
     tell: (verdict: Verdict) => void,
   ): Promise<Verdict> {
     const { mistakes, program } = checked;
-    const todos = todosIn(text).size;
+    const todos = findTodoLines(text).size;
     if (program === '') return { kind: 'unreadable', mistakes };
     const { ahead, begun } = this;
     const [assignment] = ahead;
@@ -205,7 +205,7 @@ export class Checker {
       ),
     );
     const earlier = { carried, files };
-    const share = shareOf(chapter, sourceOn(earlier, chapter, text), {
+    const share = measureStudentShare(chapter, sourceOn(earlier, chapter, text), {
       below,
       candidates,
       carried,

@@ -3,15 +3,15 @@
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import type { OwnSource } from '../../../../lib/exercise/carry.ts';
-import { chaptersBelow, ownSource } from '../../../../lib/exercise/carry.ts';
+import type { StudentSource } from '../../../../lib/exercise/carry.ts';
+import { prerequisiteChapters, linkStudentSource } from '../../../../lib/exercise/carry.ts';
 import type { CarriedExercise } from '../../../../lib/exercise/imports.ts';
-import type { Texts } from '../../../../lib/exercise/rule-code.ts';
+import type { TextsByPath } from '../../../../lib/exercise/rule-code.ts';
 
 export interface EarlierWork {
   readonly carried: readonly CarriedExercise[];
   /** Our files that they or the open exercise import. */
-  readonly files: Texts;
+  readonly files: TextsByPath;
 }
 
 /** What a verdict calls the exercise in the editor. An earlier one goes by its path from the root. */
@@ -19,13 +19,13 @@ export const openFile = 'exercise.ts';
 
 /** The capstone builds on none. */
 export const chaptersBefore = (chapter: Chapter): Chapter[] =>
-  gradedChapters.includes(chapter) ? chaptersBelow(chapter, gradedChapters) : [];
+  gradedChapters.includes(chapter) ? prerequisiteChapters(chapter, gradedChapters) : [];
 
 export function sourceOn(
   { carried, files }: EarlierWork,
   chapter: Chapter,
   text: string,
-): OwnSource {
+): StudentSource {
   const open = exerciseFile(chapter);
   const fileAt = (place: string) => {
     const name = `${place}.ts`;
@@ -35,7 +35,7 @@ export function sourceOn(
       ? undefined
       : { name, text: ours, isOurs: name.startsWith('chapters/') };
   };
-  const source = ownSource(open.replace(/\.ts$/, ''), carried, fileAt);
+  const source = linkStudentSource(open.replace(/\.ts$/, ''), carried, fileAt);
   if (!source) throw new Error('the exercise is not open');
   return source;
 }

@@ -3,16 +3,16 @@
 import type { SourceMapMappings, SourceMapSegment } from '@jridgewell/sourcemap-codec';
 import { decode, encode } from '@jridgewell/sourcemap-codec';
 import ts from 'typescript';
-import { todosIn } from '../../../../lib/exercise/gaps.ts';
+import { findTodoLines } from '../../../../lib/exercise/gaps.ts';
 import type { NamedText } from '../../../../lib/exercise/imports.ts';
 import {
   findCarriedFile,
   resolveImportPath,
-  sourceEnding,
+  sourceExtension,
 } from '../../../../lib/exercise/imports.ts';
 import { importedPaths } from '../../../../lib/exercise/outline.ts';
 import type { SourceText } from '../../../../lib/exercise/rule-code.ts';
-import { filledIn } from '../../../../lib/exercise/rule-code.ts';
+import { fillTodos } from '../../../../lib/exercise/rule-code.ts';
 import type { MappedFile, SourceMap } from '../../../../lib/grader/sandbox/places.ts';
 import type { EarlierWork } from './earlier-work.ts';
 
@@ -34,11 +34,11 @@ const host = 'lib/grader/sandbox/inside';
 const latest = new Map<string, Compiled>();
 
 export const withoutGaps = (text: string, filling: SourceText): string =>
-  todosIn(text).size > 0 ? filledIn({ file: filling.file, text }, filling) : text;
+  findTodoLines(text).size > 0 ? fillTodos({ file: filling.file, text }, filling) : text;
 
 /** `path` is that of the exercise, from the root. */
 export function linked(path: string, exercise: NamedText, { carried, files }: EarlierWork): Linked {
-  const main = path.replace(sourceEnding, '');
+  const main = path.replace(sourceExtension, '');
   const found = new Set([main, host]);
   const lines = ['var program = (() => {', 'const modules = {'];
   const mappings: SourceMapMappings = [];

@@ -1,6 +1,6 @@
 // Says below a solved exercise how much of this Raft is the student's, and whether their earlier rules hold up in it.
 
-import { sayShare } from '../../../../lib/exercise/share.ts';
+import { describeStudentShare } from '../../../../lib/exercise/share.ts';
 import type { OwnRaft } from './checker.ts';
 import { ProblemView } from './problem.tsx';
 
@@ -18,7 +18,7 @@ export function OwnRaftView({ own, toLine }: Props) {
     <div role="group" aria-label="Your Raft">
       <p>
         {isCarried && !problem && <b>It also passes with your earlier chapters. </b>}
-        {sayShare(share).join(' ')}
+        {describeStudentShare(share).join(' ')}
       </p>
       {problem && (
         <>

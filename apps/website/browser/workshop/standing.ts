@@ -1,6 +1,6 @@
 // Decides what the bar below the editor may claim. It is green only if the rule that is being edited has run, and nothing has failed.
 
-import { todosIn } from '../../../../lib/exercise/gaps.ts';
+import { findTodoLines } from '../../../../lib/exercise/gaps.ts';
 import { brokenIn } from '../../../../lib/exercise/steps.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Tried } from './checker.ts';
@@ -26,7 +26,7 @@ export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefi
     return { mood: 'fails', says: `The run of step ${broken.number} goes wrong.${points}` };
   }
   if (isFirstLook) return { mood: 'open', says: 'Nothing wrong so far.' };
-  const todos = todosIn(text, chapter);
+  const todos = findTodoLines(text, chapter);
   const todoLine = todos.get(rule ?? '');
   if (todoLine !== undefined)
     return { mood: 'open', says: `${rule} is not checked yet.`, todoLine };
@@ -42,7 +42,7 @@ export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefi
 /** What the dot of a finished rule may claim. While a run fails, only a step that works vouches for a rule that isn't blamed. */
 export function moodOfRule(tried: Facts, rule: string): Standing['mood'] {
   const { text, steps, failed, isFirstLook } = tried;
-  if (todosIn(text).has(rule)) return 'open';
+  if (findTodoLines(text).has(rule)) return 'open';
   const blamed = failed ? failed.problem.rules : brokenIn(steps)?.step.rules;
   if (blamed?.includes(rule)) return 'fails';
   if (isFirstLook) return 'open';

@@ -1,7 +1,7 @@
 // A worker that knows TypeScript: it checks an exercise while a student types, completes names, and makes a program of it.
 
 import ts from 'typescript';
-import type { ExerciseTexts, SourceText, Texts } from '../../../../lib/exercise/rule-code.ts';
+import type { ExerciseTexts, SourceText, TextsByPath } from '../../../../lib/exercise/rule-code.ts';
 import type { Mistake } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import { mistakesIn } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import type { Completion } from './completions.ts';
@@ -12,7 +12,7 @@ import type { Linked } from './link.ts';
 import { linked, withoutGaps } from './link.ts';
 
 export type TypeQuestion =
-  | { readonly open: ExerciseTexts; readonly language: Texts }
+  | { readonly open: ExerciseTexts; readonly language: TextsByPath }
   | { readonly check: string }
   | { readonly fill: string; readonly filling: SourceText }
   | { readonly link: string; readonly earlier: EarlierWork }
@@ -37,7 +37,7 @@ const options: ts.CompilerOptions = {
 let filling: SourceText = { file: '', text: '' };
 /** The names in our own code of this chapter and those before it. */
 let known: ReadonlySet<string> = new Set();
-let files: Texts = {};
+let files: TextsByPath = {};
 let version = 0;
 const texts = new Map<string, string>();
 

@@ -1,7 +1,12 @@
 // The workshop on one screen: the task, the editor with the grader's verdict, and a cluster that runs the student's rules.
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { gapsOf, lineOfRule, todosIn, explainExtraGaps } from '../../../../lib/exercise/gaps.ts';
+import {
+  gapsOf,
+  lineOfRule,
+  findTodoLines,
+  explainExtraGaps,
+} from '../../../../lib/exercise/gaps.ts';
 import { ruleAt } from '../../../../lib/exercise/rule-at.ts';
 import { newsIn, sayRun, sayStep, triedSteps } from '../../../../lib/exercise/steps.ts';
 import type { Mistake } from '../../../../lib/grader/compiler-errors/mistakes.ts';
@@ -42,7 +47,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const key = storageKey(exercise);
   const [written, setWritten] = useState(() => stored(key) ?? text);
   const [isStored, setStored] = useState(true);
-  const todos = todosIn(written, chapter);
+  const todos = findTodoLines(written, chapter);
   const [rule, setRule] = useState(() => [...todos.keys()][0]);
   // The verdict of a later chapter links to a line.
   const linkedLine = Number(/^#L(\d+)$/.exec(location.hash)?.[1] ?? 0);
@@ -99,7 +104,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const choose = (name: string) => {
     const now = editor.current?.text ?? '';
     setRule(name);
-    editor.current?.goTo(todosIn(now, chapter).get(name) ?? lineOfRule(name, now));
+    editor.current?.goTo(findTodoLines(now, chapter).get(name) ?? lineOfRule(name, now));
   };
 
   useEffect(() => {
@@ -164,7 +169,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const replace = (now: string) => {
     if (!editor.current) return;
     editor.current.text = now;
-    const [first = gaps[0]?.rule.name] = todosIn(now, chapter).keys();
+    const [first = gaps[0]?.rule.name] = findTodoLines(now, chapter).keys();
     if (first !== undefined) choose(first);
   };
   const focus = () => editor.current?.focus();

@@ -9,7 +9,7 @@ import { assess } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { play } from '../../../../lib/grader/judge/play.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
-import { programOf } from '../../../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../../../lib/grader/sandbox/program.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { root } from '../../../../lib/root.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
@@ -27,7 +27,7 @@ test('a loop that allocates gets its step and a limit, and runs at most five tim
     "list.push('x'.repeat(100_000) + list.length)",
   ]) {
     let steps = 0;
-    const program = await programOf(submittedText(voting, nodeText(`for (;;) ${body}`)));
+    const program = await bundleSubmission(submittedText(voting, nodeText(`for (;;) ${body}`)));
     const node = await Sandbox.load(program, () => steps++);
     const { results } = assess(voting, node, 1).explained();
     const { verdict, details } = results.find(({ isMain }) => isMain);

@@ -7,7 +7,7 @@ import { Run } from '../../../../lib/cluster/run.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { play } from '../../../../lib/grader/judge/play.ts';
 import { DirectNode } from '../../../../lib/grader/sandbox/direct-node.ts';
-import { programOf } from '../../../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../../../lib/grader/sandbox/program.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
 import { isNightly, longTest } from '../../../tiers.ts';
@@ -19,7 +19,7 @@ for (const name of isNightly
     `the sandbox, which remembers answers, and the direct node play the same runs of ${name}`,
     async (t) => {
       const assignment = assignmentNamed(name);
-      const program = await programOf(submittedText(assignment, solutionText(assignment)));
+      const program = await bundleSubmission(submittedText(assignment, solutionText(assignment)));
       const nodes = [await Sandbox.load(program), DirectNode.load(program, (call) => call())];
       const plans = planRuns(assignment, 1).filter(({ seed }) => isNightly || seed === 0);
       const differing = plans.filter((plan) => {

@@ -1,9 +1,9 @@
 // The points of each test, and which tests must have run.
 
 import test from 'tape';
-import type { Unscored } from '../../../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../../../lib/grader/report/manifest.ts';
 import {
-  nameOf,
+  formatTestName,
   parsePointsManifest,
   assignPoints,
 } from '../../../../lib/grader/report/manifest.ts';
@@ -14,9 +14,9 @@ const text = `{
 }`;
 const manifest = parsePointsManifest(JSON.parse(text), 'points.json');
 
-const result = (id: string, status: Unscored['status'] = 'passed'): Unscored => ({
+const result = (id: string, status: UnscoredResult['status'] = 'passed'): UnscoredResult => ({
   id,
-  name: nameOf(id),
+  name: formatTestName(id),
   chapter: id.split('/')[0] ?? '',
   status,
   verdict: 'as recorded',
@@ -87,7 +87,7 @@ test('a listed test without a result is missing and gets no points', (t) => {
 });
 
 test('what the manifest does not list, or has twice, is an error', (t) => {
-  const settling = (chapters: string[], results: Unscored[]) => () =>
+  const settling = (chapters: string[], results: UnscoredResult[]) => () =>
     assignPoints(manifest, chapters, results);
   t.throws(
     settling(['03-voting'], [result('03-voting/renamed')]),

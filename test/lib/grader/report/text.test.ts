@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { formatNames, formats } from '../../../../lib/grader/report/formats.ts';
-import { whatRan } from '../../../../lib/grader/report/report.ts';
+import { splitChaptersByRan } from '../../../../lib/grader/report/report.ts';
 import { writeText } from '../../../../lib/grader/report/text.ts';
 import { allPassed, brokenSubmission, empty, failed, honest } from './reports.ts';
 import { misread } from './same-verdict.ts';
@@ -84,7 +84,8 @@ test('nothing that a submission says looks like a verdict or a score', (t) => {
     const lines = writeText(report).trimEnd().split('\n');
     const marked = (mark: RegExp) => lines.filter((each) => mark.test(each)).length;
     const [, points, maxPoints] = /^([\d.]+) of ([\d.]+) points: /.exec(lines.at(-1) ?? '') ?? [];
-    const unlisted = report.tests.length - whatRan(report).ran.flatMap(([, tests]) => tests).length;
+    const unlisted =
+      report.tests.length - splitChaptersByRan(report).ran.flatMap(([, tests]) => tests).length;
     return {
       passed: marked(/^ {2}✓ /),
       failed: marked(/^ {2}[✗?] /) + unlisted,

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import test from 'tape';
 import { writeGradescope } from '../../../../lib/grader/report/gradescope.ts';
 import { writeWhole } from '../../../../lib/trace/files.ts';
-import type { Unscored } from '../../../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../../../lib/grader/report/manifest.ts';
 import { parsePointsManifest, assignPoints } from '../../../../lib/grader/report/manifest.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
 
 test('results written after each test are whole each time, and what has not run is missing', (t) => {
   const manifest = parsePointsManifest({ '03-voting': { a: 1, b: 2, c: 3 } }, 'points.json');
-  const result = (id: string): Unscored => ({
+  const result = (id: string): UnscoredResult => ({
     id,
     name: id,
     chapter: '03-voting',
@@ -22,7 +22,7 @@ test('results written after each test are whole each time, and what has not run 
   });
   const folder = holding({});
   const file = join(folder, 'results.json');
-  const results: Unscored[] = [];
+  const results: UnscoredResult[] = [];
   const scores = ['', '03-voting/a', '03-voting/b', '03-voting/c'].map((id) => {
     if (id !== '') results.push(result(id));
     const tests = assignPoints(manifest, ['03-voting'], results);

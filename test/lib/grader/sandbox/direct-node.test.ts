@@ -3,7 +3,7 @@
 import test from 'tape';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { DirectNode } from '../../../../lib/grader/sandbox/direct-node.ts';
-import { programOf } from '../../../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../../../lib/grader/sandbox/program.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../../support.ts';
 
@@ -17,7 +17,7 @@ async function nodeThat(code: string, before = '') {
     const step = (state, event) => { const me = { ...state }; ${code}; return { state: me, effects: [] }; };
     export default { init, step };`,
   );
-  return DirectNode.load(await programOf(submitted), (call) => call());
+  return DirectNode.load(await bundleSubmission(submitted), (call) => call());
 }
 
 /** The result of a run of such nodes. */

@@ -2,7 +2,7 @@
 
 import { transformSync } from 'esbuild';
 import test from 'tape';
-import { onOwnLines } from '../../../../lib/grader/sandbox/own-lines.ts';
+import { restoreLineNumbers } from '../../../../lib/grader/sandbox/own-lines.ts';
 
 test('a statement keeps its line, also above an import that the compiler moves to the top', (t) => {
   const source = [
@@ -14,7 +14,7 @@ test('a statement keeps its line, also above an import that the compiler moves t
     'export default join(`${second}`);',
   ].join('\n');
   const { code } = transformSync(source, { loader: 'ts', format: 'cjs', sourcemap: 'inline' });
-  const lines = onOwnLines(code).split('\n');
+  const lines = restoreLineNumbers(code).split('\n');
   const lineOf = (text) => lines.findIndex((line) => line.includes(text)) + 1;
   t.deepEqual(['first = 1', 'second = first'].map(lineOf), [3, 4]);
   t.end();

@@ -9,8 +9,8 @@ import { setTimeout } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import test from 'tape';
 import { root } from '../../../../lib/root.ts';
-import { wordsOf } from '../../../../lib/grader/sandbox/command.ts';
-import { pipesTo, Process } from '../../../../lib/grader/sandbox/process.ts';
+import { splitCommand } from '../../../../lib/grader/sandbox/command.ts';
+import { spawnWithPipes, Process } from '../../../../lib/grader/sandbox/process.ts';
 import { RelayedPipes } from '../../../../lib/grader/sandbox/relayed-pipes.ts';
 
 const folder = mkdtempSync(join(tmpdir(), "Zoë's Uni & Co "));
@@ -31,7 +31,7 @@ function launchOf(code: string) {
 
 for (const [way, start] of [
   ['a relay', relayed],
-  ['the usual pipes', pipesTo],
+  ['the usual pipes', spawnWithPipes],
 ] as const) {
   test(`through ${way}, lines arrive whole, in UTF-8, and without a carriage return`, (t) => {
     const program = new Process(launchOf(`process.stdout.write(line + '\\r\\n')`), start);
@@ -143,12 +143,12 @@ test('a relayed program is ended while the judge goes on without its event loop'
 });
 
 test('a command of plain words needs no shell', (t) => {
-  t.deepEqual(wordsOf('./raft.exe'), ['./raft.exe']);
-  t.deepEqual(wordsOf(String.raw` "C:\Zoë's Uni & Co (100%)\python.exe"  src\raft.py`), [
+  t.deepEqual(splitCommand('./raft.exe'), ['./raft.exe']);
+  t.deepEqual(splitCommand(String.raw` "C:\Zoë's Uni & Co (100%)\python.exe"  src\raft.py`), [
     String.raw`C:\Zoë's Uni & Co (100%)\python.exe`,
     String.raw`src\raft.py`,
   ]);
   for (const command of ['cd src && raft', 'raft 2>log', '%PY% raft.py', 'run.CMD', 'a "b', ''])
-    t.deepEqual(wordsOf(command), [], command);
+    t.deepEqual(splitCommand(command), [], command);
   t.end();
 });

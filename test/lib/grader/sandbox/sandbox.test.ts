@@ -3,7 +3,7 @@
 import test from 'tape';
 import { voting } from '../../../../chapters/03-voting/voting.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { programOf } from '../../../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../../../lib/grader/sandbox/program.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
@@ -12,7 +12,7 @@ import { isNightly, longTest } from '../../../tiers.ts';
 import { fakeClock } from './fake-clock.ts';
 
 const load = async (text: string): Promise<Sandbox> =>
-  Sandbox.load(await programOf(submittedText(chapterNamed('03-voting'), text)));
+  Sandbox.load(await bundleSubmission(submittedText(chapterNamed('03-voting'), text)));
 
 /** A node that does this in each step. It counts as a follower in term `me.currentTerm`. */
 const stepping = (code: string, before = '') =>
@@ -41,7 +41,7 @@ test('a host that asks for it gets the first lines that a step writes to the con
   };`;
   const lines: string[] = [];
   const node = await Sandbox.load(
-    await programOf(submittedText(chapterNamed('03-voting'), text)),
+    await bundleSubmission(submittedText(chapterNamed('03-voting'), text)),
     (line, id) => lines.push(`${id}: ${line}`),
   );
   const state = node.init('A', ['B']);
