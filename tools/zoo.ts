@@ -11,7 +11,7 @@ import type { Plan } from '../lib/grader/judge/plans.ts';
 import { planRuns } from '../lib/grader/judge/plans.ts';
 import type { Verdict } from '../lib/grader/judge/verdict.ts';
 import { judge } from '../lib/grader/judge/judge.ts';
-import { resultsOf } from '../lib/grader/report/results.ts';
+import { buildTestResults } from '../lib/grader/report/results.ts';
 import { sameContent } from '../lib/node/canonical.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
 import { assignPoints } from '../lib/grader/report/manifest.ts';
@@ -49,7 +49,11 @@ export function graded({ chapter, node }: Entry, seed = 1, runs?: readonly strin
   if (!assignment) throw new Error(`there is no chapter ${chapter}`);
   const plans = runs && planRuns(assignment, seed).filter((plan) => runs.includes(nameOfRun(plan)));
   const verdict = judge(assignment, node, seed, plans && { plans });
-  const tests = assignPoints(pointsFor([assignment]), [chapter], resultsOf(assignment, verdict));
+  const tests = assignPoints(
+    pointsFor([assignment]),
+    [chapter],
+    buildTestResults(assignment, verdict),
+  );
   const failed = tests.flatMap((test) => (isPassed(test) ? [] : test.id.slice(chapter.length + 1)));
   return {
     assignment,

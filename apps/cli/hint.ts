@@ -6,7 +6,7 @@ import {
   gapsOf,
   listsRules,
   purposeOf,
-  rulesWrittenIn,
+  listRulesWithHints,
   findTodoLines,
 } from '../../lib/exercise/gaps.ts';
 import { outlineOf } from '../../lib/exercise/outline.ts';
@@ -87,13 +87,15 @@ function ruleOfFunction(chapter: Chapter, name: string, written: string): string
   const declared = outlineOf(written).declared.find((each) => each.name === name);
   const [inTodo] = findTodoLines(declared?.statement.text ?? '').keys();
   const call = RegExp(`(?<![.\\w])${name}\\(`);
-  return inTodo ?? rulesWrittenIn(chapter).find(({ hint }) => call.test(hint.join(' ')))?.rule.name;
+  return (
+    inTodo ?? listRulesWithHints(chapter).find(({ hint }) => call.test(hint.join(' ')))?.rule.name
+  );
 }
 
 /** One hint for a rule. Throws UsageError if the exercise has no such gap. */
 export function hintOf(chapter: Chapter, name: string, level: string, file = ''): string {
   // An exercise from an earlier release also asks for the rules that now come finished.
-  const gaps = rulesWrittenIn(chapter).map((gap) => ({ name: gap.rule.name, ...gap }));
+  const gaps = listRulesWithHints(chapter).map((gap) => ({ name: gap.rule.name, ...gap }));
   const meant = ruleOfFunction(chapter, name, writtenIn(file));
   if (meant !== undefined && !gaps.some((gap) => gap.name === name))
     throw new UsageError(`There is no gap '${name}'. Did you mean ${meant}?`);

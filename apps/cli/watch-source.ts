@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { problemAt } from '../../lib/grader/compiler-errors/in-source.ts';
+import { buildProblemAtLine } from '../../lib/grader/compiler-errors/in-source.ts';
 import type { Report, TestResult } from '../../lib/grader/report/report.ts';
 import { problemOf } from './watch-answer.ts';
 
@@ -20,6 +20,6 @@ function withSource(test: TestResult, folder: string): TestResult {
     return test;
   const file = relative('', resolve(folder, name));
   if (!existsSync(file) || !statSync(file).isFile()) return test;
-  const { code } = problemAt('', { file, text: readFileSync(file, 'utf8') }, line);
+  const { code } = buildProblemAtLine('', { file, text: readFileSync(file, 'utf8') }, line);
   return { ...test, problem: { ...problemOf(test), code } };
 }

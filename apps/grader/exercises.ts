@@ -8,8 +8,8 @@ import { replaceWithTodos } from '../../lib/exercise/blanks.ts';
 import { findActionBody } from '../../lib/exercise/earlier-action.ts';
 import {
   gapsOf,
-  importsFinished,
-  rulesWrittenIn,
+  importsGivenRules,
+  listRulesWithHints,
   todoCount,
   findTodoLines,
 } from '../../lib/exercise/gaps.ts';
@@ -115,7 +115,7 @@ export function partsOf(chapter: Chapter, statements: readonly ts.Statement[]): 
     (each) => isValue(each) && !rules.has(namesDeclared(each)[0] ?? ''),
   );
   const asked = gapsOf(chapter);
-  const order = new Set([...asked, ...rulesWrittenIn(chapter)].map(({ rule }) => rule));
+  const order = new Set([...asked, ...listRulesWithHints(chapter)].map(({ rule }) => rule));
   return [...order].flatMap((rule) => {
     const declaration = statements.find((each) => rules.get(namesDeclared(each)[0] ?? '') === rule);
     if (!declaration) return [];
@@ -230,7 +230,7 @@ export function filledInExercise(chapter: Chapter, text: string) {
   const file = exerciseFile(chapter);
   // An exercise from an earlier release has no finished rules, and no steps.
   const blank = unformattedExercise(
-    importsFinished(text) ? chapter : { ...chapter, finished: [], steps: [] },
+    importsGivenRules(text) ? chapter : { ...chapter, finished: [], steps: [] },
   );
   // An earlier exercise may have a todo where today's has none.
   const todos = new Map([

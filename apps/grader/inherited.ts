@@ -3,7 +3,7 @@
 import { exercisePlans } from '../../chapters/exercise-plans.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { isAction } from '../../lib/exercise/blanks.ts';
-import { rulesWrittenIn } from '../../lib/exercise/gaps.ts';
+import { listRulesWithHints } from '../../lib/exercise/gaps.ts';
 import type { Excerpt } from '../../lib/exercise/rule-source.ts';
 import { actionsOf, ruleNamed } from '../../lib/exercise/rule-source.ts';
 import { topicFile } from '../../lib/chapter/files.ts';
@@ -25,7 +25,7 @@ export function inheritedIn(chapter: Chapter): Readonly<Record<string, Inherited
       .filter(isEarlier)
       .flatMap(({ lines }) => `${lines.join('\n')},`.split('\n'))
       .filter((line) => !line.trim().startsWith('//'));
-  const refined = rulesWrittenIn(chapter).filter(({ rule }) => rule.refines);
+  const refined = listRulesWithHints(chapter).filter(({ rule }) => rule.refines);
   return Object.fromEntries(
     refined.map(({ rule: { name } }) => {
       const source = module && ruleNamed(name, module);

@@ -2,7 +2,7 @@
 
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
-import { problemAt } from '../../lib/grader/compiler-errors/in-source.ts';
+import { buildProblemAtLine } from '../../lib/grader/compiler-errors/in-source.ts';
 import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { asUnfinished, failAll } from '../../lib/grader/report/results.ts';
@@ -95,7 +95,7 @@ function loadingProblem(
   const files = 'files' in submitted ? [...submitted.files.values()] : [];
   const text = files.find(({ name }) => name === place?.file)?.text;
   if (!place || text === undefined) return { says, facts: [], code: [] };
-  return problemAt(says, { file: place.file, text }, place.line);
+  return buildProblemAtLine(says, { file: place.file, text }, place.line);
 }
 
 /** The student reads it in the details, and the instructor of a class under "Please check". */

@@ -5,7 +5,7 @@ import { assess } from '../../lib/grader/assess.ts';
 import type { Diagnosis } from '../../lib/grader/diagnose/diagnose.ts';
 import { worstFailure } from '../../lib/grader/judge/verdict.ts';
 import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
-import { smokeTestOptions, canBeJudged } from '../../lib/grader/judge/smoke-test.ts';
+import { smokeTestOptions, isConclusiveVerdict } from '../../lib/grader/judge/smoke-test.ts';
 import { toSmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import { codeAt } from '../../lib/grader/describe/code-excerpts.ts';
 import { LimitError } from '../../lib/grader/sandbox/errors.ts';
@@ -66,7 +66,7 @@ export async function lookFirst(
   const found = await runner.use(async (node) => {
     const options = { ...smokeTestOptions(assignment), source, beforeRun: pulse.throwIfCancelled };
     const { verdict, explained } = assess(assignment, node, job.seed, options);
-    if (!canBeJudged(verdict)) return undefined;
+    if (!isConclusiveVerdict(verdict)) return undefined;
     const traced = hasThrown(verdict) ? await runner.traced() : undefined;
     const shown = explained({ traced }).withHarm();
     return { ...shown, ...runOf(assignment, node, shown) };

@@ -5,7 +5,7 @@ import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { passingResult } from '../../lib/grader/report/results.ts';
 import { safetyTest, testsOf } from '../../lib/grader/score/score.ts';
 import type { Manifest } from '../../lib/grader/report/manifest.ts';
-import { parsePointsManifest, withTestNames } from '../../lib/grader/report/manifest.ts';
+import { validatePointsManifest, withTestNames } from '../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { readJson } from '../../lib/terminal/json-file.ts';
 import { root } from '../../lib/root.ts';
@@ -13,7 +13,7 @@ import { root } from '../../lib/root.ts';
 export const pointsFile = 'chapters/points.json';
 
 export const manifestAt = (path: string, shownAs = path): Manifest =>
-  parsePointsManifest(readJson(path, shownAs), shownAs);
+  validatePointsManifest(readJson(path, shownAs), shownAs);
 
 /** The points as our file has them. */
 export const manifest = (): Manifest => manifestAt(join(root, pointsFile), pointsFile);

@@ -3,7 +3,7 @@
 import ts from 'typescript';
 import type { Task } from '../chapter/decision.ts';
 import type { RuleInfo } from '../rules/rule.ts';
-import { writeStarterLines } from './earlier-action.ts';
+import { copyEarlierStatements } from './earlier-action.ts';
 import type { SourceText } from './syntax.ts';
 import { findEventParameter, namesDeclared, namesUsed, parse } from './syntax.ts';
 
@@ -73,7 +73,7 @@ const blankFor =
         return undefined;
       if (ts.isArrowFunction(parent)) return `todo('${gap}')`;
       const start = ts.isMethodDeclaration(parent)
-        ? writeStarterLines(parent, earlier(parent.name.getText()))
+        ? copyEarlierStatements(parent, earlier(parent.name.getText()))
         : [];
       return `${['{', ...start, `todo('${gap}');`].join('\n    ')}\n  }`;
     });

@@ -3,7 +3,7 @@
 import { topicFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleInfo } from '../rules/rule.ts';
-import { gapsOf, rulesWrittenIn, todoCount, findTodoLines } from './gaps.ts';
+import { gapsOf, listRulesWithHints, todoCount, findTodoLines } from './gaps.ts';
 import type { CarriedExercise, NamedText } from './imports.ts';
 import { findCarriedFile, resolveImportPath } from './imports.ts';
 import type { Excerpt, Module, RuleSource } from './rule-source.ts';
@@ -17,7 +17,7 @@ export function prerequisiteChapters(chapter: Chapter, all: readonly Chapter[]):
   const rules = chapter.node.rules.flatMap(versionsOf);
   return all.filter(
     (each) =>
-      each.name < chapter.name && rulesWrittenIn(each).some(({ rule }) => rules.includes(rule)),
+      each.name < chapter.name && listRulesWithHints(each).some(({ rule }) => rules.includes(rule)),
   );
 }
 

@@ -16,7 +16,7 @@ const codeOf = (node: ts.Node) => node.getText().replace(/\s+/g, ' ');
  * The lines that stand above the todo of an action: the earlier statements, and what to do with them. A statement that would not
  * compile in this chapter, or would mislead, becomes a comment.
  */
-export function writeStarterLines(
+export function copyEarlierStatements(
   action: ts.MethodDeclaration,
   earlier: readonly ts.Statement[],
 ): string[] {

@@ -24,7 +24,7 @@ export interface Gap {
 }
 
 /** Every rule that a chapter writes: those of its steps in their order, and then the others in the order of the hints. */
-export function rulesWrittenIn({ node, hints, steps = [] }: Chapter): Gap[] {
+export function listRulesWithHints({ node, hints, steps = [] }: Chapter): Gap[] {
   const names = new Set([...steps.flatMap(({ rules }) => rules), ...Object.keys(hints)]);
   return [...names].flatMap((name) => {
     const rule = node.rules.find((each) => each.name === name);
@@ -34,7 +34,7 @@ export function rulesWrittenIn({ node, hints, steps = [] }: Chapter): Gap[] {
 }
 
 /** Whether an exercise imports finished.ts, which has the rules that students are given. */
-export const importsFinished = (text: string): boolean =>
+export const importsGivenRules = (text: string): boolean =>
   importedPaths(text).some((path) => /\/finished(\.[jt]s)?$/i.test(path));
 
 /** Whether a source text has a list `rules: [...]`, unlike a node with a handwritten `step`. */
@@ -60,10 +60,10 @@ const fieldsNamed = (name: string, code: Syntax) =>
  */
 export function gapsOf(chapter: Chapter, written?: string): Gap[] {
   const { finished = [] } = chapter;
-  const all = rulesWrittenIn(chapter);
+  const all = listRulesWithHints(chapter);
   if (written === undefined) return all.filter(({ rule }) => !finished.includes(rule));
   const mayLack = (rule: RuleInfo) =>
-    (finished.includes(rule) && importsFinished(written)) ||
+    (finished.includes(rule) && importsGivenRules(written)) ||
     (isLaterRule(rule.name, chapter) && listsRules(written));
   return all.filter(
     ({ rule }) => !mayLack(rule) || findDeclarationLine(rule.name, written) !== undefined,
@@ -99,7 +99,7 @@ export const todoCount = (text: string): number =>
  */
 export function findTodoLines(text: string, chapter?: Chapter): ReadonlyMap<string, number> {
   if (todoCount(text) === 0) return new Map();
-  const found = new Map(chapter && rulesWrittenIn(chapter).map(({ rule }) => [rule.name, 0]));
+  const found = new Map(chapter && listRulesWithHints(chapter).map(({ rule }) => [rule.name, 0]));
   for (const { rule, start } of todoCallsIn(parseTree(text))) {
     const line = found.get(rule);
     if (!line || line < lineOfRule(rule, text)) found.set(rule, lineAt(start, text));

@@ -11,15 +11,15 @@ import type { JudgeOptions } from './judge/judge.ts';
 import { judge } from './judge/judge.ts';
 import { worstFailure } from './judge/verdict.ts';
 import type { UnscoredResult } from './report/manifest.ts';
-import type { Context } from './report/results.ts';
-import { resultsOf } from './report/results.ts';
+import type { ResultContext } from './report/results.ts';
+import { buildTestResults } from './report/results.ts';
 import { JsonNode } from './sandbox/json-node.ts';
 
-export type AssessOptions = JudgeOptions & Pick<Context, 'source' | 'waived'>;
+export type AssessOptions = JudgeOptions & Pick<ResultContext, 'source' | 'waived'>;
 
-interface ExplainOptions extends Pick<Context, 'traced'> {
+interface ExplainOptions extends Pick<ResultContext, 'traced'> {
   /** Saves the counterexample where the student can open it. */
-  readonly show?: (diagnosis: Diagnosis) => Context['shown'];
+  readonly show?: (diagnosis: Diagnosis) => ResultContext['shown'];
 }
 
 export interface DiagnosedResults {
@@ -41,10 +41,10 @@ export function assess(
   const causeOfContract = diagnoseContractBreach(assignment, node, verdict);
 
   /** Scores the verdict, and describes and renders the failure of each test. */
-  function report(context: Context): DiagnosedResults {
+  function report(context: ResultContext): DiagnosedResults {
     const notes = node instanceof JsonNode && node.mutates ? [mutationNote] : [];
     const all = { ...options, ...context, notes, causeOfContract };
-    return { diagnosis: context.diagnosis, results: resultsOf(assignment, verdict, all) };
+    return { diagnosis: context.diagnosis, results: buildTestResults(assignment, verdict, all) };
   }
 
   /** Shrinks and diagnoses the worst failure, and then reports. */

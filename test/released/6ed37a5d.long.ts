@@ -6,7 +6,7 @@ import test from 'tape';
 import '../../bin/refresh.js';
 import { replayRecords } from '../../apps/cli/replay.ts';
 import { filledInExercise } from '../../apps/grader/exercises.ts';
-import { gapsOf, rulesWrittenIn } from '../../lib/exercise/gaps.ts';
+import { gapsOf, listRulesWithHints } from '../../lib/exercise/gaps.ts';
 import { traceText } from '../../lib/trace/format.ts';
 import { correctionIn, placeIn } from '../../apps/website/browser/address.ts';
 import { play } from '../../apps/website/browser/live-run.ts';
@@ -74,7 +74,7 @@ test('the gaps of an exercise are those of its own file', (t) => {
     ['11-membership', 'note-slow-round', 'read-alone'],
   ]) {
     const chapter = chapterNamed(name);
-    const all = rulesWrittenIn(chapter).map(({ rule }) => rule.name);
+    const all = listRulesWithHints(chapter).map(({ rule }) => rule.name);
     const old = stored(`blank-${name.slice(0, 2)}.ts.txt`);
     const own = all.filter((rule) => !newer.includes(rule));
     t.deepEqual(namesIn(name, old), own);

@@ -7,7 +7,7 @@ import { noteOf } from '../../grader/exercise-comments.ts';
 import { fillingOf } from '../../grader/exercises.ts';
 import { inheritedIn } from '../../grader/inherited.ts';
 import { needsIn } from '../../grader/rule-needs.ts';
-import { rulesWrittenIn } from '../../../lib/exercise/gaps.ts';
+import { listRulesWithHints } from '../../../lib/exercise/gaps.ts';
 import type { SourceText, TextsByPath } from '../../../lib/exercise/rule-code.ts';
 import { textOf } from '../../../lib/root.ts';
 import { capstoneStarter, lessonFile } from '../../../lib/chapter/files.ts';
@@ -24,7 +24,7 @@ export function exerciseData(chapter: Chapter): ExerciseData {
   const lesson = textOf(lessonFile(chapter.name));
   const inherited = inheritedIn(chapter);
   // Work that was saved with an earlier release also has gaps in the rules that now come finished.
-  const lessons = rulesWrittenIn(chapter).map(({ rule: { name } }): [string, Lesson] => [
+  const lessons = listRulesWithHints(chapter).map(({ rule: { name } }): [string, Lesson] => [
     name,
     {
       ...wordsFor(name, lesson),

@@ -7,7 +7,7 @@ const linesAround = 3;
 /** A minified file is a single line. */
 const maxCharactersPerLine = 500;
 
-export function problemAt(
+export function buildProblemAtLine(
   says: string,
   { file, text }: { readonly file: string; readonly text: string },
   line: number,

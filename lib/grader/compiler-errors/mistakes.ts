@@ -14,7 +14,7 @@ import { findUnclosedBrace } from './open-brace.ts';
 import { inPlainWords } from './plain-words.ts';
 import { suspiciousLinePatterns } from './suspects.ts';
 
-export interface Mistake {
+export interface ExplainedCompilerError {
   /** The characters to underline. */
   readonly from: number;
   readonly to: number;
@@ -36,7 +36,10 @@ const fixers = [
   ...callFixers,
 ];
 
-export function mistakesIn(program: ts.Program, file: ts.SourceFile): Mistake[] {
+export function explainCompilerErrors(
+  program: ts.Program,
+  file: ts.SourceFile,
+): ExplainedCompilerError[] {
   const [unreadable] = program.getSyntacticDiagnostics(file);
   const brace = unreadable && findUnclosedBrace(file.text, lineAt(unreadable.start, file));
   if (brace)
@@ -45,7 +48,7 @@ export function mistakesIn(program: ts.Program, file: ts.SourceFile): Mistake[] 
   const errors = unreadable ? [unreadable] : program.getSemanticDiagnostics(file);
   const code = codeOf(program, file, errors);
   const fixes = unreadable ? new Map<ts.Node, Fix>() : fixesIn(code, errors);
-  const mistakes: Mistake[] = [];
+  const mistakes: ExplainedCompilerError[] = [];
   const said = new Set<number>();
   for (const nodes of byLines([...fixes.keys()], file)) {
     const from = nodes[0].getStart();
@@ -133,7 +136,7 @@ function rewritten(
   last: number,
   fixes: ReadonlyMap<ts.Node, Fix>,
   file: ts.SourceFile,
-): Pick<Mistake, 'message' | 'linesToWrite'> {
+): Pick<ExplainedCompilerError, 'message' | 'linesToWrite'> {
   const used = new Set<Fix>();
   const between = (start: number, end: number, outer?: ts.Node): string => {
     let text = '';

@@ -21,7 +21,7 @@ export function describeCause(
 ): Note[] {
   const otherStep = cause.isInSubmission ? undefined : cause.line?.otherStep;
   const [first, ...others] = describeDifferences(cause);
-  const rule = spoiler('rule', 'required', describeRule(cause, source));
+  const rule = spoiler('rule', 'required', describeBlamedRule(cause, source));
   const steps = [
     ...note('doubt', 'required', otherStep && eitherStep),
     ...note('other step', 'required', otherStep),
@@ -45,7 +45,7 @@ function formatPlace(cause: Cause, source: Source | undefined): string {
   return `, ${place.file === source?.file ? 'line ' : `${place.file}:`}${place.line}`;
 }
 
-export function describeRule(cause: Cause, source: Source | undefined): string {
+export function describeBlamedRule(cause: Cause, source: Source | undefined): string {
   const { rule, paper, isInSubmission, says } = cause;
   if (isRuleGuessed(cause)) return `In our node, ${rule} is the closest rule.`;
   const where = isInSubmission

@@ -7,7 +7,7 @@ import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
-import { describeCause, describeRule } from './cause.ts';
+import { describeCause, describeBlamedRule } from './cause.ts';
 import type { Diagnostic, Note, RunEnding } from './diagnostic.ts';
 import { note, spoiler } from './diagnostic.ts';
 import { describeDifferences, describeEvent } from './differences.ts';
@@ -51,7 +51,7 @@ export function describe(
   if ('breach' in subject) {
     const notes = [
       ...summary.notes,
-      ...spoiler('rule', 'required', describeRule(subject.cause, source)),
+      ...spoiler('rule', 'required', describeBlamedRule(subject.cause, source)),
     ];
     return {
       ...summary,

@@ -7,7 +7,7 @@ import { decisionOf } from '../diagnose/decision-of.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
-import { describeAlternative, describeRule, eitherStep } from './cause.ts';
+import { describeAlternative, describeBlamedRule, eitherStep } from './cause.ts';
 import { blamedCode, codeAt, isStoodInFor, withoutRepeats } from './code-excerpts.ts';
 import type { Diagnostic } from './diagnostic.ts';
 import { note, spoiler } from './diagnostic.ts';
@@ -78,7 +78,7 @@ function describeBlame(cause: Cause, source: Source | undefined): string[] {
   if (isInSubmission)
     return [`The cause is in ${rule}.${says ? ` ${says}` : ''}`, ...values, ...doubt];
   const other = line?.otherStep ? [eitherStep, formatFact(line.otherStep)] : [];
-  return [...other, ...values, describeRule(cause, source), ...doubt];
+  return [...other, ...values, describeBlamedRule(cause, source), ...doubt];
 }
 
 /** The values that the blamed rule reads, and what it changes. If it fires at the wrong time, the changes only follow from that, and are left out. */

@@ -14,13 +14,13 @@ import { nodeStepOf, Run } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { sayMessage } from '../../trace/words.ts';
-import type { ViolatedRequirement, Cause, Evidence } from './evidence.ts';
+import type { ViolatedRequirement, Cause, BlameInput } from './evidence.ts';
 import { init } from './wrong-start.ts';
 
 export function blameByRequirements(
   assignment: Assignment,
   node: RaftNode,
-  { nodes, start, acts, violation }: Omit<Evidence, 'replays'>,
+  { nodes, start, acts, violation }: Omit<BlameInput, 'replays'>,
 ): Cause | undefined {
   const lines = linesFor(assignment.rubric, node, violation);
   const steps: NodeStep[] = [];

@@ -8,7 +8,7 @@ import { byRule } from '../../rules/by-rule.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import { listenersTo } from '../../rules/step.ts';
 import { LimitError } from '../sandbox/errors.ts';
-import type { CauseBySwapping, Evidence, HandledStep, Replay } from './evidence.ts';
+import type { CauseBySwapping, BlameInput, HandledStep, Replay } from './evidence.ts';
 import { replaySteps } from './evidence.ts';
 import type { RuleDifference } from './rule-mixer.ts';
 import { compareWholeStep, narrowDifference, differingParts, RuleMixer } from './rule-mixer.ts';
@@ -26,7 +26,7 @@ export function blameBySwapping(
   reference: RuleNode,
   node: RaftNode,
   theirs: ByRule,
-  evidence: Evidence,
+  evidence: BlameInput,
 ): CauseBySwapping | undefined {
   const cause = findCause(reference, node, theirs, evidence);
   const [replay] = evidence.replays;
@@ -46,7 +46,7 @@ function findCause(
   reference: RuleNode,
   node: RaftNode,
   theirs: ByRule,
-  evidence: Evidence,
+  evidence: BlameInput,
   firingAlike?: string,
 ): CauseBySwapping | undefined {
   const ours = byRule(reference);
@@ -103,7 +103,7 @@ function findCause(
 function narrowSuspects(
   rules: readonly string[],
   curedBy: (rule: string) => RaftNode,
-  { ifCheap, otherRuns = [], written = [] }: Evidence,
+  { ifCheap, otherRuns = [], written = [] }: BlameInput,
 ): readonly string[] {
   let left = rules;
   for (const fails of otherRuns) {
@@ -128,7 +128,7 @@ interface Cure {
 function pickStepToBlame(
   found: readonly RuleDifference[],
   cure: Cure,
-  evidence: Evidence,
+  evidence: BlameInput,
 ): CauseBySwapping | undefined {
   const { mixer, swapped, replay } = cure;
   const own = evidence.ifCheap?.(() => keepHarmfulParts(found, cure)) ?? found;

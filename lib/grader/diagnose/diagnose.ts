@@ -1,7 +1,7 @@
 // Picks the failure that a student should look at first, shrinks its run, and finds its cause.
 
 import { blameByRequirements } from './blame-by-requirements.ts';
-import type { Cause, CauseBySwapping, Evidence, Replay } from './evidence.ts';
+import type { Cause, CauseBySwapping, BlameInput, Replay } from './evidence.ts';
 import { blameBySwapping } from './blame-by-swapping.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
@@ -114,7 +114,7 @@ function swapRules(
     (fails: Replay): Replay =>
     (other) =>
       fails(budget.ours(other));
-  const evidenceOf = (...replays: Replay[]): Evidence => ({
+  const evidenceOf = (...replays: Replay[]): BlameInput => ({
     ...shortest,
     replays: replays.map(counted),
     otherRuns: otherRunsOf(assignment, verdict).map(counted),
@@ -128,7 +128,7 @@ function swapRules(
   const own = rulesOf();
   if (!own) return {};
   const rules = budget.submittedRules(own);
-  const causeBy = (evidence: Evidence) =>
+  const causeBy = (evidence: BlameInput) =>
     canAffordReplays()
       ? budget.outcomeOf(() => ({ cause: blameBySwapping(assignment.node, node, rules, evidence) }))
       : undefined;

@@ -18,7 +18,7 @@ import { startingFrom } from '../../chapter/start.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { Failure } from '../judge/verdict.ts';
 
-export interface Evidence extends Schedule {
+export interface BlameInput extends Schedule {
   readonly violation?: Violation;
   /** Each tells whether another node goes wrong in the same way: in this run, or in the one that it was shortened from. */
   readonly replays: readonly Replay[];

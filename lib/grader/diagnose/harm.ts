@@ -23,10 +23,10 @@ import { diagnose, addRequirement, submittedRulesOf } from './diagnose.ts';
 import { failsAgain, shrink } from '../shrink/shrink.ts';
 import { worstFailure } from '../judge/verdict.ts';
 import { judge } from '../judge/judge.ts';
-import { brokenCheckIn } from '../judge/outcomes.ts';
+import { brokenCheckIn } from '../judge/verdict-builder.ts';
 import type { Plan } from '../judge/plans.ts';
 import { planReplay } from '../judge/plans.ts';
-import { checksFor, play } from '../judge/play.ts';
+import { selectChecksForNode, play } from '../judge/play.ts';
 import { decisionOf } from './decision-of.ts';
 import type { BrokenCheck, Failure } from '../judge/verdict.ts';
 
@@ -161,7 +161,7 @@ const mistakeIn = (assignment: Assignment, diagnosis: Diagnosis): Decision | str
 
 /** Plays a run in which only the guarantees are checked. */
 function harmIn({ rubric }: Assignment, plan: Plan, node: RaftNode): BrokenCheck | undefined {
-  const checks = checksFor(node, rubric).filter(({ stake }) => stake === 'guarantee');
+  const checks = selectChecksForNode(node, rubric).filter(({ stake }) => stake === 'guarantee');
   const { goal: _goal, ...withoutGoal } = plan;
   const played = play(withoutGoal, node, rubric, { checks, maxThrows: 1 });
   const [first] = played.broken;

@@ -4,10 +4,10 @@ import type { RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { checkLiveness } from './liveness.ts';
 import { ValidatingNode } from '../contract/contract.ts';
-import { Outcomes, scheduleOf } from './outcomes.ts';
+import { VerdictBuilder, scheduleOf } from './verdict-builder.ts';
 import type { Plan } from './plans.ts';
 import { planRuns } from './plans.ts';
-import { checksFor, play } from './play.ts';
+import { selectChecksForNode, play } from './play.ts';
 import { maxFloods, throwLimits, runPolicies } from './run-policies.ts';
 import type { ParallelPrecheck } from './parallel-precheck.ts';
 import type { Verdict } from './verdict.ts';
@@ -32,8 +32,8 @@ export function judge(
   const { rubric } = assignment;
   const plans = chosen ?? planRuns(assignment, seed);
   const node = new ValidatingNode(submitted, assignment);
-  const allChecks = checksFor(node, rubric);
-  const outcomes = new Outcomes();
+  const allChecks = selectChecksForNode(node, rubric);
+  const outcomes = new VerdictBuilder();
   let breach: Verdict['breach'];
   const keepsContract = () => node.broken === undefined && node.gap === undefined;
   const keepsFlooding = () =>

@@ -5,7 +5,7 @@ import type { RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import { planRuns } from './plans.ts';
-import { checksFor, play } from './play.ts';
+import { selectChecksForNode, play } from './play.ts';
 import type { Verdict } from './verdict.ts';
 
 /** An upper bound on a rubric's runs, which sets the size of the shared memory. */
@@ -66,7 +66,7 @@ export class ParallelPrecheck {
   screen(assignment: Assignment, submitted: RaftNode, seed: number): void {
     const { rubric } = assignment;
     const node = new ValidatingNode(submitted, assignment);
-    const checks = checksFor(node, rubric);
+    const checks = selectChecksForNode(node, rubric);
     for (const [place, plan] of [...planRuns(assignment, seed).entries()].reverse()) {
       if (this.isOver || place <= Atomics.load(this.cells, judged)) return;
       const { broken, threw, stopped, unread } = play(plan, node, rubric, { checks, maxThrows: 1 });

@@ -161,7 +161,7 @@ class Watch {
 }
 
 /** The checks that apply to this node. If the node throws while a check probes it, that check applies. */
-export const checksFor = (node: RaftNode, { checks }: Rubric): readonly Check[] =>
+export const selectChecksForNode = (node: RaftNode, { checks }: Rubric): readonly Check[] =>
   checks.filter(({ appliesTo }) => {
     try {
       return appliesTo?.(node) ?? true;

@@ -17,7 +17,7 @@ export const smokeTestOptions = (assignment: Assignment) => ({
 });
 
 /** False if the node breaks the contract, has an unwritten rule, or used up its limits. Only the full grading reports those. */
-export const canBeJudged = ({ contract, gap, exhausted }: Verdict): boolean =>
+export const isConclusiveVerdict = ({ contract, gap, exhausted }: Verdict): boolean =>
   contract === undefined && gap === undefined && exhausted === undefined;
 
 /** Caches the plans by assignment name, because `watch` needs them after every save. */

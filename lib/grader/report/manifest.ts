@@ -26,7 +26,7 @@ export const withTestNames = (
 export type UnscoredResult = Omit<TestResult, 'points' | 'maxPoints'>;
 
 /** Reads `{ "03-voting": { "one-vote-a-term": 2 } }`: chapter, test, points. Throws UsageError if it is anything else. */
-export function parsePointsManifest(value: unknown, file: string): Manifest {
+export function validatePointsManifest(value: unknown, file: string): Manifest {
   const entriesOf = (each: unknown, what: string) => {
     if (isRecord(each)) return Object.entries(each);
     throw new UsageError(`${file}: expected ${what}`);

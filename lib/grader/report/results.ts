@@ -41,7 +41,7 @@ export const failAll = (
     ...more,
   }));
 
-export interface Context {
+export interface ResultContext {
   readonly diagnosis?: Diagnosis | undefined;
   /** The rule that makes the node break the contract. */
   readonly causeOfContract?: Cause | undefined;
@@ -55,10 +55,10 @@ export interface Context {
   readonly notes?: readonly string[];
 }
 
-export function resultsOf(
+export function buildTestResults(
   assignment: Assignment,
   verdict: Verdict,
-  context: Context = {},
+  context: ResultContext = {},
 ): UnscoredResult[] {
   const { contract, gap, departures, differences, milliseconds } = verdict;
   if (gap !== undefined)
@@ -149,7 +149,7 @@ const describeLeftOut = ({ title }: Test) =>
 function reportFailure(
   assignment: Assignment,
   failure: Failure | string,
-  { diagnosis, shown, source, traced }: Context,
+  { diagnosis, shown, source, traced }: ResultContext,
 ): Partial<UnscoredResult> {
   if (typeof failure === 'string') return { verdict: failure };
   const isMain = diagnosis?.of === failure;

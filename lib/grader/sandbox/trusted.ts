@@ -97,7 +97,7 @@ const sharing: Plugin = {
       const contents = unfenced(savedText(readFileSync(path)));
       if (contents === undefined)
         throw new ProgramError('it has several blocks of Markdown; save only the code');
-      // esbuild knows the endings only in lowercase.
+      // esbuild has no loader for an uppercase ending such as .TS, so we name one.
       return {
         contents: withImportMeta(contents, path),
         loader: /\.[cm]?[jt]s$/.test(path) ? 'default' : 'ts',

@@ -3,8 +3,8 @@
 
 import { dirname, join, posix } from 'node:path';
 import ts from 'typescript';
-import { problemAt } from '../compiler-errors/in-source.ts';
-import { mistakesIn } from '../compiler-errors/mistakes.ts';
+import { buildProblemAtLine } from '../compiler-errors/in-source.ts';
+import { explainCompilerErrors } from '../compiler-errors/mistakes.ts';
 import type { Problem } from '../../exercise/problem.ts';
 import type { Submitted } from './submitted.ts';
 import { isJavaScript } from './submitted.ts';
@@ -75,11 +75,15 @@ export function typeMistakes(submitted: Submitted): TypeMistake[] {
       const file = files.get(places.get(source.fileName) ?? '');
       if (!file || isJavaScript(file)) return [];
       const kind = program.getSyntacticDiagnostics(source).length > 0 ? 'Syntax' : 'Type';
-      return mistakesIn(program, source).map(({ line, message }) => ({
+      return explainCompilerErrors(program, source).map(({ line, message }) => ({
         file: file.name,
         line,
         message,
-        problem: problemAt(`${kind} error: ${message}`, { file: file.name, text: file.text }, line),
+        problem: buildProblemAtLine(
+          `${kind} error: ${message}`,
+          { file: file.name, text: file.text },
+          line,
+        ),
       }));
     });
 }

@@ -13,7 +13,7 @@ import type { Trace } from '../../trace/trace.ts';
 import type { DefineTest, FailedAssertion, ExecutedTest } from './harness.ts';
 import { mimicTapeModule, runTests } from './harness.ts';
 import { passingResult } from '../report/results.ts';
-import { endsExplicitly } from './test-ending.ts';
+import { endsExplicitly } from './find-end-call.ts';
 import { ViolationError } from './test-run.ts';
 import { explainedOnlyIfSame } from '../render/trace.ts';
 import type { SuiteSubject, UnderTest } from './under-test.ts';

@@ -15,7 +15,7 @@ import { diagnoseRun } from './diagnose-run.ts';
 import { planRuns } from '../judge/plans.ts';
 import type { Plan } from '../judge/plans.ts';
 import type { RunOutcome } from '../judge/play.ts';
-import { checksFor, play } from '../judge/play.ts';
+import { selectChecksForNode, play } from '../judge/play.ts';
 import { cleanLine } from '../report/clean.ts';
 import { formatYamlCause } from '../report/tap.ts';
 import type { TestSubject } from './test-run.ts';
@@ -168,7 +168,7 @@ function findMissedRun(
 }
 
 function runChecks(assignment: Assignment, { node, seed }: TestSubject): CheckResults {
-  const watching = { checks: checksFor(node, assignment.rubric), maxThrows: 1 };
+  const watching = { checks: selectChecksForNode(node, assignment.rubric), maxThrows: 1 };
   const breaches: CheckResults = { found: [] };
   for (const plan of planRuns(assignment, seed)) {
     const played = play(plan, node, assignment.rubric, watching);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { passingResult } from '../../../lib/grader/report/results.ts';
 import { testsOf } from '../../../lib/grader/score/score.ts';
-import { parsePointsManifest, assignPoints } from '../../../lib/grader/report/manifest.ts';
+import { validatePointsManifest, assignPoints } from '../../../lib/grader/report/manifest.ts';
 import { scoreOf } from '../../../lib/grader/report/report.ts';
 import { solutionText } from '../../../apps/grader/exercises.ts';
 import { pointsFor } from '../../../apps/grader/points.ts';
@@ -110,7 +110,7 @@ longTest(
 
 test("a course's points from an earlier version keep their weights and their total", (t) => {
   const edited = { 'steady-leader': 1, 'even-split': 0, 'scattered-terms': 2.5, safety: 7 };
-  const written = parsePointsManifest({ [voting.name]: edited }, 'points.json');
+  const written = validatePointsManifest({ [voting.name]: edited }, 'points.json');
   const results = testsOf(voting).map((each) => passingResult(voting, each));
   const tests = assignPoints(pointsFor([voting], written), [voting.name], results);
   t.deepEqual(

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { manifest, pointsFile, pointsFiles, pointsFor } from '../../../apps/grader/points.ts';
-import { parsePointsManifest } from '../../../lib/grader/report/manifest.ts';
+import { validatePointsManifest } from '../../../lib/grader/report/manifest.ts';
 import { textOf } from '../../../lib/root.ts';
 import { assignment as chapter } from '../../lib/grader/made-up.ts';
 
@@ -20,7 +20,7 @@ test('points stay as a course has written them, and features have a default', (t
     ['a chapter has no default', chapter, undefined, undefined],
   ]) {
     const file = { other: { goal: 1 }, ...(written && { [assignment.name]: written }) };
-    const { chapters } = pointsFor([assignment], parsePointsManifest(file, 'points.json'));
+    const { chapters } = pointsFor([assignment], validatePointsManifest(file, 'points.json'));
     const plain = [...chapters].map(([name, tests]) => [name, Object.fromEntries(tests)]);
     t.deepEqual(
       Object.fromEntries(plain),

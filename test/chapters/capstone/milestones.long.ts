@@ -9,7 +9,7 @@ import { isReached } from '../../../chapters/capstone/teaching/reached.ts';
 import { judge } from '../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { play } from '../../../lib/grader/judge/play.ts';
-import { resultsOf } from '../../../lib/grader/report/results.ts';
+import { buildTestResults } from '../../../lib/grader/report/results.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import figure2 from '../../plain/figure-2.ts';
@@ -18,7 +18,7 @@ import { corruptingDisk, forgettingTimer, loaded, nodeAfter } from './partial.ts
 for (const [place, { title }] of milestones.entries()) {
   test(`a node that is written up to "${title}" passes exactly the milestones up to there`, (t) => {
     const node = loaded(nodeAfter(place + 1));
-    const results = milestones.map((each) => resultsOf(each, judge(each, node, 1)));
+    const results = milestones.map((each) => buildTestResults(each, judge(each, node, 1)));
     const expected = milestones.map((_, other) => other <= place);
     t.deepEqual(
       results.map((those) => those.every(isPassed)),

@@ -8,7 +8,7 @@ import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { withFeatures } from '../../../chapters/features.ts';
 import { featureNames } from '../../../chapters/names.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
-import { checksFor, play } from '../../../lib/grader/judge/play.ts';
+import { selectChecksForNode, play } from '../../../lib/grader/judge/play.ts';
 import { Missed } from '../../../lib/trials/trial.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { hosts } from '../../plain/family/hosts.ts';
@@ -80,7 +80,7 @@ const failedBy = {
 
 /** A node fails a goal by missing it, and any other run by breaking a check. */
 function fails(plan, node, rubric) {
-  const checks = plan.goal ? [] : checksFor(node, rubric);
+  const checks = plan.goal ? [] : selectChecksForNode(node, rubric);
   const { stopped, broken } = play(plan, node, rubric, { checks, maxThrows: 100 });
   return plan.goal ? stopped instanceof Missed : broken.size > 0;
 }

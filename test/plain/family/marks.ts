@@ -5,8 +5,8 @@ import { withFeatures } from '../../../chapters/features.ts';
 import { isAboutSafety } from '../../../lib/checks/stakes.ts';
 import { judge } from '../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
-import { checksFor, play } from '../../../lib/grader/judge/play.ts';
-import { resultsOf } from '../../../lib/grader/report/results.ts';
+import { selectChecksForNode, play } from '../../../lib/grader/judge/play.ts';
+import { buildTestResults } from '../../../lib/grader/report/results.ts';
 import { safetyTest } from '../../../lib/grader/score/score.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
@@ -26,7 +26,7 @@ export const failuresOf = (
   seed: number,
   assignment = assignmentFor(design),
 ): string[] =>
-  resultsOf(assignment, judge(assignment, nodeWith(design), seed))
+  buildTestResults(assignment, judge(assignment, nodeWith(design), seed))
     .filter((result) => !isPassed(result))
     .filter(({ id }) => !slownessOf(design) || id.endsWith(`/${safetyTest.name}`))
     .map(({ id, verdict, details }) => `${id}: ${verdict} ${details}`);
@@ -39,7 +39,7 @@ export function catchOf(
 ): string | undefined {
   const { rubric } = assignment;
   const node = nodeWith(design);
-  const checks = checksFor(node, rubric).filter(isAboutSafety);
+  const checks = selectChecksForNode(node, rubric).filter(isAboutSafety);
   // Without its goal, a run ends at the first violation.
   for (const { goal: _goal, ...plan } of plans.filter(({ kind }) => kind !== 'drawn')) {
     const [check] = play(plan, node, rubric, { checks, maxThrows: 100 }).broken.keys();

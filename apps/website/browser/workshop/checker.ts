@@ -11,7 +11,7 @@ import { gapsOf, findTodoLines } from '../../../../lib/exercise/gaps.ts';
 import type { TextsByPath } from '../../../../lib/exercise/rule-code.ts';
 import type { TriedStep } from '../../../../lib/exercise/steps.ts';
 import { brokenIn, triedSteps } from '../../../../lib/exercise/steps.ts';
-import type { Mistake } from '../../../../lib/grader/compiler-errors/mistakes.ts';
+import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
@@ -52,7 +52,7 @@ export type OwnRaft =
       readonly problem: Problem | undefined;
     };
 
-export type Verdict = { readonly mistakes: readonly Mistake[] } & (
+export type Verdict = { readonly mistakes: readonly ExplainedCompilerError[] } & (
   | { readonly kind: 'loading' }
   /** Every rule is still to be written, so there is nothing to judge. */
   | { readonly kind: 'untouched' }

@@ -6,7 +6,7 @@ import type { Violation } from '../../../../lib/checks/property.ts';
 import { harmPageOf } from '../../../../lib/checks/stakes.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import type { Diagnosis } from '../../../../lib/grader/diagnose/diagnose.ts';
-import { smokeTestOptions, canBeJudged } from '../../../../lib/grader/judge/smoke-test.ts';
+import { smokeTestOptions, isConclusiveVerdict } from '../../../../lib/grader/judge/smoke-test.ts';
 import { describe } from '../../../../lib/grader/describe/describe.ts';
 import { renderFullText } from '../../../../lib/grader/render/render.ts';
 import { hasHarmRun } from '../../../../lib/grader/describe/harm-runs.ts';
@@ -77,7 +77,7 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
     ...(isFirstLook && smokeTestOptions(chapter)),
     source,
   });
-  if (isFirstLook && !canBeJudged(verdict)) return undefined;
+  if (isFirstLook && !isConclusiveVerdict(verdict)) return undefined;
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
   const { diagnosis, results } = explained({ traced }).withHarm();
   const failures = results.filter(({ status }) => status !== 'passed');

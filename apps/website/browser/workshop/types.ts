@@ -2,8 +2,8 @@
 
 import ts from 'typescript';
 import type { ExerciseTexts, SourceText, TextsByPath } from '../../../../lib/exercise/rule-code.ts';
-import type { Mistake } from '../../../../lib/grader/compiler-errors/mistakes.ts';
-import { mistakesIn } from '../../../../lib/grader/compiler-errors/mistakes.ts';
+import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
+import { explainCompilerErrors } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import type { Completion } from './completions.ts';
 import { completionsAt, namesIn } from './completions.ts';
 import type { EarlierWork } from './earlier-work.ts';
@@ -20,7 +20,7 @@ export type TypeQuestion =
 
 /** The program has our rules in the place of those that are still to be written. It is empty after a syntax error. */
 export interface Checked extends Linked {
-  readonly mistakes: readonly Mistake[];
+  readonly mistakes: readonly ExplainedCompilerError[];
 }
 
 const options: ts.CompilerOptions = {
@@ -66,7 +66,7 @@ function check(text: string): Checked {
   const program = service.getProgram();
   const file = program?.getSourceFile(`/${filling.file}`);
   if (!program || !file) throw new Error('the exercise is not open');
-  const mistakes = mistakesIn(program, file);
+  const mistakes = explainCompilerErrors(program, file);
   if (program.getSyntacticDiagnostics(file).length > 0)
     return { mistakes, program: '', map: { mappings: '', files: [] } };
   return { mistakes, ...link(text, { carried: [], files }) };

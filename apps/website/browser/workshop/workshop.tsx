@@ -9,7 +9,7 @@ import {
 } from '../../../../lib/exercise/gaps.ts';
 import { ruleAt } from '../../../../lib/exercise/rule-at.ts';
 import { newsIn, sayRun, sayStep, triedSteps } from '../../../../lib/exercise/steps.ts';
-import type { Mistake } from '../../../../lib/grader/compiler-errors/mistakes.ts';
+import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { setSolved } from '../solved.ts';
 import { forget, onStored, store, stored } from '../storage.ts';
@@ -117,7 +117,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
       const tell = (next: Verdict) => {
         if (!signal.aborted) say(next);
       };
-      let mistakes: readonly Mistake[] = [];
+      let mistakes: readonly ExplainedCompilerError[] = [];
       try {
         const checked = await checker.check(text);
         if (signal.aborted) return;

@@ -7,7 +7,7 @@ import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { resultsOf } from '../../../../lib/grader/report/results.ts';
+import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { testsOf } from '../../../../lib/grader/score/score.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
 import { formats } from '../../../../lib/grader/report/formats.ts';
@@ -131,7 +131,7 @@ export function troubleWith(seed, folder) {
     const trace = diagnosis && recordFailureTrace(assignment, node, diagnosis.shortest);
     const shown = trace && writeRun(trace, { folder });
     if (shown && !shown.picture) throw new Error(shown.notes?.[0] ?? 'the diagram is missing');
-    const results = resultsOf(assignment, verdict, { diagnosis, shown });
+    const results = buildTestResults(assignment, verdict, { diagnosis, shown });
     if (results.length !== testsOf(assignment).length) throw new Error('a result is missing');
     const tests = assignPoints(pointsFor([assignment]), [assignment.name], results);
     for (const { write } of Object.values(formats)) write({ submission: about, seed, tests });

@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import test from 'tape';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
-import { resultsOf } from '../../../../lib/grader/report/results.ts';
+import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
 import { describeEvent } from '../../../../lib/grader/describe/differences.ts';
 import { momentsOf } from '../../../../lib/story/moment/moment.ts';
@@ -22,7 +22,7 @@ function verdictOn(chapter: string, node: RaftNode) {
   const { assignment, verdict } = graded({ chapter, node });
   const diagnosis = diagnose(assignment, node, verdict);
   const source = { file: 'exercise.ts', text: solutionText(assignment.standsIn ?? assignment) };
-  const results = resultsOf(assignment, verdict, {
+  const results = buildTestResults(assignment, verdict, {
     diagnosis,
     source,
     shown: { command: 'x'.repeat(100), debug: { step: 1, command: 'x'.repeat(100) } },

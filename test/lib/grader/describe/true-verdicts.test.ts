@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
-import { resultsOf } from '../../../../lib/grader/report/results.ts';
+import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { recordOf } from '../../../bugs/results.ts';
@@ -14,7 +14,7 @@ function verdictOn(name: string, rulesOf?: typeof hidden): string {
   const bug = bugs.find((each) => each.name === name);
   const { assignment, verdict } = graded(bug, 1, recordOf(bug).witnesses);
   const diagnosis = diagnose(assignment, bug.node, verdict, rulesOf);
-  const main = resultsOf(assignment, verdict, { diagnosis }).find(({ isMain }) => isMain);
+  const main = buildTestResults(assignment, verdict, { diagnosis }).find(({ isMain }) => isMain);
   return `${main.verdict}\n${main.details}`;
 }
 

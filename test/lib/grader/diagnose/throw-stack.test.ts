@@ -70,7 +70,7 @@ test('a node of this process is placed in the file that defines it', (t) => {
     throw new Error('not yet');
   };
   const main = grade({ init: roles.node.init, step }, 1).tests.find(({ isMain }) => isMain);
-  t.match(main?.file ?? '', /thrown\.test\.ts$/);
+  t.match(main?.file ?? '', /throw-stack\.test\.ts$/);
   t.equal(main?.line, lineOf(readFileSync(__filename, 'utf8'), 'not yet'));
   t.end();
 });

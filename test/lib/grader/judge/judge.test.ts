@@ -5,7 +5,7 @@ import { everyStep } from '../../../../lib/checks/property.ts';
 import { unsafe } from '../../../../lib/checks/stakes.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { resultsOf } from '../../../../lib/grader/report/results.ts';
+import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { LimitError } from '../../../../lib/grader/sandbox/errors.ts';
 import { ParallelPrecheck } from '../../../../lib/grader/judge/parallel-precheck.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
@@ -115,7 +115,7 @@ test('a check that cannot read a node neither accuses it nor clears it', (t) => 
     breaks: ({ state }) => (state.role === 'leader' ? state.nothing.here : undefined),
   });
   const chapter = { ...voting, rubric: { ...voting.rubric, checks: [unsafe(property, 'Harm.')] } };
-  const failed = resultsOf(chapter, judge(chapter, voting.node, 1)).filter(
+  const failed = buildTestResults(chapter, judge(chapter, voting.node, 1)).filter(
     ({ status }) => status === 'failed',
   );
   t.deepEqual(
@@ -173,7 +173,7 @@ test('a node that loops in all runs that it cannot know earns no goal', (t) => {
     if (!known.has(state.peers.length + 1)) throw new LimitError('it loops', { isFinal: true });
     return roles.node.step(state, event);
   };
-  const results = resultsOf(roles, judge(roles, { init: roles.node.init, step }, 1));
+  const results = buildTestResults(roles, judge(roles, { init: roles.node.init, step }, 1));
   t.deepEqual([...new Set(results.map(({ status }) => status))], ['failed']);
   t.end();
 });

@@ -4,7 +4,7 @@ import test from 'tape';
 import type { UnscoredResult } from '../../../../lib/grader/report/manifest.ts';
 import {
   formatTestName,
-  parsePointsManifest,
+  validatePointsManifest,
   assignPoints,
 } from '../../../../lib/grader/report/manifest.ts';
 
@@ -12,7 +12,7 @@ const text = `{
   "03-voting": { "one-vote-a-term": 2, "clean-election": 0.5 },
   "04-replication": { "first-entry": 3 }
 }`;
-const manifest = parsePointsManifest(JSON.parse(text), 'points.json');
+const manifest = validatePointsManifest(JSON.parse(text), 'points.json');
 
 const result = (id: string, status: UnscoredResult['status'] = 'passed'): UnscoredResult => ({
   id,
@@ -36,7 +36,7 @@ test('a manifest keeps the order of its chapters and tests', (t) => {
 });
 
 test('a manifest with a mistake says where it is', (t) => {
-  const reading = (wrong: string) => () => parsePointsManifest(JSON.parse(wrong), 'points.json');
+  const reading = (wrong: string) => () => validatePointsManifest(JSON.parse(wrong), 'points.json');
   t.throws(reading('[]'), /^Error: points\.json: /);
   for (const worth of ['"2"', '-1', 'null']) {
     const message = `points.json: expected a number of points for 03-voting/a, not ${worth}`;
@@ -109,7 +109,7 @@ test('a pass earns its share of the points, rounded down to a hundredth', (t) =>
     [3, 'passed', 0, 0],
     [3, 'failed', 0.5, 0],
   ]) {
-    const written = parsePointsManifest({ a: { b: worth } }, 'points.json');
+    const written = validatePointsManifest({ a: { b: worth } }, 'points.json');
     const [settled] = assignPoints(written, ['a'], [{ ...result('a/b', status), share }]);
     t.deepEqual([settled.points, settled.maxPoints], [points, worth]);
   }
@@ -119,7 +119,7 @@ test('a pass earns its share of the points, rounded down to a hundredth', (t) =>
 test('a share of the points is rounded down to a hundredth, and loses no more than that', (t) => {
   const pointsFor = (share: number, worth: number) =>
     assignPoints(
-      parsePointsManifest({ a: { b: worth } }, 'points.json'),
+      validatePointsManifest({ a: { b: worth } }, 'points.json'),
       ['a'],
       [{ ...result('a/b'), share }],
     )[0].points;

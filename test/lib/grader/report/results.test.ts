@@ -1,14 +1,14 @@
 // The results that a verdict turns into: which fail, what they point at, where the notes go, and what an unfinished exercise earns.
 
 import test from 'tape';
-import { asUnfinished, resultsOf } from '../../../../lib/grader/report/results.ts';
+import { asUnfinished, buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { ThrownError } from '../../../../lib/grader/sandbox/errors.ts';
 import { assignment, departure, difference, idea, missing, second, third } from '../made-up.ts';
 import { thrown, unsafe, verdictWith } from '../made-up.ts';
 
 const names = ['idea', 'second', 'third', 'paper', 'safety'];
 
-const resultsFor = (found, context?) => resultsOf(assignment, verdictWith(found), context);
+const resultsFor = (found, context?) => buildTestResults(assignment, verdictWith(found), context);
 
 const namesWith = (results, has) => names.filter((_, place) => has(results[place]));
 
@@ -166,7 +166,8 @@ test('a pass of safety says how many small runs got to their case, unless all di
   const voting = { covers: 'voting', runs: 56 };
   const chapter = { ...assignment, rubric: { ...assignment.rubric, smallCases: [voting] } };
   const details = (count, found = {}) =>
-    resultsOf(chapter, verdictWith({ covered: new Map([[voting, count]]), ...found }))[4].details;
+    buildTestResults(chapter, verdictWith({ covered: new Map([[voting, count]]), ...found }))[4]
+      .details;
   for (const [count, numbers] of [
     [56, null],
     [55, ['55', '56']],

@@ -6,11 +6,11 @@ import test from 'tape';
 import { writeGradescope } from '../../../../lib/grader/report/gradescope.ts';
 import { writeWhole } from '../../../../lib/trace/files.ts';
 import type { UnscoredResult } from '../../../../lib/grader/report/manifest.ts';
-import { parsePointsManifest, assignPoints } from '../../../../lib/grader/report/manifest.ts';
+import { validatePointsManifest, assignPoints } from '../../../../lib/grader/report/manifest.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
 
 test('results written after each test are whole each time, and what has not run is missing', (t) => {
-  const manifest = parsePointsManifest({ '03-voting': { a: 1, b: 2, c: 3 } }, 'points.json');
+  const manifest = validatePointsManifest({ '03-voting': { a: 1, b: 2, c: 3 } }, 'points.json');
   const result = (id: string): UnscoredResult => ({
     id,
     name: id,

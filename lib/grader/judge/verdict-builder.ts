@@ -11,7 +11,7 @@ import { FloodError } from './play.ts';
 import { runPolicies } from './run-policies.ts';
 import type { BrokenCheck, Failure, Verdict } from './verdict.ts';
 
-export class Outcomes {
+export class VerdictBuilder {
   readonly missed = new Map<Trial, Failure>();
   readonly broken = new Map<Check, Failure>();
   /** The number of steps in which the node threw. */
