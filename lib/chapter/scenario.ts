@@ -16,7 +16,8 @@ import type { Part, RuleNode } from '../rules/node.ts';
 import { lacking } from '../rules/node.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import type { Trial } from '../trials/trial.ts';
-import type { Decision, Hint, Task } from './decision.ts';
+import type { Decision, Hint, Task } from './task.ts';
+import type { Attack } from './attack.ts';
 import type { Challenge } from './challenge.ts';
 import type { Rubric } from './rubric.ts';
 
@@ -104,6 +105,8 @@ export interface Chapter {
   readonly hints: Hints;
   /** By rule, the parts of the exercise that come with only their purpose. Of any other rule, it names each condition. */
   readonly tasks?: Readonly<Record<string, Task>>;
+  /** What the network tries against those rules, in the order in which a student meets it. */
+  readonly attacks?: readonly Attack[];
   /** What the student has to find out in those tasks. */
   readonly decisions?: readonly Decision[];
   /** The rules that its exercise imports from `finished.ts`, and does not ask for. */

@@ -1,7 +1,7 @@
 // Takes out of a chapter's rules what a student has to write, and puts a todo in its place.
 
 import ts from 'typescript';
-import type { Task } from '../chapter/decision.ts';
+import type { Task } from '../chapter/task.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import { copyEarlierStatements } from './earlier-action.ts';
 import type { SourceText } from './syntax.ts';

@@ -3,7 +3,7 @@
 import { listWordings } from '../../compat/reworded-conditions.ts';
 import { isLaterRule } from '../../compat/revisions.ts';
 import type { RuleInfo } from '../rules/rule.ts';
-import type { Hint } from '../chapter/decision.ts';
+import type { Hint } from '../chapter/task.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { importedPaths, outlineOf } from './outline.ts';
 import type { Syntax } from './tree.ts';

@@ -1,6 +1,6 @@
 // Chooses the hints for a problem, for `watch` and the workshop. They end with what the problem itself holds back.
 
-import type { Hint } from '../chapter/decision.ts';
+import type { Hint } from '../chapter/task.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import type { Problem } from './problem.ts';
 

@@ -5,7 +5,8 @@ import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './decisions.ts';
+import { attacks } from './attacks.ts';
+import { tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { chapter as terms } from '../../02-terms/teaching/chapter.ts';
 import { rubric } from './rubric.ts';
@@ -28,5 +29,5 @@ export const chapter: Chapter = {
   hints,
   finished: Object.values(finished),
   tasks,
-  decisions,
+  attacks,
 };

@@ -13,7 +13,7 @@ import { chapter as voting } from '../../03-voting/teaching/chapter.ts';
 import { replication } from '../replication.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './decisions.ts';
+import { decisions, tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from '../scenarios/index.ts';

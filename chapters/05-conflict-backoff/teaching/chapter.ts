@@ -6,7 +6,7 @@ import { chapter as replication } from '../../04-replication/teaching/chapter.ts
 import { conflictBackoff, oneByOne } from '../conflict-backoff.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './decisions.ts';
+import { decisions, tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from '../scenarios/index.ts';

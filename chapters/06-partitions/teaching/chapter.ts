@@ -6,7 +6,7 @@ import { chapter as conflictBackoff } from '../../05-conflict-backoff/teaching/c
 import { partitions } from '../partitions.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './decisions.ts';
+import { decisions, tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
 import { variant, withoutNoOp } from './without-no-op.ts';

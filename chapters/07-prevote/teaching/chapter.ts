@@ -6,7 +6,7 @@ import { chapter as partitions } from '../../06-partitions/teaching/chapter.ts';
 import { preVote } from '../prevote.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './decisions.ts';
+import { decisions, tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
 import { steps } from './steps.ts';

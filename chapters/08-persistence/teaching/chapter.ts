@@ -5,7 +5,7 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as preVote } from '../../07-prevote/teaching/chapter.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './decisions.ts';
+import { decisions, tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { replyBeforeWrite } from '../scenarios/mistakes.ts';
 import { persistence } from '../persistence.ts';

@@ -7,7 +7,7 @@ import { chapter as persistence } from '../../08-persistence/teaching/chapter.ts
 import { clients } from '../clients.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './decisions.ts';
+import { decisions, tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { readsAtOnce, readsTooEarly } from '../scenarios/mistakes.ts';
 import { rubric } from './rubric.ts';

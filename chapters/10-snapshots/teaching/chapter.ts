@@ -5,7 +5,7 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as clients } from '../../09-clients/teaching/chapter.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './decisions.ts';
+import { decisions, tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { logBeforeSnapshot } from '../scenarios/mistakes.ts';
 import { rubric } from './rubric.ts';

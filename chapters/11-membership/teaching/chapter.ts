@@ -5,7 +5,7 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as snapshots } from '../../10-snapshots/teaching/chapter.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './decisions.ts';
+import { decisions, tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { membership } from '../membership.ts';
 import { changesAtOnce, noOwnEntryFirst, preVoteAlone } from '../scenarios/mistakes.ts';

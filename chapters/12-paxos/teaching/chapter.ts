@@ -3,7 +3,7 @@
 import { electionSafety, termsNeverDecrease } from '../../../lib/checks/election-properties.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { decisions, tasks } from './decisions.ts';
+import { decisions, tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { promiseNotWritten, withoutPromises } from '../scenarios/mistakes.ts';
 import { paxos } from '../paxos.ts';

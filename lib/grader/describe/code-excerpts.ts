@@ -1,6 +1,6 @@
 // Chooses the code that a problem shows. That is only what the student wrote, and never a rule of ours.
 
-import type { Task } from '../../chapter/decision.ts';
+import type { Task } from '../../chapter/task.ts';
 import { chapterNumber } from '../../chapter/files.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
 import type { StudentSource } from '../../exercise/carry.ts';

@@ -2,7 +2,7 @@
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import { ruleNamed } from '../../chapter/assignment.ts';
-import type { Decision } from '../../chapter/decision.ts';
+import type { Decision } from '../../chapter/task.ts';
 import { decisionOf } from '../diagnose/decision-of.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';

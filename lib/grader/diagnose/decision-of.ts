@@ -1,6 +1,6 @@
 // Finds the decision of an exercise that a failure is about. Hints about another one would mislead, so in doubt there is none.
 
-import type { Decision } from '../../chapter/decision.ts';
+import type { Decision } from '../../chapter/task.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
 import type { Cause } from './evidence.ts';
 

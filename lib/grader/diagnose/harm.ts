@@ -2,7 +2,7 @@
 // who sees two leaders knows why that step matters. Only a live screen shows this run, so it changes no result.
 
 import type { Assignment } from '../../chapter/assignment.ts';
-import type { Decision } from '../../chapter/decision.ts';
+import type { Decision } from '../../chapter/task.ts';
 import { record } from '../../chapter/scenario.ts';
 import { isOnDisk, startingFrom } from '../../chapter/start.ts';
 import type { RaftNode } from '../../node/contract.ts';

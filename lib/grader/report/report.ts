@@ -1,5 +1,6 @@
 // What a grader finds: one model, from which every format is written.
 
+import type { AttackResult } from '../../exercise/attack-progress.ts';
 import type { Problem } from '../../exercise/problem.ts';
 
 /** The rule that governs what a node did wrong. */
@@ -38,6 +39,8 @@ export interface TestResult {
   readonly finding?: BlamedRule;
   /** The short form of the verdict, for the failure to look at first. */
   readonly problem?: Problem;
+  /** On `safety`: the attacks that an exercise has faced. If `safety` passes, none is left disputed. */
+  readonly attacks?: readonly AttackResult[];
   /** Whether nothing could run, as after a syntax error. */
   readonly failsToLoad?: true;
   /** Whether the test fails only because a rule is still to be written. */

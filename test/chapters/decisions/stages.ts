@@ -4,7 +4,7 @@
 import type { Test } from 'tape';
 import test from 'tape';
 import { filledInExercise } from '../../../apps/grader/exercises.ts';
-import type { Decision } from '../../../lib/chapter/decision.ts';
+import type { Decision } from '../../../lib/chapter/task.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { isAction } from '../../../lib/exercise/blanks.ts';

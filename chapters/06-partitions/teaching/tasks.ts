@@ -1,6 +1,6 @@
 // What a student decides in the exercise of chapter 6.
 
-import type { Decision, Task } from '../../../lib/chapter/decision.ts';
+import type { Decision, Task } from '../../../lib/chapter/task.ts';
 import { leadersHearQuorum } from '../../../lib/checks/check-quorum.ts';
 import { deafLeader } from '../../../lib/trials/cut-off.ts';
 

@@ -1,6 +1,6 @@
 // What a student decides in the exercise of chapter 4.
 
-import type { Decision, Task } from '../../../lib/chapter/decision.ts';
+import type { Decision, Task } from '../../../lib/chapter/task.ts';
 import { mismatchIsRejected } from '../../../lib/checks/explaining/followers.ts';
 import { majoritiesCommit } from '../../../lib/checks/explaining/leaders.ts';
 import { commitIsInLog } from '../../../lib/checks/follower-properties.ts';

@@ -1,6 +1,6 @@
 // What a student decides in the exercise of chapter 10.
 
-import type { Decision, Task } from '../../../lib/chapter/decision.ts';
+import type { Decision, Task } from '../../../lib/chapter/task.ts';
 
 export const tasks: Readonly<Record<string, Task>> = {
   'compact-log': {

@@ -1,9 +1,9 @@
-// From the obvious rules of chapter 3 to its solution, one verdict at a time.
+// The obvious rules of chapter 3, and the repair that each attack teaches.
 
-import { chapter } from '../../../chapters/03-voting/teaching/chapter.ts';
-import { all, solvesByVerdicts } from './stages.ts';
+import type { Student } from '../student.ts';
+import { all } from '../student.ts';
 
-solvesByVerdicts(chapter, (knows) => ({
+export const student: Student = (knows) => ({
   'become-leader': [
     knows('a cluster that splits in half')
       ? 'Math.floor((peers.length + 1) / 2) + 1'
@@ -23,4 +23,4 @@ solvesByVerdicts(chapter, (knows) => ({
       knows('a vote from an earlier election') && 'reply.term === me.currentTerm',
     ),
   ],
-}));
+});

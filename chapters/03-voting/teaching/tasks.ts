@@ -1,0 +1,30 @@
+// What a student decides in the exercise of chapter 3.
+
+import type { Task } from '../../../lib/chapter/task.ts';
+
+export const tasks: Readonly<Record<string, Task>> = {
+  'grant-vote': {
+    purpose: 'A node answers a candidate that asks for its vote.',
+    when: { 'the candidate gets my vote': ['has not voted for another candidate this term'] },
+    writes: ['then'],
+    note: 'A voter gives its candidate time to win, so begin `then` with act.restartElectionTimer().',
+  },
+  'adopt-newer-term': {
+    purpose: 'A node that sees a newer term moves on to it.',
+    writes: ['also'],
+  },
+  'count-vote': {
+    purpose: 'A candidate collects votes.',
+    when: {
+      'the vote counts': [
+        'the reply is from the current term',
+        'the vote was granted',
+        'the voter has not been counted yet',
+      ],
+    },
+  },
+  'become-leader': {
+    purpose: 'A candidate that has won the election becomes leader.',
+    writes: ['majority'],
+  },
+};

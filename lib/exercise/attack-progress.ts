@@ -1,0 +1,38 @@
+// How an exercise fares in its attacks, as plain data for `watch`, `progress`, and the workshop.
+
+import type { Problem } from './problem.ts';
+
+/**
+ * `unwritten`: the run got to a todo. `disputed`: the rule loses among our rules, but the student's whole node survives. Either
+ * its rules share the work in another way, or a second bug masks this one, so the attack counts only if the node is safe.
+ */
+export type AttackStatus = 'survived' | 'lost' | 'disputed' | 'unwritten';
+
+export interface AttackResult {
+  readonly name: string;
+  readonly rule: string;
+  readonly status: AttackStatus;
+  /** Whether the loss only makes the node slower. */
+  readonly isOnlySlower?: true;
+  /** The story of the loss. If the node throws, there is none, and the rubric's diagnosis says more. */
+  readonly problem?: Problem;
+  /** The lost run, as the text of a trace, and the step at fault. Only the attack that a screen shows has it. */
+  readonly run?: { readonly trace: string; readonly step: number };
+}
+
+export const countSurvived = (attacks: readonly Pick<AttackResult, 'status'>[]): number =>
+  attacks.filter(({ status }) => status === 'survived').length;
+
+/** The loss that a screen tells. A disputed one may be no mistake at all, so it is never told. */
+export const firstLost = (attacks: readonly AttackResult[]): AttackResult | undefined =>
+  attacks.find(({ status }) => status === 'lost');
+
+/** The names of the attacks that a save has won, and of those that it has lost again. */
+export function compareSaves(before: readonly AttackResult[], after: readonly AttackResult[]) {
+  const changed = (from: readonly AttackStatus[], to: AttackStatus) =>
+    after
+      .filter(({ status }) => status === to)
+      .map(({ name }) => name)
+      .filter((name) => before.some((old) => old.name === name && from.includes(old.status)));
+  return { won: changed(['lost', 'unwritten'], 'survived'), lost: changed(['survived'], 'lost') };
+}
