@@ -16,6 +16,8 @@ export interface AttackResult {
   readonly isOnlySlower?: true;
   /** The story of the loss. If the node throws, there is none, and the rubric's diagnosis says more. */
   readonly problem?: Problem;
+  /** Why the run broke off, in place of a story. A screen shows it if the rubric finds nothing. */
+  readonly error?: Problem;
   /** The lost run, as the text of a trace, and the step at fault. Only the attack that a screen shows has it. */
   readonly run?: { readonly trace: string; readonly step: number };
 }

@@ -13,15 +13,16 @@ export interface ShownHint {
 }
 
 /**
- * Each says more than the one before: a question, the paper's rule with the problem's answer, and the code. They are about the decision
+ * Each says more than the one before: a question, the paper's rule with the problem's answer, and the code. They are about the attack
  * at hand, or else about the rules at fault. Without either, the answer is the only hint.
  */
 export function chooseHints(
-  { rules = [], decision, answer = [] }: Pick<Problem, 'rules' | 'decision' | 'answer'>,
-  { hints = {}, decisions = [] }: Partial<Pick<Chapter, 'hints' | 'decisions'>> = {},
+  { rules = [], hints: ofAttack, answer = [] }: Pick<Problem, 'rules' | 'hints' | 'answer'>,
+  { hints = {} }: Partial<Pick<Chapter, 'hints'>> = {},
 ): ShownHint[] {
-  const atHand = decisions.find(({ attack }) => attack === decision);
-  const topics = atHand ? [atHand] : rules.flatMap((rule) => hintsOfRule(rule, hints));
+  const topics = rules.flatMap((rule) =>
+    ofAttack ? { rule, hints: ofAttack } : hintsOfRule(rule, hints),
+  );
   const [text, ...rest] = answer;
   if (topics.length === 0)
     return text === undefined ? [] : [{ heading: 'Hint.', text, answer: rest }];

@@ -1,5 +1,6 @@
 // The short form of a diagnostic: one problem, in the student's own code. `watch` and the workshop render it, and no result format has it.
 
+import type { Hint } from '../chapter/task.ts';
 import type { Excerpt } from './rule-source.ts';
 
 /** A condition, an action, a helper, or the lines around an error. */
@@ -13,12 +14,14 @@ export interface ShownCode extends Excerpt {
 export interface Problem {
   /** What is wrong, in a sentence or two. */
   readonly says: string;
+  /** The sentences that tell a lost attack. `says` is then its title. */
+  readonly story?: readonly string[];
   /** The event, the values that decide, and what the student's code makes of them. */
   readonly facts: readonly string[];
   /** The rule at fault, or two if it may be either. */
   readonly rules?: readonly string[];
-  /** The exercise's decision whose hints apply, identified by its `attack`. */
-  readonly decision?: string;
+  /** An attack's hints, which replace those of the rule. */
+  readonly hints?: Hint;
   /** The paper's rule, and what ours does. Only this part gives the repair away, so a live screen leaves it to a hint. */
   readonly answer?: readonly string[];
   /** The student's code that may be at fault, the likeliest place first. */

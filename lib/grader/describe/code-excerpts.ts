@@ -99,6 +99,28 @@ export function codeOfTask(name: string, source: Source, { node, tasks }: Chapte
   return { actions: shown(actions), rest: [...shown(conditions), ...helpers.map(asHelper)] };
 }
 
+/** All that the student has written for a rule, and then its helpers. Parts that came finished are left out, unless a task doesn't tell which they are. */
+export function codeOfRule(name: string, source: Source, chapter: Chapter): ShownCode[] {
+  const module = isolatedModule(source);
+  const all = declarationsIn(module);
+  const rule = findPartialRule(name, module);
+  const whole = all.find((each) =>
+    holds(each, rule?.line ?? findDeclarationLine(name, source.text)),
+  );
+  const { actions, rest } = codeOfTask(name, source, chapter);
+  const asked = [...rest, ...actions];
+  // A guard may also stand in an action that came finished.
+  const guarded = (rule ? actionsOf(rule) : []).filter(
+    ({ lines }) => chapter.tasks?.[name]?.when && lines.some((line) => /\bif\s*\(/.test(line)),
+  );
+  const helpers = asked.filter(({ line }) => !whole || !holds(whole, line));
+  const own =
+    asked.length > 0
+      ? spanning([...asked.filter((each) => !helpers.includes(each)), ...guarded], source)
+      : (spanning(rule ? conditionsAndActionsOf(rule) : [], source) ?? whole);
+  return withHelpers([...(own ? [labeled(own, `in ${name}`)] : []), ...helpers], all);
+}
+
 /** If a task asks only for functions, such as `isUpToDate`, shows those in place of the rule, which came finished. An older exercise has no task. */
 function writtenFirst(code: ShownCode[], task: Task | undefined, source: Source): ShownCode[] {
   if (!task?.writes || task.when || !source.text.includes(task.purpose)) return code;

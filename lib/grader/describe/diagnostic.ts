@@ -3,7 +3,7 @@
 import type { Violation } from '../../checks/property.ts';
 import type { Problem } from '../../exercise/problem.ts';
 
-export interface Diagnostic extends Pick<Problem, 'code' | 'rules' | 'decision'> {
+export interface Diagnostic extends Pick<Problem, 'code' | 'rules' | 'hints'> {
   /** What is wrong, in a sentence or two. */
   readonly headline: string;
   /** The headline for `watch` and the workshop, if it differs. It never spoils. */
@@ -28,6 +28,7 @@ export interface RunEnding {
 }
 
 export type NoteKind =
+  | 'story' // a sentence about a lost attack
   | 'symptom' // what was thrown, or has not happened in time
   | 'stall' // what the cluster does instead
   | 'evidence' // a message or a value that shows the stall

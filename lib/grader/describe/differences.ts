@@ -14,7 +14,12 @@ import { abbreviateMessage } from '../diagnose/stall.ts';
 /** A longer event is abbreviated, to leave room for the notes below it. */
 const maxCharactersOfEvent = 144;
 
-export function describeEvent({ step, node, event, crashes }: Cause): Fact {
+export function describeEvent({
+  step,
+  node,
+  event,
+  crashes,
+}: Pick<Cause, 'step' | 'node' | 'event' | 'crashes'>): Fact {
   if (!event) return { step, says: `${node} starts` };
   // Even a short list may not fit, but the numbers beside it still tell which message this is.
   const forms = [sayMessage(event), abbreviateMessage(event), abbreviateMessage(event, 0)];

@@ -12,7 +12,7 @@ import { truncateFact } from './sentences.ts';
 /** A longer log would push the other values off the screen. */
 const maxCharactersOfLog = 60;
 
-function abbreviateValue(value: unknown): string {
+export function abbreviateValue(value: unknown): string {
   const said = sayValue(value, true);
   return value instanceof Log && said.length > maxCharactersOfLog
     ? `[up to entry ${value.lastIndex}, of term ${value.termAt(value.lastIndex)}]`

@@ -2,8 +2,6 @@
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import { ruleNamed } from '../../chapter/assignment.ts';
-import type { Decision } from '../../chapter/task.ts';
-import { decisionOf } from '../diagnose/decision-of.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
@@ -28,19 +26,12 @@ export function summarizeCause(
   const isStackEnough = stack.length > 0 && cause?.condition === undefined;
   const blamed = cause && source && !isStackEnough ? blamedCode(cause, source, assignment) : [];
   const violated = cause?.line ?? (failure && failedRequirement(failure));
-  const failed = [violated, failure?.check?.property, failure?.plan.goal ?? failure?.plan.script];
-  const decision = decisionOf(
-    assignment,
-    cause,
-    failed.map((each) => each?.name),
-  );
   return {
     code: withoutRepeats([...codeAt(stack, source), ...blamed]),
     ...(cause && { rules: [cause.rule, cause.alternative?.rule ?? []].flat() }),
-    ...(decision && { decision: decision.attack }),
     notes: [
       ...note('summary', 'none', ...(cause ? describeBlame(cause, source) : [])),
-      ...spoiler('summary', 'none', ...describeRepair(assignment, cause, violated, decision)),
+      ...spoiler('summary', 'none', ...describeRepair(assignment, cause, violated)),
     ],
   };
 }
@@ -102,15 +93,11 @@ function describeRepair(
   assignment: Assignment,
   cause?: Cause,
   violated?: ViolatedRequirement,
-  decision?: Decision,
 ): string[] {
-  // A rule's sentence would give away all its decisions, so it is left out if the failure is about one of them.
-  const must = violated ?? (decision ? undefined : ruleNamed(assignment, cause?.rule));
+  const must = violated ?? ruleNamed(assignment, cause?.rule);
   const differences = cause ? describeDifferences(cause).slice(0, cause.condition ? 1 : 2) : [];
   return [
     ...(must ? [`What must hold (${must.paper}): ${must.says}`] : []),
-    ...(cause?.lacksCondition
-      ? [`Ours asks '${decision?.condition ?? cause.condition}'.`]
-      : differences.map(asSentence)),
+    ...(cause?.lacksCondition ? [`Ours asks '${cause.condition}'.`] : differences.map(asSentence)),
   ];
 }

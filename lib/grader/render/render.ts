@@ -9,17 +9,19 @@ export { renderFindings } from './trace-findings.ts';
 
 /** The short form for `watch` and the workshop. Its spoilers go into the answer, which only a hint shows. */
 export function renderProblem(diagnostic: Diagnostic): Problem {
-  const { headline, liveHeadline, code, rules, decision } = diagnostic;
+  const { headline, liveHeadline, code, rules, hints } = diagnostic;
   const pick = (kind: NoteKind, { spoils = false } = {}) =>
     selectNotes(diagnostic, kind).flatMap((note) => (note.spoils === spoils ? note.text : []));
   const answer = pick('summary', { spoils: true });
   const background = pick('stake');
+  const story = pick('story');
   return {
     says: liveHeadline ?? headline,
     facts: pick('summary'),
     code,
     ...(rules && { rules }),
-    ...(decision !== undefined && { decision }),
+    ...(hints && { hints }),
+    ...(story.length > 0 && { story }),
     ...(answer.length > 0 && { answer }),
     ...(background.length > 0 && { background }),
   };

@@ -5,14 +5,13 @@ import { chooseHints } from '../../../lib/exercise/hints.ts';
 
 const chapter = {
   hints: { vote: ['v1', 'v2', 'v3'], count: ['c1', 'c2', 'c3'] },
-  decisions: [{ attack: 'a duplicate', rule: 'count', hints: ['d1', 'd2', 'd3'] }],
 };
 const answer = ['rule', 'ours'];
 const told = (problem) =>
   chooseHints(problem, chapter).map((hint) => [hint.text, ...hint.answer].join(' '));
 
-test('the hints of a decision replace those of its rule, and the second has the answer', (t) => {
-  const problem = { rules: ['count'], decision: 'a duplicate', answer };
+test('the hints of an attack replace those of its rule, and the second has the answer', (t) => {
+  const problem = { rules: ['count'], hints: ['d1', 'd2', 'd3'], answer };
   t.deepEqual(told(problem), ['d1', 'd2 rule ours', 'd3']);
   t.end();
 });

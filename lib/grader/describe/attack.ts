@@ -1,0 +1,100 @@
+// Decides what to say about a lost attack: its story, the student's code, and the values with which that code ran.
+
+import type { Assignment } from '../../chapter/assignment.ts';
+import type { ShownCode } from '../../exercise/problem.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import type { ByRule } from '../../rules/by-rule.ts';
+import { changedFields } from '../../rules/step.ts';
+import { list, sayEffect } from '../../trace/words.ts';
+import { submittedRulesOf } from '../diagnose/diagnose.ts';
+import { pickRelevantFields } from '../diagnose/relevant-fields.ts';
+import type { AttackOutcome } from '../judge/attacks.ts';
+import { attacksFacing } from '../judge/attacks.ts';
+import type { RuleCall } from '../judge/isolated-rule.ts';
+import { codeOfRule } from './code-excerpts.ts';
+import type { Diagnostic } from './diagnostic.ts';
+import { note } from './diagnostic.ts';
+import { describeEvent } from './differences.ts';
+import { formatFact, truncateFact } from './sentences.ts';
+import type { Source } from './source.ts';
+import { abbreviateValue } from './step-values.ts';
+
+export function describeAttack(
+  assignment: Assignment,
+  { attack, loss }: AttackOutcome,
+  node: RaftNode,
+  source?: Source,
+): Diagnostic {
+  const { name, rule } = attack;
+  const number = attacksFacing(assignment, source?.text).indexOf(attack) + 1;
+  const headline = number > 0 ? `Attack ${number}: ${name}` : `Attack: ${name}`;
+  const code = source ? codeOfRule(rule, source, assignment) : [];
+  if (!loss) return { headline, code, notes: [] };
+  const { kind, story, blamed } = loss;
+  const hints =
+    story.hints ?? { beaten: attack.hints, job: attack.jobHints, error: undefined }[kind];
+  const event = blamed && describeEvent({ ...blamed, node: blamed.state.id });
+  // A rule that has thrown or run into a limit would do so again.
+  const rules = kind === 'error' ? undefined : submittedRulesOf(node);
+  const values = blamed && rules ? describeCall(assignment, rules, rule, blamed, code) : [];
+  return {
+    headline,
+    code,
+    rules: [rule],
+    ...(hints && { hints }),
+    notes: [
+      ...note('story', 'required', ...[story.network, story.node, story.risk].filter(Boolean)),
+      ...note('rule', 'required', `The cause is in ${rule}.`),
+      ...note('event', 'high', event),
+      ...note('value', 'medium', ...values),
+      ...note('summary', 'none', event && formatFact(event), ...values),
+    ],
+  };
+}
+
+/** What the rule finds, and what it makes of that. */
+function describeCall(
+  { node: reference, tasks }: Assignment,
+  rules: ByRule,
+  rule: string,
+  { state, event }: RuleCall,
+  code: readonly ShownCode[],
+): string[] {
+  const text = code.flatMap(({ lines }) => lines).join('\n');
+  const all = rules.conditionsOf(rule, state, event);
+  // The name of a condition that the student's code lacks may give ours away.
+  const conditions = all.filter(({ name }) => text.replaceAll("\\'", "'").includes(name));
+  const isAboutCondition = conditions.length > 0 || tasks?.[rule]?.when !== undefined;
+  const about = { rule, fields: [], ...(isAboutCondition && { conditions }) };
+  const relevant = pickRelevantFields(reference, about, state, event);
+  // A sandbox doesn't tell what an action or its helpers read, so each field that the code names counts.
+  const named = new Set(text.replace(/\/\/.*|'.*?'/g, '').match(/\w+/g));
+  const found = Object.entries(state).filter(
+    ([field]) => field !== 'id' && (named.has(field) || field in relevant),
+  );
+  const values = found.map(([field, value]) => `${field} ${abbreviateValue(value)}`);
+  const refusing = conditions.find(({ held }) => !held);
+  const verdicts = (refusing ? [refusing] : conditions).map(
+    ({ name, held }) => `'${name}' ${held === undefined ? 'throws' : `is ${held}`}`,
+  );
+  const deeds = describeDeeds(rules, rule, { state, event });
+  const idle = all.every(({ held }) => held) ? 'fires, but changes nothing' : 'does not fire';
+  return [
+    ...(values.length > 0 ? [`the rule finds ${values.join(', ')}`] : []),
+    [...verdicts, `it ${deeds.length > 0 ? list(deeds) : idle}`].join('; '),
+  ].map(truncateFact);
+}
+
+const maxDeeds = 3;
+
+function describeDeeds(rules: ByRule, rule: string, { state, event }: RuleCall): string[] {
+  const { state: after, effects } = rules.stepBy(rule, state, event);
+  const changes = Object.entries(changedFields(state, after)).map(
+    ([field, value]) => `${field} to ${abbreviateValue(value)}`,
+  );
+  const deeds = [
+    ...(changes.length > 0 ? [`sets ${changes.join(', ')}`] : []),
+    ...effects.map((effect) => sayEffect(effect, state.id)),
+  ];
+  return deeds.length > maxDeeds ? [...deeds.slice(0, maxDeeds - 1), 'more'] : deeds;
+}
