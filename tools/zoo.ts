@@ -10,8 +10,8 @@ import { diagnose } from '../lib/grader/diagnose/diagnose.ts';
 import type { Plan } from '../lib/grader/judge/plans.ts';
 import { planRuns } from '../lib/grader/judge/plans.ts';
 import type { Verdict } from '../lib/grader/judge/verdict.ts';
-import { judge } from '../lib/grader/judge/judge.ts';
-import { buildTestResults } from '../lib/grader/report/results.ts';
+import { assess } from '../lib/grader/assess.ts';
+import { judgeAttacks } from '../lib/grader/judge/attacks.ts';
 import { sameContent } from '../lib/node/canonical.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
 import { assignPoints } from '../lib/grader/report/manifest.ts';
@@ -48,12 +48,12 @@ export function graded({ chapter, node }: Entry, seed = 1, runs?: readonly strin
   const assignment = assignmentNamed(chapter);
   if (!assignment) throw new Error(`there is no chapter ${chapter}`);
   const plans = runs && planRuns(assignment, seed).filter((plan) => runs.includes(nameOfRun(plan)));
-  const verdict = judge(assignment, node, seed, plans && { plans });
-  const tests = assignPoints(
-    pointsFor([assignment]),
-    [chapter],
-    buildTestResults(assignment, verdict),
-  );
+  const attacks = judgeAttacks(assignment, node);
+  const { verdict, unexplained } = assess(assignment, node, seed, {
+    attacks,
+    ...(plans && { plans }),
+  });
+  const tests = assignPoints(pointsFor([assignment]), [chapter], unexplained());
   const failed = tests.flatMap((test) => (isPassed(test) ? [] : test.id.slice(chapter.length + 1)));
   return {
     assignment,

@@ -69,7 +69,8 @@ async function gradeChapter(
   { submitted, notes: onFiles }: Exercise,
   grading: Grading,
 ): Promise<readonly UnscoredResult[]> {
-  const { course, workers, seed, runs, skipTypes, signal, onFirstLook, onTypeError } = grading;
+  const { course, workers, seed, runs, skipTypes, signal, onAttacks, onFirstLook, onTypeError } =
+    grading;
   const { skipsSandbox = false, hasSpareThread = false } = grading;
   const { name: chapter } = assignment;
   const isScript = !('command' in submitted);
@@ -98,7 +99,9 @@ async function gradeChapter(
     return types;
   };
   const [first, types] = await Promise.all([
-    workers.run({ ...job, kind: 'runs' }, { signal, onFirstLook }).finally(() => screening?.end()),
+    workers
+      .run({ ...job, kind: 'runs' }, { signal, onAttacks, onFirstLook })
+      .finally(() => screening?.end()),
     beside(),
   ]);
   const played = wasTooSlow(first)

@@ -1,5 +1,6 @@
 // What a thread is asked to do with a submission, and what it answers.
 
+import type { AttackResult } from '../../lib/exercise/attack-progress.ts';
 import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import type { Program } from '../../lib/grader/sandbox/process-node.ts';
@@ -35,6 +36,7 @@ export interface Job {
 
 /** What a thread tells before it is done. */
 export type Interim =
+  | { readonly attacks: readonly AttackResult[] }
   | { readonly firstLook: SmokeTestResult }
   /** Once the points are known, and before it explains a failure. These results stand if the thread is stopped. */
   | { readonly interim: readonly UnscoredResult[] };

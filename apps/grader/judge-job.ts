@@ -1,9 +1,9 @@
 // Carries out a job that judges a submission for one chapter. If an exercise is unfinished, our rules stand in for the rest.
 
 import { assignmentNamed } from '../../chapters/assignments.ts';
+import { firstLost } from '../../lib/exercise/attack-progress.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { buildProblemAtLine } from '../../lib/grader/compiler-errors/in-source.ts';
-import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { asUnfinished, failAll } from '../../lib/grader/report/results.ts';
 import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
@@ -22,7 +22,7 @@ import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 import type { Judging } from './judge-node.ts';
-import { judgeInFull, lookFirst } from './judge-node.ts';
+import { judgeInFull, lookFirst, playAttacks } from './judge-node.ts';
 import { BuildError, nodeOf } from './load.ts';
 import { sayOtherChapter } from './other-chapter.ts';
 import { doubtAbout } from './outdated.ts';
@@ -141,7 +141,10 @@ async function gradeScript(
   const { name, text: written } = fileAt(submitted, submitted.place);
   const source = submitted.carried ? linkSubmittedSource(submitted) : { file: name, text: written };
   const pulse = job.skipsSandbox ? common.pulse : undefined;
-  const asWritten = { ...common, source, runner: await scriptRunner(submitted, { pulse }) };
+  const loaded = { ...common, source, runner: await scriptRunner(submitted, { pulse }) };
+  const attacked = await playAttacks(loaded);
+  if (attacked?.shown.length) tell({ attacks: attacked.shown });
+  const asWritten = { ...loaded, attacked };
   const { results, hasGap } = await inStages(asWritten, tell);
   const gaps = gapsOf(assignment, written).length;
   if (!hasGap || gaps === 0) return results;
@@ -150,7 +153,7 @@ async function gradeScript(
   if (unwritten.length === 0 || unwritten.length === gaps) return results;
   const runner = await scriptRunner(withExerciseText(submitted, text), { pulse, written });
   // The screening was of another program.
-  const filledIn = { ...asWritten, runner, job: { ...job, shared: undefined } };
+  const filledIn = { ...asWritten, runner, unwritten, job: { ...job, shared: undefined } };
   const unfinished = (each: readonly UnscoredResult[]) => asUnfinished(each, unwritten, gaps);
   const second = await inStages(filledIn, (told) =>
     tell('interim' in told ? { interim: unfinished(told.interim) } : told),
@@ -159,7 +162,8 @@ async function gradeScript(
 }
 
 async function inStages(judging: Judging, tell: Tell) {
-  const tellLook = (firstLook: SmokeTestResult) => tell({ firstLook });
-  const needsRun = judging.job.looksFirst && !(await lookFirst(judging, tellLook));
-  return judgeInFull(judging, (interim) => tell({ interim }), needsRun ? tellLook : undefined);
+  const { job, attacked } = judging;
+  const hasStory = firstLost(attacked?.shown ?? [])?.problem !== undefined;
+  if (job.looksFirst && !hasStory) await lookFirst(judging, (firstLook) => tell({ firstLook }));
+  return judgeInFull(judging, (interim) => tell({ interim }));
 }

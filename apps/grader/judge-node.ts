@@ -1,8 +1,12 @@
-// The two stages in which a job judges a node, wherever that runs: a first look, and then all runs and the course's own tests.
+// The stages in which a job judges a node, wherever that runs: the attacks, a first look, and then all runs and the course's own tests.
 
-import type { DiagnosedResults } from '../../lib/grader/assess.ts';
+import type { AttackResult } from '../../lib/exercise/attack-progress.ts';
+import type { AssessOptions, DiagnosedResults } from '../../lib/grader/assess.ts';
 import { assess } from '../../lib/grader/assess.ts';
 import type { Diagnosis } from '../../lib/grader/diagnose/diagnose.ts';
+import type { AttackOutcome } from '../../lib/grader/judge/attacks.ts';
+import { hasAttacks, judgeAttacks } from '../../lib/grader/judge/attacks.ts';
+import { renderAttacks } from '../../lib/grader/render/attacks.ts';
 import { worstFailure } from '../../lib/grader/judge/verdict.ts';
 import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import { smokeTestOptions, isConclusiveVerdict } from '../../lib/grader/judge/smoke-test.ts';
@@ -16,7 +20,7 @@ import type { Source } from '../../lib/grader/describe/source.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
-import { traceText } from '../../lib/trace/format.ts';
+import { parseTrace, traceText } from '../../lib/trace/format.ts';
 import type { Job } from './job.ts';
 import { placeOfUse } from './place-of-use.ts';
 import type { Pulse } from './pulse.ts';
@@ -29,6 +33,32 @@ export interface Judging {
   readonly pulse: Pulse;
   readonly runner: Runner;
   readonly source?: Source;
+  readonly attacked?: Attacked | undefined;
+  /** The rules for which ours stand in. */
+  readonly unwritten?: readonly string[];
+}
+
+interface Attacked {
+  readonly outcomes: readonly AttackOutcome[];
+  /** Empty unless somebody waits for a first look. */
+  readonly shown: readonly AttackResult[];
+  readonly wasTooSlow: boolean;
+}
+
+/** The attacks get a node of their own, so they use none of the limits that the rubric needs. */
+export async function playAttacks({
+  assignment,
+  job,
+  runner,
+  source,
+}: Judging): Promise<Attacked | undefined> {
+  if (!hasAttacks(assignment)) return undefined;
+  return runner.use((node) => {
+    const outcomes = judgeAttacks(assignment, node, source?.text);
+    const { wasTooSlow } = node;
+    const shown = job.looksFirst ? renderAttacks(assignment, outcomes, node, source) : [];
+    return Promise.resolve({ outcomes, shown, wasTooSlow });
+  });
 }
 
 interface Outcome {
@@ -56,56 +86,66 @@ function runOf(assignment: Assignment, node: RaftNode, { diagnosis, results }: D
   return trace && { run: { trace: traceText(trace), finding } };
 }
 
-type TellLook = (look: SmokeTestResult) => void;
-
-/** `tell` hears what it finds, if anything, and then again with the prints, which take longer. Returns whether that has a run. */
+/** `tell` hears what it finds, if anything, and then again with the prints, which take longer. */
 export async function lookFirst(
   { assignment, job, pulse, runner, source }: Judging,
-  tell: TellLook,
-): Promise<boolean> {
+  tell: (look: SmokeTestResult) => void,
+): Promise<void> {
   const found = await runner.use(async (node) => {
     const options = { ...smokeTestOptions(assignment), source, beforeRun: pulse.throwIfCancelled };
     const { verdict, explained } = assess(assignment, node, job.seed, options);
     if (!isConclusiveVerdict(verdict)) return undefined;
     const traced = hasThrown(verdict) ? await runner.traced() : undefined;
-    const shown = explained({ traced }).withHarm();
+    const shown = explained({ traced });
     return { ...shown, ...runOf(assignment, node, shown) };
   });
-  if (!found) return false;
+  if (!found) return;
   const run = found.run && { run: found.run };
   tell({ ...toSmokeTestResult(found.results), ...run });
   const look = toSmokeTestResult(await withPrints(runner, found));
   if (look.failure?.printed) tell({ ...look, ...run });
-  return run !== undefined;
 }
 
-/** If there is a failure to diagnose, `onPoints` hears the results before that, and `onHarm` the same mistake in a run that ends in harm. */
+/** Drawing a run takes a lot of code, which a job loads only if it may need it. */
+async function attackWriter({
+  job: { runs },
+  attacked,
+}: Judging): Promise<Pick<AssessOptions, 'showAttack'>> {
+  if (!runs || !attacked?.outcomes.some(({ wholeLoss }) => wholeLoss)) return {};
+  const { writeRun } = await import('./write-run.ts');
+  return { showAttack: ({ trace, step }) => writeRun(parseTrace(trace, 'the attack'), runs, step) };
+}
+
+/** If there is a failure to diagnose, `onPoints` hears the results before that. */
 export const judgeInFull = (
   judging: Judging,
   onPoints: (results: readonly UnscoredResult[]) => void,
-  onHarm?: TellLook,
 ): Promise<Outcome> =>
   judging.runner.use(async (node): Promise<Outcome> => {
-    const { assignment, job, pulse, runner, source } = judging;
+    const { assignment, job, pulse, runner, source, attacked, unwritten } = judging;
     const { seed, shared, waived, suite, runs } = job;
+    const isTooSlow = () => node.wasTooSlow || attacked?.wasTooSlow === true;
     const throwIfPointless = () => {
       pulse.throwIfCancelled();
       // Only the second attempt will count.
-      if (node.wasTooSlow && !job.isAlone)
+      if (isTooSlow() && !job.isAlone)
         throw new LimitError('it takes too long', { wasTooSlow: true });
     };
     const precheck = shared && new ParallelPrecheck(shared, () => node.shareUsed());
     const { verdict, unexplained, explained } = assess(assignment, node, seed, {
       source,
       waived,
+      attacks: attacked?.outcomes ?? [],
+      unwritten,
+      ...(await attackWriter(judging)),
       precheck,
       beforeRun: throwIfPointless,
     });
     throwIfPointless();
     if (precheck?.mayHaveChanged(verdict))
-      return judgeInFull({ ...judging, job: { ...job, shared: undefined } }, onPoints, onHarm);
+      return judgeInFull({ ...judging, job: { ...job, shared: undefined } }, onPoints);
     // A step that is stopped later, during the diagnosis, changes no points.
-    let { wasTooSlow } = node;
+    let wasTooSlow = isTooSlow();
     const hasGap = verdict.gap !== undefined;
     const isRefused = verdict.contract !== undefined;
     let ofCourse: readonly UnscoredResult[] = [];
@@ -163,10 +203,5 @@ export const judgeInFull = (
       };
     };
     const graded = explained({ traced, show });
-    const harm = onHarm && graded.withHarm();
-    if (harm?.diagnosis?.showsHarm) {
-      const run = runOf(assignment, node, harm);
-      onHarm?.({ ...toSmokeTestResult(await withPrints(runner, harm)), ...run });
-    }
     return { hasGap, results: complete(await withPrints(runner, graded)) };
   });

@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import type { AttackResult } from '../../lib/exercise/attack-progress.ts';
 import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import { totalCpuMs, threadUsage } from '../../lib/grader/sandbox/stopwatch.ts';
 import type { Interim, Job, JobResult } from './job.ts';
@@ -23,6 +24,7 @@ const cancelled: JobResult = { stopped: 'it was cancelled' };
 export interface Following {
   /** Cancels it. Then its result means nothing. */
   readonly signal?: AbortSignal | undefined;
+  readonly onAttacks?: ((attacks: readonly AttackResult[]) => void) | undefined;
   readonly onFirstLook?: ((look: SmokeTestResult) => void) | undefined;
 }
 
@@ -117,7 +119,7 @@ export class Workers {
   }
 
   private give(worker: Worker, waiting: Waiting): void {
-    const { job, resolve, signal, onFirstLook } = waiting;
+    const { job, resolve, signal, onAttacks, onFirstLook } = waiting;
     const pulse = new Pulse();
     let cancelling: NodeJS.Timeout | undefined;
     const cancel = () => {
@@ -155,6 +157,7 @@ export class Workers {
     }, 200);
     const succeed = (message: Interim | JobResult) => {
       if ('interim' in message) judged = { results: message.interim };
+      else if ('attacks' in message) onAttacks?.(message.attacks);
       else if ('firstLook' in message) onFirstLook?.(message.firstLook);
       else done(message, false);
     };
@@ -167,6 +170,10 @@ export class Workers {
       );
     worker.on('message', succeed).on('error', fail);
     signal?.addEventListener('abort', cancel);
-    worker.postMessage({ ...job, pulse: pulse.memory, looksFirst: onFirstLook !== undefined });
+    worker.postMessage({
+      ...job,
+      pulse: pulse.memory,
+      looksFirst: Boolean(onAttacks ?? onFirstLook),
+    });
   }
 }

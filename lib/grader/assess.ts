@@ -6,16 +6,22 @@ import type { RaftNode } from '../node/contract.ts';
 import { diagnoseContractBreach } from './diagnose/contract-breach.ts';
 import type { Diagnosis } from './diagnose/diagnose.ts';
 import { diagnose } from './diagnose/diagnose.ts';
-import { withHarm } from './diagnose/harm.ts';
+import type { AttackOutcome } from './judge/attacks.ts';
+import { judgeAttacks } from './judge/attacks.ts';
 import type { JudgeOptions } from './judge/judge.ts';
 import { judge } from './judge/judge.ts';
 import { worstFailure } from './judge/verdict.ts';
+import type { AttackContext } from './report/attack-results.ts';
+import { withAttacks } from './report/attack-results.ts';
 import type { UnscoredResult } from './report/manifest.ts';
 import type { ResultContext } from './report/results.ts';
 import { buildTestResults } from './report/results.ts';
 import { JsonNode } from './sandbox/json-node.ts';
 
-export type AssessOptions = JudgeOptions & Pick<ResultContext, 'source' | 'waived'>;
+export interface AssessOptions extends JudgeOptions, AttackContext, Pick<ResultContext, 'waived'> {
+  /** The outcomes of the attacks, if they were played already. With only some `plans`, safety stays unknown, so the default is none. */
+  readonly attacks?: readonly AttackOutcome[] | undefined;
+}
 
 interface ExplainOptions extends Pick<ResultContext, 'traced'> {
   /** Saves the counterexample where the student can open it. */
@@ -37,6 +43,8 @@ export function assess(
   seed: number,
   options: AssessOptions = {},
 ) {
+  const { plans, source } = options;
+  const attacks = options.attacks ?? (plans ? [] : judgeAttacks(assignment, node, source?.text));
   const verdict = judge(assignment, node, seed, options);
   const causeOfContract = diagnoseContractBreach(assignment, node, verdict);
 
@@ -44,7 +52,9 @@ export function assess(
   function report(context: ResultContext): DiagnosedResults {
     const notes = node instanceof JsonNode && node.mutates ? [mutationNote] : [];
     const all = { ...options, ...context, notes, causeOfContract };
-    return { diagnosis: context.diagnosis, results: buildTestResults(assignment, verdict, all) };
+    const ofRubric = buildTestResults(assignment, verdict, all);
+    const results = withAttacks(assignment, node, ofRubric, attacks, options);
+    return { diagnosis: context.diagnosis, results };
   }
 
   /** Shrinks and diagnoses the worst failure, and then reports. */
@@ -54,13 +64,7 @@ export function assess(
     // A node that loops has often used up its limits by now, but its traced copy has fresh ones.
     const needsCopy = worstFailure(verdict)?.kind === 'limit' && traced instanceof JsonNode;
     const diagnosis = diagnose(assignment, needsCopy ? traced : node, verdict);
-    const reported = report({ diagnosis, traced, shown: diagnosis && show?.(diagnosis) });
-    /** A live screen prefers a run in which the same mistake goes on to do harm. */
-    const followToHarm = () => {
-      const harmful = diagnosis && withHarm(assignment, node, diagnosis);
-      return harmful ? report({ diagnosis: harmful }) : reported;
-    };
-    return { ...reported, withHarm: followToHarm };
+    return report({ diagnosis, traced, shown: diagnosis && show?.(diagnosis) });
   }
 
   return { verdict, unexplained: () => report({}).results, explained: explain };

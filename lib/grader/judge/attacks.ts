@@ -1,5 +1,7 @@
 // Plays a chapter's attacks against a student's rules.
 
+import { isLaterRule } from '../../../compat/revisions.ts';
+import type { Assignment } from '../../chapter/assignment.ts';
 import type { Attack, Story } from '../../chapter/attack.ts';
 import { AttackLost } from '../../chapter/attack.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
@@ -9,14 +11,18 @@ import type { AttackStatus } from '../../exercise/attack-progress.ts';
 import { gapsOf } from '../../exercise/gaps.ts';
 import type { NodeId, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
+import { byRule } from '../../rules/by-rule.ts';
 import { ValidatingNode } from '../contract/contract.ts';
+import { JsonNode } from '../sandbox/json-node.ts';
 import type { RuleCall } from './isolated-rule.ts';
-import { isolateRule } from './isolated-rule.ts';
+import { guardNode, isolateRule } from './isolated-rule.ts';
 
 export interface AttackOutcome {
   readonly attack: Attack;
   readonly status: AttackStatus;
   readonly loss?: AttackLoss;
+  /** How the student's whole node loses, too. Only that counts against a safe node. */
+  readonly wholeLoss?: AttackLoss;
 }
 
 export interface AttackLoss {
@@ -34,6 +40,7 @@ export interface AttackLoss {
 
 /** Several times the longest attack. */
 const maxSteps = 500;
+const maxInFlight = 1000;
 
 /** An exercise faces only the attacks on rules that it was asked for, which its `text` tells. */
 export function attacksFacing(chapter: Chapter, text?: string): Attack[] {
@@ -41,33 +48,107 @@ export function attacksFacing(chapter: Chapter, text?: string): Attack[] {
   return (chapter.attacks ?? []).filter(({ rule }) => asked.has(rule));
 }
 
-/** `node` is the exercise as it was written, todos included, and `rules` are its rules. */
+/** False for features and milestones, which have no exercise. */
+export const hasAttacks = ({ attacks = [], standsIn }: Assignment): boolean =>
+  attacks.length > 0 && !standsIn;
+
+/** `node` is the exercise as it was written, todos included. Empty if it has none of the attacked rules. */
+export function judgeAttacks(
+  assignment: Assignment,
+  node: RaftNode,
+  text?: string,
+): AttackOutcome[] {
+  const rules = hasAttacks(assignment) ? readRules(node) : undefined;
+  if (!rules) return [];
+  const attacks = attacksFacing(assignment, text).filter(
+    ({ rule }) => hasRule(rules, rule) || !isLaterRule(rule, assignment),
+  );
+  if (!attacks.some(({ rule }) => hasRule(rules, rule))) return [];
+  const judge = new AttackJudge(assignment, node, rules);
+  // The whole node comes last, so that a loop in one rule can't use up the limits before the others have had their turn.
+  return attacks.map((attack) => judge.playRule(attack)).map((each) => judge.playWhole(each));
+}
+
+/** The same for one attack. `rules` are those of the node. */
 export function judgeAttack(
   chapter: Chapter,
   attack: Attack,
   node: RaftNode,
   rules: ByRule,
 ): AttackOutcome {
-  const calls: RuleCall[] = [];
-  const isolated = new ValidatingNode(
-    isolateRule(chapter.node, node, rules, attack.rule, (call) => calls.push(call)),
-    chapter,
-  );
-  const amongOurs = (target: RaftNode): RaftNode => {
-    const nodeOf = (id: NodeId) => (attack.targets.includes(id) ? target : chapter.node);
+  const judge = new AttackJudge(chapter, node, rules);
+  return judge.playWhole(judge.playRule(attack));
+}
+
+const hasRule = ({ rules }: ByRule, rule: string) => rules.some(({ name }) => name === rule);
+
+/** A program may answer anything when it is asked for its rules. Then the rubric alone judges it. */
+function readRules(node: RaftNode): ByRule | undefined {
+  try {
+    const found = node instanceof JsonNode ? node.byRule() : byRule(node);
+    return found?.rules.every(({ name }) => typeof name === 'string') ? found : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A step that runs into a limit takes long, so each rule gets to do that only once, and so does the whole node. */
+class AttackJudge {
+  private readonly chapter: Chapter;
+  private readonly node: RaftNode;
+  private readonly rules: ByRule;
+  private readonly stoppedRules = new Map<string, AttackLoss>();
+  private isWholeStopped = false;
+
+  constructor(chapter: Chapter, node: RaftNode, rules: ByRule) {
+    this.chapter = chapter;
+    this.node = node;
+    this.rules = rules;
+  }
+
+  playRule(attack: Attack): AttackOutcome {
+    const { chapter, node, rules } = this;
+    const stopped = this.stoppedRules.get(attack.rule);
+    if (stopped) return { attack, status: 'lost', loss: stopped };
+    const calls: RuleCall[] = [];
+    // A rule that was renamed, or merged into another, can't be isolated.
+    const target = new ValidatingNode(
+      hasRule(rules, attack.rule)
+        ? isolateRule(chapter.node, node, rules, attack.rule, (call) => calls.push(call))
+        : node,
+      chapter,
+    );
+    const loss = playAttack(attack, this.amongOurs(attack, target), calls);
+    if (target.gap !== undefined) return { attack, status: 'unwritten' };
+    if (!loss) return { attack, status: 'survived' };
+    if (target.limit && loss.kind === 'error') this.stoppedRules.set(attack.rule, loss);
+    if (target.limit?.wasTooSlow) this.isWholeStopped = true;
+    return { attack, status: 'lost', loss };
+  }
+
+  /** Gives a lost attack a second chance with all of the student's rules: on every node, and then only on the targets. */
+  playWhole(outcome: AttackOutcome): AttackOutcome {
+    const { attack, loss } = outcome;
+    if (!loss || this.isWholeStopped) return outcome;
+    const whole = new ValidatingNode(this.node, this.chapter);
+    const alone = playAttack(attack, whole);
+    const mixed = !alone || whole.limit ? alone : playAttack(attack, this.amongOurs(attack, whole));
+    if (whole.limit) this.isWholeStopped = true;
+    if (!alone || !mixed) return { ...outcome, status: 'disputed' };
+    if (alone.kind !== 'error' || alone.steps.at(-1)?.error !== undefined)
+      return { ...outcome, wholeLoss: alone };
+    // The script can't go on, perhaps because the node sends other messages. Then it may also fail its job among our nodes.
+    return mixed.kind === 'beaten' ? { ...outcome, wholeLoss: mixed } : outcome;
+  }
+
+  private amongOurs({ targets }: Attack, target: RaftNode): RaftNode {
+    const peer = guardNode(this.chapter.node);
+    const nodeOf = (id: NodeId) => (targets.includes(id) ? target : peer);
     return {
       init: (id, peers, saved) => nodeOf(id).init(id, peers, saved),
       step: (state, event) => nodeOf(state.id).step(state, event),
     };
-  };
-  const loss = playAttack(attack, amongOurs(isolated), calls);
-  if (isolated.gap !== undefined) return { attack, status: 'unwritten' };
-  if (!loss) return { attack, status: 'survived' };
-  const whole = new ValidatingNode(node, chapter);
-  // A step that runs into a limit takes long, and would do so again.
-  const survivesWhole =
-    !isolated.limit && [amongOurs(whole), whole].some((each) => !playAttack(attack, each));
-  return { attack, status: survivesWhole ? 'disputed' : 'lost', loss };
+  }
 }
 
 /** Undefined if the node survives. The node adds to `calls` whenever the student's rule runs. */
@@ -85,7 +166,8 @@ function playAttack(
       const call = calls.splice(0).findLast(({ event }) => event === step.event);
       if (call) suspects.push({ ...call, step: run.steps });
       if (step.error !== undefined) throw new Error(`${step.node} throws: ${step.error}`);
-      if (run.steps > maxSteps) throw new Error('the nodes never stop sending messages');
+      if (run.steps > maxSteps || run.cluster.inFlight.length > maxInFlight)
+        throw new Error('the nodes never stop sending messages');
     });
     attack.play(run);
     return undefined;

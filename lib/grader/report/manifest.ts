@@ -86,12 +86,14 @@ function unlistedIn(settled: readonly TestResult[], results: readonly UnscoredRe
 /** In floating point, 1 - 4/5 is a little less than 0.2, which must not cost a hundredth. */
 const roundingError = 1e-6;
 
-const earned = (worth: number, { share }: UnscoredResult) =>
-  share === undefined ? worth : Math.floor(100 * share * worth + roundingError) / 100;
+function earned(worth: number, result: UnscoredResult): number {
+  if (result.share === undefined) return isPassed(result) ? worth : 0;
+  return Math.floor(100 * result.share * worth + roundingError) / 100;
+}
 
 const scored = (result: UnscoredResult, worth: number): TestResult => ({
   ...result,
-  points: isPassed(result) ? earned(worth, result) : 0,
+  points: earned(worth, result),
   maxPoints: worth,
 });
 

@@ -55,7 +55,7 @@ export interface TestResult {
   readonly notes?: readonly string[];
   /** Whether one of its notes reports a type error. */
   readonly hasTypeError?: true;
-  /** The fraction of its points that the test earns if it passes. The default is 1. */
+  /** The fraction of its points that the test earns, whatever its status. Without it, a pass earns all, and a failure none. */
   readonly share?: number;
   /** The shell command that opens the failing run, on the computer that graded it. */
   readonly command?: string;

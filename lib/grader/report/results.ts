@@ -129,7 +129,7 @@ function describeCoverage({ rubric: { smallCases } }: Assignment, { covered }: V
   return kinds.length > 0 ? `The runs include ${kinds.join(', and ')}. That is no proof.` : '';
 }
 
-const withNotes = (result: UnscoredResult, notes: readonly string[]): UnscoredResult =>
+export const withNotes = (result: UnscoredResult, notes: readonly string[]): UnscoredResult =>
   notes.length > 0 ? { ...result, notes: [...(result.notes ?? []), ...notes] } : result;
 
 function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
@@ -176,19 +176,30 @@ function reportFailure(
   };
 }
 
-/** The results of an exercise in which our rules stood in for some. Goals earn the share of the rules that are written. */
+/** A pass of `safety` counts only once every rule is the student's. */
+export const waitingForTodo = (
+  safety: UnscoredResult,
+  unwritten: readonly string[],
+): UnscoredResult => ({
+  ...safety,
+  status: 'failed',
+  verdict: `Still to be written: ${unwritten.join(', ')}. Until then, our rules stand in.`,
+  details: '',
+  waitsForTodo: true,
+});
+
+/** The results of an exercise in which our rules stood in for some. Where no attacks decide, a pass earns the share of the rules that are written. */
 export function asUnfinished(
   results: readonly UnscoredResult[],
   unwritten: readonly string[],
   gaps: number,
 ): UnscoredResult[] {
   const share = 1 - unwritten.length / gaps;
-  const verdict = `Still to be written: ${unwritten.join(', ')}. Until then, our rules stand in.`;
   const whyShare = `With ${gaps - unwritten.length} of ${gaps} rules written, a test that passes earns that share of its points.`;
   return results.map((result) => {
-    if (result.status !== 'passed') return result;
+    if (result.status !== 'passed' || result.share !== undefined) return result;
     return result.id.endsWith(`/${safetyTest.name}`)
-      ? { ...result, status: 'failed', verdict, details: '', waitsForTodo: true }
+      ? waitingForTodo(result, unwritten)
       : { ...result, share, details: `${result.details} ${whyShare}`.trimStart() };
   });
 }

@@ -21,8 +21,7 @@ export function writeTap(report: Report): string {
     ...chapters.flatMap(([chapter, tests], index) => [
       // TAP parsers match a subtest's name with its test point literally, so the name must need no escapes.
       `# Subtest: ${subtestName(chapter)}`,
-      `    1..${tests.length}`,
-      ...tests.flatMap(testLines).map((each) => `    ${each}`),
+      ...subtestLines(tests).map((each) => `    ${each}`),
       `${tests.every(isPassed) ? 'ok' : 'not ok'} ${index + 1} - ${subtestName(chapter)}`,
       ...summary(tests, report.error),
     ]),
@@ -89,6 +88,19 @@ export const formatYamlCause = (why: string): string[] => [
 
 export const yamlBlock = (lines: readonly string[]): string[] =>
   ['---', ...lines, '...'].map((each) => `  ${each}`);
+
+/** An attack in which a safe node is only slower follows the tests as a TODO, which fails nothing. */
+function subtestLines(tests: readonly TestResult[]): string[] {
+  const todos = tests
+    .filter(isPassed)
+    .flatMap(({ attacks = [] }) => attacks)
+    .filter(({ status, isOnlySlower }) => status === 'lost' && isOnlySlower)
+    .map(
+      ({ name }, place) =>
+        `not ok ${tests.length + place + 1} - Attack: ${name} # TODO only slower`,
+    );
+  return [`1..${tests.length + todos.length}`, ...tests.flatMap(testLines), ...todos];
+}
 
 /** One test as TAP. The score follows the name, because a trailing `{` opens a subtest in some parsers. */
 function testLines(test: TestResult, index: number): string[] {

@@ -100,14 +100,15 @@ test('what the manifest does not list, or has twice, is an error', (t) => {
   t.end();
 });
 
-test('a pass earns its share of the points, rounded down to a hundredth', (t) => {
+test('a test earns its share of the points, rounded down to a hundredth', (t) => {
   for (const [worth, status, share, points] of [
     [0, 'passed', undefined, 0],
     [0.125, 'passed', undefined, 0.125],
     [3, 'passed', 0.5, 1.5],
     [2, 'passed', 1 / 3, 0.66],
     [3, 'passed', 0, 0],
-    [3, 'failed', 0.5, 0],
+    [3, 'failed', 0.5, 1.5],
+    [3, 'failed', undefined, 0],
   ]) {
     const written = validatePointsManifest({ a: { b: worth } }, 'points.json');
     const [settled] = assignPoints(written, ['a'], [{ ...result('a/b', status), share }]);

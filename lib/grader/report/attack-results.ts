@@ -1,0 +1,96 @@
+// Adds an exercise's attacks to its results: partial credit while `safety` fails, and afterward the attacks that it still loses.
+
+import type { Assignment } from '../../chapter/assignment.ts';
+import type { AttackResult } from '../../exercise/attack-progress.ts';
+import { countSurvived } from '../../exercise/attack-progress.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import type { Source } from '../describe/source.ts';
+import type { AttackOutcome } from '../judge/attacks.ts';
+import { renderAttacks } from '../render/attacks.ts';
+import { isHarmful, settleForSafeNode, shareByAttacks } from '../score/attack-credit.ts';
+import type { Test } from '../score/score.ts';
+import { paperTest, safetyTest } from '../score/score.ts';
+import type { UnscoredResult } from './manifest.ts';
+import { isPassed } from './report.ts';
+import type { ResultContext } from './results.ts';
+import { waitingForTodo, withNotes } from './results.ts';
+
+export interface AttackContext {
+  readonly source?: Source | undefined;
+  /** The rules for which ours stood in while the node was judged. */
+  readonly unwritten?: readonly string[] | undefined;
+  /** Saves the run of the attack that fails `paper`, where the student can open it. */
+  readonly showAttack?: (run: NonNullable<AttackResult['run']>) => ResultContext['shown'];
+}
+
+const isOf = ({ name }: Test, { id }: UnscoredResult) => id.endsWith(`/${name}`);
+
+export function withAttacks(
+  assignment: Assignment,
+  node: RaftNode,
+  results: readonly UnscoredResult[],
+  outcomes: readonly AttackOutcome[],
+  { source, unwritten = listUnwritten(outcomes), showAttack }: AttackContext = {},
+): readonly UnscoredResult[] {
+  if (outcomes.length === 0) return results;
+  const render = (each: readonly AttackOutcome[]) => renderAttacks(assignment, each, node, source);
+  const isSafe = results.some((each) => isOf(safetyTest, each) && isPassed(each));
+  if (!isSafe || unwritten.length > 0) return withCredit(results, render(outcomes), unwritten);
+
+  const settled = outcomes.map(settleForSafeNode);
+  const attacks = render(settled);
+
+  function reportLoss(outcome: AttackOutcome): Partial<UnscoredResult> {
+    const [{ problem, run } = {}] = render([outcome]);
+    const [place] = problem?.code ?? [];
+    return {
+      status: 'failed',
+      verdict: sayLost(outcome),
+      details: tellStory(outcome),
+      code: `survives(t, ${JSON.stringify(outcome.attack.name)});`,
+      ...(results.every(isPassed) && { isMain: true, ...(problem && { problem }) }),
+      ...(place && { file: place.file, line: place.line }),
+      ...(run && showAttack?.(run)),
+    };
+  }
+
+  return results.map((result) => {
+    if (isOf(safetyTest, result)) return { ...result, attacks };
+    if (!isOf(paperTest, result)) return result;
+    const charged = isPassed(result) ? settled.find(isHarmful) : undefined;
+    const notes = settled.filter((each) => each.loss && each !== charged).map(noteOnLoss);
+    return withNotes({ ...result, ...(charged && reportLoss(charged)) }, notes);
+  });
+}
+
+const listUnwritten = (outcomes: readonly AttackOutcome[]): string[] => [
+  ...new Set(outcomes.flatMap(({ attack, status }) => (status === 'unwritten' ? attack.rule : []))),
+];
+
+const sayLost = ({ attack }: AttackOutcome) => `It loses the attack "${attack.name}".`;
+
+const tellStory = ({ loss }: AttackOutcome) =>
+  [loss?.story.network, loss?.story.node, loss?.story.risk].filter(Boolean).join(' ');
+
+const noteOnLoss = (outcome: AttackOutcome) =>
+  `${sayLost(outcome)} ${tellStory(outcome)}${isHarmful(outcome) ? '' : ' The node is only slower, so this attack costs no points.'}`;
+
+function withCredit(
+  results: readonly UnscoredResult[],
+  attacks: readonly AttackResult[],
+  unwritten: readonly string[],
+): UnscoredResult[] {
+  const share = shareByAttacks(attacks);
+  const survived = countSurvived(attacks);
+  const fraction = `${survived}/${attacks.length + 1}`;
+  const count = `The node survives ${survived} of ${attacks.length} attacks`;
+  const note = `${count}. Until this test passes, each goal and "${paperTest.title}" earn ${fraction} of their points, whether they pass or fail: one part for each attack, and the last part for all other runs.`;
+  const details = `${count}, which earns ${fraction} of these points until it passes the test of safety.`;
+  const changesPoints = survived > 0 || results.some(isPassed);
+  return results.map((result) => {
+    if (!isOf(safetyTest, result))
+      return { ...result, share, ...(isPassed(result) && { details }) };
+    const failed = isPassed(result) ? waitingForTodo(result, unwritten) : result;
+    return withNotes({ ...failed, attacks }, changesPoints ? [note] : []);
+  });
+}
