@@ -1,5 +1,5 @@
 // What a lesson and its exercise say about a rule, beyond its sentence. The rules that come finished are in a chapter's finished.ts,
-// what a student decides in its teaching/decisions.ts, and the steps of a long exercise in its teaching/steps.ts.
+// what a student decides in its teaching/tasks.ts, and what the network tries against that in its teaching/attacks.ts.
 
 export interface ExercisePlan {
   /**

@@ -1,4 +1,4 @@
-// The conditions that an exercise asks for, and without which our node still passes every test and every step. Some follow from
+// The conditions that an exercise asks for, and without which our node still passes every test and every attack. Some follow from
 // other conditions, and some need a run that we don't play. unchecked.nightly.ts finds them again, with the workshop's seed.
 
 /** By chapter, and by rule. */

@@ -1,4 +1,4 @@
-// Writes each chapter's goals and checks as a tape suite, for graders to read, run, and copy from.
+// Writes each chapter's goals, checks, and attacks as a tape suite, for graders to read, run, and copy from.
 
 import { within } from '../apps/website/markdown/files.ts';
 import { gradedChapters as chapters } from '../chapters/chapters.ts';
@@ -22,8 +22,11 @@ export function suiteFiles(): Map<string, string> {
   );
 }
 
+const formatTest = (name: string, code: string) =>
+  `test(${JSON.stringify(name)}, async (t) => {\n  ${code}\n});`;
+
 function suiteOf(
-  { name, title, rubric }: Chapter,
+  { name, title, rubric, attacks = [] }: Chapter,
   sourceOf: (name: string) => string | undefined,
 ): string {
   const number = chapterNumber(name);
@@ -36,7 +39,7 @@ function suiteOf(
     return [
       `// ${about.says} (${about.paper})`,
       ...(source === undefined ? [] : [`// Its code is in ${source}.`]),
-      `test(${JSON.stringify(called)}, async (t) => {\n  ${code}\n});`,
+      formatTest(called, code),
     ].join('\n');
   };
   const checks = rubric.checks.filter(({ stake }) => stake !== 'difference');
@@ -45,7 +48,7 @@ function suiteOf(
       `// Run it on a submission with: npx raft-notebook test ${number} FILE\n` +
       '// Or set SUBMISSION=FILE, and run this file with tsx. Without a submission, it tests our solution.',
     "import test from 'tape';\nimport { underTest } from 'raft-notebook';",
-    `const { reaches, keeps } = underTest(${number});`,
+    `const { reaches, keeps${attacks.length > 0 ? ', survives' : ''} } = underTest(${number});`,
     ...rubric.goals.map((goal) => test(`Goal: ${goal.title}`, goal, tapeCodeForGoal(goal))),
     ...checks.map((check) =>
       test(
@@ -53,6 +56,11 @@ function suiteOf(
         check.property,
         tapeCodeForCheck(check),
       ),
+    ),
+    ...attacks.map(
+      (attack) =>
+        `// It tests the rule ${attack.rule}. Its script is listed in chapters/${name}/teaching/attacks.ts.\n` +
+        formatTest(`Attack: ${attack.name}`, `survives(t, ${JSON.stringify(attack.name)});`),
     ),
   ];
   return `${parts.join('\n\n')}\n`;

@@ -9,7 +9,7 @@ import { featureNames } from '../../chapters/names.ts';
 import { pointsFor } from '../grader/points.ts';
 import type { Property } from '../../lib/checks/property.ts';
 import { assess } from '../../lib/grader/assess.ts';
-import type { Solution } from '../../lib/grader/tape/waiting-run.ts';
+import type { Solution } from '../../lib/trials/waiting-run.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import { assignPoints } from '../../lib/grader/report/manifest.ts';

@@ -13,7 +13,7 @@ export async function courseResults(
   assignment: Assignment,
   suite: string,
   node: JsonNode,
-  { seed, runs, hidden }: Job,
+  { seed, runs, hidden, waived }: Job,
   source: Source | undefined,
 ): Promise<readonly UnscoredResult[]> {
   // A file that has changed since it was tried is no mistake of the student.
@@ -23,6 +23,7 @@ export async function courseResults(
   return runSuite(assignment, file, node, seed, {
     hidden,
     source,
+    waived,
     write: runs && ((run) => writeRun(run, runs, run.header.steps, subfolderOf(assignment))),
   });
 }

@@ -1,4 +1,4 @@
-// The comments in an exercise: how to work on it, and above each rule what a student needs to know.
+// The comments in an exercise: how to work on it, above each rule what a student needs to know, and last a reference.
 
 import { posix } from 'node:path';
 import { exercisePlans } from '../../chapters/exercise-plans.ts';
@@ -11,15 +11,9 @@ import { list } from '../../lib/trace/words.ts';
 import type { Inherited } from './inherited.ts';
 
 /** `files` are those of the solution. */
-export function aboutExercise(
-  chapter: Chapter,
-  files: readonly SourceText[],
-  needs: readonly ApiEntry[],
-): string {
+export function aboutExercise(chapter: Chapter, files: readonly SourceText[]): string {
   const number = chapterNumber(chapter.name);
   const solution = files.map(({ file }) => posix.basename(file));
-  // The exercise has the declarations of these files, with their comments.
-  const others = needs.filter((need) => !files.some(({ file }) => need.file.endsWith(file)));
   const task = chapter.tasks
     ? 'Replace each todo with the simplest code that could work, and save. If the network beats it, work out why. You may add conditions under any name.'
     : 'Replace each todo with your code, and save.';
@@ -33,15 +27,18 @@ export function aboutExercise(
     comment(
       `You may import from lib/node/, lib/rules/, and earlier chapters, but not from ${list(solution)}, the solution.`,
     ),
-    ...(others.length === 0
-      ? []
-      : [
-          '//',
-          '// Besides what this file declares, you can use these (docs/api.md has more):',
-          ...others.map(aboutNeed),
-        ]),
+    '// The end of this file lists the fields and functions that you can use.',
   ].join('\n');
 }
+
+/** The comment lines below the code. They leave out what `files` declare, because the exercise has that, with its comments. */
+export const formatReference = (
+  files: readonly SourceText[],
+  needs: readonly ApiEntry[],
+): string[] => [
+  '// Besides what this file declares, you can use these (docs/api.md has more):',
+  ...needs.filter((need) => !files.some(({ file }) => need.file.endsWith(file))).map(aboutNeed),
+];
 
 /** What stands above a rule: what else the grader requires, and what it has from the rule that it refines. */
 export function aboutRule(

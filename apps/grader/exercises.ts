@@ -28,7 +28,7 @@ import { textOf } from '../../lib/root.ts';
 import type { RuleInfo } from '../../lib/rules/rule.ts';
 import { exerciseFile, topicFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { aboutExercise, aboutRule, comment } from './exercise-comments.ts';
+import { aboutExercise, aboutRule, formatReference } from './exercise-comments.ts';
 import { inheritedIn } from './inherited.ts';
 
 /** The text of a chapter's exercise, before it is formatted. Without `needs`, it has the same code, but only short comments. */
@@ -44,7 +44,9 @@ export function unformattedExercise(chapter: Chapter, needs?: readonly ApiEntry[
     .flatMap(({ declaration, helpers }) => [...helpers, declaration])
     .flatMap(namesDeclared);
   const blank = replaceWithTodos(
-    chapter.steps?.length ? { ...solution, text: reorderDeclarations(solution, order) } : solution,
+    chapter.attacks?.length
+      ? { ...solution, text: reorderDeclarations(solution, order) }
+      : solution,
     rules,
     {
       comment: (rule, code) => aboutRule(chapter, rule, code, inherited?.[rule.name]),
@@ -64,11 +66,13 @@ export function unformattedExercise(chapter: Chapter, needs?: readonly ApiEntry[
   const kept = new Set(used.filter((name) => !hidden.includes(name)));
   const { text } = mergeSources([blank], new Set([...leftOut, ...hidden]), kept);
   return [
-    `${aboutExercise(chapter, rulesOf(chapter), needs ?? [])}\n`,
+    `${aboutExercise(chapter, rulesOf(chapter))}\n`,
     "import { todo } from '../../lib/exercise/todo.ts';",
-    withHeadings(chapter, text, parts),
+    text,
     // A later exercise may build on this one.
     ...(given.length > 0 ? ["export * from './finished.ts';\n"] : []),
+    ...formatReference(rulesOf(chapter), needs ?? []),
+    '',
   ].join('\n');
 }
 
@@ -145,26 +149,6 @@ const isFunction = (statement: ts.Statement) =>
       ({ initializer }) => initializer && ts.isArrowFunction(initializer),
     ));
 
-/** Puts the goal of each step above the first declaration that belongs to it. */
-function withHeadings({ steps = [] }: Chapter, text: string, parts: readonly Part[]): string {
-  const statements = [...parse({ file: 'exercise.ts', text }).statements];
-  const headings = new Map<ts.Statement | undefined, string>();
-  let start = 0;
-  for (const [place, { goal, about, rules }] of steps.entries()) {
-    const names = parts
-      .filter(({ rule }) => rules.includes(rule.name))
-      .flatMap(({ declaration, helpers }) => [declaration, ...helpers].flatMap(namesDeclared));
-    const belongs = (each: ts.Statement, at: number) =>
-      at >= start && names.includes(namesDeclared(each)[0] ?? '');
-    headings.set(
-      statements.find(belongs),
-      `\n\n// ===== Step ${place + 1} of ${steps.length}: ${goal} =====\n${comment(about)}`,
-    );
-    start = statements.findLastIndex(belongs) + 1;
-  }
-  return `${statements.map((each) => (headings.get(each) ?? '') + each.getFullText()).join('')}\n`;
-}
-
 /** True if someone has worked on this exercise, or may have: it has fewer todos, or it is from an earlier release. */
 export function isBegun(chapter: Chapter, text: string): boolean {
   const strings = flattenTree(parseTree(text)).map(stringValueOf);
@@ -228,9 +212,9 @@ export function fillingOf(chapter: Chapter): SourceText {
 /** Someone's exercise, with our solution wherever a todo is left or a declaration is missing, and the rules that this is about. */
 export function filledInExercise(chapter: Chapter, text: string) {
   const file = exerciseFile(chapter);
-  // An exercise from an earlier release has no finished rules, and no steps.
+  // An exercise from an earlier release has no finished rules, and keeps the order of our solution.
   const blank = unformattedExercise(
-    importsGivenRules(text) ? chapter : { ...chapter, finished: [], steps: [] },
+    importsGivenRules(text) ? chapter : { ...chapter, finished: [], attacks: [] },
   );
   // An earlier exercise may have a todo where today's has none.
   const todos = new Map([

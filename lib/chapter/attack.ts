@@ -2,9 +2,9 @@
 // explanation of a failure, a tape test, and a share of the points.
 
 import type { ClusterOptions } from '../cluster/cluster.ts';
-import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
 import type { Shows } from '../trace/trace.ts';
+import type { WaitingRun } from '../trials/waiting-run.ts';
 import type { Hint } from './task.ts';
 
 export interface Attack extends ClusterOptions {
@@ -16,7 +16,7 @@ export interface Attack extends ClusterOptions {
   /** What the drawing has to include, so that the student sees the values that the story speaks of. */
   readonly shows?: Shows;
   /** Returns if the rule survives. Otherwise, it calls `beaten` or `failsJob`. */
-  readonly play: (run: Run) => void;
+  readonly play: (run: WaitingRun) => void;
   /** For a rule that is beaten. Without them, the student gets the rule's general hints. */
   readonly hints?: Hint;
   /** For a rule that fails its ordinary job, mostly because it is too strict. The default is the same. */

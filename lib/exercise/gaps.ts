@@ -23,9 +23,13 @@ export interface Gap {
   readonly hint: Hint;
 }
 
-/** Every rule that a chapter writes: those of its steps in their order, and then the others in the order of the hints. */
-export function listRulesWithHints({ node, hints, steps = [] }: Chapter): Gap[] {
-  const names = new Set([...steps.flatMap(({ rules }) => rules), ...Object.keys(hints)]);
+/** Every rule that a chapter writes: those of its attacks in their order, and then the others in the order of the hints. */
+export function listRulesWithHints({ node, hints, attacks = [], steps = [] }: Chapter): Gap[] {
+  const names = new Set([
+    ...steps.flatMap(({ rules }) => rules),
+    ...attacks.map(({ rule }) => rule),
+    ...Object.keys(hints),
+  ]);
   return [...names].flatMap((name) => {
     const rule = node.rules.find((each) => each.name === name);
     const hint = hints[name];

@@ -6,7 +6,6 @@ import { gunzipSync } from 'node:zlib';
 import test from 'tape';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { exercisePlans } from '../../chapters/exercise-plans.ts';
-import { unchecked } from '../../chapters/unchecked.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import { gapsOf, toRuleIdentifier, todoCount } from '../../lib/exercise/gaps.ts';
 import { StepActions } from '../../lib/rules/step.ts';
@@ -19,7 +18,6 @@ import {
   solutionText,
 } from '../../apps/grader/exercises.ts';
 import { root } from '../../lib/root.ts';
-import { hasPart } from '../../lib/rules/node.ts';
 import { chapterNamed } from '../support.ts';
 
 const textOf = (chapter: Chapter) => readFileSync(join(root, exerciseFile(chapter)), 'utf8');
@@ -128,11 +126,11 @@ test('an exercise without any rules is filled in with all of the solution', (t) 
     const { rules, leftOut } = solutionOf(chapter);
     const solution = partsOf(solutionText(chapter));
     t.deepEqual(
-      // Only an exercise has headings, and takes some rules from finished.ts. A task keeps its rule if the todo is in a helper.
+      // Only an exercise takes some rules from finished.ts. A task keeps its rule if the todo is in a helper.
       filled.filter(
         (part) =>
           !solution.includes(part) &&
-          !/^\/\/ ===== |\bfinished\./.test(part) &&
+          !/\bfinished\./.test(part) &&
           !Object.values(chapter.tasks ?? {}).some(({ purpose }) => part.includes(purpose)),
       ),
       [],
@@ -186,15 +184,17 @@ test('an exercise has the note on each of its rules, and a task has its own inst
   t.end();
 });
 
-test('each decision is in a rule with a task, and none is about a condition that no run needs', (t) => {
-  for (const chapter of chapters) {
-    const { name, tasks = {}, decisions = [] } = chapter;
-    if (/^(0[3-9]|1[01])/.test(name)) t.ok(decisions.length >= 2, name);
-    for (const { rule, condition, attack } of decisions) {
-      t.ok(rule in tasks && hasPart(chapter.node, { rule, condition }), attack);
-      t.notOk(unchecked[name]?.[rule]?.includes(condition), attack);
-    }
+test('from chapter 3 on, each rule to write has an attack, and no other rule has one', (t) => {
+  for (const chapter of chapters.slice(2)) {
+    const attacked = new Set(chapter.attacks.map(({ rule }) => rule));
+    t.deepEqual([...attacked], gapNames(chapter), chapter.name);
   }
+  t.end();
+});
+
+test('an exercise ends with its reference', (t) => {
+  for (const chapter of chapters)
+    t.match(textOf(chapter), /\n\/\/ Besides what this file.*\n(\/\/ .*\n)+$/, chapter.name);
   t.end();
 });
 

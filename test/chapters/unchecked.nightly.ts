@@ -5,13 +5,13 @@ import { assignmentNamed } from '../../chapters/assignments.ts';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { unchecked } from '../../chapters/unchecked.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
-import { playStep } from '../../lib/exercise/steps.ts';
 import { assess } from '../../lib/grader/assess.ts';
+import { judgeAttacks } from '../../lib/grader/judge/attacks.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 
 const passes = (chapter: Chapter, node: RaftNode) =>
-  (chapter.steps ?? []).every((step) => playStep(step, node).works) &&
+  judgeAttacks(chapter, node).every(({ status }) => status !== 'lost') &&
   assess(assignmentNamed(chapter.name), node, 1, { stopsAtFailure: true })
     .unexplained()
     .every(({ status }) => status === 'passed');

@@ -43,20 +43,19 @@ test('the tables name only rules and conditions that exist', (t) => {
   t.deepEqual(findUnknown([...conditionAliases.values()]), [], 'the aliases');
   t.deepEqual(findUnresolved(Object.keys(additions)), [], 'the revisions');
   const toParts = (rule, conditions) => conditions.map((condition) => ({ rule, condition }));
-  for (const { name, node, tasks = {}, decisions = [], challenges = [] } of chapters) {
+  for (const { name, node, tasks = {}, challenges = [] } of chapters) {
     const named = [
       ...Object.entries(tasks).flatMap(([rule, { when = {} }]) =>
         toParts(rule, Object.values(when).flat()),
       ),
       ...Object.entries(unchecked[name] ?? {}).flatMap(([rule, all]) => toParts(rule, all)),
-      ...decisions,
       ...challenges.flatMap(({ without }) => without ?? []),
     ].filter(({ condition }) => condition);
     const own = partsOf(node).map(partName);
     t.deepEqual(
       named.map(partName).filter((each) => !own.includes(each)),
       [],
-      `the tasks, unchecked conditions, decisions, and challenges of ${name}`,
+      `the tasks, unchecked conditions, and challenges of ${name}`,
     );
   }
   t.end();

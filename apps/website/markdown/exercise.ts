@@ -8,20 +8,12 @@ import { list } from '../../../lib/trace/words.ts';
 const listed = (rules: readonly string[]) => list(rules.map((name) => `\`${name}\``));
 
 export function exerciseLines(chapter: Chapter): readonly string[] {
-  const { name, steps, finished } = chapter;
+  const { name, finished } = chapter;
   const rules = gapsOf(chapter).map(({ rule }) => rule.name);
-  const task = steps
-    ? `You write ${rules.length} rules in ${steps.length} steps. Each step ends with a run that works, and you are told when it does.`
-    : `You write ${listed(rules)}.`;
   const guard = chapter.tasks
-    ? ' Write the simplest thing that could work, and see whether the network beats it.'
+    ? ' Write the simplest thing that could work, and see whether the network beats it. Its attacks come one at a time, and you are told how many your node survives.'
     : '';
   return [
-    `Open [exercise.ts](exercise.ts), the exercise of chapter ${chapterNumber(name)}. On the website, it opens in an editor that checks your rules as you type. ${task}${finished ? " The chapter's other rules come finished." : ''}${guard}`,
-    ...(steps ? [''] : []),
-    ...(steps ?? []).map(
-      ({ goal, about, rules }, place) =>
-        `${place + 1}. **${goal}.** Write ${listed(rules)}. The run: ${about}`,
-    ),
+    `Open [exercise.ts](exercise.ts), the exercise of chapter ${chapterNumber(name)}. On the website, it opens in an editor that checks your rules as you type. You write ${listed(rules)}.${finished ? " The chapter's other rules come finished." : ''}${guard}`,
   ];
 }

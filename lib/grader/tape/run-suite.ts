@@ -42,7 +42,7 @@ export interface SuiteFile {
   readonly load: (tape: DefineTest) => unknown;
 }
 
-interface Options {
+interface Options extends Pick<SuiteSubject, 'waived'> {
   /** Stores the run of a failure. */
   readonly write?: ((trace: Trace) => Partial<UnscoredResult>) | undefined;
   /** The tests whose runs are not stored: `03-voting/after-a-crash`. */
@@ -85,7 +85,7 @@ export async function runSuite(
   suite: Suite | SuiteFile,
   node: RaftNode,
   seed: number,
-  { write, hidden = [], onTap, title: submission = 'a submission', source }: Options = {},
+  { write, hidden = [], onTap, title: submission = 'a submission', source, waived }: Options = {},
 ): Promise<SuiteResult[]> {
   const file = typeof suite === 'function' ? undefined : suite;
   let latest: ShownRun | undefined;
@@ -96,6 +96,7 @@ export async function runSuite(
     node,
     seed,
     source,
+    waived,
     isScored,
     explains: !isScored,
     show: (run) => void (latest = run),

@@ -14,7 +14,7 @@ import type { RunDiagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
 import { planReplay } from '../judge/plans.ts';
 import { cleanLines } from '../report/clean.ts';
-import { WaitingRun } from './waiting-run.ts';
+import { WaitingRun } from '../../trials/waiting-run.ts';
 import type { Source } from '../describe/source.ts';
 
 /** The node that a suite tests, and how its failures are reported. */
@@ -22,6 +22,8 @@ export interface TestSubject {
   readonly node: RaftNode;
   readonly seed: number;
   readonly source?: Source | undefined;
+  /** The goals for which the course gives no points. */
+  readonly waived?: readonly string[] | undefined;
   /** Whether to diagnose a failure at once. Off when tests are worth points, because shrinking can use up the node's limits. */
   readonly explains?: boolean;
   /** Called with each run that may explain a failure. The test may still append to its `acts`. */

@@ -1,4 +1,4 @@
-// What a tape suite can do with the node that it tests: start clusters of it, and ask for our own goals and checks.
+// What a tape suite can do with the node that it tests: start clusters of it, and ask for our own goals, checks, and attacks.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Test } from 'tape';
@@ -7,9 +7,11 @@ import { isAboutSafety } from '../../checks/stakes.ts';
 import { describeViolation } from '../../checks/property.ts';
 import type { NodeId } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
+import type { Attack } from '../../chapter/attack.ts';
 import { named } from '../../terminal/flags.ts';
 import type { Trial } from '../../trials/trial.ts';
 import { Missed } from '../../trials/trial.ts';
+import { AttackTests } from './attack-tests.ts';
 import type { RunDiagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
 import { planRuns } from '../judge/plans.ts';
@@ -32,6 +34,8 @@ export interface UnderTest {
   readonly reaches: (t: Test, goal: string) => void;
   /** Asserts that the node passes one of our checks. If no run breaks it, but one was cut short, it is undecided: the assertion is skipped, or fails where tests are worth points. */
   readonly keeps: (t: Test, check: string) => void;
+  /** Asserts that the node survives one of our attacks, by name, or your own. Unless tests are worth points, a loss that is only slower is a TODO, and an attack that the node doesn't face is skipped. */
+  readonly survives: (t: Test, attack: string | Attack) => void;
 }
 
 export interface SuiteSubject extends TestSubject {
@@ -85,6 +89,8 @@ export function createSuiteHelpers(assignment: Assignment, subject: () => SuiteS
   const misses = new Map<Trial, FailingRun | undefined>();
   const diagnoses = new Map<FailingRun, RunDiagnosis | undefined>();
   let breaches: CheckResults | undefined;
+  let attacks: AttackTests | undefined;
+  const attackTests = () => (attacks ??= new AttackTests(assignment, subject()));
 
   const missOf = (goal: Trial) => {
     if (!misses.has(goal)) misses.set(goal, findMissedRun(assignment, subject(), goal));
@@ -111,9 +117,11 @@ export function createSuiteHelpers(assignment: Assignment, subject: () => SuiteS
   function assert(t: Test, claim: string, found: FailingRun | undefined): void {
     if (!found) return t.pass(claim);
     if (subject().explains && !diagnoses.has(found)) {
-      // Judge all goals and checks before diagnosing, which can use up the node's limits.
+      // Judge all goals, checks, and attacks before diagnosing, which can use up the node's limits.
       rubric.goals.forEach(missOf);
       allBreaches();
+      for (const attack of assignment.attacks ?? [])
+        if (attackTests().faces(attack)) attackTests().failureOf(attack);
       diagnoses.set(found, diagnoseRun(assignment, subject(), found.plan, found.check));
     }
     fail(t, claim, showRun(found, diagnoses.get(found)));
@@ -151,6 +159,19 @@ export function createSuiteHelpers(assignment: Assignment, subject: () => SuiteS
       if (unearned !== undefined) return fail(t, claim, unearned);
       t.skip(claim, { skip: cutShort });
       subject().onSkip?.();
+    },
+    survives(t, given) {
+      const attack = attackTests().resolve(given);
+      const claim = `survives the attack "${attack.name}"`;
+      const { isScored, onSkip } = subject();
+      if (!isScored && !attackTests().faces(attack)) {
+        t.skip(claim, { skip: `the node is not an exercise with the rule ${attack.rule}` });
+        onSkip?.();
+        return;
+      }
+      const failure = attackTests().failureOf(attack);
+      if (!failure) return t.pass(claim);
+      fail(t, claim, failure.says, failure.isOnlySlower && !isScored ? 'only slower' : undefined);
     },
   };
 }
@@ -192,10 +213,15 @@ function whyCutShort({ broken, unread, stopped }: RunOutcome): string | undefine
   return `a run was cut short: ${cleanLine(stopped.message)}`;
 }
 
-function fail(t: Test, claim: string, why: string): void {
+function fail(t: Test, claim: string, why: string, todo?: string): void {
   // tape would begin an error's stack with `|-`, at which `prove` stops. But it copies the operator into the YAML as it is.
   const operator = ['fail', ...formatYamlCause(why)].join('\n    ');
-  const extra = { message: claim, operator, error: new UnmetExpectation(why) };
+  const extra = {
+    message: claim,
+    operator,
+    error: new UnmetExpectation(why),
+    ...(todo && { todo }),
+  };
   // With a stack, tape would name this line as the place of the failure.
   withStackLimit(0, () => t.fail(claim, extra));
 }

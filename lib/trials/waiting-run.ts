@@ -1,15 +1,15 @@
 // The run that the API offers. Its helpers wait as our own goals do, so that a test accepts every correct node.
 
-import { describeViolation } from '../../checks/property.ts';
-import type { RunOptions } from '../../cluster/run.ts';
-import { Run } from '../../cluster/run.ts';
-import type { NodeId, NodeState, RaftNode } from '../../node/contract.ts';
-import { noOp } from '../../node/key-value.ts';
-import type { Entry } from '../../node/log.ts';
-import { logOf } from '../../node/log.ts';
-import type { RuleNode } from '../../rules/node.ts';
-import { Command, currentLeader } from '../../trials/expectations.ts';
-import { Missed } from '../../trials/trial.ts';
+import { describeViolation } from '../checks/property.ts';
+import type { RunOptions } from '../cluster/run.ts';
+import { Run } from '../cluster/run.ts';
+import type { NodeId, NodeState, RaftNode } from '../node/contract.ts';
+import { noOp } from '../node/key-value.ts';
+import type { Entry } from '../node/log.ts';
+import { logOf } from '../node/log.ts';
+import type { RuleNode } from '../rules/node.ts';
+import { Command, currentLeader } from './expectations.ts';
+import { Missed } from './trial.ts';
 
 /** A chapter's reference node. A run infers `State` from it, but its `step` takes any state, so that any node can wrap it. */
 export interface Solution<State extends NodeState = NodeState> extends RuleNode {

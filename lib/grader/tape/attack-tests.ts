@@ -1,0 +1,100 @@
+// Decides whether a node passes the tape test of an attack, and says why not.
+
+import type { Assignment } from '../../chapter/assignment.ts';
+import type { Attack } from '../../chapter/attack.ts';
+import { findTodoLines } from '../../exercise/gaps.ts';
+import { named, UsageError } from '../../terminal/flags.ts';
+import { ValidatingNode } from '../contract/contract.ts';
+import { describeAttack } from '../describe/attack.ts';
+import { submittedRulesOf } from '../diagnose/diagnose.ts';
+import type { AttackOutcome } from '../judge/attacks.ts';
+import { judgeAttack, judgeAttacks, playAttack } from '../judge/attacks.ts';
+import { judge } from '../judge/judge.ts';
+import type { Verdict } from '../judge/verdict.ts';
+import { renderFullText } from '../render/render.ts';
+import { settleForSafeNode } from '../score/attack-credit.ts';
+import { safetyFailureReason } from '../score/score.ts';
+import type { TestSubject } from './test-run.ts';
+
+interface AttackFailure {
+  readonly says: string;
+  readonly isOnlySlower?: true | undefined;
+}
+
+export class AttackTests {
+  private readonly assignment: Assignment;
+  private readonly subject: TestSubject;
+  /** Only those of the attacks that the node faces. */
+  private readonly outcomes: Map<Attack, AttackOutcome>;
+  private verdict: Verdict | undefined;
+
+  constructor(assignment: Assignment, subject: TestSubject) {
+    this.assignment = assignment;
+    this.subject = subject;
+    const outcomes = judgeAttacks(assignment, subject.node, subject.source?.text);
+    this.outcomes = new Map(outcomes.map((outcome) => [outcome.attack, outcome]));
+  }
+
+  /** Finds one of our attacks, or plays a course's own. Throws UsageError if it names something that doesn't exist. */
+  resolve(given: string | Attack): Attack {
+    const { attacks, name, node: ours } = this.assignment;
+    if (typeof given === 'string') {
+      if (!attacks?.length) throw new UsageError(`${name} has no attacks.`);
+      return named(given, attacks, 'attack');
+    }
+    const { rule, nodes, targets = [] } = given;
+    named(rule, ours.rules, 'rule');
+    // Otherwise, only our rules would run, and everybody would survive.
+    if (targets.length === 0 || targets.some((id) => !nodes.includes(id)))
+      throw new UsageError(`The targets of '${given.name}' must be one or more of its nodes.`);
+    const { node } = this.subject;
+    const rules = submittedRulesOf(node);
+    if (rules?.rules.some((each) => each.name === rule))
+      this.outcomes.set(given, judgeAttack(this.assignment, given, node, rules));
+    return given;
+  }
+
+  faces(attack: Attack): boolean {
+    return this.outcomes.has(attack);
+  }
+
+  /** Undefined if the node survives. One that doesn't face the attack has to survive it as a whole. */
+  failureOf(attack: Attack): AttackFailure | undefined {
+    const { node, source } = this.subject;
+    const played = this.outcomes.get(attack);
+    const outcome = played && this.settle(played);
+    // In grading, our rule may stand in for a todo.
+    if (outcome?.status === 'unwritten' || findTodoLines(source?.text ?? '').has(attack.rule))
+      return { says: `The rule ${attack.rule} is still to be written.` };
+    if (outcome?.status === 'survived') return undefined;
+    if (outcome?.status === 'lost') {
+      const said = renderFullText(describeAttack(this.assignment, outcome, node, source));
+      return {
+        says: `${said.verdict}\n${said.details}`,
+        isOnlySlower: outcome.loss?.story.isOnlySlower,
+      };
+    }
+    const loss = !outcome && playAttack(attack, new ValidatingNode(node, this.assignment));
+    if (loss) return { says: `${loss.story.network} ${loss.story.node} ${loss.story.risk}`.trim() };
+    if (this.passesSafety()) return undefined;
+    return {
+      says: `The whole node survives this attack, but not by a rule ${attack.rule} alone. One bug can mask another, so that counts only once the node passes safety.`,
+    };
+  }
+
+  /** Judging safety takes seconds, so it is asked only where it changes the outcome. */
+  private settle(outcome: AttackOutcome): AttackOutcome {
+    const ifSafe = settleForSafeNode(outcome);
+    return ifSafe !== outcome && this.passesSafety() ? ifSafe : outcome;
+  }
+
+  private passesSafety(): boolean {
+    const { node, seed, waived } = this.subject;
+    const verdict = (this.verdict ??= judge(this.assignment, node, seed));
+    return !(
+      verdict.gap ??
+      verdict.contract ??
+      safetyFailureReason(this.assignment, verdict, waived)
+    );
+  }
+}
