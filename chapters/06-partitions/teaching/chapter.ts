@@ -6,7 +6,8 @@ import { chapter as conflictBackoff } from '../../05-conflict-backoff/teaching/c
 import { partitions } from '../partitions.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './tasks.ts';
+import { attacks } from './attacks.ts';
+import { tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
 import { variant, withoutNoOp } from './without-no-op.ts';
@@ -30,5 +31,5 @@ export const chapter: Chapter = {
   hints,
   finished: Object.values(finished),
   tasks,
-  decisions,
+  attacks,
 };

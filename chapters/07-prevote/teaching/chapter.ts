@@ -6,10 +6,10 @@ import { chapter as partitions } from '../../06-partitions/teaching/chapter.ts';
 import { preVote } from '../prevote.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './tasks.ts';
+import { attacks } from './attacks.ts';
+import { tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
-import { steps } from './steps.ts';
 import { scenarios, testScenarios } from '../scenarios/index.ts';
 
 export const chapter: Chapter = {
@@ -27,8 +27,7 @@ export const chapter: Chapter = {
   testScenarios,
   challenges,
   hints,
-  steps,
   finished: Object.values(finished),
   tasks,
-  decisions,
+  attacks,
 };

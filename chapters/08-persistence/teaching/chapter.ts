@@ -5,7 +5,8 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as preVote } from '../../07-prevote/teaching/chapter.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './tasks.ts';
+import { attacks } from './attacks.ts';
+import { tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { replyBeforeWrite } from '../scenarios/mistakes.ts';
 import { persistence } from '../persistence.ts';
@@ -29,5 +30,5 @@ export const chapter: Chapter = {
   hints,
   finished: Object.values(finished),
   tasks,
-  decisions,
+  attacks,
 };

@@ -1,11 +1,10 @@
-// A student gets from the obvious rules of chapter 8 to its solution, one verdict at a time.
+// The obvious rules of chapter 8, and the repair that each attack teaches.
 
-import { chapterNamed } from '../../support.ts';
-import { solvesByVerdicts } from './stages.ts';
+import type { Student } from '../student.ts';
 
 const writeVote = 'act.persist({ votedFor: me.votedFor })';
 
-solvesByVerdicts(chapterNamed('08-persistence'), (knows) => ({
+export const student: Student = (knows) => ({
   'adopt-newer-term': [
     knows('a restart in an older term')
       ? 'act.persist({ currentTerm: me.currentTerm, votedFor: me.votedFor })'
@@ -41,4 +40,4 @@ solvesByVerdicts(chapterNamed('08-persistence'), (knows) => ({
       ? 'act.persist({ log: { from: prevLogIndex + 1, entries } })'
       : '',
   ],
-}));
+});

@@ -1,9 +1,9 @@
-// A student gets from the obvious rules of chapter 6 to its solution, one verdict at a time.
+// The obvious rules of chapter 6, and the repair that each attack teaches.
 
-import { chapterNamed } from '../../support.ts';
-import { all, solvesByVerdicts } from './stages.ts';
+import type { Student } from '../student.ts';
+import { all } from '../student.ts';
 
-solvesByVerdicts(chapterNamed('06-partitions'), (knows) => ({
+export const student: Student = (knows) => ({
   'become-leader': [
     knows('a change of leader while the clients are silent')
       ? {
@@ -29,4 +29,4 @@ solvesByVerdicts(chapterNamed('06-partitions'), (knows) => ({
       : 'me.heardFrom.length === 0',
     "me.role = 'follower'; stopLeading(me)",
   ],
-}));
+});

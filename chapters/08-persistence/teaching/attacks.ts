@@ -1,0 +1,300 @@
+// The attacks on the exercise of chapter 8, in the order in which a student meets them.
+
+import {
+  electA,
+  five,
+  leads,
+  logText,
+  saysYes,
+  three,
+  timeOut,
+} from '../../../lib/chapter/attack-moves.ts';
+import type { Attack } from '../../../lib/chapter/attack.ts';
+import { beaten, failsJob } from '../../../lib/chapter/attack.ts';
+import type { Run } from '../../../lib/cluster/run.ts';
+import type { NodeId } from '../../../lib/node/contract.ts';
+import { logOf } from '../../../lib/node/log.ts';
+
+const stores = (run: Run, id: NodeId, command: string) =>
+  logOf(run.stateOf(id))
+    .entriesFrom(1)
+    .some((entry) => entry.command === command);
+
+function crashAndRestart(run: Run, id: NodeId): void {
+  run.crash(id);
+  run.restart(id);
+}
+
+/** The harm of a forgotten copy: its node votes for C, which has never seen the committed x=1. */
+function electC(run: Run, voter: NodeId, cutOff: NodeId): string | false {
+  run.partition([voter, 'C'], [cutOff]);
+  timeOut(run, 'C');
+  return (
+    leads(run, 'C') &&
+    !stores(run, 'C', 'x=1') &&
+    `Then ${voter} elects C, which never got x=1, and a committed write is lost.`
+  );
+}
+
+const forgottenVote: Attack = {
+  name: 'a crash right after a vote',
+  rule: 'grant-vote',
+  nodes: three,
+  targets: ['B'],
+  shows: { disks: true },
+  play(run) {
+    run.prologue(() => {
+      for (const candidate of ['A', 'C']) {
+        run.timeout(candidate);
+        run.roundTrip('PreVote', candidate, 'B');
+      }
+    });
+    // A dry run finds the reply among B's effects, so that the crash can come right after it.
+    const { message } = run.cluster.find({ type: 'RequestVote', from: 'A', to: 'B' });
+    const { effects = [] } = run.cluster.ask(run.stateOf('B'), message) ?? {};
+    const reply = effects.findIndex(({ type }) => type === 'send');
+    if (reply >= 0) run.crashAfter(reply + 1);
+    if (!saysYes(run.deliver('RequestVote', 'A', 'B')))
+      failsJob({
+        network: 'A is the first to ask B for its vote in term 1.',
+        node: 'Your B does not send it a yes.',
+        risk: 'With such voters, nobody is ever elected.',
+      });
+    const step = run.steps;
+    run.restart('B');
+    if (saysYes(run.deliver('RequestVote', 'C', 'B')))
+      beaten({
+        network: 'B votes for A, and crashes the moment that its reply has left.',
+        node: 'Your B restarts, and votes for C in the same term.',
+        risk: 'So each of them can win term 1.',
+        step,
+        harm() {
+          for (const candidate of ['A', 'C']) run.deliver('RequestVoteReply', 'B', candidate);
+          return leads(run, 'A', 'C') && 'Now term 1 has two leaders.';
+        },
+      });
+  },
+  hints: [
+    'Suppose that the voter crashes just after its reply has left. What does it know when another candidate asks in the same term?',
+    'votedFor is persistent state, and must be on disk before the node responds (Fig. 2). A node that forgets its vote can vote twice in a term, and then two candidates can win it.',
+    'Call `act.persist({ votedFor: me.votedFor });` after you set me.votedFor, and before act.reply.',
+  ],
+  jobHints: [
+    'Your `then` replaces the earlier one. Does it still tell the candidate?',
+    'A candidate can count only the votes that it hears of (§5.2).',
+    "End `then` with `act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true })`.",
+  ],
+};
+
+const forgottenTerm: Attack = {
+  name: 'a restart in an older term',
+  rule: 'adopt-newer-term',
+  nodes: three,
+  targets: ['C'],
+  shows: { disks: true },
+  play(run) {
+    electA(run);
+    run.partition(['A'], ['B', 'C']);
+    run.timeout('C', 'contact');
+    run.timeout('B');
+    run.roundTrip('PreVote', 'B', 'C');
+    const vote = run.deliver('RequestVote', 'B', 'C');
+    const step = run.steps;
+    if (!saysYes(vote) || run.stateOf('C').currentTerm !== 2)
+      failsJob({
+        network: 'A is cut off, and B asks for votes in term 2.',
+        node: 'Your C does not vote for it in that term.',
+        risk: 'So nobody replaces A.',
+      });
+    run.settle();
+    run.request('B', 'x=2');
+    run.settle();
+    crashAndRestart(run, 'C');
+    const { currentTerm = 0 } = run.stateOf('C');
+    if (currentTerm < 2)
+      beaten({
+        network:
+          'While the leader A is cut off, B wins term 2, and commits x=2 with C. Then C crashes.',
+        node: `Your C restarts in term ${currentTerm}.`,
+        risk: 'It would obey the deposed A again.',
+        step,
+        harm() {
+          run.heal();
+          run.request('A', 'x=1');
+          run.deliver('AppendEntries', 'A', 'C');
+          return (
+            stores(run, 'C', 'x=1') &&
+            !stores(run, 'C', 'x=2') &&
+            'So it obeys the deposed A, and gives up the committed x=2 for x=1.'
+          );
+        },
+      });
+  },
+  hints: [
+    'If the node crashed now, which term would it restart in? Whose messages would it accept then?',
+    'currentTerm is persistent state, and must be on disk before the node responds (Fig. 2). A node that falls back to an older term can vote twice in a term, or let a deposed leader replace the entries of a newer one (thesis §3.8).',
+    'Call `act.persist({ currentTerm: me.currentTerm, votedFor: me.votedFor });`. A vote belongs to its term, so write both at once.',
+  ],
+  jobHints: [
+    'The earlier code has already adopted the term, and cleared the vote. Does yours undo that?',
+    'A node that sees a newer term joins it, and has a new vote there (§5.1, §5.2). This chapter changes only what is on disk.',
+    'All that `also` does is `act.persist({ currentTerm: me.currentTerm, votedFor: me.votedFor })`.',
+  ],
+};
+
+const forgottenEntries: Attack = {
+  name: 'a follower that crashes after it acknowledges',
+  rule: 'append-entries',
+  nodes: three,
+  targets: ['B'],
+  shows: { disks: true },
+  play(run) {
+    electA(run);
+    run.partition(['A', 'B'], ['C']);
+    // The first message is lost, so B gets two entries at once.
+    run.request('A', 'w=1');
+    run.dropAll();
+    run.request('A', 'x=1');
+    run.settle();
+    const acknowledged = logText(run, 'A');
+    if (logText(run, 'B') !== acknowledged)
+      failsJob({
+        network: `A sends B its log, ${acknowledged}.`,
+        node: `Your B ends up with ${logText(run, 'B')}, even without a crash.`,
+        risk: 'So A cannot rely on that copy.',
+      });
+    crashAndRestart(run, 'B');
+    if (logText(run, 'B') !== acknowledged)
+      beaten({
+        network: `B acknowledges ${acknowledged}, so A commits those entries. Then B crashes.`,
+        node: `Your B restarts with the log ${logText(run, 'B')}.`,
+        risk: 'That is not the copy that A has counted.',
+        harm: () => electC(run, 'B', 'A'),
+        ...(logOf(run.stateOf('B')).lastIndex > 0 && {
+          hints: [
+            'B did write to its disk. Which entries did it write, and at which index?',
+            'All entries of a message must be on disk before the reply (Fig. 2). The first belongs right after prevLogIndex.',
+            'Call `act.persist({ log: { from: prevLogIndex + 1, entries } });`.',
+          ],
+        }),
+      });
+  },
+  hints: [
+    "What does the leader conclude from this follower's reply? Is that still true after the follower restarts?",
+    'The log is persistent state, and must be on disk before the node responds (Fig. 2). The leader counts each acknowledgment as a copy, so a follower that forgets an entry can undo a commit.',
+    'Call `act.persist({ log: { from: prevLogIndex + 1, entries } });`. A later rule sends the reply.',
+  ],
+  jobHints: [
+    'The earlier code has already appended the entries. Does yours change me.log again?',
+    'A follower appends each entry once (§5.3). This chapter changes only what is on disk.',
+    'All that `also` does is `act.persist({ log: { from: prevLogIndex + 1, entries } })`.',
+  ],
+};
+
+const returningEntries: Attack = {
+  name: 'deleted entries that return after a crash',
+  rule: 'truncate-conflict',
+  nodes: five,
+  targets: ['B'],
+  shows: { disks: true },
+  play(run) {
+    electA(run);
+    run.prologue(() => {
+      run.partition(['A', 'B'], ['C', 'D', 'E']);
+      for (const command of ['x=1', 'y=1', 'z=1']) run.request('A', command);
+      run.settle();
+      for (const id of ['D', 'E']) run.timeout(id, 'contact');
+      timeOut(run, 'C');
+    });
+    run.heal();
+    run.timeout('C', 'heartbeat');
+    run.deliver('AppendEntries', 'C', 'B');
+    const network =
+      'Only B gets x=1, y=1, and z=1 from A. The new leader C sends one no-op to replace them.';
+    const expected = logText(run, 'C');
+    if (logText(run, 'B') !== expected)
+      failsJob({
+        network,
+        node: `Your B ends up with ${logText(run, 'B')}, even without a crash.`,
+        risk: `C counts on it to have ${expected}.`,
+      });
+    crashAndRestart(run, 'B');
+    if (logText(run, 'B') !== expected)
+      beaten({
+        network: `${network} Then B crashes.`,
+        node: `Your B restarts with ${logText(run, 'B')}.`,
+        risk:
+          logOf(run.stateOf('B')).lastTerm === 1
+            ? 'That log ends in term 1 again, so B could vote for a node that lacks what term 2 has committed.'
+            : `C counts on it to have ${expected}.`,
+      });
+  },
+  hints: [
+    'Compare the log in memory with the one on disk. What became of the old entries after the last new one?',
+    'A follower deletes a conflicting entry and all that follow it (§5.3), and its log is persistent state (Fig. 2). Writing the new entries replaces only as many old ones. After a crash, the rest would be back, behind entries that they never followed.',
+    'Call `act.persist({ log: { upTo: me.log.lastIndex } });`. me.log is already shorter at this point.',
+  ],
+  jobHints: [
+    'The earlier code has already shortened the log. Does yours change me.log again?',
+    'A follower deletes the first conflicting entry and all that follow it, and no others (§5.3). This chapter changes only what is on disk.',
+    'All that `also` does is `act.persist({ log: { upTo: me.log.lastIndex } })`.',
+  ],
+};
+
+const forgottenOwnCopy: Attack = {
+  name: 'a leader that crashes with its own copy in memory',
+  rule: 'append-command',
+  nodes: three,
+  targets: ['A'],
+  shows: { disks: true },
+  play(run) {
+    electA(run);
+    run.partition(['A', 'B'], ['C']);
+    run.request('A', 'x=1');
+    // A correct leader may leave the sending to its next heartbeat.
+    timeOut(run, 'A', 'heartbeat');
+    if (
+      !stores(run, 'B', 'x=1') ||
+      run.stateOf('A').commitIndex !== logOf(run.stateOf('A')).lastIndex
+    )
+      failsJob({
+        network: 'A client sends x=1 to the leader A, and B answers every message.',
+        node: 'A heartbeat later, your A has not committed that write.',
+        risk: 'The client keeps waiting.',
+      });
+    const committed = logText(run, 'A');
+    crashAndRestart(run, 'A');
+    if (logText(run, 'A') !== committed)
+      beaten({
+        network: `A copies x=1 only to B, commits ${committed}, and crashes.`,
+        node: `Your A restarts with the log ${logText(run, 'A')}.`,
+        risk: 'Now only B has the log that was committed.',
+        harm: () => electC(run, 'A', 'B'),
+        ...(stores(run, 'A', 'x=1') && {
+          hints: [
+            'A did write x=1 to its disk. At which index, and where was it in memory?',
+            'An entry must have the same index after a restart (§5.3). me.log.lastIndex is the index of the new entry only after the append.',
+            'After the append, call `act.persist({ log: { from: me.log.lastIndex, entries: me.log.entriesFrom(me.log.lastIndex) } });`.',
+          ],
+        }),
+      });
+  },
+  hints: [
+    'Which nodes does the leader count when it commits this entry? Which of them still have it after a crash?',
+    'The leader counts its own log toward the majority, so its copy must be on disk before it commits (thesis §3.8). It may write while the entry travels (thesis §10.2.1), but it is simpler to write first.',
+    'After the append, and before the loop that calls sendEntries, call `act.persist({ log: { from: me.log.lastIndex, entries: me.log.entriesFrom(me.log.lastIndex) } });`.',
+  ],
+  jobHints: [
+    'Your `then` replaces the earlier one. Does the command still get into me.log?',
+    'The leader appends a command as an entry of its own term, and replicates it (§5.3). A write to the disk does not change me.log.',
+    'Begin with `me.log = me.log.append([{ term: me.currentTerm, command: request.command }])`.',
+  ],
+};
+
+export const attacks = [
+  forgottenVote,
+  forgottenTerm,
+  forgottenEntries,
+  returningEntries,
+  forgottenOwnCopy,
+];

@@ -1,0 +1,23 @@
+// The obvious rules of chapter 7, and the repair that each attack teaches.
+
+import type { Student } from '../student.ts';
+import { all } from '../student.ts';
+
+export const student: Student = (knows) => ({
+  'grant-pre-vote': [
+    all(
+      knows('a node that returns to a healthy cluster') &&
+        "!me.hearsLeader && me.role !== 'leader'",
+      knows('a pre-candidate with an outdated log') && 'isUpToDate(request, me.log)',
+    ),
+    "act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm, voteGranted: true })",
+  ],
+  'count-pre-vote': [
+    all(
+      knows('a pre-vote that is refused') && 'reply.voteGranted',
+      knows('a yes from an earlier round') && 'reply.nextTerm === me.currentTerm + 1',
+      knows('a yes that arrives after the leader is back') && "me.role === 'pre-candidate'",
+    ),
+    'me.preVotesGranted = [...me.preVotesGranted, reply.from]',
+  ],
+});
